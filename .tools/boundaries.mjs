@@ -1,13 +1,13 @@
-// The borders between folders that project references can't draw: they keep a folder from importing what stands below
-// it, but inside one project, and past a folder's public face, the compiler lets everything through.
+// Checks the module boundaries that TypeScript's project references cannot enforce: the layering within one
+// project, and imports that bypass a folder's index.ts.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 
 /**
- * Folders whose subfolders stand in an order: each imports only from those before it.
+ * Folders whose subfolders are layered. Each subfolder may import only from those listed before it.
  * @type {Readonly<Record<string, readonly string[]>>}
  */
-const orders = {
+const layerOrders = {
   'client/src': [
     'api',
     'framing',
@@ -16,45 +16,57 @@ const orders = {
     'node',
     'room',
     'recordings',
-    'be-node',
-    'check',
+    'quiz',
+    'network-check',
     'strings',
     'views',
-    'solo',
-    'course',
-    'exercises',
+    'simulated-room',
+    'action-log',
+    'challenges',
     'live',
   ],
-  'client/src/room': ['tools', 'document', 'tabs', 'news', 'trace', 'lab', 'orders', 'api'],
+  'client/src/room': [
+    'tools',
+    'document',
+    'tabs',
+    'control-plane',
+    'trace',
+    'data-plane',
+    'remote-commands',
+    'api',
+  ],
 };
 
 /**
- * The sentences about all imports that cross a border where there is no gate. Tests may look anywhere, and so may the
- * virtual parts that they are made of.
+ * Returns a message for each import that breaks the rules on which folder may import from which. Tests and
+ * their simulated components are exempt.
  * @param {ReadonlyMap<string, string>} files path (with /, relative to the root) → source
  */
-export function findTrespasses(files) {
+export function findForbiddenImports(files) {
   /** @type {string[]} */
-  const trespasses = [];
+  const violations = [];
   for (const [file, source] of files) {
-    const from = unitOf(file);
-    if (from === undefined || /\.test\.tsx?$|\/virtual-[^/]+$|^client\/src\/solo\//.test(file)) continue;
+    const from = moduleOf(file);
+    if (from === undefined || /\.test\.tsx?$|\/virtual-[^/]+$|^client\/src\/simulated-room\//.test(file))
+      continue;
     for (const target of relativeImports(file, source)) {
-      const to = unitOf(target);
+      const to = moduleOf(target);
       if (to !== from && files.has(`${to}/index.ts`) && target !== `${to}/index.ts`)
-        trespasses.push(`${file} imports ${target}: outside ${to} only its index.ts may be imported`);
-      for (const [folder, order] of Object.entries(orders)) {
-        const [here, there] = [partOf(folder, file), partOf(folder, target)];
+        violations.push(`${file} imports ${target}: outside ${to} only its index.ts may be imported`);
+      for (const [folder, order] of Object.entries(layerOrders)) {
+        const [here, there] = [subfolderOf(folder, file), subfolderOf(folder, target)];
         if (order.includes(here) && order.indexOf(there) > order.indexOf(here))
-          trespasses.push(`${file} imports ${target}: ${here} stands above ${there} and must not know it`);
+          violations.push(
+            `${file} imports ${target}: ${here} is a lower layer than ${there} and must not depend on it`,
+          );
       }
     }
   }
-  return trespasses;
+  return violations;
 }
 
 /**
- * All TypeScript sources below a folder.
+ * Reads all TypeScript sources below the given folders.
  * @param {string} root
  * @param {readonly string[]} folders relative to it
  */
@@ -72,10 +84,10 @@ export function readSources(root, folders) {
 }
 
 /**
- * The folder that a file belongs to, among those that have borders.
+ * Returns the module folder that a file belongs to, or undefined if the file is in none.
  * @param {string} file
  */
-function unitOf(file) {
+function moduleOf(file) {
   return /^(?:shared\/src\/(?:consensus\/)?[^/]+|client\/src\/[^/]+)(?=\/)/.exec(file)?.[0];
 }
 
@@ -91,10 +103,10 @@ function relativeImports(file, source) {
 }
 
 /**
- * The subfolder of a folder that a file lies in; empty where it lies in none.
+ * Returns the direct subfolder of `folder` that contains the file, or an empty string if there is none.
  * @param {string} folder
  * @param {string} file
  */
-function partOf(folder, file) {
+function subfolderOf(folder, file) {
   return file.startsWith(`${folder}/`) ? (file.slice(folder.length + 1).match(/^([^/]+)\//)?.[1] ?? '') : '';
 }

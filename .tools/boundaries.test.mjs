@@ -1,64 +1,72 @@
 import { describe, expect, it } from 'vitest';
-import { findTrespasses, readSources } from './boundaries.mjs';
-import { root } from './process.mjs';
+import { findForbiddenImports, readSources } from './boundaries.mjs';
+import { repositoryRoot } from './process.mjs';
 
-describe('borders between folders', () => {
-  it('are kept everywhere', () => {
-    expect(findTrespasses(readSources(root, ['shared/src', 'client/src']))).toEqual([]);
+describe('the module boundary check', () => {
+  it("finds no violation in the project's source files", () => {
+    expect(findForbiddenImports(readSources(repositoryRoot, ['shared/src', 'client/src']))).toEqual([]);
   });
 
   it.each([
     [
-      'past the public face of another folder',
-      'shared/src/host/run.ts',
+      "that bypasses another folder's index.ts",
+      'shared/src/runtime/run.ts',
       "import { a } from '../core/ids.js';",
     ],
     [
-      'past it, over several lines',
-      'shared/src/host/run.ts',
+      'that bypasses index.ts and spans several lines',
+      'shared/src/runtime/run.ts',
       "import type {\n  A,\n} from '../core/ids.js';",
     ],
-    ['past it, to pass it on', 'shared/src/host/index.ts', "export * from '../core/ids.js';"],
-    ['past it, later', 'client/src/views/app.ts', "const a = import('../room/roster.js');"],
     [
-      'from one protocol into another',
+      'that bypasses index.ts in a re-export',
+      'shared/src/runtime/index.ts',
+      "export * from '../core/ids.js';",
+    ],
+    [
+      'that bypasses index.ts dynamically',
+      'client/src/views/app.ts',
+      "const a = import('../room/roster.js');",
+    ],
+    [
+      "of another protocol's internals",
       'shared/src/consensus/pbft/a.ts',
       "import { a } from '../raft/log.js';",
     ],
     [
-      'from a folder of the client into one below',
+      'from a client folder into a higher layer',
       'client/src/mesh/link.ts',
       "import { a } from '../room/index.js';",
     ],
     [
-      'from a folder of the room into one below',
+      'from a room folder into a higher layer',
       'client/src/room/tabs/roster.ts',
-      "import { a } from '../orders/orders.js';",
+      "import { a } from '../remote-commands/remote-commands.js';",
     ],
-  ])('are crossed by an import %s', (_what, file, source) => {
+  ])('reports a violation for an import %s', (_what, file, source) => {
     const faces = ['shared/src/core', 'shared/src/consensus/raft', 'client/src/room'];
     const files = new Map([
       ...faces.map((face) => /** @type {const} */ ([`${face}/index.ts`, ''])),
       [file, source],
     ]);
-    expect(findTrespasses(files)).toHaveLength(1);
+    expect(findForbiddenImports(files)).toHaveLength(1);
   });
 
   it.each([
-    ['through a public face', 'shared/src/host/run.ts', "import { a } from '../core/index.js';"],
+    ["through a folder's index.ts", 'shared/src/runtime/run.ts', "import { a } from '../core/index.js';"],
     ['within one folder', 'shared/src/core/quorum.ts', "import { a } from './ids.js';"],
-    ['of a test', 'shared/src/host/run.test.ts', "import { a } from '../core/ids.js';"],
+    ['in a test', 'shared/src/runtime/run.test.ts', "import { a } from '../core/ids.js';"],
     [
-      'from a folder of the client into one above',
+      'from a client folder into a lower layer',
       'client/src/views/app.ts',
       "import { a } from '../room/index.js';",
     ],
-  ])('let an import pass %s', (_what, file, source) => {
+  ])('allows an import %s', (_what, file, source) => {
     const files = new Map([
       ['shared/src/core/index.ts', ''],
       ['client/src/room/index.ts', ''],
       [file, source],
     ]);
-    expect(findTrespasses(files)).toEqual([]);
+    expect(findForbiddenImports(files)).toEqual([]);
   });
 });

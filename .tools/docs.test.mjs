@@ -2,23 +2,23 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 const all = execFileSync('git', ['ls-files', '--cached', '--others', '--exclude-standard'], {
-  cwd: root,
+  cwd: repositoryRoot,
   encoding: 'utf8',
 })
   .split('\n')
-  .filter((file) => file !== '' && existsSync(path.join(root, file)));
+  .filter((file) => file !== '' && existsSync(path.join(repositoryRoot, file)));
 const files = all.filter((file) => file.endsWith('.md'));
 
 /** @param {string} file */
 function read(file) {
-  return readFileSync(path.join(root, file), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
+  return readFileSync(path.join(repositoryRoot, file), 'utf8').replaceAll(/^```[\s\S]*?^```/gm, '');
 }
 
 /**
- * The anchors that GitHub gives to a page's headings.
+ * Returns the anchors that GitHub generates for a page's headings.
  * @param {string} file
  */
 function anchorsOf(file) {
@@ -34,20 +34,21 @@ function anchorsOf(file) {
  * @param {string} file
  * @param {string} link
  */
-function leadsSomewhere(file, link) {
+function isValidLink(file, link) {
   const [target = '', anchor] = link.split('#');
   const page = target === '' ? file : path.join(path.dirname(file), target);
-  if (!existsSync(path.join(root, page))) return false;
+  if (!existsSync(path.join(repositoryRoot, page))) return false;
   return (
-    anchor === undefined || (statSync(path.join(root, page)).isFile() && anchorsOf(page).includes(anchor))
+    anchor === undefined ||
+    (statSync(path.join(repositoryRoot, page)).isFile() && anchorsOf(page).includes(anchor))
   );
 }
 
-it('has no link in its docs that leads nowhere', () => {
+it('the documentation has no broken links', () => {
   const broken = files.flatMap((file) =>
     [...read(file).matchAll(/\]\(([^)\s]+)\)/g)]
       .map(([, link = '']) => link)
-      .filter((link) => !/^[a-z]+:/.test(link) && !leadsSomewhere(file, link))
+      .filter((link) => !/^[a-z]+:/.test(link) && !isValidLink(file, link))
       .map((link) => `${file}: ${link}`),
   );
   expect(files.length).toBeGreaterThan(10);
@@ -55,24 +56,25 @@ it('has no link in its docs that leads nowhere', () => {
 });
 
 /**
- * A file may be named from the root, from where it is named, or by the end of its path.
+ * Returns whether a file mentioned in a page exists. The name may be relative to the root or to the page, or
+ * be the end of a path.
  * @param {string} file
  * @param {string} name
  */
-function isThere(file, name) {
+function fileExists(file, name) {
   const places = [name, path.join(path.dirname(file), name)];
   return (
-    places.some((place) => existsSync(path.join(root, place))) ||
+    places.some((place) => existsSync(path.join(repositoryRoot, place))) ||
     all.some((each) => each.endsWith(`/${name}`))
   );
 }
 
-it('names no file or folder in its docs that is not there', () => {
+it('every file and folder mentioned in the documentation exists', () => {
   const named = /`([\w.@/-]+\.tsx?|(?:client|shared|e2e|signaling-server|\.tools)\/[\w./-]+)`/g;
   const missing = files.flatMap((file) =>
     [...read(file).matchAll(named)]
       .map(([, name = '']) => name)
-      .filter((name) => !isThere(file, name))
+      .filter((name) => !fileExists(file, name))
       .map((name) => `${file}: ${name}`),
   );
   expect(missing).toEqual([]);

@@ -1,12 +1,12 @@
-// npm run fuzz: hostile bytes and messages, from fixed seeds.
+// npm run fuzz: fuzzes decoders and protocols with malformed bytes and messages from fixed seeds.
 import process from 'node:process';
-import { become, compile } from './build.mjs';
-import { runTool } from './process.mjs';
-import { ensureDependencies, requireNode } from './setup.mjs';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-await runTool(async () => {
-  requireNode();
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await compile('shared/cli');
-  await become('shared/dist/cli/fuzz.js', process.argv.slice(2));
+  await compileTypeScript('shared/cli');
+  await runProgramInThisNodeProcess('shared/dist/cli/fuzz.js', process.argv.slice(2));
 });

@@ -1,12 +1,12 @@
-// npm run mutants: rules broken on purpose, which the simulator must find.
+// npm run mutants: checks that the simulator finds deliberately injected bugs.
 import process from 'node:process';
-import { become, compile } from './build.mjs';
-import { runTool } from './process.mjs';
-import { ensureDependencies, requireNode } from './setup.mjs';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-await runTool(async () => {
-  requireNode();
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await compile('shared/cli');
-  await become('shared/dist/cli/mutants.js', process.argv.slice(2));
+  await compileTypeScript('shared/cli');
+  await runProgramInThisNodeProcess('shared/dist/cli/mutants.js', process.argv.slice(2));
 });

@@ -2,22 +2,22 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, it } from 'vitest';
-import { root } from './process.mjs';
+import { repositoryRoot } from './process.mjs';
 
 /** @param {readonly string[]} args */
 function mutants(...args) {
   const { status, stdout, stderr } = spawnSync(
     process.execPath,
-    [path.join(root, '.tools', 'mutants.mjs'), '--no-baseline', '--workers', '1', ...args],
-    { cwd: root, encoding: 'utf8' },
+    [path.join(repositoryRoot, '.tools', 'mutants.mjs'), '--no-baseline', '--workers', '1', ...args],
+    { cwd: repositoryRoot, encoding: 'utf8' },
   );
   return { status, stdout, stderr };
 }
 
 describe('npm run mutants', () => {
-  it('finds broken rules of a protocol and of the host, each by its own rule', () => {
-    // mutants.full.test.mjs has all of them.
-    const names = ['ack-before-durable', 'host-sends-without-waiting'];
+  it('detects each deliberate bug through the invariant that the bug is expected to violate', () => {
+    // mutants.full.test.mjs covers all mutants.
+    const names = ['ack-before-durable', 'runtime-sends-without-waiting'];
     const { status, stdout } = mutants('--json', '--only', names.join(','));
     const findings = stdout
       .trim()
@@ -29,14 +29,14 @@ describe('npm run mutants', () => {
     expect(status).toBe(0);
   }, 60_000);
 
-  it('prints them as a table', () => {
+  it('prints the results as a table', () => {
     const { stdout } = mutants('--only', 'vote-twice');
-    expect(stdout).toMatch(/^\| `vote-twice` \| .+ \| `one-vote-a-term` \| \d+ \/ \d+ \| 3 \| [\d.]+ \|$/m);
+    expect(stdout).toMatch(/^\| `vote-twice` \| .+ \| `one-vote-per-term` \| \d+ \/ \d+ \| 3 \| [\d.]+ \|$/m);
   }, 60_000);
 
-  it('says which mutants there are when it is asked for another', () => {
+  it('lists the available mutants when given an unknown name', () => {
     const { status, stderr } = mutants('--only', 'vote-thrice');
-    expect(stderr).toMatch(/raft has no mutant "vote-thrice"\. There are vote-twice, /);
+    expect(stderr).toMatch(/raft has no mutant "vote-thrice"\. Available: vote-twice, /);
     expect(status).toBe(1);
   }, 60_000);
 });

@@ -1,13 +1,13 @@
-// npm run pictures: the pictures of the README and of docs, and of every case that the screens must show well.
+// npm run pictures: takes the screenshots for the documentation, or of the demo cases.
 import process from 'node:process';
-import { become, compile } from './build.mjs';
-import { runTool } from './process.mjs';
-import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-await runTool(async () => {
-  requireNode();
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await compile('e2e');
+  await compileTypeScript('e2e');
   await ensureBrowser();
-  await become('e2e/dist/pictures/main.js', process.argv.slice(2));
+  await runProgramInThisNodeProcess('e2e/dist/pictures/main.js', process.argv.slice(2));
 });

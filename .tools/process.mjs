@@ -1,4 +1,5 @@
-// Running other programs, and saying what is being done. Plain Node: this runs before anything is installed.
+// Helpers for running child processes and logging progress. They use only Node's built-ins, because they run
+// before anything is installed.
 import { spawn } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -6,25 +7,25 @@ import process from 'node:process';
 import { fileURLToPath } from 'node:url';
 
 /** The repository's root folder. */
-export const root = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
+export const repositoryRoot = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
 
-/** What a person should read and do something about; shown as one line, without a stack. */
+/** An error that the user can act on. It is printed as one line, without a stack trace. */
 export class ToolError extends Error {}
 
 /**
- * Says a short line on stderr: stdout belongs to the program that is being run.
+ * Writes a line to stderr. Stdout is reserved for the program being run.
  * @param {string} line
  */
-export function say(line) {
+export function logToStderr(line) {
   process.stderr.write(`${line}\n`);
 }
 
 /**
- * Returns the parsed contents of a file that records finished work, or undefined if the file is missing or was
- * truncated by an interruption.
+ * Reads and parses a JSON file. Returns undefined if the file is missing, or is invalid because writing it
+ * was interrupted.
  * @param {string} file
  */
-export function readRecord(file) {
+export function readJsonIfValid(file) {
   if (!existsSync(file)) return undefined;
   try {
     return JSON.parse(readFileSync(file, 'utf8'));
@@ -43,14 +44,20 @@ export function readRecord(file) {
  */
 
 /**
- * Runs a program to its end. A signal to this process ends the program first, then this process.
- * Answers with its exit code (128 + n when signal n ended it; 124 at the time limit; 127 if it can't be started).
+ * Runs a program to completion. A signal to this process terminates the program first, and then this process.
+ *
+ * Resolves to the exit code: 128 + n if signal n ended the program, 124 at the time limit, and 127 if it
+ * could not be started.
  * @param {string} command
  * @param {readonly string[]} args
  * @param {RunOptions} [options]
  * @returns {Promise<number>}
  */
-export function run(command, args, { env = {}, timeLimitMs = 0, output = 'all', cwd = root } = {}) {
+export function runProgram(
+  command,
+  args,
+  { env = {}, timeLimitMs = 0, output = 'all', cwd = repositoryRoot } = {},
+) {
   const stdout = { all: /** @type {const} */ ('inherit'), stderr: 2, none: /** @type {const} */ ('ignore') }[
     output
   ];
@@ -94,16 +101,16 @@ export function run(command, args, { env = {}, timeLimitMs = 0, output = 'all', 
 }
 
 /**
- * Runs the command line of an installed package with this very Node.
+ * Runs an installed package's command with the current Node executable.
  * @param {string} packageName such as `typescript`
  * @param {string} command its name in the package's `bin`
  * @param {readonly string[]} args
  * @param {RunOptions} [options]
  */
-export function runPackage(packageName, command, args, options) {
+export function runPackageCommand(packageName, command, args, options) {
   const folder = [
-    root,
-    ...['client', 'e2e', 'signaling-server', 'shared'].map((part) => path.join(root, part)),
+    repositoryRoot,
+    ...['client', 'e2e', 'signaling-server', 'shared'].map((part) => path.join(repositoryRoot, part)),
   ]
     .map((base) => path.join(base, 'node_modules', packageName))
     .find((candidate) => existsSync(path.join(candidate, 'package.json')));
@@ -111,27 +118,27 @@ export function runPackage(packageName, command, args, options) {
   const { bin } = JSON.parse(readFileSync(path.join(folder, 'package.json'), 'utf8'));
   const script = typeof bin === 'string' ? bin : bin?.[command];
   if (typeof script !== 'string') throw new ToolError(`${packageName} has no command "${command}"`);
-  return run(process.execPath, [path.join(folder, script), ...args], options);
+  return runProgram(process.execPath, [path.join(folder, script), ...args], options);
 }
 
 /**
- * Runs the main function of a tool: a ToolError becomes one line and exit code 1.
+ * Runs a tool's main function. A `ToolError` is printed as one line and sets exit code 1.
  * @param {() => Promise<void>} main
  */
-export async function runTool(main) {
+export async function runToolMain(main) {
   endWithParent();
   try {
     await main();
   } catch (error) {
     if (!(error instanceof ToolError)) throw error;
-    say(`error: ${error.message}`);
+    logToStderr(`error: ${error.message}`);
     process.exitCode = 1;
   }
 }
 
 /**
- * npm passes a signal on to its shell and no further. So whoever is started by npm ends (by SIGTERM, in good order)
- * once that shell is gone, rather than keeping a port or a browser for ever.
+ * Sends SIGTERM to this process once the shell that npm started it in has exited. npm forwards signals only
+ * to that shell, so the process would otherwise keep its port or browser forever.
  */
 function endWithParent() {
   if (process.env['npm_lifecycle_event'] === undefined) return;

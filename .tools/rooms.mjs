@@ -1,42 +1,44 @@
-// npm run rooms: whole classes in virtual time, each from a seed; people press everything, tabs, network and server fail.
+// npm run rooms: simulates whole rooms in virtual time from seeds, with random user actions and failures of
+// tabs, network and server.
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { runTool, say, ToolError } from './process.mjs';
-import { bundleRooms } from './rooms/bundle.mjs';
-import { mutants } from './rooms/mutants.mjs';
-import { RoomWorkers } from './rooms/workers.mjs';
-import { ensureDependencies, requireNode } from './setup.mjs';
+import { logToStderr, runToolMain, ToolError } from './process.mjs';
+import { bundleRoomSimulation } from './rooms/bundle.mjs';
+import { roomMutants } from './rooms/mutants.mjs';
+import { RoomSimulationPool } from './rooms/workers.mjs';
+import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-const help = `npm run rooms -- [--seeds N] [--from N] [--tabs N] [--steps N] [--workers N] [--story] [--mutants [NAME]]
+const help = `npm run rooms -- [--seeds N] [--from N] [--tabs N] [--steps N] [--workers N] [--transcript] [--mutants [NAME]]
 
-Plays rooms in virtual time, one from each seed: production code of room, mesh and labs. Exit 1 when a rule fell.
+Simulates one room per seed in virtual time, using the production code of room, mesh and node workers.
+Exits with 1 if an invariant is violated.
 
-  --seeds    how many; 100 by default; for mutants, as many as each may take
-  --from     the first seed; 1 by default
-  --tabs     tabs of each; three to six by default, by the seed
-  --steps    things that happen before all is mended; 40 by default
-  --workers  processes at once; as many as there are cores by default
-  --story    tell what happened, line by line
-  --mutants  break rules of room, mesh and document on purpose, all or one: each must be found
+  --seeds       number of seeds (default: 100, or each mutant's own limit)
+  --from        the first seed (default: 1)
+  --tabs        tabs per room (default: three to six, depending on the seed)
+  --steps       number of random actions before all faults are cleared (default: 40)
+  --workers     number of threads (default: one per core)
+  --transcript  print a line-by-line transcript
+  --mutants     inject deliberate bugs into room, mesh and document, all or the named one; each must be detected
 `;
 
-await runTool(async () => {
+await runToolMain(async () => {
   const options = readArguments();
-  requireNode();
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  const isGood = options.mutants === null ? await runSeeds(options) : await runMutants(options);
-  if (!isGood) process.exitCode = 1;
+  const passed = options.mutants === null ? await runSeeds(options) : await runMutants(options);
+  if (!passed) process.exitCode = 1;
 });
 
 function readArguments() {
-  const whole = /** @type {const} */ ({ type: 'string' });
+  const stringOption = /** @type {const} */ ({ type: 'string' });
   const options = /** @type {const} */ ({
-    seeds: whole,
-    from: whole,
-    tabs: whole,
-    steps: whole,
-    workers: whole,
-    story: { type: 'boolean', default: false },
+    seeds: stringOption,
+    from: stringOption,
+    tabs: stringOption,
+    steps: stringOption,
+    workers: stringOption,
+    transcript: { type: 'boolean', default: false },
     mutants: { type: 'boolean', default: false },
     help: { type: 'boolean', short: 'h' },
   });
@@ -50,19 +52,19 @@ function readArguments() {
     const number = (name) => {
       const given = values[name];
       if (given !== undefined && !/^[1-9]\d{0,8}$/.test(given))
-        throw new Error(`--${name} is a whole number from 1`);
+        throw new Error(`--${name} must be a positive integer`);
       return given === undefined ? undefined : Number(given);
     };
     const [name] = positionals;
-    if (name !== undefined && !(values.mutants && mutants.some((mutant) => mutant.name === name)))
-      throw new Error(`${name} is no mutant`);
+    if (name !== undefined && !(values.mutants && roomMutants.some((mutant) => mutant.name === name)))
+      throw new Error(`unknown mutant: ${name}`);
     return {
       seeds: number('seeds') ?? (values.mutants ? Number.POSITIVE_INFINITY : 100),
       from: number('from') ?? 1,
       tabs: number('tabs') ?? null,
       steps: number('steps') ?? 40,
       workers: number('workers'),
-      story: values.story,
+      transcript: values.transcript,
       mutants: values.mutants ? (name ?? 'all') : null,
     };
   } catch (error) {
@@ -74,56 +76,58 @@ function readArguments() {
 
 /**
  * @param {Options} options
- * @returns {Promise<boolean>} whether all rules held
+ * @returns {Promise<boolean>} whether all invariants held
  */
-async function runSeeds({ seeds, from, tabs, steps, workers, story }) {
+async function runSeeds({ seeds, from, tabs, steps, workers, transcript }) {
   const startedMs = performance.now();
-  let broken = 0;
+  let failed = 0;
   let played = 0;
   let virtualMs = 0;
   const cpu = process.cpuUsage();
-  const rooms = new RoomWorkers(await bundleRooms(null), workers);
+  const rooms = new RoomSimulationPool(await bundleRoomSimulation(null), workers);
   for await (const report of rooms.run({ from, seeds, tabs, steps })) {
     virtualMs += report.virtualMs;
     played += 1;
-    if (played % 1_000 === 0 && played < seeds) say(`${played} rooms, ${broken} broken so far`);
-    if (story) for (const line of report.story) say(line);
-    if (report.broken === null) continue;
-    broken += 1;
-    say(`seed ${report.seed}: ${report.broken.rule}: ${report.broken.why}`);
+    if (played % 1_000 === 0 && played < seeds) logToStderr(`${played} rooms, ${failed} failed so far`);
+    if (transcript) for (const line of report.transcript) logToStderr(line);
+    if (report.violation === null) continue;
+    failed += 1;
+    logToStderr(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
   }
   await rooms.close();
   const seconds = (performance.now() - startedMs) / 1000;
   const { user, system } = process.cpuUsage(cpu);
   const cpuMs = (user + system) / 1000;
-  say(
-    `${seeds} rooms, ${broken} broken; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
+  logToStderr(
+    `${seeds} rooms, ${failed} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
       `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
   );
-  return broken === 0;
+  return failed === 0;
 }
 
 /**
  * @param {Options} options
- * @returns {Promise<boolean>} whether each was found, by a rule that says what is broken
+ * @returns {Promise<boolean>} whether each mutant was detected by one of its expected invariants
  */
 async function runMutants({ mutants: wanted, seeds, tabs, steps, workers }) {
   let missed = 0;
-  for (const mutant of mutants.filter(({ name }) => wanted === 'all' || name === wanted)) {
+  for (const mutant of roomMutants.filter(({ name }) => wanted === 'all' || name === wanted)) {
     const startedMs = performance.now();
-    const rooms = new RoomWorkers(await bundleRooms(mutant), workers);
+    const rooms = new RoomSimulationPool(await bundleRoomSimulation(mutant), workers);
     let found = null;
-    for await (const report of rooms.run({ from: 1, seeds: Math.min(seeds, mutant.seedsMax), tabs, steps })) {
-      if (report.broken === null) continue;
-      found = { seed: report.seed, ...report.broken };
+    for await (const report of rooms.run({ from: 1, seeds: Math.min(seeds, mutant.maxSeeds), tabs, steps })) {
+      if (report.violation === null) continue;
+      found = { seed: report.seed, ...report.violation };
       break;
     }
     await rooms.close();
-    const isRight = found !== null && mutant.foundBy.includes(found.rule);
+    const isRight = found !== null && mutant.foundBy.includes(found.invariant);
     if (!isRight) missed += 1;
     const how =
-      found === null ? 'NOT FOUND' : `${found.rule}, seed ${found.seed}${isRight ? '' : ', BY ANOTHER RULE'}`;
-    say(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
+      found === null
+        ? 'NOT FOUND'
+        : `${found.invariant}, seed ${found.seed}${isRight ? '' : ', BY AN UNEXPECTED INVARIANT'}`;
+    logToStderr(`${mutant.name}: ${how} (${((performance.now() - startedMs) / 1000).toFixed(1)} s)`);
   }
   return missed === 0;
 }

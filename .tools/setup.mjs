@@ -1,19 +1,26 @@
-// What a fresh clone needs before anything can run: dependencies, and for tests and benchmarks a browser.
+// Sets up a fresh clone: installs the dependencies, and a browser for tests and benchmarks.
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { pathToFileURL } from 'node:url';
-import { readRecord, root, run, runPackage, say, ToolError } from './process.mjs';
+import {
+  logToStderr,
+  readJsonIfValid,
+  repositoryRoot,
+  runPackageCommand,
+  runProgram,
+  ToolError,
+} from './process.mjs';
 
 /**
  * Throws a ToolError unless this Node version is within `engines.node` of package.json. Nothing is installed yet, so
  * this reads the range itself; it understands alternatives of the forms `^X.Y.0` and `>=X.Y.0`.
  * @param {string} [version] such as `v20.19.0`
  */
-export function requireNode(version = process.version) {
+export function requireSupportedNodeVersion(version = process.version) {
   const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
   /** @type {string} */
-  const range = readJson(path.join(root, 'package.json')).engines.node;
+  const range = readJson(path.join(repositoryRoot, 'package.json')).engines.node;
   const names = [];
   for (const [, operator, firstMajor, firstMinor] of range.matchAll(/(\^|>=)(\d+)\.(\d+)\.0/g)) {
     if (major === Number(firstMajor) && minor >= Number(firstMinor)) return;
@@ -62,13 +69,13 @@ function isRequired({ optional, os, cpu, libc }, platform) {
 }
 
 /**
- * Whether what is installed is what the lockfile asks for. npm leaves a lockfile of its own in node_modules, written
- * last, so an installation that was interrupted or is out of date shows.
+ * Returns whether the installed packages match the lockfile. npm writes its own lockfile to node_modules
+ * last, so an interrupted or outdated installation is detected.
  * @param {Lockfile} wanted package-lock.json
  * @param {Lockfile | undefined} installed node_modules/.package-lock.json
  * @param {Platform} [platform]
  */
-export function isInstalled(wanted, installed, platform = currentPlatform()) {
+export function isLockfileInstalled(wanted, installed, platform = currentPlatform()) {
   if (installed?.packages === undefined) return false;
   const has = installed.packages;
   return Object.entries(wanted.packages ?? {}).every(([where, entry]) => {
@@ -85,34 +92,34 @@ export function isInstalled(wanted, installed, platform = currentPlatform()) {
  * @param {string} folder
  * @returns {Lockfile}
  */
-export function readInstalled(folder) {
+export function readInstalledPackages(folder) {
   /** @type {Lockfile | undefined} */
-  const record = readRecord(path.join(folder, 'node_modules', '.package-lock.json'));
+  const record = readJsonIfValid(path.join(folder, 'node_modules', '.package-lock.json'));
   const present = Object.entries(record?.packages ?? {}).filter(([where]) =>
     existsSync(path.join(folder, where, 'package.json')),
   );
   return { packages: Object.fromEntries(present) };
 }
 
-/** Installs Quorate's dependencies when they are missing or not those of the lockfile. */
+/** Installs Quorate's dependencies if they are missing or do not match the lockfile. */
 export async function ensureDependencies() {
-  await installPackages(root);
+  await installPackages(repositoryRoot);
 }
 
 /**
- * Installs what a folder's package.json and lockfile ask for, unless it is there.
+ * Installs the packages in a folder's package.json and lockfile, unless they are already installed.
  * @param {string} folder
  */
 export async function installPackages(folder) {
   const lockPath = path.join(folder, 'package-lock.json');
   const hasLock = existsSync(lockPath);
-  if (hasLock && isInstalled(readJson(lockPath), readInstalled(folder))) return;
-  say('installing dependencies');
+  if (hasLock && isLockfileInstalled(readJson(lockPath), readInstalledPackages(folder))) return;
+  logToStderr('installing dependencies');
   const npmScript = process.env['npm_execpath'];
   const [command, first] = npmScript?.endsWith('.js') ? [process.execPath, [npmScript]] : ['npm', []];
   /** @param {readonly string[]} args */
   const npm = (...args) =>
-    run(
+    runProgram(
       command,
       [
         ...first,
@@ -130,19 +137,20 @@ export async function installPackages(folder) {
     );
   let code = hasLock ? await npm('ci') : 1;
   if (code !== 0) {
-    say('could not install from the lockfile, trying the versions in package.json');
+    logToStderr('could not install from the lockfile, trying the versions in package.json');
     code = await npm('install', '--no-save');
   }
   if (code !== 0) throw new ToolError('npm could not install the dependencies: see its message above');
 }
 
 /**
- * The path of a Chromium that runs, for tests and benchmarks; it is put into QUORATE_CHROMIUM for child processes.
- * Takes the first of: QUORATE_CHROMIUM, an installed one, Playwright's own (downloaded where it can be), Debian's
- * package (as root). Throws a ToolError that says what to install.
+ * Returns the path of a working Chromium and exports it as `QUORATE_CHROMIUM` for child processes. It tries,
+ * in order: `QUORATE_CHROMIUM`, an installed browser, Playwright's download, and Debian's package (as root).
+ * Throws a `ToolError` with installation advice if all fail.
  */
 export async function ensureBrowser() {
-  const found = (await findInstalled()) ?? (await findPlaywrights()) ?? (await installDebians());
+  const found =
+    (await findInstalledChromium()) ?? (await findPlaywrightChromium()) ?? (await installDebianChromium());
   if (found === undefined) {
     throw new ToolError(
       'no Chromium found: install Chromium or Google Chrome, or set QUORATE_CHROMIUM to the path of one',
@@ -153,54 +161,55 @@ export async function ensureBrowser() {
 }
 
 /**
- * The Chromium named by QUORATE_CHROMIUM, else the first on the PATH that answers to --version (some distributions
- * put a script there that only says how to install it). Throws a ToolError if the one named does not run.
+ * Returns the Chromium at `QUORATE_CHROMIUM`, or else the first one on PATH for which `--version` succeeds.
+ * Some distributions install a stub that only prints installation advice. Throws a `ToolError` if
+ * `QUORATE_CHROMIUM` is set but does not run.
  * @param {NodeJS.ProcessEnv} [env]
  */
-export async function findInstalled(env = process.env) {
+export async function findInstalledChromium(env = process.env) {
   const named = env['QUORATE_CHROMIUM'];
   if (named) {
-    if (await runs(named)) return named;
+    if (await isRunnable(named)) return named;
     throw new ToolError(`QUORATE_CHROMIUM is ${named}, which does not run`);
   }
   const folders = (env['PATH'] ?? '').split(path.delimiter).filter((folder) => folder !== '');
   for (const name of ['chromium', 'chromium-browser', 'google-chrome', 'google-chrome-stable']) {
     for (const folder of folders) {
       const candidate = path.join(folder, name);
-      if (existsSync(candidate) && (await runs(candidate))) return candidate;
+      if (existsSync(candidate) && (await isRunnable(candidate))) return candidate;
     }
   }
   return undefined;
 }
 
-async function findPlaywrights() {
-  const modulePath = path.join(root, 'node_modules', 'playwright-core', 'index.mjs');
+async function findPlaywrightChromium() {
+  const modulePath = path.join(repositoryRoot, 'node_modules', 'playwright-core', 'index.mjs');
   const { chromium } = await import(pathToFileURL(modulePath).href);
   const downloaded = chromium.executablePath();
-  if (existsSync(downloaded) && (await runs(downloaded))) return downloaded;
-  say("no Chromium installed: downloading Playwright's");
+  if (existsSync(downloaded) && (await isRunnable(downloaded))) return downloaded;
+  logToStderr("no Chromium installed: downloading Playwright's");
   const env = { PLAYWRIGHT_DOWNLOAD_CONNECTION_TIMEOUT: '10000' };
-  await runPackage('playwright', 'playwright', ['install', '--no-shell', 'chromium'], {
+  await runPackageCommand('playwright', 'playwright', ['install', '--no-shell', 'chromium'], {
     env,
     output: 'stderr',
     timeLimitMs: 180_000,
   });
-  return existsSync(downloaded) && (await runs(downloaded)) ? downloaded : undefined;
+  return existsSync(downloaded) && (await isRunnable(downloaded)) ? downloaded : undefined;
 }
 
-async function installDebians() {
+async function installDebianChromium() {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
-  say("installing Debian's chromium");
+  logToStderr("installing Debian's chromium");
   const env = { DEBIAN_FRONTEND: 'noninteractive' };
   const options = { env, output: /** @type {const} */ ('stderr'), timeLimitMs: 300_000 };
-  await run('apt-get', ['update', '-qq'], options);
-  await run('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], options);
-  return findInstalled();
+  await runProgram('apt-get', ['update', '-qq'], options);
+  await runProgram('apt-get', ['install', '-y', '-qq', '--no-install-recommends', 'chromium'], options);
+  return findInstalledChromium();
 }
 
 /** @param {string} executable */
-async function runs(executable) {
-  return (await run(executable, ['--version'], { output: 'none', timeLimitMs: 15_000 })) === 0;
+async function isRunnable(executable) {
+  return (await runProgram(executable, ['--version'], { output: 'none', timeLimitMs: 15_000 })) === 0;
 }
 
 /** @param {string} file */

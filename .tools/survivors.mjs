@@ -1,12 +1,12 @@
-// npm run survivors: a mutation tester. What can be changed in a folder's code without any of its tests noticing?
+// npm run survivors: mutation testing. Lists the changes to a folder's code that none of its tests detect.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { root, run, runTool, say, ToolError } from './process.mjs';
-import { ensureDependencies, installPackages, requireNode } from './setup.mjs';
-import { describeFiles, describeSurvivors } from './survivors/report.mjs';
+import { logToStderr, repositoryRoot, runProgram, runToolMain, ToolError } from './process.mjs';
+import { ensureDependencies, installPackages, requireSupportedNodeVersion } from './setup.mjs';
+import { formatMutationScores, formatSurvivingMutants } from './survivors/report.mjs';
 
 /** @type {Readonly<Record<string, string>>} */
 const folders = {
@@ -22,41 +22,44 @@ const folders = {
   'best-effort': 'shared/src/broadcast/best-effort',
   detector: 'shared/src/detector',
   store: 'shared/src/store',
-  host: 'shared/src/host',
+  runtime: 'shared/src/runtime',
 };
 
-const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--texts] [--workers N]
+const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--strings] [--workers N]
 
-Changes a folder's code in one place at a time (a negated condition, an emptied block, a bound moved by one)
-and runs the folder's own unit tests each time. Prints which share of these mutants they kill, file by file, and
-each survivor: where it is, what was there, what stood there instead.
+Mutation testing: changes a folder's code in one place at a time (negating a condition, emptying a block, moving a
+bound by one) and runs the folder's unit tests on each mutant. Prints the share of killed mutants per file, and the
+location, original code and replacement of each survivor.
 
   --folder   ${Object.keys(folders).join(', ')}
-  --files    only these files of it, such as leader,lease
-  --texts    change texts, too
-  --workers  processes at once; as many as there are cores by default
+  --files    mutate only these files, such as leader,lease
+  --strings  mutate string literals too
+  --workers  number of processes (default: one per core)
 
-The first run installs Stryker (.tools/survivors/package.json). Where several tests reach a line, the quickest run first.
+The first run installs Stryker (.tools/survivors/package.json). If several tests cover a line, the fastest run first.
 `;
 
-/** Files that decide nothing: what tests, simulator and screens need, and lists of names. */
-const decidesNothing =
-  /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|sayings|report-rules|rules|mirror|(forge|invariants|judged|seen|draw)[^/]*|[^/]*(-watch|-acceptance))\.ts$/;
+/**
+ * Matches files that are not mutated because they contain no protocol logic: support code for tests, the
+ * simulator and the UI, and lists of names.
+ */
+const excludedFiles =
+  /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|claims|trace-invariants|sample-options|(disk-)?mirror|(mutat|invariant|checker-)[^/]*|[^/]*-(tracker|checker|acceptance))\.ts$/;
 
-await runTool(async () => {
-  const { folder, files, texts, workers } = readArguments();
-  requireNode();
+await runToolMain(async () => {
+  const { folder, files, strings, workers } = readArguments();
+  requireSupportedNodeVersion();
   await ensureDependencies();
-  await installPackages(path.join(root, '.tools', 'survivors'));
-  const report = await tryMutants(folder, findSources(folder, files), texts, workers);
-  process.stdout.write(`${describeSurvivors(report)}\n\n${describeFiles(report)}\n`);
+  await installPackages(path.join(repositoryRoot, '.tools', 'survivors'));
+  const report = await runStryker(folder, findSources(folder, files), strings, workers);
+  process.stdout.write(`${formatSurvivingMutants(report)}\n\n${formatMutationScores(report)}\n`);
 });
 
 function readArguments() {
   const options = /** @type {const} */ ({
     folder: { type: 'string' },
     files: { type: 'string' },
-    texts: { type: 'boolean', default: false },
+    strings: { type: 'boolean', default: false },
     workers: { type: 'string', default: String(availableParallelism()) },
     help: { type: 'boolean', short: 'h' },
   });
@@ -67,10 +70,10 @@ function readArguments() {
       process.exit(0);
     }
     const folder = folders[values.folder ?? ''];
-    if (folder === undefined) throw new Error(`--folder is one of ${Object.keys(folders).join(', ')}`);
+    if (folder === undefined) throw new Error(`--folder must be one of ${Object.keys(folders).join(', ')}`);
     const workers = Number(values.workers);
-    if (!Number.isInteger(workers) || workers < 1) throw new Error('--workers is a whole number from 1');
-    return { folder, files: values.files?.split(','), texts: values.texts, workers };
+    if (!Number.isInteger(workers) || workers < 1) throw new Error('--workers must be a positive integer');
+    return { folder, files: values.files?.split(','), strings: values.strings, workers };
   } catch (error) {
     throw new ToolError(error instanceof Error ? error.message : String(error));
   }
@@ -78,47 +81,47 @@ function readArguments() {
 
 /**
  * @param {string} folder
- * @param {readonly string[] | undefined} names without their ending; all that decide something by default
+ * @param {readonly string[] | undefined} names without extension; defaults to all files with protocol logic
  */
 function findSources(folder, names) {
-  const all = readdirSync(path.join(root, folder), { recursive: true, encoding: 'utf8' }).filter(
+  const all = readdirSync(path.join(repositoryRoot, folder), { recursive: true, encoding: 'utf8' }).filter(
     (file) => file.endsWith('.ts') && !file.endsWith('.test.ts'),
   );
   const missing = names?.find((name) => !all.some((file) => path.basename(file, '.ts') === name));
   if (missing !== undefined) throw new ToolError(`${folder} has no ${missing}.ts`);
   return all
-    .filter((file) => names?.includes(path.basename(file, '.ts')) ?? !decidesNothing.test(file))
+    .filter((file) => names?.includes(path.basename(file, '.ts')) ?? !excludedFiles.test(file))
     .map((file) => `${folder}/${file}`)
     .sort();
 }
 
 /**
- * Has Stryker try every mutant of these files, in a copy of the sources, and answers with its report.
+ * Runs Stryker on these files, in a copy of the sources, and returns its report.
  * @param {string} folder
  * @param {readonly string[]} sources
- * @param {boolean} texts
+ * @param {boolean} strings
  * @param {number} workers
  * @returns {Promise<import('./survivors/report.mjs').Report>}
  */
-async function tryMutants(folder, sources, texts, workers) {
+async function runStryker(folder, sources, strings, workers) {
   const cache = path.join('.cache', 'survivors');
   const report = path.join(cache, 'report.json');
   const config = path.join(cache, 'stryker.json');
-  mkdirSync(path.join(root, cache), { recursive: true });
-  rmSync(path.join(root, report), { force: true });
+  mkdirSync(path.join(repositoryRoot, cache), { recursive: true });
+  rmSync(path.join(repositoryRoot, report), { force: true });
   const options = {
     mutate: sources,
-    mutator: { excludedMutations: texts ? [] : ['StringLiteral'] },
+    mutator: { excludedMutations: strings ? [] : ['StringLiteral'] },
     testRunner: 'folder',
-    plugins: [path.join(root, '.tools', 'survivors', 'runner.mjs')],
+    plugins: [path.join(repositoryRoot, '.tools', 'survivors', 'runner.mjs')],
     survivors: { folder },
     concurrency: workers,
-    // Only what the tests read is copied. Stryker can't read the configuration of TypeScript 7, so it is given none.
+    // Copy only what the tests need. Stryker cannot read TypeScript 7's configuration, so it gets none.
     ignorePatterns: ['/*', '!/shared', '!/.tsconfig.base.json'],
     tsconfigFile: 'none',
     symlinkNodeModules: false,
     tempDirName: path.join(cache, 'copies'),
-    // All tests once, without a change: seconds, and many minutes on a machine that does much else.
+    // The initial run without mutations takes seconds, but can take many minutes on a busy machine.
     dryRunTimeoutMinutes: 60,
     reporters: ['json', 'progress-append-only'],
     jsonReporter: { fileName: report },
@@ -126,12 +129,14 @@ async function tryMutants(folder, sources, texts, workers) {
     logLevel: 'warn',
     warnings: false,
   };
-  writeFileSync(path.join(root, config), JSON.stringify(options));
-  say(`${sources.length} files of ${folder}`);
+  writeFileSync(path.join(repositoryRoot, config), JSON.stringify(options));
+  logToStderr(`${sources.length} files of ${folder}`);
   const stryker = '.tools/survivors/node_modules/@stryker-mutator/core/bin/stryker.js';
-  const code = await run(process.execPath, [path.join(root, stryker), 'run', config], { output: 'stderr' });
-  // It ends with 0 as well where the tests take too long.
-  if (code !== 0 || !existsSync(path.join(root, report)))
-    throw new ToolError('the mutants could not be tried: see above');
-  return JSON.parse(readFileSync(path.join(root, report), 'utf8'));
+  const code = await runProgram(process.execPath, [path.join(repositoryRoot, stryker), 'run', config], {
+    output: 'stderr',
+  });
+  // Stryker also exits with 0 when the tests time out, so check that the report exists.
+  if (code !== 0 || !existsSync(path.join(repositoryRoot, report)))
+    throw new ToolError('mutation testing failed: see the output above');
+  return JSON.parse(readFileSync(path.join(repositoryRoot, report), 'utf8'));
 }

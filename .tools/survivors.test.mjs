@@ -2,9 +2,9 @@ import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import process from 'node:process';
 import { describe, expect, it } from 'vitest';
-import { root } from './process.mjs';
-import { describeFiles, describeSurvivors } from './survivors/report.mjs';
-import { api, collect, runTest } from './survivors/tests.mjs';
+import { repositoryRoot } from './process.mjs';
+import { formatMutationScores, formatSurvivingMutants } from './survivors/report.mjs';
+import { collectTests, runTest, vitestApiSubset } from './survivors/tests.mjs';
 
 const source = 'const a = 1;\nif (a < 2 &&\n  a > 0) go();\n';
 
@@ -21,7 +21,7 @@ const mutant = (status, line, column, endLine, endColumn) => ({
   replacement: 'false',
 });
 
-describe('what survived', () => {
+describe('the mutation report', () => {
   const report = {
     files: {
       'a.ts': {
@@ -38,37 +38,37 @@ describe('what survived', () => {
     },
   };
 
-  it('is told line by line: where, what was there, what stood there instead', () => {
-    expect(describeSurvivors(report).split('\n')).toEqual([
+  it('lists each surviving mutant with its location, original code and replacement', () => {
+    expect(formatSurvivingMutants(report).split('\n')).toEqual([
       'a.ts:2: a < 2 && a > 0  →  false',
       'a.ts:3: go()  →  false  (no test runs it)',
     ]);
   });
 
-  it('is counted by file and together; what was not tried does not count', () => {
-    expect(describeFiles(report).split('\n')).toEqual([
+  it('counts mutants per file and in total, excluding ignored ones', () => {
+    expect(formatMutationScores(report).split('\n')).toEqual([
       ' 50 %        2 of 4  a.ts',
       '100 %        1 of 1  b.ts',
-      ' 60 %        3 of 5  together',
+      ' 60 %        3 of 5  total',
     ]);
   });
 });
 
-describe('tests under the mutation tester', () => {
-  it('run with what comes before and after them, those of a table once for each row', async () => {
+describe('the Vitest substitute for mutation testing', () => {
+  it('runs beforeEach and afterEach hooks, and runs table tests once per row', async () => {
     /** @type {unknown[]} */
     const done = [];
-    const tests = await collect(async () => {
-      api.beforeEach(() => done.push('before'));
-      api.describe('a suite', () => {
-        api.afterEach(() => done.push('after'));
-        api.it.each([1, [2, 3]])('adds', (...row) => done.push(row));
-        api.it('fails', () => api.expect(1).toBe(2));
+    const tests = await collectTests(async () => {
+      vitestApiSubset.beforeEach(() => done.push('before'));
+      vitestApiSubset.describe('a suite', () => {
+        vitestApiSubset.afterEach(() => done.push('after'));
+        vitestApiSubset.it.each([1, [2, 3]])('adds', (...row) => done.push(row));
+        vitestApiSubset.it('fails', () => vitestApiSubset.expect(1).toBe(2));
       });
     });
     expect(tests.map(({ name }) => name)).toEqual(['a suite adds (1)', 'a suite adds (2)', 'a suite fails']);
     const [first, second, third] = tests;
-    if (!first || !second || !third) throw new Error('three tests were defined');
+    if (!first || !second || !third) throw new Error('Expected three tests.');
     await runTest(first);
     await runTest(second);
     await expect(runTest(third)).rejects.toThrow('expected 1 to be 2');
@@ -78,10 +78,10 @@ describe('tests under the mutation tester', () => {
 
 describe('npm run survivors', () => {
   it.each([
-    [['--folder', 'raff'], '--folder is one of log, raft, zab'],
-    [['--folder', 'raft', '--workers', '0'], '--workers is a whole number from 1'],
-  ])('says what is wrong with %j', (args, message) => {
-    const script = path.join(root, '.tools', 'survivors.mjs');
+    [['--folder', 'raff'], '--folder must be one of log, raft, zab'],
+    [['--folder', 'raft', '--workers', '0'], '--workers must be a positive integer'],
+  ])('rejects the arguments %j with an explanation', (args, message) => {
+    const script = path.join(repositoryRoot, '.tools', 'survivors.mjs');
     const { status, stderr } = spawnSync(process.execPath, [script, ...args], { encoding: 'utf8' });
     expect(status).toBe(1);
     expect(stderr).toContain(`error: ${message}`);

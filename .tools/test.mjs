@@ -1,12 +1,18 @@
-// npm test: everything needed to set up, then every check and test there is. The last line counts them.
+// npm test: sets up the project, runs every check and test, and prints the totals as the last line.
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { parseArgs } from 'node:util';
-import { bundleClient, compile } from './build.mjs';
-import { countCheck, countPlaywright, countVitest, sum, summary } from './counts.mjs';
-import { root, runPackage, runTool, say, ToolError } from './process.mjs';
-import { ensureBrowser, ensureDependencies, requireNode } from './setup.mjs';
+import { bundleClient, compileTypeScript } from './build.mjs';
+import {
+  formatTestCounts,
+  getCountsFromExitCode,
+  getCountsFromPlaywrightReport,
+  getCountsFromVitestReport,
+  sumTestCounts,
+} from './counts.mjs';
+import { logToStderr, repositoryRoot, runPackageCommand, runToolMain, ToolError } from './process.mjs';
+import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 /** @typedef {import('./counts.mjs').Counts} Counts */
 
@@ -18,8 +24,8 @@ Stages, in this order:
   unit    unit tests (Vitest)
   e2e     end-to-end tests in a real browser (Playwright)
 
-  --only  only these stages
-  --full  the whole matrices too: *.full.test.ts, and end-to-end tests tagged @full
+  --only  run only these stages
+  --full  also run the slow tests: *.full.test.ts, and end-to-end tests tagged @full
 `;
 
 const minute = 60_000;
@@ -29,23 +35,26 @@ const minute = 60_000;
  * @type {Readonly<Record<string, Stage>>}
  */
 const stages = {
-  types: async () => countCheck(await runPackage('typescript', 'tsc', ['-b'], { timeLimitMs: 5 * minute })),
+  types: async () =>
+    getCountsFromExitCode(await runPackageCommand('typescript', 'tsc', ['-b'], { timeLimitMs: 5 * minute })),
   lint: async () => {
     const args = ['check', '--error-on-warnings', '--max-diagnostics=50', '.'];
-    return countCheck(await runPackage('@biomejs/biome', 'biome', args, { timeLimitMs: 2 * minute }));
+    return getCountsFromExitCode(
+      await runPackageCommand('@biomejs/biome', 'biome', args, { timeLimitMs: 2 * minute }),
+    );
   },
   unit: async (full) => {
-    const report = forgetReport('unit.json');
+    const report = clearReport('unit.json');
     const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
     const args = ['run', '--config', '.vitest.config.ts', ...reporters];
-    const code = await runPackage('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 10 * minute });
-    return countVitest(readReport(report), code);
+    const code = await runPackageCommand('vitest', 'vitest', args, { timeLimitMs: full ? 0 : 10 * minute });
+    return getCountsFromVitestReport(readReport(report), code);
   },
   e2e: async (full) => {
     await ensureBrowser();
-    await compile('shared', 'signaling-server');
+    await compileTypeScript('shared', 'signaling-server');
     await bundleClient();
-    return sum([await runProject('page', 2, full), await runProject('room', 1, full)]);
+    return sumTestCounts([await runProject('page', 2, full), await runProject('room', 1, full)]);
   },
 };
 
@@ -55,28 +64,28 @@ const stages = {
  * @param {boolean} full
  */
 async function runProject(project, workers, full) {
-  const report = forgetReport(`e2e-${project}.json`);
+  const report = clearReport(`e2e-${project}.json`);
   const args = ['test', `--project=${project}`, `--workers=${workers}`, '--reporter=list,json'];
-  // The configuration ends a run that takes too long, with a report; this limit is for one that hangs.
+  // Playwright's own timeout ends a slow run with a report. This limit only catches a hung process.
   const options = { timeLimitMs: full ? 0 : 20 * minute, env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report } };
-  const code = await runPackage('@playwright/test', 'playwright', args, options);
-  return countPlaywright(readReport(report), code);
+  const code = await runPackageCommand('@playwright/test', 'playwright', args, options);
+  return getCountsFromPlaywrightReport(readReport(report), code);
 }
 
-await runTool(async () => {
+await runToolMain(async () => {
   const { only, full, help: wantsHelp } = readArguments();
   if (wantsHelp) {
     process.stdout.write(help);
     return;
   }
   const counts = await runStages(only, full);
-  const total = sum(counts);
-  process.stdout.write(`${summary(total)}\n`);
+  const total = sumTestCounts(counts);
+  process.stdout.write(`${formatTestCounts(total)}\n`);
   process.exitCode = total.failed === 0 ? 0 : 1;
 });
 
 /**
- * Runs the stages in order; after type errors the rest would only repeat them.
+ * Runs the stages in order. Stops after type errors, which the later stages would only repeat.
  * @param {readonly string[]} names
  * @param {boolean} full
  */
@@ -84,7 +93,7 @@ async function runStages(names, full) {
   /** @type {Counts[]} */
   const counts = [];
   try {
-    requireNode();
+    requireSupportedNodeVersion();
     await ensureDependencies();
     if (names.includes('e2e')) await ensureBrowser();
   } catch (error) {
@@ -94,10 +103,12 @@ async function runStages(names, full) {
   for (const name of names) {
     const stage = stages[name];
     if (stage === undefined) continue;
-    say(`\n--- ${name}`);
+    logToStderr(`\n--- ${name}`);
     const startedAt = performance.now();
     const counted = await stage(full).catch(fail);
-    say(`--- ${name}: ${summary(counted)} (${Math.round((performance.now() - startedAt) / 1000)} s)`);
+    logToStderr(
+      `--- ${name}: ${formatTestCounts(counted)} (${Math.round((performance.now() - startedAt) / 1000)} s)`,
+    );
     counts.push(counted);
     if (name === 'types' && counted.failed > 0) break;
   }
@@ -109,7 +120,7 @@ async function runStages(names, full) {
  * @returns {Counts}
  */
 function fail(error) {
-  say(
+  logToStderr(
     error instanceof ToolError
       ? `error: ${error.message}`
       : String(error instanceof Error ? error.stack : error),
@@ -126,7 +137,7 @@ function readArguments() {
     const only = values.only?.split(',') ?? names;
     const unknown = only.find((name) => !names.includes(name));
     if (unknown !== undefined)
-      throw new Error(`there is no stage "${unknown}"; there are ${names.join(', ')}`);
+      throw new Error(`unknown stage "${unknown}"; expected one of ${names.join(', ')}`);
     return {
       only: names.filter((name) => only.includes(name)),
       full: values.full === true,
@@ -138,11 +149,12 @@ function readArguments() {
 }
 
 /**
- * Removes what an earlier run reported, so that its counts can't be taken for this one's.
+ * Deletes the report of an earlier run, so that it cannot be mistaken for this run's. Returns the report's
+ * path.
  * @param {string} name
  */
-function forgetReport(name) {
-  const report = path.join(root, '.cache', name);
+function clearReport(name) {
+  const report = path.join(repositoryRoot, '.cache', name);
   mkdirSync(path.dirname(report), { recursive: true });
   rmSync(report, { force: true });
   return report;
@@ -150,14 +162,14 @@ function forgetReport(name) {
 
 /**
  * @param {string} report
- * @returns {unknown} undefined when there is none, or only part of one
+ * @returns {unknown} undefined if the report is missing or truncated
  */
 function readReport(report) {
   if (!existsSync(report)) return undefined;
   try {
     return JSON.parse(readFileSync(report, 'utf8'));
   } catch (error) {
-    say(`unreadable report ${report}: ${error instanceof Error ? error.message : error}`);
+    logToStderr(`unreadable report ${report}: ${error instanceof Error ? error.message : error}`);
     return undefined;
   }
 }

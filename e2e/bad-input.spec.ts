@@ -2,13 +2,23 @@ import { createHash } from 'node:crypto';
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
-import { recordChannels } from './support/hostile.js';
-import { quiet, test } from './support/live.js';
+import { recordDataChannels } from './support/hostile.js';
+import { reducedMotionOptions, test } from './support/live.js';
 import { startServer } from './support/server.js';
-import { agreed, entered, host, leaderOf, meshed, nth, openRoom, startRaft, Tab } from './support/tabs.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  openRoom,
+  startRaft,
+  Tab,
+  waitForFullMesh,
+  waitForJoin,
+  waitForLeader,
+  waitForStoresToAgree,
+} from './support/tabs.js';
 
-test.describe('a page that is in no room', () => {
-  test('says so to whatever is asked', async ({ page, server }) => {
+test.describe('a page that has not joined a room', () => {
+  test('rejects API calls with a `not-in-room` error', async ({ page, server }) => {
     await page.goto(server.url);
     const tab = new Tab(page);
     for (const call of [
@@ -17,15 +27,12 @@ test.describe('a page that is in no room', () => {
       "submit({ op: 'get', path: '/a' })",
       "start({ protocol: 'raft' })",
     ])
-      expect(await tab.codeOf(`quorate.${call}`), call).toBe('not-in-room');
+      expect(await tab.errorCodeOf(`quorate.${call}`), call).toBe('not-in-room');
     expect(await tab.status()).toMatchObject({ protocol: null, running: false });
     expect(await page.evaluate(() => window.quorate.history())).toEqual([]);
   });
 
-  test('is told why it can’t enter a room that there is not, or under a name that is none', async ({
-    page,
-    server,
-  }) => {
+  test('shows an error for an unknown room code or an invalid name', async ({ page, server }) => {
     for (const [search, message] of [
       ['room=maple-otter-42&name=ada', 'There is no room with this code.'],
       ['room=nonsense&name=ada', 'There is no room with this code.'],
@@ -36,17 +43,17 @@ test.describe('a page that is in no room', () => {
     ] as const) {
       await page.goto(`${server.url}/?${search}`);
       await expect(page.getByRole('alert'), search).toContainText(message);
-      expect(await new Tab(page).codeOf('quorate.room()')).toBe('not-in-room');
-      await page.getByRole('link', { name: 'To the front page' }).click();
+      expect(await new Tab(page).errorCodeOf('quorate.room()')).toBe('not-in-room');
+      await page.getByRole('link', { name: 'Home page' }).click();
       await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
     }
   });
 
-  test('can’t join under an empty or an overlong name, and those in the room notice nothing', async ({
+  test('cannot join with an empty or overlong name, and does not appear in the room', async ({
     context,
     server,
   }) => {
-    const first = host(await openRoom(context, server.url, ['ada']));
+    const first = getHostTab(await openRoom(context, server.url, ['ada']));
     const page = await context.newPage();
     for (const name of ['', 'x'.repeat(33)]) {
       await page.goto(`${server.url}/?${new URLSearchParams({ room: await first.code(), name })}`);
@@ -55,23 +62,23 @@ test.describe('a page that is in no room', () => {
     }
   });
 
-  test('can’t enter a full room @full', async ({ page }) => {
-    const membersMax = 3;
-    const server = await startServer(0, '--members', String(membersMax));
+  test('cannot join a full room @full', async ({ page }) => {
+    const maxMembers = 3;
+    const server = await startServer(0, '--members', String(maxMembers));
     const members: Socket[] = [];
     try {
       let code = '';
-      for (let i = 0; i < membersMax; i += 1) {
+      for (let i = 0; i < maxMembers; i += 1) {
         const socket = io(server.url, {
           transports: ['websocket'],
           forceNew: true,
           auth: { version: signalingVersion },
         });
         members.push(socket);
-        const seat = { name: `m${i}`, nodeId: nodeIdLike(i) };
+        const membership = { name: `m${i}`, nodeId: nodeIdLike(i) };
         const answer: { readonly ok: boolean; readonly code?: string } = await (i === 0
-          ? socket.emitWithAck('open', seat)
-          : socket.emitWithAck('join', { ...seat, code }));
+          ? socket.emitWithAck('open', membership)
+          : socket.emitWithAck('join', { ...membership, code }));
         expect(answer).toMatchObject({ ok: true });
         code = answer.code ?? code;
       }
@@ -79,7 +86,7 @@ test.describe('a page that is in no room', () => {
       await expect(page.getByRole('alert')).toContainText('The room is full.');
       members.pop()?.disconnect();
       await page.reload();
-      expect(await (await entered(page)).code()).toBe(code);
+      expect(await (await waitForJoin(page)).code()).toBe(code);
     } finally {
       for (const socket of members) socket.disconnect();
       await server.stop();
@@ -87,32 +94,32 @@ test.describe('a page that is in no room', () => {
   });
 });
 
-/** Of a node id's shape. */
+/** Returns a deterministic string in the format of a node ID. */
 function nodeIdLike(i: number): string {
   const letters = 'abcdefghijklmnopqrstuvwxyz234567';
   const hash = createHash('sha256').update(`member ${i}`).digest();
   return Array.from({ length: 26 }, (_, at) => letters[(hash[at] ?? 0) % 32]).join('');
 }
 
-test.describe('in a room', () => {
+test.describe('invalid input in a room', () => {
   let context: BrowserContext;
   let tabs: Tab[];
-  /** What the guest's page has of the channels to the others: set before its scripts run. */
+  /** The guest's page. An init script records its data channels to the other tabs. */
   let guest: Page;
 
-  // One room serves them all: what is refused must change nothing.
+  // All tests share one room, because a rejected call must not change anything.
   test.beforeAll(async ({ browser, server }) => {
-    context = await browser.newContext(quiet);
+    context = await browser.newContext(reducedMotionOptions);
     tabs = await openRoom(context, server.url, ['ada', 'jun']);
     guest = await context.newPage();
-    await guest.addInitScript(recordChannels);
-    await guest.goto(`${server.url}/?room=${await host(tabs).code()}&name=eve`);
-    tabs.push(await entered(guest));
-    await meshed(tabs);
+    await guest.addInitScript(recordDataChannels);
+    await guest.goto(`${server.url}/?room=${await getHostTab(tabs).code()}&name=eve`);
+    tabs.push(await waitForJoin(guest));
+    await waitForFullMesh(tabs);
   });
   test.afterAll(() => context.close());
 
-  test('where nothing runs, what needs a run says so', async () => {
+  test('API calls that need a running protocol fail with a `not-running` error when none is running', async () => {
     for (const call of [
       "submit({ op: 'get', path: '/a' })",
       'stop()',
@@ -121,11 +128,11 @@ test.describe('in a room', () => {
       "faults.set([{ kind: 'cut', from: '*', to: '*' }])",
       'faults.clear()',
     ])
-      expect(await host(tabs).codeOf(`quorate.${call}`), call).toBe('not-running');
+      expect(await getHostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe('not-running');
   });
 
-  test('what can’t be started is refused with the reason', async () => {
-    const first = host(tabs);
+  test('start() rejects invalid arguments with a specific error code', async () => {
+    const first = getHostTab(tabs);
     const [a, b] = await Promise.all(tabs.map((tab) => tab.id()));
     const cases = [
       [`{ protocol: 'nope' }`, 'unknown-protocol'],
@@ -143,27 +150,27 @@ test.describe('in a room', () => {
       [`{ protocol: 'raft', options: 7 }`, 'bad-options'],
     ] as const;
     for (const [options, code] of cases)
-      expect(await first.codeOf(`quorate.start(${options})`), options).toBe(code);
+      expect(await first.errorCodeOf(`quorate.start(${options})`), options).toBe(code);
     expect((await first.status()).run).toBeNull();
   });
 
-  test.describe('with a run', () => {
+  test.describe('during a run', () => {
     test.beforeAll(async () => {
       await startRaft(tabs);
-      await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 'kept' });
+      await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 'kept' });
     });
-    // Whatever was refused, everything else goes on as it was.
+    // After each rejected input, the cluster must still work and hold the same data.
     test.afterEach(async () => {
-      expect(await nth(tabs, 1).submit({ op: 'get', path: '/a' })).toMatchObject({
+      expect(await getItemOrThrow(tabs, 1).submit({ op: 'get', path: '/a' })).toMatchObject({
         value: 'kept',
         version: 1,
       });
-      await leaderOf(tabs);
-      await agreed(tabs);
+      await waitForLeader(tabs);
+      await waitForStoresToAgree(tabs);
     });
 
-    test('no command that is none is taken', async () => {
-      const before = await host(tabs).page.evaluate(() => window.quorate.history().length);
+    test('submit() rejects malformed commands without adding them to the history', async () => {
+      const before = await getHostTab(tabs).page.evaluate(() => window.quorate.history().length);
       for (const command of [
         'undefined',
         'null',
@@ -189,19 +196,19 @@ test.describe('in a room', () => {
         `{ op: 'cas', path: '/a', to: 1 }`,
         `{ op: 'delete', path: '/a', ifVersion: 0.5 }`,
       ])
-        expect(await host(tabs).codeOf(`quorate.submit(${command})`), command).toBe('bad-command');
-      expect(await host(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
+        expect(await getHostTab(tabs).errorCodeOf(`quorate.submit(${command})`), command).toBe('bad-command');
+      expect(await getHostTab(tabs).page.evaluate(() => window.quorate.history().length)).toBe(before);
     });
 
-    test('no fault, pace, node or second run that is none is taken', async () => {
+    test('the API rejects each invalid request with a specific error code', async () => {
       const cases = [
         [`start({ protocol: 'raft' })`, 'already-running'],
         [`faults.set('cut')`, 'bad-fault'],
         [`faults.set([{ kind: 'melt', from: '*', to: '*' }])`, 'bad-fault'],
         [`faults.set([{ kind: 'cut', from: '*', to: '*' }, { kind: 'cut' }])`, 'bad-fault'],
         [`faults.set(Array.from({ length: 129 }, () => ({ kind: 'cut', from: 'a', to: 'b' })))`, 'bad-fault'],
-        [`lies.add('a', 'boasting')`, 'bad-fault'],
-        [`lies.remove('a')`, 'unknown-node'],
+        [`byzantine.add('a', 'boasting')`, 'bad-fault'],
+        [`byzantine.remove('a')`, 'unknown-node'],
         [`faults.add({ kind: 'drop', from: '*', to: '*', rate: 2 })`, 'bad-fault'],
         [`faults.add({ kind: 'delay', from: '*', to: '*', ms: -1 })`, 'bad-fault'],
         [`faults.remove('nope')`, 'bad-fault'],
@@ -217,21 +224,22 @@ test.describe('in a room', () => {
         [`submitAt('nobody', { op: 'get', path: '/a' })`, 'unknown-node'],
         [`submitAt('nobody', { op: 'look' })`, 'bad-command'],
       ] as const;
-      for (const [call, code] of cases) expect(await host(tabs).codeOf(`quorate.${call}`), call).toBe(code);
-      expect(await host(tabs).status()).toMatchObject({ pace: 1, paused: false });
+      for (const [call, code] of cases)
+        expect(await getHostTab(tabs).errorCodeOf(`quorate.${call}`), call).toBe(code);
+      expect(await getHostTab(tabs).status()).toMatchObject({ pace: 1, paused: false });
     });
 
-    test('who is not the host drives nothing but its own node', async () => {
-      const other = await nth(tabs, 1).id();
+    test("a guest cannot control the run or other tabs' nodes", async () => {
+      const other = await getItemOrThrow(tabs, 1).id();
       for (const call of [
         `start({ protocol: 'raft' })`,
         'stop()',
         'pause()',
         'resume()',
-        'calm()',
+        'clearFaults()',
         'pace.set(0.5)',
         `faults.set([{ kind: 'cut', from: '*', to: '*' }])`,
-        `lies.add('${other}', 'silent')`,
+        `byzantine.add('${other}', 'silent')`,
         `faults.add({ kind: 'cut', from: '*', to: '*' })`,
         `faults.remove('x')`,
         'faults.clear()',
@@ -239,14 +247,14 @@ test.describe('in a room', () => {
         `restart('${other}')`,
         `submitAt('${other}', { op: 'get', path: '/a' })`,
       ])
-        expect(await nth(tabs, 2).codeOf(`quorate.${call}`), call).toBe('not-host');
-      expect(await host(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
+        expect(await getItemOrThrow(tabs, 2).errorCodeOf(`quorate.${call}`), call).toBe('not-host');
+      expect(await getHostTab(tabs).status()).toMatchObject({ running: true, pace: 1, paused: false });
     });
 
-    test('a tab that sends garbage over its links is warned of, and harms nobody', async () => {
-      const id = await nth(tabs, 2).id();
-      const { reign } = await host(tabs).status();
-      const warned = host(tabs).page.waitForEvent('console', {
+    test('malformed data sent by one tab makes the receiver log a warning and does not disrupt the cluster', async () => {
+      const id = await getItemOrThrow(tabs, 2).id();
+      const { epoch } = await getHostTab(tabs).status();
+      const warned = getHostTab(tabs).page.waitForEvent('console', {
         predicate: (message) => message.type() === 'warning' && message.text().includes(id),
       });
       const sent = await guest.evaluate(() => {
@@ -268,7 +276,7 @@ test.describe('in a room', () => {
       for (const tab of tabs.slice(0, 2)) {
         expect(await tab.submit({ op: 'put', path: '/garbage', value: 1 })).toMatchObject({ ok: true });
       }
-      expect((await host(tabs).status()).reign).toBeGreaterThanOrEqual(reign);
+      expect((await getHostTab(tabs).status()).epoch).toBeGreaterThanOrEqual(epoch);
     });
   });
 });

@@ -1,11 +1,14 @@
 import { expect, type Page } from '@playwright/test';
-import { quiet, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { entered, host, nth, openRoom, openTab } from './support/tabs.js';
+import { openPanel } from './support/cluster-view.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from './support/tabs.js';
 
 const phone = { width: 390, height: 844 };
 
-/** Checks that the evidence dialog shows the two conflicting statements side by side, one line each, within the window. */
+/**
+ * Checks the layout of the dialog that shows evidence of equivocation. The two conflicting messages must
+ * appear side by side, one line each, within the window.
+ */
 async function expectReadableEvidence(page: Page): Promise<void> {
   const dialog = page.getByRole('dialog');
   await expect(dialog).toContainText(/signed two conflicting (PRE-)?PREPAREs/);
@@ -18,18 +21,23 @@ async function expectReadableEvidence(page: Page): Promise<void> {
   }
 }
 
-test('two students who collude on their phones violate agreement, and the projector keeps showing it @full', async ({
+test('the projector view shows an agreement violation when two students make their Byzantine nodes collude @full', async ({
   browser,
   server,
 }) => {
   test.setTimeout(240_000);
-  const context = await browser.newContext(quiet);
+  const context = await browser.newContext(reducedMotionOptions);
   const tabs = await openRoom(context, server.url, ['Prof', 'Ana', 'Ben', 'Cho']);
-  const [laptop, ana, ben, cho] = [host(tabs).page, nth(tabs, 1).page, nth(tabs, 2).page, nth(tabs, 3).page];
+  const [laptop, ana, ben, cho] = [
+    getHostTab(tabs).page,
+    getItemOrThrow(tabs, 1).page,
+    getItemOrThrow(tabs, 2).page,
+    getItemOrThrow(tabs, 3).page,
+  ];
   for (const page of [ana, ben, cho]) await page.setViewportSize(phone);
   const { page: projector } = await openTab(
     context,
-    `${server.url}/?room=${await host(tabs).code()}&watch=1`,
+    `${server.url}/?room=${await getHostTab(tabs).code()}&watch=1`,
   );
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   // Ana is the primary of view 0. The long timeout keeps a busy machine from deposing her.
@@ -39,26 +47,26 @@ test('two students who collude on their phones violate agreement, and the projec
   await laptop.evaluate(() => window.quorate.pace.set(1));
 
   for (const page of [ben, ana]) {
-    await page.getByRole('button', { name: 'Lie…' }).click();
-    await page.getByText(/more ways$/).click();
-    await page.getByRole('checkbox', { name: /^Conspires/ }).check();
-    await expect(page.getByText(/^It lies now/)).toBeVisible();
+    await page.getByRole('button', { name: 'Become Byzantine…' }).click();
+    await page.getByText(/more behaviours$/).click();
+    await page.getByRole('checkbox', { name: /^Collude/ }).check();
+    await expect(page.getByText(/^This node is Byzantine/)).toBeVisible();
   }
   for (const page of [laptop, cho, projector])
-    expect(await page.evaluate(() => window.quorate.room().liars)).toEqual([]);
+    expect(await page.evaluate(() => window.quorate.room().byzantineNodes)).toEqual([]);
 
   const expectViolation = async (page: Page): Promise<void> => {
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Agreement violated.');
-    await expect(page.locator('.headline-words')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
-    await expect(page.locator('.disc.lying')).toHaveCount(2);
+    await expect(page.locator('.headline-text')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
+    await expect(page.locator('.disc.byzantine')).toHaveCount(2);
   };
   await cho.getByRole('button', { name: 'pizza', exact: true }).click();
   await expectViolation(projector);
   await expectViolation(laptop);
   await ana.getByRole('button', { name: 'kimbap', exact: true }).click();
-  await expect(ana.getByText('Your kimbap is decided.')).toBeVisible();
+  await expect(ana.getByText('Your kimbap is committed.')).toBeVisible();
   await projector.reload();
-  await entered(projector);
+  await waitForJoin(projector);
   await expectViolation(projector);
 
   await openPanel(laptop, 'Safety');

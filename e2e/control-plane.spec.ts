@@ -1,270 +1,292 @@
 import { expect, type Page } from '@playwright/test';
-import { signerOf } from '../client/src/live/signatures.js';
-import { createVisitor } from '../client/src/node/index.js';
-import { createDocument, type RoomDocument } from '../client/src/room/document/document.js';
-import { foundRoom, type SignedDocument, type Signer } from '../client/src/room/document/signed.js';
+import { createSigner } from '../client/src/live/signatures.js';
+import { createObserverIdentity } from '../client/src/node/index.js';
+import { createRoomDocument, type RoomDocument } from '../client/src/room/document/document.js';
+import {
+  type SignedDocument,
+  type Signer,
+  signFirstDocumentVersion,
+} from '../client/src/room/document/signed.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
-import { host, leaderOf, meshed, nth, openRoom, openTab, startRaft, type Tab } from './support/tabs.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  openRoom,
+  openTab,
+  startRaft,
+  type Tab,
+  waitForFullMesh,
+  waitForLeader,
+} from './support/tabs.js';
 
-/** Runs an expression of `window.quorate` at a tab. */
-async function does(tab: Tab, expression: string): Promise<void> {
-  expect(await tab.codeOf(`quorate.${expression}`), expression).toBe('ok');
+/** Evaluates an expression on `window.quorate` in a tab and asserts that it succeeds. */
+async function expectCallSucceeds(tab: Tab, expression: string): Promise<void> {
+  expect(await tab.errorCodeOf(`quorate.${expression}`), expression).toBe('ok');
 }
 
-/** The link that the lobby shows and the QR code holds. */
-async function linkOf(tab: Tab, origin: string): Promise<string> {
+/** Returns the invite link that the lobby shows and the QR code encodes. */
+async function inviteLink(tab: Tab, origin: string): Promise<string> {
   const { code, hostKey } = await tab.room();
   return `${origin}/?room=${code}&key=${hostKey}`;
 }
 
-async function refusedAt(tab: Tab): Promise<string[]> {
-  return (await tab.room()).refused.map(({ kind }) => kind);
+async function rejectionKinds(tab: Tab): Promise<string[]> {
+  return (await tab.room()).rejectedUpdates.map(({ kind }) => kind);
 }
 
 test.describe('the host', () => {
-  test('may close its tab: a co-host drives the room, and reopened it is host again @full', async ({
+  test('can close its tab while a co-host controls the room, and is host again after reopening it @full', async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun', 'mia']);
-    const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+    const [ada, jun, mia] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
     const address = ada.page.url();
     await startRaft(tabs);
-    expect(await jun.codeOf('quorate.pause()')).toBe('not-host');
+    expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
     await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
-    await ada.page.getByRole('button', { name: 'More for jun' }).click();
+    await ada.page.getByRole('button', { name: 'Actions for jun' }).click();
     await ada.page.getByRole('button', { name: 'Make co-host' }).click();
     await expect.poll(async () => (await jun.room()).coHost).toBe(true);
     const adaId = await ada.id();
     await ada.close();
-    await expect.poll(async () => (await jun.seen(adaId))?.presence).toBe('crashed');
-    await does(jun, 'pause()');
-    await does(jun, 'pace.set(1 / 2)');
-    await does(jun, 'resume()');
-    await does(jun, `permit('nothing')`);
+    await expect.poll(async () => (await jun.tabInfo(adaId))?.presence).toBe('crashed');
+    await expectCallSucceeds(jun, 'pause()');
+    await expectCallSucceeds(jun, 'pace.set(1 / 2)');
+    await expectCallSucceeds(jun, 'resume()');
+    await expectCallSucceeds(jun, `setStudentPermissions('nothing')`);
     await expect.poll(async () => mia.status()).toMatchObject({ pace: 0.5, paused: false });
-    await expect.poll(async () => (await mia.room()).students).toBe('nothing');
+    await expect.poll(async () => (await mia.room()).studentPermissions).toBe('nothing');
     for (const call of [`members.appoint('${await mia.id()}')`, 'endRoom()'])
-      expect(await jun.codeOf(`quorate.${call}`), call).toBe('not-host');
+      expect(await jun.errorCodeOf(`quorate.${call}`), call).toBe('not-host');
 
     const again = await openTab(context, address);
-    await meshed([again, jun, mia]);
+    await waitForFullMesh([again, jun, mia]);
     expect(await again.id()).toBe(adaId);
-    await expect.poll(async () => (await again.room()).students).toBe('nothing');
-    expect(await again.room()).toMatchObject({ host: true, trust: 'own', refused: [] });
+    await expect.poll(async () => (await again.room()).studentPermissions).toBe('nothing');
+    expect(await again.room()).toMatchObject({ host: true, trust: 'own', rejectedUpdates: [] });
     expect(await again.status()).toMatchObject({ pace: 0.5 });
-    await does(again, `members.dismiss('${await jun.id()}')`);
+    await expectCallSucceeds(again, `members.dismiss('${await jun.id()}')`);
     await expect.poll(async () => (await jun.room()).coHost).toBe(false);
-    expect(await jun.codeOf('quorate.pause()')).toBe('not-host');
-    await leaderOf([again, jun, mia]);
+    expect(await jun.errorCodeOf('quorate.pause()')).toBe('not-host');
+    await waitForLeader([again, jun, mia]);
     expect(await mia.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
   });
 });
 
-test('students may do what the host lets them, on their screen and at the tab that decides @full', async ({
+test('student permissions are enforced both in the UI and by the tab that receives a remote command @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const ada = host(tabs);
+  const ada = getHostTab(tabs);
   const eve = await HostileTab.open(context, `${server.url}/?room=${await ada.code()}&name=eve`);
-  await meshed([...tabs, eve.tab]);
+  await waitForFullMesh([...tabs, eve.tab]);
   await startRaft([...tabs, eve.tab]);
   const adaId = await ada.id();
 
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
-  await ada.page.getByRole('radio', { name: 'touch no node' }).click();
-  await expect.poll(async () => (await eve.tab.room()).students).toBe('nothing');
-  expect(await eve.tab.codeOf('quorate.crash()')).toBe('not-allowed');
+  await ada.page.getByRole('radio', { name: 'only submit commands' }).click();
+  await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
+  expect(await eve.tab.errorCodeOf('quorate.crash()')).toBe('not-allowed');
   await eve.page.getByRole('button', { name: 'My node' }).click();
   await expect(eve.page.getByRole('button', { name: 'Crash' })).toHaveAttribute('aria-disabled', 'true');
-  await expect(eve.page.getByText('The host lets nobody crash their node now.').first()).toBeVisible();
-  // Past its own screen: whoever is asked checks, too.
-  const permit = { type: 'change', change: { kind: 'permit', students: 'everything' } };
-  await eve.sendSystem({ type: 'order', id: 1, order: permit });
-  await eve.sendSystem({ type: 'order', id: 2, order: { type: 'node', action: 'crash' } });
-  // What is refused for its form alone shows that all before it was looked at.
-  await eve.sendSystem({ type: 'order', id: 3, order: { type: 'node', action: 'melt' } });
-  await expect.poll(() => eve.said.filter((line) => line.includes('(system, malformed)'))).not.toEqual([]);
-  expect(await nth(tabs, 1).codeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
-  expect((await ada.room()).students).toBe('nothing');
-  for (const { lab } of (await eve.tab.room()).tabs) expect(lab).toBe('running');
+  await expect(
+    eve.page.getByText('The host does not allow students to crash their nodes.').first(),
+  ).toBeVisible();
+  // Bypass the sender's own check: the receiving tab must check the permission too.
+  const permit = { type: 'change', change: { kind: 'setStudentPermissions', permissions: 'everything' } };
+  await eve.sendControlMessage({ type: 'command', id: 1, command: permit });
+  await eve.sendControlMessage({ type: 'command', id: 2, command: { type: 'node', action: 'crash' } });
+  // The warning about this malformed command proves that the earlier ones have been processed.
+  await eve.sendControlMessage({ type: 'command', id: 3, command: { type: 'node', action: 'melt' } });
+  await expect
+    .poll(() => eve.consoleLines.filter((line) => line.includes('(control, malformed)')))
+    .not.toEqual([]);
+  expect(await getItemOrThrow(tabs, 1).errorCodeOf(`quorate.crash('${adaId}')`)).toBe('not-host');
+  expect((await ada.room()).studentPermissions).toBe('nothing');
+  for (const { nodeState } of (await eve.tab.room()).tabs) expect(nodeState).toBe('running');
 
   await ada.page.getByRole('radio', { name: 'crash their own node' }).click();
-  await expect.poll(async () => (await eve.tab.room()).students).toBe('own-node');
-  await does(eve.tab, 'crash()');
-  await does(eve.tab, 'restart()');
-  expect(await eve.tab.codeOf('quorate.pause()')).toBe('not-host');
+  await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('own-node');
+  await expectCallSucceeds(eve.tab, 'crash()');
+  await expectCallSucceeds(eve.tab, 'restart()');
+  expect(await eve.tab.errorCodeOf('quorate.pause()')).toBe('not-host');
 
   await ada.page.getByRole('radio', { name: 'do everything' }).click();
-  await expect.poll(async () => (await eve.tab.room()).mayDrive).toBe(true);
-  await does(eve.tab, 'pause()');
+  await expect.poll(async () => (await eve.tab.room()).canControl).toBe(true);
+  await expectCallSucceeds(eve.tab, 'pause()');
   await expect.poll(async () => (await ada.status()).paused).toBe(true);
-  await does(eve.tab, 'resume()');
-  await does(eve.tab, `crash('${adaId}')`);
-  await expect.poll(async () => (await ada.seen(adaId))?.lab).toBe('crashed');
-  await does(eve.tab, 'calm()');
-  await does(eve.tab, 'stop()');
+  await expectCallSucceeds(eve.tab, 'resume()');
+  await expectCallSucceeds(eve.tab, `crash('${adaId}')`);
+  await expect.poll(async () => (await ada.tabInfo(adaId))?.nodeState).toBe('crashed');
+  await expectCallSucceeds(eve.tab, 'clearFaults()');
+  await expectCallSucceeds(eve.tab, 'stop()');
   expect((await eve.tab.status()).run).toBeNull();
-  await does(eve.tab, `start({ protocol: 'raft' })`);
-  for (const call of [`members.remove('${adaId}')`, `permit('nothing')`, 'endRoom()'])
-    expect(await eve.tab.codeOf(`quorate.${call}`), call).toBe('not-host');
-  expect(await ada.room()).toMatchObject({ students: 'everything', refused: [] });
+  await expectCallSucceeds(eve.tab, `start({ protocol: 'raft' })`);
+  for (const call of [`members.remove('${adaId}')`, `setStudentPermissions('nothing')`, 'endRoom()'])
+    expect(await eve.tab.errorCodeOf(`quorate.${call}`), call).toBe('not-host');
+  expect(await ada.room()).toMatchObject({ studentPermissions: 'everything', rejectedUpdates: [] });
 });
 
-test('a forged, a foreign and a replayed room document are refused, shown, and told to their sender @full', async ({
+test('a tab rejects room settings that are forged, replayed or signed by another host @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-  const [ada, jun] = [host(tabs), nth(tabs, 1)];
+  const [ada, jun] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
   const code = await ada.code();
-  const eve = await HostileTab.open(context, `${await linkOf(ada, server.url)}&name=eve`);
-  await meshed([...tabs, eve.tab]);
-  const first = await keptDocument(eve);
-  await does(ada, `permit('nothing')`);
-  await expect.poll(async () => (await eve.tab.room()).students).toBe('nothing');
-  const current = await keptDocument(eve);
+  const eve = await HostileTab.open(context, `${await inviteLink(ada, server.url)}&name=eve`);
+  await waitForFullMesh([...tabs, eve.tab]);
+  const first = await readStoredDocument(eve);
+  await expectCallSucceeds(ada, `setStudentPermissions('nothing')`);
+  await expect.poll(async () => (await eve.tab.room()).studentPermissions).toBe('nothing');
+  const current = await readStoredDocument(eve);
   const { version } = await ada.room();
 
-  // Eve ends the room in the host's name, as well as she can.
+  // Eve tries to end the room by impersonating the host.
   const own = await signer();
-  const ended = { ...createDocument(code, own.node, Date.now()), version: version + 1, ended: true };
-  const foreign = await founded(own, ended);
+  const ended = { ...createRoomDocument(code, own.node, Date.now()), version: version + 1, ended: true };
+  const foreign = await signNewRoom(own, ended);
   const forged = { ...foreign, charter: current.charter, charterSignature: current.charterSignature };
-  await eve.sendSystem({ type: 'document', document: forged });
-  await expect.poll(() => refusedAt(ada)).toEqual(['forged']);
-  await eve.sendSystem({ type: 'document', document: foreign });
-  await expect.poll(() => refusedAt(ada)).toEqual(['forged', 'other-host']);
-  // Once no copy of it can be under way any more, it is replayed.
+  await eve.sendControlMessage({ type: 'document', document: forged });
+  await expect.poll(() => rejectionKinds(ada)).toEqual(['forged']);
+  await eve.sendControlMessage({ type: 'document', document: foreign });
+  await expect.poll(() => rejectionKinds(ada)).toEqual(['forged', 'other-host']);
+  // An old version only counts as a replay once no copy of it can still be in flight, so retry until then.
   await expect(async () => {
-    await eve.sendSystem({ type: 'document', document: first });
-    for (const tab of tabs) expect(await refusedAt(tab)).toEqual(['forged', 'other-host', 'older']);
+    await eve.sendControlMessage({ type: 'document', document: first });
+    for (const tab of tabs) expect(await rejectionKinds(tab)).toEqual(['forged', 'other-host', 'older']);
   }).toPass();
 
   for (const kind of ['forged', 'other-host', 'older'])
-    await expect.poll(() => eve.said.filter((line) => line.includes(`(document, ${kind})`))).not.toEqual([]);
-  for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, students: 'nothing' });
-  await jun.page.getByRole('button', { name: /^\d+ refused$/ }).click();
-  await expect(jun.page.getByText('eve sent a forged change of the room.')).toBeVisible();
-  await expect(jun.page.getByText('eve sent an older state of the room again.')).toBeVisible();
+    await expect
+      .poll(() => eve.consoleLines.filter((line) => line.includes(`(document, ${kind})`)))
+      .not.toEqual([]);
+  for (const tab of tabs) expect(await tab.room()).toMatchObject({ version, studentPermissions: 'nothing' });
+  await jun.page.getByRole('button', { name: /^\d+ rejected$/ }).click();
+  await expect(jun.page.getByText('eve sent a forged change to the room.')).toBeVisible();
+  await expect(jun.page.getByText('eve resent an outdated version of the room.')).toBeVisible();
 });
 
-test.describe('the link', () => {
-  test('names the host: whoever comes by it trusts no other, and says that the server lied @full', async ({
+test.describe('the invite link', () => {
+  test("contains the host's key, so a tab that joins through the link rejects any other host and shows a warning @full", async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-    const ada = host(tabs);
-    const link = await linkOf(ada, server.url);
+    const ada = getHostTab(tabs);
+    const link = await inviteLink(ada, server.url);
     const byLink = await openTab(context, `${link}&name=mia`);
     await expect.poll(async () => (await byLink.room()).trust).toBe('link');
-    await expect(byLink.page.getByText('The link named this host.')).toBeVisible();
-    await expect.poll(async () => (await nth(tabs, 1).room()).trust).toBe('first-use');
-    await expect(nth(tabs, 1).page.getByText('this tab has trusted the first host it met')).toBeVisible();
+    await expect(byLink.page.getByText('This key matches the one in your link.')).toBeVisible();
+    await expect.poll(async () => (await getItemOrThrow(tabs, 1).room()).trust).toBe('first-use');
+    await expect(
+      getItemOrThrow(tabs, 1).page.getByText('this tab trusted the first host key it received'),
+    ).toBeVisible();
     const qr = ada.page.getByRole('img', { name: /key=/ });
     await expect(qr).toHaveAttribute('aria-label', new RegExp(`key=${(await ada.room()).hostKey}$`));
 
     const misled = await openTab(context, `${link.slice(0, -4)}aaaa&name=lea`);
-    await expect(misled.page.getByRole('heading', { name: 'The server lied' })).toBeVisible();
-    await expect(misled.page.getByRole('alert')).toContainText('another host');
-    expect(await misled.room()).toMatchObject({ version: 0, trust: null, astray: true });
-    expect(await refusedAt(misled)).toContain('other-host');
+    await expect(misled.page.getByRole('heading', { name: 'Host key mismatch' })).toBeVisible();
+    await expect(misled.page.getByRole('alert')).toContainText('whose host differs');
+    expect(await misled.room()).toMatchObject({ version: 0, trust: null, hostMismatch: true });
+    expect(await rejectionKinds(misled)).toContain('other-host');
     const misledId = await misled.id();
-    await expect.poll(async () => (await ada.seen(misledId))?.watching).toBe(true);
+    await expect.poll(async () => (await ada.tabInfo(misledId))?.watching).toBe(true);
     await startRaft([...tabs, byLink]);
     expect((await ada.status()).voters).not.toContain(misledId);
     expect(await misled.status()).toMatchObject({ run: null });
   });
 
-  test('with half a key is refused: too many hosts would fit it', async ({ context, server }) => {
+  test("is rejected if the host's key in it has been truncated", async ({ context, server }) => {
     const page = await context.newPage();
     await page.goto(`${server.url}/?room=maple-otter-42&name=lea&key=abcd`);
-    await expect(page.getByRole('alert')).toContainText('not whole');
+    await expect(page.getByRole('alert')).toContainText('host key in this link is incomplete');
   });
 });
 
-test('a room that its host has ended is over for all, those included who were away, and nobody revives it @full', async ({
+test('a room that the host has ended stays ended for all tabs, including those that were offline @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'mia']);
-  const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  const [ada, jun, mia] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const code = await ada.code();
   await startRaft(tabs);
   const addressOfMia = mia.page.url();
   await mia.close();
   await ada.page.getByRole('button', { name: 'Room', exact: true }).click();
   await ada.page.getByRole('button', { name: 'End the room…' }).click();
-  await ada.page.getByRole('button', { name: 'End it for good' }).click();
-  for (const { page } of [ada, jun]) await isOver(page);
+  await ada.page.getByRole('button', { name: 'End room' }).click();
+  for (const { page } of [ada, jun]) await expectRoomEnded(page);
   await jun.page.reload();
-  await isOver(jun.page);
+  await expectRoomEnded(jun.page);
   const addressOfAda = ada.page.url();
   for (const { page } of [ada, jun]) await page.close();
-  // Mia missed it, and nobody who knows is there: she goes on, until the host's page is opened again, which tells her.
+  // Mia missed the end, and no tab that knows of it is open. Her tab continues until the host's page reopens
+  // and informs it.
   const again = (await openTab(context, addressOfMia)).page;
   const hostAgain = await context.newPage();
   await hostAgain.goto(addressOfAda);
-  for (const page of [hostAgain, again]) await isOver(page);
+  for (const page of [hostAgain, again]) await expectRoomEnded(page);
   await hostAgain.close();
-  // From now on she is one of those who know, and tells whoever comes.
+  // Mia's tab has now stored the end of the room and passes it on to every tab that joins.
   await again.reload();
-  await isOver(again);
+  await expectRoomEnded(again);
   const stranger = await context.newPage();
   await stranger.goto(`${server.url}/?room=${code}&name=lea`);
-  await isOver(stranger);
+  await expectRoomEnded(stranger);
   await again.getByRole('link', { name: 'Open a new room' }).click();
   await expect(again.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
   expect(await again.evaluate(() => window.quorate.room().code)).not.toBe(code);
 });
 
-test('a tab that was removed is told so, leaves, and comes back once the host lets it in again @full', async ({
+test('a removed tab shows a notice, leaves the room and can rejoin once the host readmits it @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'mia']);
-  const [ada, jun, mia] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  const [ada, jun, mia] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const id = await mia.id();
   const address = mia.page.url();
-  await ada.page.getByRole('button', { name: 'More for mia' }).click();
+  await ada.page.getByRole('button', { name: 'Actions for mia' }).click();
   await ada.page.getByRole('button', { name: 'Remove' }).click();
-  await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
-  for (const tab of [ada, jun]) await expect.poll(() => tab.seen(id)).toBeUndefined();
+  await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
+  for (const tab of [ada, jun]) await expect.poll(() => tab.tabInfo(id)).toBeUndefined();
   await mia.page.reload();
-  await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
-  // Whoever forgets that it was removed is reminded.
-  await forgetRooms(mia.page);
+  await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
+  // A tab that has lost its record of the removal is removed again.
+  await clearStoredRooms(mia.page);
   await mia.page.goto(address);
-  await expect(mia.page.getByRole('alert')).toContainText('The host has removed this tab');
-  for (const tab of [ada, jun]) expect(await tab.seen(id)).toBeUndefined();
-  await ada.page.getByRole('button', { name: 'Let mia in again' }).click();
-  await expect(ada.page.getByRole('button', { name: 'Let mia in again' })).toHaveCount(0);
+  await expect(mia.page.getByRole('alert')).toContainText('The host removed this tab');
+  for (const tab of [ada, jun]) expect(await tab.tabInfo(id)).toBeUndefined();
+  await ada.page.getByRole('button', { name: 'Readmit mia' }).click();
+  await expect(ada.page.getByRole('button', { name: 'Readmit mia' })).toHaveCount(0);
   await mia.page.getByRole('link', { name: 'Try again' }).click();
-  await meshed([ada, jun, mia]);
+  await waitForFullMesh([ada, jun, mia]);
   expect(await mia.id()).toBe(id);
 });
 
-test.describe('a room that was kept', () => {
-  test('says from when it is where nobody is in it, and asks: go on, or open a new one @full', async ({
+test.describe('a room saved in the browser', () => {
+  test('shows its date when reopened with no other tab present, and offers to open a new room @full', async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, ['ada', 'jun']);
-    const [ada, jun] = [host(tabs), nth(tabs, 1)];
+    const [ada, jun] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
     const addresses = [ada.page.url(), jun.page.url()];
     const code = await ada.code();
     for (const tab of tabs) await tab.close();
     const back = await openTab(context, addresses[0] ?? '');
-    await expect(back.page.getByText(/You come back to a room of .*20\d\d/)).toBeVisible();
-    // It goes on meanwhile, and once somebody comes there is no question.
+    await expect(back.page.getByText(/You have reopened a room from .*20\d\d/)).toBeVisible();
+    // The room works in the meantime, and the prompt disappears once another tab joins.
     expect(await back.room()).toMatchObject({ code, host: true });
     const junAgain = await openTab(context, addresses[1] ?? '');
-    await meshed([back, junAgain]);
-    await expect(back.page.getByText('You come back to a room')).toHaveCount(0);
-    await expect(junAgain.page.getByText('You come back to a room')).toHaveCount(0);
+    await waitForFullMesh([back, junAgain]);
+    await expect(back.page.getByText('You have reopened a room')).toHaveCount(0);
+    await expect(junAgain.page.getByText('You have reopened a room')).toHaveCount(0);
     await junAgain.close();
     await back.page.reload();
     await back.page.getByRole('button', { name: 'Open a new room' }).click();
@@ -276,25 +298,25 @@ test.describe('a room that was kept', () => {
   });
 });
 
-async function isOver(page: Page): Promise<void> {
-  await expect(page.getByRole('alert')).toContainText('The host has ended this room for good.');
+async function expectRoomEnded(page: Page): Promise<void> {
+  await expect(page.getByRole('alert')).toContainText('The host has ended this room.');
   await expect(page.getByText(/It ended on .*20\d\d/)).toBeVisible();
 }
 
 async function signer(): Promise<Signer> {
-  return signerOf(await createVisitor());
+  return createSigner(await createObserverIdentity());
 }
 
-function founded(by: Signer, document: RoomDocument): Promise<SignedDocument> {
+function signNewRoom(by: Signer, document: RoomDocument): Promise<SignedDocument> {
   return new Promise((resolve, reject) =>
-    foundRoom(by, document, (version) =>
+    signFirstDocumentVersion(by, document, (version) =>
       version === null ? reject(new Error('not signed')) : resolve(version.signed),
     ),
   );
 }
 
-/** The version of the room that a tab has on its disk, as it was signed. */
-async function keptDocument(eve: HostileTab): Promise<SignedDocument> {
+/** Reads the signed room document that the tab has stored in IndexedDB. */
+async function readStoredDocument(eve: HostileTab): Promise<SignedDocument> {
   const fields = await eve.page.evaluate(async () => {
     const kept = await new Promise<{ document: { [field: string]: Uint8Array } }[]>((resolve, reject) => {
       const opening = indexedDB.open('quorate-rooms');
@@ -321,8 +343,8 @@ async function keptDocument(eve: HostileTab): Promise<SignedDocument> {
   };
 }
 
-/** Makes this page's browser forget all rooms. */
-function forgetRooms(page: Page): Promise<void> {
+/** Deletes all stored rooms from this page's IndexedDB. */
+function clearStoredRooms(page: Page): Promise<void> {
   return page.evaluate(
     () =>
       new Promise<void>((resolve, reject) => {

@@ -1,20 +1,20 @@
 import { type Browser, test as base, chromium, expect } from '@playwright/test';
-import type { Harness } from './pages/disk/harness.js';
+import type { DiskHarness } from './pages/disk/harness.js';
 import { startFirefox } from './support/firefox.js';
 import {
-  type Calls,
-  callOn,
-  type Evaluates,
+  createHarnessCaller,
+  type HarnessCaller,
   type HarnessServer,
-  plainHostArg,
+  insecureHostnameArg,
+  type ScriptablePage,
   serveHarness,
 } from './support/harness.js';
 
 let server: HarnessServer;
-const test = base.extend<{ call: Calls<Harness> }>({
+const test = base.extend<{ call: HarnessCaller<DiskHarness> }>({
   call: async ({ page }, use) => {
     await page.goto(server.url);
-    await use(callOn<Harness>(page));
+    await use(createHarnessCaller<DiskHarness>(page));
   },
 });
 
@@ -23,9 +23,9 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-/** Runs the whole suite in a page, and names the cases that failed. */
-async function runAll(page: Evaluates, kind: 'opfs' | 'indexeddb'): Promise<readonly string[]> {
-  const call = callOn<Harness>(page);
+/** Runs the disk acceptance suite in a page and returns the cases that failed. */
+async function runAll(page: ScriptablePage, kind: 'opfs' | 'indexeddb'): Promise<readonly string[]> {
+  const call = createHarnessCaller<DiskHarness>(page);
   const cases = await call('cases');
   expect(cases.length).toBeGreaterThan(10);
   const failures: string[] = [];
@@ -46,24 +46,26 @@ test('the IndexedDB disk passes the acceptance suite', async ({ page }) => {
   expect(await runAll(page, 'indexeddb')).toEqual([]);
 });
 
-test('on plain http, where there is no OPFS, the IndexedDB disk is chosen and passes the acceptance suite @full', async ({
+test('falls back to the IndexedDB disk on plain HTTP, where it passes the acceptance suite @full', async ({
   launchOptions,
 }) => {
   const browser: Browser = await chromium.launch({
     ...launchOptions,
-    args: [...(launchOptions.args ?? []), plainHostArg],
+    args: [...(launchOptions.args ?? []), insecureHostnameArg],
   });
   try {
     const page = await browser.newPage();
     await page.goto(server.plainUrl);
-    expect(await callOn<Harness>(page)('hold', 1, 'any', 'node', null)).toBe('indexeddb created');
+    expect(await createHarnessCaller<DiskHarness>(page)('open', 1, 'any', 'node', null)).toBe(
+      'indexeddb created',
+    );
     expect(await runAll(page, 'indexeddb')).toEqual([]);
   } finally {
     await browser.close();
   }
 });
 
-// Only Chromium is sure to be there for npm test.
+// Tagged @full because `npm test` can only rely on Chromium being installed.
 test('Firefox passes the acceptance suite with both disks @full', async () => {
   const browser = await startFirefox();
   try {
@@ -76,30 +78,33 @@ test('Firefox passes the acceptance suite with both disks @full', async () => {
   }
 });
 
-test('in a secure context the disk is in OPFS, and found again', async ({ call, page }) => {
+test('creates the disk in OPFS in a secure context and finds it again after a reload', async ({
+  call,
+  page,
+}) => {
   expect(await call('hasDisk', 'node')).toBe(false);
-  expect(await call('hold', 1, 'any', 'node', null)).toBe('opfs created');
+  expect(await call('open', 1, 'any', 'node', null)).toBe('opfs created');
   expect(await call('set', 1, 'k')).toBe('ok');
   expect(await call('hasDisk', 'node')).toBe(true);
   await page.reload();
-  expect(await call('hold', 1, 'any', 'node', null, true)).toBe('opfs found');
+  expect(await call('open', 1, 'any', 'node', null, true)).toBe('opfs found');
   expect(await call('keys', 1)).toEqual(['k']);
 });
 
-test('a node whose disk began in IndexedDB stays there', async ({ call }) => {
-  expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
+test('keeps using IndexedDB for a node whose disk was created there', async ({ call }) => {
+  expect(await call('open', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
   await call('close', 1);
-  expect(await call('hold', 2, 'any', 'node', null)).toBe('indexeddb found');
+  expect(await call('open', 2, 'any', 'node', null)).toBe('indexeddb found');
 });
 
-test('an IndexedDB disk that an older Quorate wrote is none, as in OPFS', async ({ call, page }) => {
+test('treats an IndexedDB disk in an older format as absent', async ({ call, page }) => {
   await page.evaluate(
     () =>
       new Promise<void>((resolve, reject) => {
         const opening = indexedDB.open('quorate-disk-node', 1);
         opening.onerror = () => reject(opening.error);
         opening.onupgradeneeded = () => {
-          // An area whose name has one letter, in the codec of its own that disks had.
+          // A storage area with a one-letter name, encoded in the old disk format.
           opening.result.createObjectStore('groups').put(Uint8Array.of(1, 0, 0, 0, 97, 0, 0, 0, 0), 1);
           opening.result
             .createObjectStore('holder')
@@ -112,18 +117,18 @@ test('an IndexedDB disk that an older Quorate wrote is none, as in OPFS', async 
       }),
   );
   expect(await call('hasDisk', 'node')).toBe(false);
-  expect(await call('hold', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
+  expect(await call('open', 1, 'indexeddb', 'node', null)).toBe('indexeddb created');
 });
 
-test('a disk that must exist and is gone is lost, and nothing is made in its place', async ({ call }) => {
+test("opening an existing node's disk fails with a `lost` error if the disk is missing", async ({ call }) => {
   for (const kind of ['opfs', 'indexeddb'] as const) {
-    expect(await call('hold', 1, kind, 'node', null, true)).toBe('lost');
+    expect(await call('open', 1, kind, 'node', null, true)).toBe('lost');
     expect(await call('hasDisk', 'node')).toBe(false);
   }
 });
 
-test('a removed disk is gone; an open one is not removed from under its holder in OPFS', async ({ call }) => {
-  await call('hold', 1, 'opfs', 'node', null);
+test('an OPFS disk is deleted only after the worker that has it open closes it', async ({ call }) => {
+  await call('open', 1, 'opfs', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('held');
   expect(await call('set', 1, 'k')).toBe('ok');
   await call('close', 1);
@@ -132,36 +137,40 @@ test('a removed disk is gone; an open one is not removed from under its holder i
   expect(await call('removeDisk', 'node')).toBe('ok');
 });
 
-test('an IndexedDB disk that is removed while it is open fails its next write as lost', async ({ call }) => {
-  await call('hold', 1, 'indexeddb', 'node', null);
+test('writing to an IndexedDB disk that was deleted while open fails with a `lost` error', async ({
+  call,
+}) => {
+  await call('open', 1, 'indexeddb', 'node', null);
   expect(await call('removeDisk', 'node')).toBe('ok');
   expect(await call('set', 1, 'k')).toBe('lost');
 });
 
-test('an OPFS disk that another worker has open is held, until that one is killed', async ({ call }) => {
-  expect(await call('hold', 1, 'opfs', 'node', null)).toBe('opfs created');
-  expect(await call('hold', 2, 'opfs', 'node', null)).toBe('held');
-  const waiting = call('hold', 3, 'opfs', 'node', null);
+test('an OPFS disk stays locked until the worker that opened it is killed', async ({ call }) => {
+  expect(await call('open', 1, 'opfs', 'node', null)).toBe('opfs created');
+  expect(await call('open', 2, 'opfs', 'node', null)).toBe('held');
+  const waiting = call('open', 3, 'opfs', 'node', null);
   await call('kill', 1);
   expect(await waiting).toBe('opfs found');
 });
 
-test('an IndexedDB disk takes no more writes of a holder that was succeeded', async ({ call }) => {
-  expect(await call('hold', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
+test("an IndexedDB disk rejects the old worker's writes once a worker with a higher generation number opens it", async ({
+  call,
+}) => {
+  expect(await call('open', 1, 'indexeddb', 'node', 4)).toBe('indexeddb created');
   expect(await call('set', 1, 'before')).toBe('ok');
-  expect(await call('hold', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
-  expect(await call('set', 1, 'late')).toBe('succeeded');
+  expect(await call('open', 2, 'indexeddb', 'node', 5)).toBe('indexeddb found');
+  expect(await call('set', 1, 'late')).toBe('superseded');
   expect(await call('set', 1, 'later')).toBe('broken');
-  expect(await call('hold', 3, 'indexeddb', 'node', 4)).toBe('succeeded');
+  expect(await call('open', 3, 'indexeddb', 'node', 4)).toBe('superseded');
   expect(await call('set', 2, 'after')).toBe('ok');
   expect(await call('keys', 2)).toEqual(['before', 'after']);
 });
 
-test('a worker of the same generation that was believed dead cannot write beside its successor', async ({
+test("an IndexedDB disk rejects the old worker's writes once a worker with an equal generation number opens it", async ({
   call,
 }) => {
-  await call('hold', 1, 'indexeddb', 'node', 4);
-  await call('hold', 2, 'indexeddb', 'node', 4);
-  expect(await call('set', 1, 'late')).toBe('succeeded');
+  await call('open', 1, 'indexeddb', 'node', 4);
+  await call('open', 2, 'indexeddb', 'node', 4);
+  expect(await call('set', 1, 'late')).toBe('superseded');
   expect(await call('set', 2, 'k')).toBe('ok');
 });

@@ -1,15 +1,17 @@
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, type Page, test } from '@playwright/test';
-import { root } from './support/root.js';
-import { soloClass } from './support/solo.js';
+import { repositoryRoot } from './support/root.js';
+import { useSimulatedRoom } from './support/simulated-room.js';
 
-const open = soloClass();
-const offlineFile = pathToFileURL(path.join(root, 'client/dist/file/alone/index.html')).href;
+const open = useSimulatedRoom();
+const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
 
-test('a failed action shows its reason on every screen and above a dialog', async ({ page }) => {
-  await open(page, 'tabs=3&case=leads');
-  await page.locator('body[data-case=played]').waitFor();
+test('the error message of a failed action is visible on every screen, even when a dialog is open', async ({
+  page,
+}) => {
+  await open(page, 'tabs=3&fixture=leader-elected');
+  await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => {
     window.quorate.resume = () => Promise.reject(new Error('The test refuses to resume.'));
   });
@@ -37,11 +39,11 @@ function overflowPx(page: Page): Promise<number> {
 test.describe('at a width of 320 px', () => {
   test.use({ viewport: { width: 320, height: 568 } });
 
-  test('the first page and the exercises do not scroll sideways', async ({ page }) => {
-    await open(page, 'page=front');
+  test('the home page and the challenges do not scroll sideways', async ({ page }) => {
+    await open(page, 'page=home');
     expect(await overflowPx(page)).toBe(0);
-    await page.goto(`${offlineFile}?exercise=nobodyWins`);
-    await page.getByRole('button', { name: /^Go on/ }).waitFor();
+    await page.goto(`${offlineFile}?challenge=splitVote`);
+    await page.getByRole('button', { name: /^Resume/ }).waitFor();
     expect(await overflowPx(page)).toBe(0);
   });
 
@@ -55,17 +57,17 @@ test.describe('at a width of 320 px', () => {
           const px = await overflowPx(page);
           if (px > 0) overflows.push(`${name}: ${px} px`);
         };
-        for (const query of ['page=front', 'page=error', 'page=lobby', 'page=lobby&host=0']) {
+        for (const query of ['page=home', 'page=error', 'page=lobby', 'page=lobby&host=0']) {
           await open(page, query);
           await measure(query);
         }
-        for (const name of ['long-names', 'two-lead', 'pbft', 'paxos', 'half-way', 'question'])
-          for (const seat of ['host=1', 'host=0']) {
-            await open(page, `tabs=9&case=${name}&${seat}`);
-            await page.locator('body[data-case=played]').waitFor();
-            await measure(`${name}, ${seat}`);
+        for (const name of ['long-names', 'two-leaders', 'pbft', 'paxos', 'partial-broadcast', 'poll'])
+          for (const role of ['host=1', 'host=0']) {
+            await open(page, `tabs=9&fixture=${name}&${role}`);
+            await page.locator('body[data-fixture=ready]').waitFor();
+            await measure(`${name}, ${role}`);
           }
-        for (const query of ['exercise=nobodyWins', 'free', 'recorded']) {
+        for (const query of ['challenge=splitVote', 'tabs', 'recording']) {
           await page.goto(`${offlineFile}?${query}`);
           await page.locator('main :is(button, a, input)').first().waitFor({ state: 'attached' });
           await measure(query);

@@ -1,15 +1,26 @@
 import { createHash, createPublicKey, verify } from 'node:crypto';
 import type { BrowserContext } from '@playwright/test';
 import { expect } from '@playwright/test';
-import type { Evidence, SignedEvidence } from '../client/src/api/types.js';
-import { quiet, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { entered, host, nth, openRoom, startRaft, type Tab, without } from './support/tabs.js';
+import type { EquivocationEvidence, SignedEvidence } from '../client/src/api/types.js';
+import { openPanel } from './support/cluster-view.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
+  openRoom,
+  startRaft,
+  type Tab,
+  waitForJoin,
+} from './support/tabs.js';
 
 const hex = (text: string): Buffer => Buffer.from(text, 'hex');
 
-/** As docs/evidence.md says: whether one key, and the one of this sender, has signed two different statements. */
-function isProven({ sender, publicKey, statements }: SignedEvidence): boolean {
+/**
+ * Verifies evidence of equivocation as described in docs/evidence.md: the sender's key must have signed two
+ * conflicting messages.
+ */
+function verifyEvidence({ sender, publicKey, statements }: SignedEvidence): boolean {
   const id = createHash('sha256').update(hex(publicKey)).digest().subarray(0, 16);
   const der = Buffer.concat([hex('302a300506032b6570032100'), hex(publicKey)]);
   const key = createPublicKey({ key: der, format: 'der', type: 'spki' });
@@ -25,25 +36,28 @@ function base32(bytes: Buffer): string {
   return (bits.match(/.{1,5}/g) ?? []).map(letter).join('');
 }
 
-/** The host has this tab lie, as its owner could. */
-async function equivocates(tabs: readonly Tab[], liar: string): Promise<void> {
-  const lie = JSON.stringify([{ kind: 'byzantine', node: liar, strategy: 'equivocating' }]);
-  expect(await host(tabs).codeOf(`quorate.faults.set(${lie})`)).toBe('ok');
+/** Makes a node equivocate, through the host's API. */
+async function makeEquivocate(tabs: readonly Tab[], byzantineNode: string): Promise<void> {
+  const faults = JSON.stringify([{ kind: 'byzantine', node: byzantineNode, strategy: 'equivocating' }]);
+  expect(await getHostTab(tabs).errorCodeOf(`quorate.faults.set(${faults})`)).toBe('ok');
 }
 
-/** What a tab holds against a node, once it holds something. */
-async function evidenceAt(tab: Tab, against: string): Promise<Evidence> {
+/** Waits until the tab has evidence against the given node, and returns it. */
+async function waitForEvidence(tab: Tab, against: string): Promise<EquivocationEvidence> {
   const handle = await tab.page.waitForFunction(
     (sender) => window.quorate.evidence().find((each) => each.sender === sender),
     against,
   );
   const found = await handle.jsonValue();
-  if (found === undefined) throw new Error('it was waited for');
+  if (found === undefined) throw new Error('The evidence disappeared after the wait.');
   return found;
 }
 
-/** Asks for so much, whatever comes of it: a liar's cluster need not answer. */
-async function ask(tab: Tab, count: number): Promise<void> {
+/**
+ * Submits `count` writes and ignores their results, because a cluster with a Byzantine node may never
+ * respond.
+ */
+async function submitWrites(tab: Tab, count: number): Promise<void> {
   await tab.page.evaluate((n) => {
     for (let i = 0; i < n; i++)
       window.quorate.submit({ op: 'put', path: `/k${i}`, value: i }).catch(() => undefined);
@@ -52,49 +66,51 @@ async function ask(tab: Tab, count: number): Promise<void> {
 
 let context: BrowserContext;
 test.beforeEach(async ({ browser }) => {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
 });
 test.afterEach(() => context.close());
 
-test('under PBFT a primary that equivocates is proved to lie, at every tab, to anybody @full', async ({
+test('PBFT: every tab obtains verifiable signed evidence against an equivocating primary @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const [ada = '', liar = '', ...rest] = ids;
-  await host(tabs).page.evaluate((given) => window.quorate.start(given), {
+  const [ada = '', byzantineNode = '', ...rest] = ids;
+  await getHostTab(tabs).page.evaluate((given) => window.quorate.start(given), {
     protocol: 'pbft',
-    // The first is the primary of view 0.
-    voters: [liar, ada, ...rest],
+    // The first voter is the primary of view 0.
+    voters: [byzantineNode, ada, ...rest],
     options: { viewTimeoutMs: 4_000, statusMs: 300 },
   });
   for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
-  expect(await nth(tabs, 2).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
-  expect(await nth(tabs, 2).page.evaluate(() => window.quorate.evidence())).toEqual([]);
+  expect(await getItemOrThrow(tabs, 2).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({
+    ok: true,
+  });
+  expect(await getItemOrThrow(tabs, 2).page.evaluate(() => window.quorate.evidence())).toEqual([]);
 
-  await equivocates(tabs, liar);
-  for (const tab of without(tabs, nth(tabs, 1))) await ask(tab, 3);
+  await makeEquivocate(tabs, byzantineNode);
+  for (const tab of getOtherTabs(tabs, getItemOrThrow(tabs, 1))) await submitWrites(tab, 3);
   for (const tab of tabs) {
-    const found = await evidenceAt(tab, liar);
-    if (found.kind !== 'signed') throw new Error(`a ${found.kind} word proves nothing`);
-    expect(isProven(found)).toBe(true);
+    const found = await waitForEvidence(tab, byzantineNode);
+    if (found.kind !== 'signed') throw new Error(`Expected signed evidence, but got ${found.kind} evidence.`);
+    expect(verifyEvidence(found)).toBe(true);
     const [first, second] = found.statements;
-    const { digest, ...place } = first.says.body as { readonly digest: string };
-    expect(second.says.body).toMatchObject(place);
-    expect(second.says.body).not.toMatchObject({ digest });
+    const { digest, ...place } = first.decoded.body as { readonly digest: string };
+    expect(second.decoded.body).toMatchObject(place);
+    expect(second.decoded.body).not.toMatchObject({ digest });
     const others = await tab.page.evaluate(() => window.quorate.evidence().map(({ sender }) => sender));
-    expect(new Set(others)).toEqual(new Set([liar]));
+    expect(new Set(others)).toEqual(new Set([byzantineNode]));
   }
 
-  // A class is to find out first who it is.
-  const { page } = host(tabs);
+  // The culprit's name is hidden at first, so that the class can guess.
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
-  await expect(panel).toContainText('Somebody’s own signatures prove a lie');
+  await expect(panel).toContainText('Signatures prove that a node is Byzantine');
   await expect(panel).not.toContainText('jun');
   await panel.getByRole('button', { name: 'Show who' }).click();
   const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Both signed by jun: anyone can verify it.');
+  await expect(dialog).toContainText('jun signed both, so any node can verify this.');
   await expect(dialog.locator('tr.differs')).toHaveCount(1);
   const saving = page.waitForEvent('download');
   await dialog.getByRole('button', { name: 'Save' }).click();
@@ -103,33 +119,34 @@ test('under PBFT a primary that equivocates is proved to lie, at every tab, to a
   await expect(dialog).toBeHidden();
   await expect(panel.getByRole('button', { name: 'Show who' })).toBeFocused();
 
-  // Who comes back has lost what it held, and gets it from the others.
-  const last = nth(tabs, 3);
+  // A reloaded tab loses its evidence and receives it again from the others.
+  const last = getItemOrThrow(tabs, 3);
   await last.page.reload();
-  await entered(last.page);
-  expect((await evidenceAt(last, liar)).kind).toBe('signed');
+  await waitForJoin(last.page);
+  expect((await waitForEvidence(last, byzantineNode)).kind).toBe('signed');
 });
 
-test('under Raft two followers tell what one leader told them, and nobody can prove it @full', async ({
+test('Raft: followers detect an equivocating leader, but cannot prove it because messages are unsigned @full', async ({
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
-  const liar = await leader.id();
-  await equivocates(tabs, liar);
-  await ask(nth(without(tabs, leader), 0), 6);
+  const byzantineNode = await leader.id();
+  await makeEquivocate(tabs, byzantineNode);
+  await submitWrites(getItemOrThrow(getOtherTabs(tabs, leader), 0), 6);
   for (const tab of tabs) {
-    const found = await evidenceAt(tab, liar);
-    if (found.kind !== 'unsigned') throw new Error('nothing is signed here');
-    const [first, second] = found.hearings;
-    expect(first.by).not.toBe(second.by);
-    expect(first.what).not.toBe(second.what);
+    const found = await waitForEvidence(tab, byzantineNode);
+    if (found.kind !== 'unsigned')
+      throw new Error('Expected unsigned claims, because Raft does not sign messages.');
+    const [first, second] = found.claims;
+    expect(first.reportedBy).not.toBe(second.reportedBy);
+    expect(first.value).not.toBe(second.value);
     expect(found.slot).toMatch(/^entry /);
   }
-  const { page } = host(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Evidence' });
-  await expect(panel).toContainText('Somebody told two nodes different things');
+  await expect(panel).toContainText('A node reportedly sent conflicting messages');
   await panel.getByRole('button', { name: 'Show who' }).click();
-  await expect(page.getByRole('dialog')).toContainText('provable by nobody');
+  await expect(page.getByRole('dialog')).toContainText('prove nothing');
 });

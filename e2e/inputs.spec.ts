@@ -1,14 +1,17 @@
 import { expect } from '@playwright/test';
-import { type InputRecording, replay } from '@quorate/shared/host';
 import { findProtocol } from '@quorate/shared/registry';
+import { type InputRecording, replayInputs } from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { test } from './support/live.js';
-import { agreed, openRoom, startRaft, type Tab, without } from './support/tabs.js';
+import { getOtherTabs, openRoom, startRaft, type Tab, waitForStoresToAgree } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji'];
 
-/** Fetches what a tab's instance recorded. As text: bytes and all numbers come through as they are. */
-async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> {
+/**
+ * Fetches the inputs that a tab's protocol server or client (`instance`) has recorded for replay. Byte arrays
+ * and non-finite numbers are encoded specially, because JSON would lose them.
+ */
+async function fetchInputRecording(tab: Tab, instance: string): Promise<InputRecording> {
   const text = await tab.page.evaluate(async (name) => {
     const recording = await window.quorate.inputs(name);
     return JSON.stringify(recording, (_key, value) => {
@@ -22,33 +25,33 @@ async function recordingOf(tab: Tab, instance: string): Promise<InputRecording> 
   });
 }
 
-/** Runs it again here, and holds what comes of it against what happened in the tab. */
-async function expectRepeats(tab: Tab, instance: 'server' | 'client'): Promise<void> {
+/** Replays the recorded inputs in Node and compares the result with what happened in the tab. */
+async function expectReplayMatches(tab: Tab, instance: 'server' | 'client'): Promise<void> {
   const process = findProtocol('raft')?.instances[instance]?.process;
-  if (process === undefined) throw new Error('raft is not in the registry');
-  const recording = await recordingOf(tab, instance);
+  if (process === undefined) throw new Error('Raft is not in the protocol registry.');
+  const recording = await fetchInputRecording(tab, instance);
   const applied: number[] = [];
   const written = new Set<number>();
-  const state = replay(process, recording, (_event, effects) => {
+  const state = replayInputs(process, recording, (_event, effects) => {
     for (const effect of effects) {
       if (effect.type === 'commit') applied.push(...effect.entries.map(({ index }) => index));
       if (effect.type === 'persist') written.add(effect.write);
     }
   });
   expect(encodeValue(state)).toEqual(encodeValue(recording.end));
-  // What the tab's host had to report tells which effects it had been given.
+  // The completion events from the tab's runtime show which effects the process emitted there.
   const reported = recording.events.flatMap((event) =>
     event.type === 'executed' ? event.outcomes.map(({ index }) => index) : [],
   );
   expect(reported).toEqual(applied);
   for (const event of recording.events)
     if (event.type === 'persisted') expect(written).toContain(event.write);
-  const heard = recording.events.filter(({ type }) => type === 'deliver').length;
-  expect(heard).toBeGreaterThan(0);
+  const received = recording.events.filter(({ type }) => type === 'deliver').length;
+  expect(received).toBeGreaterThan(0);
   if (instance === 'server') expect(applied.length).toBeGreaterThan(20);
 }
 
-test('what happened to each node of a live cluster can be fetched, and run again to the byte @full', async ({
+test('replaying the recorded inputs of each live node reproduces its state byte for byte @full', async ({
   context,
   server,
 }) => {
@@ -58,17 +61,17 @@ test('what happened to each node of a live cluster can be fetched, and run again
     for (let value = 0; value < 5; value++)
       expect(await tab.submit({ op: 'put', path: `/inputs/${i}`, value })).toMatchObject({ ok: true });
   }
-  // Its new life begins with what its disk held.
-  const [restarted] = without(tabs, leader);
-  if (restarted === undefined) throw new Error('there is no follower');
+  // A new incarnation's recording starts from the contents of its disk.
+  const [restarted] = getOtherTabs(tabs, leader);
+  if (restarted === undefined) throw new Error('Expected at least one follower.');
   await restarted.page.evaluate(() => window.quorate.crash());
-  expect(await restarted.codeOf('quorate.inputs()')).toBe('crashed');
+  expect(await restarted.errorCodeOf('quorate.inputs()')).toBe('crashed');
   await restarted.page.evaluate(() => window.quorate.restart());
   expect(await restarted.submit({ op: 'get', path: '/inputs/0' })).toMatchObject({ value: 4 });
-  await agreed(tabs);
+  await waitForStoresToAgree(tabs);
   for (const tab of tabs) {
-    await expectRepeats(tab, 'server');
-    await expectRepeats(tab, 'client');
+    await expectReplayMatches(tab, 'server');
+    await expectReplayMatches(tab, 'client');
   }
-  expect(await leader.codeOf("quorate.inputs('detector')")).toBe('not-running');
+  expect(await leader.errorCodeOf("quorate.inputs('detector')")).toBe('not-running');
 });

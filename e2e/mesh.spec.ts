@@ -12,24 +12,24 @@ test.afterAll(() => server.close());
 
 async function openMesh(context: BrowserContext, ids: readonly string[]): Promise<readonly MeshTab[]> {
   const tabs = await Promise.all(ids.map((id) => MeshTab.open(context, server.url, id)));
-  await Promise.all(tabs.map((tab) => tab.call('want', ids)));
+  await Promise.all(tabs.map((tab) => tab.call('connect', ids)));
   for (const tab of tabs) await expectLinks(tab, ids);
   return tabs;
 }
 
 const expectLinks = (tab: MeshTab, ids: readonly string[]): Promise<void> =>
-  expect.poll(() => tab.connected()).toEqual(ids.filter((id) => id !== tab.id));
+  expect.poll(() => tab.connectedPeers()).toEqual(ids.filter((id) => id !== tab.id));
 
 async function openPair(context: BrowserContext): Promise<readonly [MeshTab, MeshTab]> {
   const [first, second] = await openMesh(context, ['a', 'b']);
-  if (first === undefined || second === undefined) throw new Error('a pair has two tabs');
+  if (first === undefined || second === undefined) throw new Error('Expected two tabs.');
   return [first, second];
 }
 
 const frames = async (tab: MeshTab) =>
   (await tab.entries('frame')).map(({ lane, name, bytes, whole }) => ({ lane, name, bytes, whole }));
 
-test('five tabs that want each other come up as a full mesh, each with a round-trip time', async ({
+test('five tabs that request links to each other form a full mesh and measure round-trip times', async ({
   context,
 }) => {
   const tabs = await openMesh(context, ['a', 'b', 'c', 'd', 'e']);
@@ -42,13 +42,11 @@ test('five tabs that want each other come up as a full mesh, each with a round-t
   }
 });
 
-test('a link that only one side wants comes up, whichever side that is, and goes when it is released', async ({
-  context,
-}) => {
+test('a link opens when either side requests it and closes when it is released', async ({ context }) => {
   const tabs = await Promise.all(['a', 'b', 'c'].map((id) => MeshTab.open(context, server.url, id)));
   const [a, b, c] = tabs;
   if (a === undefined || b === undefined || c === undefined) throw new Error('three tabs');
-  await b.call('want', ['a', 'c']);
+  await b.call('connect', ['a', 'c']);
   await expectLinks(b, ['a', 'c']);
   await expectLinks(a, ['b']);
   await b.call('release', 'a');
@@ -57,7 +55,9 @@ test('a link that only one side wants comes up, whichever side that is, and goes
   await expect.poll(() => b.entries('down')).toMatchObject([{ peer: 'a', reason: 'released' }]);
 });
 
-test('frames of all sizes arrive whole and in order, on every lane', async ({ context }) => {
+test('frames of all sizes arrive intact and in order at every priority level of a link', async ({
+  context,
+}) => {
   const [a, b] = await openPair(context);
   const sizes = [1, 16 * 1024, 1024 * 1024, 0, 4 * 1024 * 1024, 16 * 1024 - 4, 100];
   for (const lane of ['control', 'protocol', 'bulk'] as const) {
@@ -77,7 +77,9 @@ test('frames of all sizes arrive whole and in order, on every lane', async ({ co
   expect(await a.call('send', 'nobody', 'bulk', 1, 1)).toBe('no-link');
 });
 
-test('a protocol frame overtakes bulk that was sent before it', async ({ context }) => {
+test('a high-priority protocol frame overtakes low-priority bulk frames that were sent earlier', async ({
+  context,
+}) => {
   const [a, b] = await openPair(context);
   await a.page.evaluate(() => {
     const { send } = Reflect.get(globalThis, 'harness');
@@ -93,9 +95,7 @@ test('a protocol frame overtakes bulk that was sent before it', async ({ context
   expect(lanes.indexOf('control')).toBeLessThan(lanes.indexOf('protocol'));
 });
 
-test('a lane that is full answers overflow, and what it had taken still arrives @full', async ({
-  context,
-}) => {
+test("sending returns `overflow` when the link's send queue is full @full", async ({ context }) => {
   const [a, b] = await openPair(context);
   const outcomes: readonly string[] = await a.page.evaluate(() =>
     Array.from({ length: 24 }, (_, name) =>
@@ -107,10 +107,10 @@ test('a lane that is full answers overflow, and what it had taken still arrives 
   await expect.poll(async () => (await frames(b)).filter(({ whole }) => whole).length).toBe(taken);
 });
 
-test('a closed tab has crashed at once for its peers', async ({ context }) => {
+test('peers immediately report a closed tab as crashed', async ({ context }) => {
   const [a, b, c] = await openMesh(context, ['a', 'b', 'c']);
   await b?.page.close({ runBeforeUnload: true });
-  // ICE would need more than five seconds to notice anything.
+  // ICE alone would take more than five seconds to detect this.
   for (const tab of [a, c]) {
     await expect
       .poll(async () => tab?.entries('down'), { timeout: 3_000 })
@@ -118,23 +118,25 @@ test('a closed tab has crashed at once for its peers', async ({ context }) => {
   }
 });
 
-test('a tab that says goodbye has left, and links come back when it wants them again', async ({
+test('peers report a tab that sends a goodbye message as having left, and the tab can reconnect later', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
   await b.call('goodbye');
   await expect.poll(() => a.entries('down')).toMatchObject([{ peer: 'b', reason: 'left' }]);
-  await b.call('want', ['a']);
+  await b.call('connect', ['a']);
   await expectLinks(a, ['b']);
 });
 
-test('a reloaded tab has crashed, and is linked again as soon as it asks', async ({ context }) => {
+test('a reloaded tab is reported as crashed and reconnects as soon as it requests links', async ({
+  context,
+}) => {
   const ids = ['a', 'b', 'c'];
   const tabs = await openMesh(context, ids);
-  // Once as the initiator of a pair, once as the other side.
+  // Reload once as the initiator of a link and once as the responder.
   for (const again of [tabs[0], tabs[2]]) {
     await again?.page.reload();
-    await again?.call('want', ids);
+    await again?.call('connect', ids);
     for (const tab of tabs) await expectLinks(tab, ids);
   }
   const reasons = (await tabs[1]?.entries('down'))?.map(({ peer, reason }) => ({ peer, reason }));
@@ -144,7 +146,7 @@ test('a reloaded tab has crashed, and is linked again as soon as it asks', async
   ]);
 });
 
-test('a tab that does not run is silent, not gone, and is back when it runs again @full', async ({
+test("a suspended tab's link becomes silent without closing, and recovers when the tab resumes @full", async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
@@ -158,27 +160,29 @@ test('a tab that does not run is silent, not gone, and is back when it runs agai
   expect([await a.entries('down'), await b.entries('down')]).toEqual([[], []]);
 });
 
-test('malformed messages are dropped and reported to both sides, and the link goes on', async ({
+test('malformed messages are dropped and reported to both sides, and the link stays open', async ({
   context,
 }) => {
   const [a, b] = await openPair(context);
   await a.call('sendRaw', 'text');
   await a.call('sendRaw', [9, 0, 0, 0, 0]);
   await a.call('sendRaw', [1, 0xff, 0, 1, 0]);
-  // Each went out on both channels.
+  // Each message was sent on both channels.
   const codes = ['malformed', 'malformed', 'not-binary', 'not-binary', 'wrong-version', 'wrong-version'];
   await expect.poll(async () => (await b.entries('violation')).map(({ code }) => code).sort()).toEqual(codes);
-  await expect.poll(async () => (await a.entries('accused')).map(({ code }) => code).sort()).toEqual(codes);
+  await expect
+    .poll(async () => (await a.entries('violation-reported')).map(({ code }) => code).sort())
+    .toEqual(codes);
   await a.call('send', 'b', 'protocol', 5, 20_000);
   await expect.poll(() => frames(b)).toEqual([{ lane: 'protocol', name: 5, bytes: 20_000, whole: true }]);
   expect(await b.entries('down')).toEqual([]);
 });
 
-test('a peer that goes on breaking the rules loses the link @full', async ({ context }) => {
+test('repeated protocol violations close the link @full', async ({ context }) => {
   const [a, b] = await openPair(context);
   for (let count = 0; count < 5; count += 1) await a.call('sendRaw', [9, 9, 9, 9, 9]);
   await expect.poll(() => a.entries('down')).toMatchObject([{ peer: 'b', reason: 'lost' }]);
   await expect.poll(() => b.entries('down')).toMatchObject([{ peer: 'a', reason: 'lost' }]);
-  // It is still wanted, so it is made anew.
+  // The link is still requested, so it is reopened.
   await expectLinks(b, ['a']);
 });

@@ -1,30 +1,49 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import { browserIn, type LaunchOptions } from './support/browser-in.js';
+import {
+  broadcast,
+  broadcastDuringPartition,
+  expectDelivered,
+  type MessagesByPartitionSide,
+  mergePartitionMessages,
+} from './support/broadcasts.js';
+import { type LaunchOptions, launchInNamespace } from './support/browser-in.js';
 import { test } from './support/live.js';
-import { canMakeNamespaces, Namespaces } from './support/namespaces.js';
+import { canCreateNetworkNamespaces, NetworkNamespaces } from './support/namespaces.js';
 import type { RunningServer } from './support/server.js';
-import { broadcast, haveAll, type Messages, sayApart, together } from './support/sides.js';
-import { agreed, leaderOf, meshed, nth, openTab, patient, type Tab } from './support/tabs.js';
+import {
+  generousRaftTimeouts,
+  getItemOrThrow,
+  openTab,
+  type Tab,
+  waitForFullMesh,
+  waitForLeader,
+  waitForStoresToAgree,
+} from './support/tabs.js';
 
 type Room = {
-  /** Two tabs, the host's first, on the machine whose cable stays. */
+  /** The two tabs on the machine that stays connected. The host is first. */
   readonly few: readonly Tab[];
-  /** Three tabs on the machine whose cable is pulled. */
+  /** The three tabs on the machine that gets disconnected. */
   readonly many: readonly Tab[];
-  readonly namespaces: Namespaces;
+  readonly namespaces: NetworkNamespaces;
 };
 
-/** Opens a room on two machines, each a browser in a network of its own, and closes all of it in the end. */
+/**
+ * Opens a room on two simulated machines, each a browser in its own network namespace, runs `use` and cleans
+ * up.
+ */
 async function onTwoMachines(
   server: RunningServer,
   launchOptions: LaunchOptions,
   use: (room: Room) => Promise<void>,
 ): Promise<void> {
-  const namespaces = await Namespaces.create(2);
-  const browsers = await Promise.all([0, 1].map((index) => browserIn(namespaces, index, launchOptions)));
+  const namespaces = await NetworkNamespaces.create(2);
+  const browsers = await Promise.all(
+    [0, 1].map((index) => launchInNamespace(namespaces, index, launchOptions)),
+  );
   try {
     const [left, right] = browsers.map(({ context }) => context);
-    if (left === undefined || right === undefined) throw new Error('two browsers were started');
+    if (left === undefined || right === undefined) throw new Error('Expected two browsers.');
     const origin = `http://${namespaces.address}:${server.port}`;
     const first = await openTab(left, `${origin}/?host=1&name=ada`);
     const code = await first.code();
@@ -32,7 +51,7 @@ async function onTwoMachines(
       openTab(context, `${origin}/?room=${code}&name=${name}`);
     const few = [first, await join(left, 'jun')];
     const many = [await join(right, 'minji'), await join(right, 'tiger'), await join(right, 'sora')];
-    await meshed([...few, ...many]);
+    await waitForFullMesh([...few, ...many]);
     await use({ few, many, namespaces });
   } finally {
     for (const browser of browsers) await browser.close();
@@ -47,8 +66,8 @@ async function start(tab: Tab, protocol: string, options: object): Promise<void>
   );
 }
 
-/** Waits until no tab of one side has a link to one of the other: the browsers have given them up. */
-async function apart(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
+/** Waits until the browsers have closed every link between the two sides. */
+async function waitUntilDisconnected(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
   for (const [side, others] of [
     [few, many],
     [many, few],
@@ -68,66 +87,68 @@ async function apart(few: readonly Tab[], many: readonly Tab[]): Promise<void> {
   }
 }
 
-// Only root can pull a cable: elsewhere the partitions are those that the lab's faults make (controls.spec.ts, broadcast.spec.ts).
-if (canMakeNamespaces()) {
+// Network namespaces need root. Otherwise, partitions are only tested through injected faults
+// (controls.spec.ts, broadcast.spec.ts).
+if (canCreateNetworkNamespaces()) {
   for (const protocol of ['raft', 'multi-paxos'])
-    test(`a real partition: under ${protocol} the side with a majority goes on, and once the cable is back all agree @full`, async ({
+    test(`${protocol}: in a real network partition the majority keeps committing, and all nodes agree after it heals @full`, async ({
       server,
       launchOptions,
     }) => {
       await onTwoMachines(server, launchOptions, async ({ few, many, namespaces }) => {
         const tabs = [...few, ...many];
-        await start(nth(few, 0), protocol, patient);
-        await leaderOf(tabs);
-        await nth(few, 1).submit({ op: 'put', path: '/before', value: 1 });
-        await agreed(tabs);
+        await start(getItemOrThrow(few, 0), protocol, generousRaftTimeouts);
+        await waitForLeader(tabs);
+        await getItemOrThrow(few, 1).submit({ op: 'put', path: '/before', value: 1 });
+        await waitForStoresToAgree(tabs);
 
-        await namespaces.cut(1);
-        const leader = await leaderOf(many);
+        await namespaces.disconnect(1);
+        const leader = await waitForLeader(many);
         expect(await leader.submit({ op: 'put', path: '/majority', value: 2 })).toMatchObject({ ok: true });
         let isAnswered = false;
-        const waiting = nth(few, 1)
+        const waiting = getItemOrThrow(few, 1)
           .submit({ op: 'put', path: '/minority', value: 3 })
           .finally(() => {
             isAnswered = true;
           });
-        await agreed(many);
+        await waitForStoresToAgree(many);
         expect(isAnswered).toBe(false);
 
-        await namespaces.join(1);
+        await namespaces.reconnect(1);
         expect(await waiting).toMatchObject({ ok: true });
-        await meshed(tabs);
-        await leaderOf(tabs);
-        await agreed(tabs);
+        await waitForFullMesh(tabs);
+        await waitForLeader(tabs);
+        await waitForStoresToAgree(tabs);
         const get = { op: 'get', path: '/majority' } as const;
-        expect(await nth(few, 1).submit(get)).toMatchObject({ value: 2 });
+        expect(await getItemOrThrow(few, 1).submit(get)).toMatchObject({ value: 2 });
       });
     });
 
   for (const protocol of ['reliable', 'gossip']) {
-    test(`a real partition: under ${protocol} the two sides’ messages differ, and once the cable is back all have all @full`, async ({
+    test(`${protocol}: after a real network partition heals, all nodes deliver the messages from both sides @full`, async ({
       server,
       launchOptions,
     }) => {
       await onTwoMachines(server, launchOptions, async ({ few, many, namespaces }) => {
         const tabs = [...few, ...many];
-        await start(nth(few, 0), protocol, {});
+        await start(getItemOrThrow(few, 0), protocol, {});
         for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
-        await broadcast(nth(many, 2), 'together');
-        await haveAll(tabs, ['together']);
-        const before: Messages = [['together'], ['together']];
+        await broadcast(getItemOrThrow(many, 2), 'together');
+        await expectDelivered(tabs, ['together']);
+        const before: MessagesByPartitionSide = [['together'], ['together']];
 
-        await namespaces.cut(1);
-        // First the links still stand, and what is sent waits in them; then they are gone, and with them what waited.
-        const early = await sayApart([few, many], before, 'cable pulled');
-        await apart(few, many);
-        const late = await sayApart([few, many], early, 'links gone');
+        await namespaces.disconnect(1);
+        // The early messages are queued in links that are still open, and are lost when those close. The late
+        // ones are sent without links.
+        const early = await broadcastDuringPartition([few, many], before, 'cable pulled');
+        await waitUntilDisconnected(few, many);
+        const late = await broadcastDuringPartition([few, many], early, 'links gone');
 
-        await namespaces.join(1);
-        await meshed(tabs);
-        await haveAll(tabs, together(late));
-        await broadcast(nth(few, 1), 'together again');
-        await haveAll(tabs, [...together(late), 'together again']);
+        await namespaces.reconnect(1);
+        await waitForFullMesh(tabs);
+        await expectDelivered(tabs, mergePartitionMessages(late));
+        await broadcast(getItemOrThrow(few, 1), 'together again');
+        await expectDelivered(tabs, [...mergePartitionMessages(late), 'together again']);
       });
     });
   }

@@ -2,22 +2,22 @@ import { expect } from '@playwright/test';
 import { test } from './support/live.js';
 import { startServer } from './support/server.js';
 import {
-  agreed,
-  host,
-  leaderOf,
-  meshed,
-  nth,
+  generousRaftTimeouts,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
   openRoom,
   openTab,
-  patient,
   startRaft,
   startRun,
-  without,
+  waitForFullMesh,
+  waitForLeader,
+  waitForStoresToAgree,
 } from './support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea'];
 
-test('five tabs with the timeouts of a class elect one leader and agree on a digest @full', async ({
+test('five tabs with the default timeouts elect one leader and end with identical store digests @full', async ({
   context,
   server,
 }) => {
@@ -27,43 +27,46 @@ test('five tabs with the timeouts of a class elect one leader and agree on a dig
     const result = await tab.submit({ op: 'put', path: `/class/${i}`, value: i });
     expect(result).toMatchObject({ ok: true, op: 'put', version: 1 });
   }
-  expect(await nth(tabs, 4).submit({ op: 'get', path: '/class/0' })).toMatchObject({ ok: true, value: 0 });
-  expect(await nth(tabs, 3).submit({ op: 'list', path: '/class' })).toMatchObject({
+  expect(await getItemOrThrow(tabs, 4).submit({ op: 'get', path: '/class/0' })).toMatchObject({
+    ok: true,
+    value: 0,
+  });
+  expect(await getItemOrThrow(tabs, 3).submit({ op: 'list', path: '/class' })).toMatchObject({
     paths: ['/class/0', '/class/1', '/class/2', '/class/3', '/class/4'],
   });
-  await agreed(tabs);
+  await waitForStoresToAgree(tabs);
 });
 
 for (const protocol of ['raft', 'multi-paxos'])
-  test(`${protocol}: when the leader is closed another leads and commits go on; reopened, it is the same node and catches up${protocol === 'raft' ? '' : ' @full'}`, async ({
+  test(`${protocol}: a new leader is elected when the leader's tab closes, and that tab catches up when reopened${protocol === 'raft' ? '' : ' @full'}`, async ({
     context,
     server,
   }) => {
     const tabs = await openRoom(context, server.url, names);
-    const leader = await startRun(tabs, protocol, patient);
+    const leader = await startRun(tabs, protocol, generousRaftTimeouts);
     for (const tab of tabs) await tab.submit({ op: 'put', path: '/a', value: 1 });
-    await agreed(tabs);
+    await waitForStoresToAgree(tabs);
     const [leaderId, address] = [await leader.id(), leader.page.url()];
     await leader.close();
-    const others = without(tabs, leader);
-    const next = await leaderOf(others);
+    const others = getOtherTabs(tabs, leader);
+    const next = await waitForLeader(others);
     expect(await next.id()).not.toBe(leaderId);
-    expect(await host(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
+    expect(await getHostTab(others).submit({ op: 'put', path: '/a', value: 2 })).toMatchObject({ ok: true });
     const back = await openTab(context, address);
     expect(await back.id()).toBe(leaderId);
-    await agreed([...others, back]);
+    await waitForStoresToAgree([...others, back]);
     expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 2 });
   });
 
-test('with two of five left nothing commits, and the pending command completes when a third returns @full', async ({
+test('nothing commits with two of five voters left, and the pending command completes when a third returns @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, names);
   await startRaft(tabs);
-  await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 'before' });
-  await agreed(tabs);
-  const [first, second, third] = [nth(tabs, 0), nth(tabs, 1), nth(tabs, 2)];
+  await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 'before' });
+  await waitForStoresToAgree(tabs);
+  const [first, second, third] = [getItemOrThrow(tabs, 0), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
   const address = third.page.url();
   for (const tab of tabs.slice(2)) await tab.close();
   const before = await first.status();
@@ -71,7 +74,7 @@ test('with two of five left nothing commits, and the pending command completes w
   const pending = first.submit({ op: 'put', path: '/a', value: 'after' }).finally(() => {
     answered = true;
   });
-  // CheckQuorum: whoever led has noticed that it leads nobody.
+  // CheckQuorum: a leader without a quorum steps down.
   for (const tab of [first, second]) {
     await expect.poll(async () => (await tab.status()).role).not.toBe('leader');
   }
@@ -79,34 +82,36 @@ test('with two of five left nothing commits, and the pending command completes w
   expect(answered).toBe(false);
   const back = await openTab(context, address);
   expect(await pending).toMatchObject({ ok: true });
-  await agreed([first, second, back]);
+  await waitForStoresToAgree([first, second, back]);
   expect(await back.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 'after' });
 });
 
-test('the signaling server may stop: commits go on, and once it is back a new tab can join @full', async ({
+test('commits continue while the signaling server is down, and a new tab can join after it restarts @full', async ({
   context,
 }) => {
   let server = await startServer();
   try {
     const tabs = await openRoom(context, server.url, names.slice(0, 3));
     await startRaft(tabs);
-    const code = await host(tabs).code();
+    const code = await getHostTab(tabs).code();
     await server.stop();
-    await host(tabs).page.waitForFunction(() => window.quorate.room().server !== 'online');
-    expect(await nth(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
+    await getHostTab(tabs).page.waitForFunction(() => window.quorate.room().server !== 'online');
+    expect(await getItemOrThrow(tabs, 1).submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({
+      ok: true,
+    });
     server = await startServer(server.port);
     await Promise.all(
       tabs.map((tab) => tab.page.waitForFunction(() => window.quorate.room().server === 'online')),
     );
     const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
-    await meshed([...tabs, late]);
+    await waitForFullMesh([...tabs, late]);
     expect(await late.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
   } finally {
     await server.stop();
   }
 });
 
-test('one tab alone elects itself and commits @full', async ({ context, server }) => {
+test('a single tab elects itself and commits @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada']);
   const leader = await startRaft(tabs);
   expect(await leader.submit({ op: 'put', path: '/alone', value: 1 })).toMatchObject({ ok: true });
@@ -114,10 +119,7 @@ test('one tab alone elects itself and commits @full', async ({ context, server }
   expect((await leader.status()).voters).toEqual([await leader.id()]);
 });
 
-test('the history of a run ends with it: the next run has a store and a history of its own @full', async ({
-  context,
-  server,
-}) => {
+test('a new run starts with an empty store and an empty history @full', async ({ context, server }) => {
   const tabs = await openRoom(context, server.url, ['ada']);
   const ada = await startRaft(tabs);
   await ada.submit({ op: 'put', path: '/a', value: 1 });
@@ -128,7 +130,7 @@ test('the history of a run ends with it: the next run has a store and a history 
   expect(lines).toEqual(['get invoke', 'get ok']);
 });
 
-test('without a choice, those who joined first vote, in that order, whatever their clocks say @full', async ({
+test("by default, the voters are ordered by when their tabs joined, even if the tabs' clocks disagree @full", async ({
   context,
   server,
 }) => {
@@ -141,7 +143,7 @@ test('without a choice, those who joined first vote, in that order, whatever the
   const late = await openTab(context, `${server.url}/?room=${code}&name=jun`);
   const last = await openTab(context, `${server.url}/?room=${code}&name=minji`);
   const tabs = [ada, late, last];
-  await meshed(tabs);
+  await waitForFullMesh(tabs);
   await startRaft(tabs);
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   expect((await ada.status()).voters).toEqual(ids);

@@ -1,26 +1,37 @@
 import { type Browser, type BrowserContext, expect } from '@playwright/test';
-import { quiet, test } from './support/live.js';
-import { openPanel } from './support/stage.js';
-import { host, leaderOf, nth, openRoom, patient, type Tab, without } from './support/tabs.js';
+import { openPanel } from './support/cluster-view.js';
+import { reducedMotionOptions, test } from './support/live.js';
+import {
+  generousRaftTimeouts,
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
+  openRoom,
+  type Tab,
+  waitForLeader,
+} from './support/tabs.js';
 
 let context: BrowserContext;
 let tabs: Tab[];
 
-/** Timeouts that busy cores keep, too: who leads is to lead on when it lies. */
-const options = { raft: patient, pbft: { viewTimeoutMs: 10_000 } } as const;
+/**
+ * Protocol timeouts that are long enough for a busy machine, so that the leader does not change before the
+ * test makes it Byzantine.
+ */
+const options = { raft: generousRaftTimeouts, pbft: { viewTimeoutMs: 10_000 } } as const;
 
 async function start(protocol: 'raft' | 'pbft', names: readonly string[], browser: Browser, url: string) {
-  context = await browser.newContext(quiet);
+  context = await browser.newContext(reducedMotionOptions);
   tabs = await openRoom(context, url, [...names]);
   const given = { protocol, options: options[protocol] };
-  await host(tabs).page.evaluate((how) => window.quorate.start(how), given);
+  await getHostTab(tabs).page.evaluate((how) => window.quorate.start(how), given);
   for (const { page } of tabs) await page.waitForFunction(() => window.quorate.status().running);
-  await host(tabs).page.evaluate(() => window.quorate.pace.set(1));
+  await getHostTab(tabs).page.evaluate(() => window.quorate.pace.set(1));
 }
 
 test.afterEach(() => context.close());
 
-test('nobody lies: every rule of Raft holds while commands run, at every tab @full', async ({
+test('without Byzantine nodes, every tab reports that all Raft invariants hold @full', async ({
   browser,
   server,
 }) => {
@@ -29,20 +40,23 @@ test('nobody lies: every rule of Raft holds while commands run, at every tab @fu
     await page.evaluate((n) => window.quorate.submit({ op: 'put', path: `/x${n}`, value: n }), i);
   for (const { page } of tabs) {
     await page.waitForFunction(() => {
-      const { rules, missing } = window.quorate.safety() ?? { rules: [], missing: 1 };
-      const told = rules.filter(({ verdict }) => verdict === 'holds');
-      return missing === 0 && told.length === 5;
+      const { invariants, missing } = window.quorate.safety() ?? { invariants: [], missing: 1 };
+      const holding = invariants.filter(({ verdict }) => verdict === 'holds');
+      return missing === 0 && holding.length === 5;
     });
   }
-  const { page } = host(tabs);
+  const { page } = getHostTab(tabs);
   await openPanel(page, 'Safety');
   const panel = page.getByRole('region', { name: 'Safety' });
-  await expect(panel.getByRole('status')).toHaveText(/All 5 rules hold/);
+  await expect(panel.getByRole('status')).toHaveText(/All 5 invariants hold/);
   await expect(panel.getByRole('listitem')).toHaveCount(5);
 });
 
-/** Each of these tabs asks for some writes at once, whatever comes of them: a liar's cluster need not answer. */
-async function ask(among: readonly Tab[]): Promise<void> {
+/**
+ * Submits a few concurrent writes from each tab and ignores their results, because a cluster with a Byzantine
+ * node may never respond.
+ */
+async function submitWrites(among: readonly Tab[]): Promise<void> {
   for (const { page } of among)
     await page.evaluate(() => {
       for (let i = 0; i < 3; i++)
@@ -50,11 +64,11 @@ async function ask(among: readonly Tab[]): Promise<void> {
     });
 }
 
-/** Commands go on until each of these tabs shows this about a rule on its Stage. */
-async function showsEverywhere(among: readonly Tab[], finding: RegExp): Promise<void> {
+/** Submits commands until each of these tabs shows `finding` in its Safety panel. */
+async function expectFindingEverywhere(among: readonly Tab[], finding: RegExp): Promise<void> {
   for (const { page } of among) await openPanel(page, 'Safety');
   await expect(async () => {
-    await ask(among);
+    await submitWrites(among);
     for (const { page } of among)
       await expect(
         page.getByRole('region', { name: 'Safety' }).getByRole('listitem').filter({ hasText: finding }),
@@ -62,57 +76,61 @@ async function showsEverywhere(among: readonly Tab[], finding: RegExp): Promise<
   }).toPass();
 }
 
-const lie = (liars: readonly string[], strategy: 'colluding' | 'equivocating') =>
-  host(tabs).page.evaluate(
-    (given) => window.quorate.faults.set(given.map((liar) => ({ kind: 'byzantine', ...liar }))),
-    liars.map((node) => ({ node, strategy })),
+const makeByzantine = (byzantineNodes: readonly string[], strategy: 'colluding' | 'equivocating') =>
+  getHostTab(tabs).page.evaluate(
+    (given) =>
+      window.quorate.faults.set(given.map((byzantineNode) => ({ kind: 'byzantine', ...byzantineNode }))),
+    byzantineNodes.map((node) => ({ node, strategy })),
   );
 
-test('two of four collude under PBFT: at each honest tab agreement is broken, both are proved to lie, and one sees where @full', async ({
+test('when two of four PBFT replicas collude, each correct tab shows the safety violation with evidence @full', async ({
   browser,
   server,
 }) => {
   await start('pbft', ['ada', 'jun', 'minji', 'sora'], browser, server.url);
-  const primary = await (await leaderOf(tabs)).id();
-  const { voters } = await host(tabs).status();
-  const liars = voters.slice(0, 2);
-  expect(liars).toContain(primary);
-  await lie(liars, 'colluding');
+  const primary = await (await waitForLeader(tabs)).id();
+  const { voters } = await getHostTab(tabs).status();
+  const byzantineNodes = voters.slice(0, 2);
+  expect(byzantineNodes).toContain(primary);
+  await makeByzantine(byzantineNodes, 'colluding');
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
-  const honest = tabs.filter((_, i) => !liars.includes(nth(ids, i)));
-  await showsEverywhere(honest, /Agreement is broken: 2 of 4 are known to lie; PBFT survives 1/);
-  const { page } = nth(honest, 0);
+  const correct = tabs.filter((_, i) => !byzantineNodes.includes(getItemOrThrow(ids, i)));
+  await expectFindingEverywhere(
+    correct,
+    /Agreement \(violated\): 2 of 4 nodes are known to be Byzantine; PBFT tolerates f = 1/,
+  );
+  const { page } = getItemOrThrow(correct, 0);
   const safety = await page.evaluate(() => window.quorate.safety());
-  expect([...(safety?.leftOut ?? [])].sort()).toEqual([...liars].sort());
-  // Where they hold different things is marked in the logs, in ink: red would accuse whom the liars deceived.
-  const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.apart').first();
+  expect([...(safety?.excluded ?? [])].sort()).toEqual([...byzantineNodes].sort());
+  // Diverging slots are marked in the text colour. Red would suggest that the deceived nodes are at fault.
+  const apart = page.getByRole('region', { name: 'Sequence numbers' }).locator('.slot.divergent').first();
   const ink = await page.evaluate(() => getComputedStyle(document.body).color);
   await expect(apart).toHaveCSS('border-top-color', ink);
-  // It calls, whether or not anybody has opened it.
-  await expect(page.getByRole('button', { name: /rules? broken$/ })).toBeInViewport({ ratio: 1 });
+  // The violation is visible even if the panel is closed.
+  await expect(page.getByRole('button', { name: /invariants? violated$/ })).toBeInViewport({ ratio: 1 });
   await page.getByRole('button', { name: 'Show who' }).click({ trial: true });
-  const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show at/ });
+  const show = page.getByRole('region', { name: 'Safety' }).getByRole('button', { name: /^Show on/ });
   await expect(show.last()).toBeInViewport({ ratio: 1 });
   await show.first().click();
   await expect(page.getByRole('button', { name: 'Back to now' }).first()).toBeVisible();
 });
 
-test('a lying leader of Raft breaks its agreement: followers see that reports can’t tell who, and once it is revealed, why @full', async ({
+test('an equivocating Raft leader causes a violation of state machine safety, which the followers show @full', async ({
   browser,
   server,
 }) => {
   await start('raft', ['ada', 'jun', 'minji'], browser, server.url);
-  const leader = await leaderOf(tabs);
-  const liar = await leader.id();
-  await lie([liar], 'equivocating');
-  const followers = without(tabs, leader);
-  await showsEverywhere(
+  const leader = await waitForLeader(tabs);
+  const byzantineNode = await leader.id();
+  await makeByzantine([byzantineNode], 'equivocating');
+  const followers = getOtherTabs(tabs, leader);
+  await expectFindingEverywhere(
     followers,
-    /State machine safety is broken: a node lied to others, or .+ reports are false/,
+    /State machine safety \(violated\): either a Byzantine node misled the others, or .+ reports are false/,
   );
-  await host(tabs).page.evaluate((node) => window.quorate.reveal(node), liar);
-  await showsEverywhere(
+  await getHostTab(tabs).page.evaluate((node) => window.quorate.reveal(node), byzantineNode);
+  await expectFindingEverywhere(
     followers,
-    /State machine safety is broken: 1 of 3 is known to lie; Raft survives none/,
+    /State machine safety \(violated\): 1 of 3 nodes is known to be Byzantine; Raft tolerates none/,
   );
 });

@@ -1,9 +1,20 @@
 import { type BrowserContext, expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { host, nth, openRoom, openTab, startRaft, type Tab, without } from './support/tabs.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  getOtherTabs,
+  openRoom,
+  openTab,
+  startRaft,
+  type Tab,
+} from './support/tabs.js';
 
-/** Of each of these nodes: the numbers of its reports as this tab was told them, in its order, without those that follow. */
-function reportsAt(tab: Tab, nodes: readonly string[]): Promise<number[][]> {
+/**
+ * Returns the sequence numbers of the invariant reports that this tab has received from each node, in order
+ * of receipt. An invariant report is a trace event used for safety checks.
+ */
+function getReceivedReportNumbers(tab: Tab, nodes: readonly string[]): Promise<number[][]> {
   return tab.page.evaluate(
     (ids) =>
       ids.map((id) =>
@@ -20,23 +31,23 @@ async function openWatcher(context: BrowserContext, origin: string, room: Tab): 
   return openTab(context, `${origin}/?room=${await room.code()}&watch=1`);
 }
 
-test('who comes late is told what can prove a broken rule from the beginning, in order, also of a tab that has gone @full', async ({
+test('a spectator that joins late receives all trace events needed to check the invariants @full', async ({
   context,
   server,
 }) => {
   const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
   const leader = await startRaft(tabs);
   for (let value = 0; value < 30; value++) await leader.submit({ op: 'put', path: '/a', value });
-  const gone = nth(without(tabs, host(tabs)), 0);
+  const gone = getItemOrThrow(getOtherTabs(tabs, getHostTab(tabs)), 0);
   const nodes = await Promise.all(tabs.map((tab) => tab.id()));
-  const told = await reportsAt(host(tabs), nodes);
+  const reportsAtHost = await getReceivedReportNumbers(getHostTab(tabs), nodes);
   await gone.close();
 
-  const watcher = await openWatcher(context, server.url, host(tabs));
+  const watcher = await openWatcher(context, server.url, getHostTab(tabs));
   await expect(async () => {
-    const late = await reportsAt(watcher, nodes);
+    const late = await getReceivedReportNumbers(watcher, nodes);
     late.forEach((numbers, i) => {
-      expect(numbers.length).toBeGreaterThanOrEqual(told[i]?.length ?? 0);
+      expect(numbers.length).toBeGreaterThanOrEqual(reportsAtHost[i]?.length ?? 0);
       expect(numbers).toEqual(numbers.map((_, place) => place + 1));
     });
   }).toPass();

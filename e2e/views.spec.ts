@@ -1,12 +1,12 @@
 import { expect, type Page, test } from '@playwright/test';
-import { strategies } from '@quorate/shared/faults';
-import { liesEn } from '../client/src/strings/lies.en.js';
-import { liesKo } from '../client/src/strings/lies.ko.js';
-import { soloClass } from './support/solo.js';
-import { openNode } from './support/stage.js';
+import { byzantineStrategies } from '@quorate/shared/faults';
+import { byzantineEn } from '../client/src/strings/byzantine.en.js';
+import { byzantineKo } from '../client/src/strings/byzantine.ko.js';
+import { getResumeButton, openNodeInspector } from './support/cluster-view.js';
+import { useSimulatedRoom } from './support/simulated-room.js';
 
-const open = soloClass();
-// They take as long as all other tests of one page together.
+const open = useSimulatedRoom();
+// These tests take as long as all other single-page tests together.
 test.describe.configure({ mode: 'parallel' });
 
 async function expectNoSidewaysScroll(page: Page): Promise<void> {
@@ -14,56 +14,62 @@ async function expectNoSidewaysScroll(page: Page): Promise<void> {
   expect(over).toBeLessThanOrEqual(0);
 }
 
-test('the Stage shows the leader, tells a crash, and calm ends it', async ({ page }) => {
+test('the cluster view shows the leader, a crash, and the recovery after faults are cleared', async ({
+  page,
+}) => {
   await open(page, 'slow=10');
   const table = page.getByRole('table', { name: 'Cluster as a table' });
   await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
   await page.getByRole('button', { name: 'Crash the leader' }).click();
   await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
-  await page.getByRole('button', { name: /^Resume/ }).click();
+  await getResumeButton(page).click();
   const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
   await expect(next).toBeAttached();
   const [name, , term] = await next.locator('th, td').allInnerTexts();
   await page.getByRole('button', { name: 'Events', exact: true }).click();
-  await expect(page.getByRole('listitem').filter({ hasText: `${name} leads term ${term}.` })).toBeVisible();
-  await page.getByRole('button', { name: 'Repair all' }).click();
+  await expect(
+    page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` }),
+  ).toBeVisible();
+  await page.getByRole('button', { name: 'Heal all' }).click();
   await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
 });
 
-test('an overlay shows its links, whom the chosen node knows in reserve, and how a broadcast went @full', async ({
+test('the gossip view shows the overlay network and how a broadcast spreads through it @full', async ({
   page,
 }) => {
   await open(page, 'protocol=gossip&tabs=9');
   const legend = page.locator('.cluster .legend');
-  const inReserve = page
+  const passiveView = page
     .locator('dl > *')
     .filter({ has: page.getByRole('term').filter({ hasText: 'passive view' }) })
     .getByRole('definition');
   for (const name of ['Ada', 'Jun']) {
     await page.getByRole('button', { name: new RegExp(`^${name}, `) }).press('Enter');
-    await expect(legend.getByText(`passive view of ${name}`)).toBeVisible();
-    // It changes now and then.
+    await expect(legend.getByText(`${name}’s passive view`)).toBeVisible();
+    // Retry, because the passive view changes from time to time.
     await expect(async () => {
-      const known = (await inReserve.innerText()).split(', ');
+      const known = (await passiveView.innerText()).split(', ');
       expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
     }).toPass();
   }
-  const spread = await page.getByText(/“good morning”: at 9 nodes, .* copies; redundancy/).innerText();
+  const spread = await page.getByText(/“good morning”: 9 nodes, .* copies; redundancy/).innerText();
   const [, copies, redundancy] = /(\d+) copies; redundancy (.+)/.exec(spread) ?? [];
   expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
 });
 
-test('a cut is listed with the messages it touched, and ended from the list', async ({ page }) => {
+test('isolating a node adds an entry to the fault list, which counts the affected messages and can be cleared', async ({
+  page,
+}) => {
   await open(page, 'slow=5');
-  await openNode(page, 'Ada');
-  await page.getByRole('button', { name: 'Cut off', exact: true }).click();
+  await openNodeInspector(page, 'Ada');
+  await page.getByRole('button', { name: 'Isolate', exact: true }).click();
   await expect(page.getByText('Cut: Ada ↔ all')).toBeVisible();
-  await expect(page.getByText(/touched \d+ messages/)).toBeVisible();
-  await page.getByRole('button', { name: 'End', exact: true }).click();
+  await expect(page.getByText(/\d+ messages affected/)).toBeVisible();
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
   await expect(page.getByText('Cut: Ada ↔ all')).toBeHidden();
 });
 
-test('a command goes through the box, a mistake is explained', async ({ page }) => {
+test('the command box submits a command and explains a syntax error', async ({ page }) => {
   await open(page, 'slow=5');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');
@@ -74,22 +80,24 @@ test('a command goes through the box, a mistake is explained', async ({ page }) 
   await expect(page.getByRole('alert')).toHaveText(/put needs a value/);
 });
 
-test('the keys pause, change nodes, language and theme', async ({ page }) => {
+test('keyboard shortcuts pause the run and change the selected node, the language and the theme', async ({
+  page,
+}) => {
   await open(page, 'slow=5');
   await page.keyboard.press(' ');
-  await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
+  await expect(getResumeButton(page)).toBeVisible();
   await page.locator('.disc[aria-label^="Ada, "] .fill').click();
   await page.keyboard.press('ArrowRight');
   await expect(
     page.getByRole('complementary').getByRole('heading', { name: 'Jun', exact: true }),
   ).toBeVisible();
   await page.keyboard.press('l');
-  await expect(page.getByRole('heading', { name: '클러스터' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
   const before = await page.locator('html').getAttribute('data-theme');
   await page.keyboard.press('t');
   await expect(page.locator('html')).not.toHaveAttribute('data-theme', before ?? '');
 
-  const isLeft = (key: string, ctrlKey: boolean) =>
+  const isUnhandled = (key: string, ctrlKey: boolean) =>
     page.evaluate(
       (given) =>
         document.body.dispatchEvent(
@@ -97,28 +105,28 @@ test('the keys pause, change nodes, language and theme', async ({ page }) => {
         ),
       { key, ctrlKey },
     );
-  expect(await isLeft('l', true)).toBe(true);
-  // What a Mac says of the same key under Korean input.
-  expect(await isLeft('ㅣ', false)).toBe(false);
-  await expect(page.getByRole('heading', { name: 'Cluster' })).toBeVisible();
+  expect(await isUnhandled('l', true)).toBe(true);
+  // macOS reports this character for the same key when Korean input is active.
+  expect(await isUnhandled('ㅣ', false)).toBe(false);
+  await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });
 
-test('space pauses after a click, presses what Tab has reached, and is written into a text field', async ({
+test('the Space key pauses the run, unless a text field or a keyboard-focused button needs it', async ({
   page,
 }) => {
-  // A busy machine must have time to stop before somebody is elected.
+  // Slow motion gives a busy machine time to pause before a new leader is elected.
   await open(page, 'slow=10');
   const pause = page.getByRole('button', { name: /Pause/ });
-  const resume = page.getByRole('button', { name: /Resume/ });
+  const resume = getResumeButton(page);
   await page.getByRole('button', { name: 'Crash the leader' }).click();
-  // It stops by itself, once the last messages of the dead have landed.
+  // The run pauses automatically once the crashed node's last messages have arrived.
   await expect(resume).toBeVisible();
   await page.keyboard.press(' ');
   await expect(pause).toBeVisible();
   await page.keyboard.press(' ');
   await expect(resume).toBeVisible();
   const crashed = () =>
-    page.evaluate(() => window.quorate.room().tabs.filter(({ lab }) => lab === 'crashed').length);
+    page.evaluate(() => window.quorate.room().tabs.filter(({ nodeState }) => nodeState === 'crashed').length);
   await expect.poll(crashed).toBe(1);
 
   const jun = page.getByRole('button', { name: /^Jun, / });
@@ -128,10 +136,10 @@ test('space pauses after a click, presses what Tab has reached, and is written i
   await expect(pause).toBeVisible();
   await expect(jun).toHaveAttribute('aria-pressed', 'true');
 
-  // A dialog that closes gives the focus back to the button that opened it.
+  // Closing a dialog returns the focus to the button that opened it.
   await page.getByTitle('Show the code').click();
   await expect(page.getByRole('dialog')).toBeVisible();
-  // In a hurry: the page need not have heard yet that it is closed.
+  // Press both keys at once, so that the page may not have handled the dialog's close event yet.
   await Promise.all([page.keyboard.press('Escape'), page.keyboard.press(' ')]);
   await expect(resume).toBeVisible();
   await expect(page.getByRole('dialog')).toBeHidden();
@@ -142,12 +150,12 @@ test('space pauses after a click, presses what Tab has reached, and is written i
   await expect(jun).toBeVisible();
   await page.keyboard.press('c');
   await page.keyboard.type('put /a b');
-  await expect(page.getByRole('textbox', { name: /Command/ })).toHaveValue('put /a b');
+  await expect(page.getByRole('textbox', { name: /^Submit a command/ })).toHaveValue('put /a b');
   expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
 });
 
-/** How often the lab of this tab was paused. */
-function pauses(page: Page): Promise<number> {
+/** Counts how often this tab's node has been paused. */
+function countPauses(page: Page): Promise<number> {
   return page.evaluate(() => {
     const { quorate } = window;
     const self = quorate.nodeId();
@@ -156,66 +164,66 @@ function pauses(page: Page): Promise<number> {
   });
 }
 
-test('a key that is held acts once, but for the arrows @full', async ({ page }) => {
+test('a held key triggers its shortcut only once, except for the arrow keys @full', async ({ page }) => {
   await open(page, 'slow=5');
   const hold = async (key: string): Promise<void> => {
     for (let i = 0; i < 4; i += 1) await page.keyboard.down(key);
     await page.keyboard.up(key);
   };
   await hold(' ');
-  await expect(page.getByRole('button', { name: /Resume/ })).toBeVisible();
+  await expect(getResumeButton(page)).toBeVisible();
   await page.keyboard.press(' ');
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
-  expect(await pauses(page)).toBe(1);
+  expect(await countPauses(page)).toBe(1);
   await hold('ArrowRight');
   await expect(page.getByRole('button', { name: /^Lea, / })).toHaveAttribute('aria-pressed', 'true');
-  await page.getByTitle('Language, theme, keys').click();
+  await page.getByTitle('Language, theme, shortcuts').click();
   await page.getByRole('button', { name: '한국어' }).focus();
   await hold('Enter');
-  await expect(page.getByRole('heading', { name: '클러스터' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
   await hold('c');
   await expect(page.locator('#command')).toBeFocused();
   await expect(page.locator('#command')).toHaveValue('');
 });
 
-test('no key acts behind a dialog, but the one that opened it closes it', async ({ page }) => {
+test('shortcuts are disabled while a dialog is open, except for the one that closes it', async ({ page }) => {
   await open(page, 'slow=5');
   await page.keyboard.press('?');
   const dialog = page.getByRole('dialog');
-  await dialog.getByRole('heading', { name: 'Keys' }).click();
+  await dialog.getByRole('heading', { name: 'Keyboard shortcuts' }).click();
   const theme = await page.locator('html').getAttribute('data-theme');
   for (const key of [' ', 't', 'l', 'q', 'c', '1']) await page.keyboard.press(key);
-  await expect(dialog.getByRole('heading', { name: 'Keys' })).toBeVisible();
+  await expect(dialog.getByRole('heading', { name: 'Keyboard shortcuts' })).toBeVisible();
   await page.keyboard.press('?');
   await expect(dialog).toBeHidden();
-  await expect(page.getByRole('button', { name: 'Stage', exact: true })).toHaveAttribute(
+  await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toHaveAttribute(
     'aria-current',
     'page',
   );
   await expect(page.locator('html')).toHaveAttribute('data-theme', theme ?? '');
-  expect(await pauses(page)).toBe(0);
+  expect(await countPauses(page)).toBe(0);
 });
 
-test('who is not the host sees why buttons are off, and may crash their own node', async ({ page }) => {
+test('a guest sees why buttons are disabled and can crash their own node', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'host=0&slow=5');
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
   await expect(page.getByText('Only Ada, the host, can do this.').last()).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Cut off' })).toHaveAttribute('aria-disabled', 'true');
+  await expect(page.getByRole('button', { name: 'Isolate' })).toHaveAttribute('aria-disabled', 'true');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'You have crashed' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
   await page.getByRole('button', { name: 'Restart' }).click();
   await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
 });
 
-test('the command box and the buttons stand still while messages come and go @full', async ({ page }) => {
+test('the command box and the buttons do not move while messages are in flight @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
   await page.keyboard.press('c');
   await page.locator('#command').blur();
-  await openNode(page, 'Ada');
-  const box = page.getByRole('textbox', { name: /Command/ });
-  const cutOff = page.getByRole('button', { name: 'Cut off', exact: true });
+  await openNodeInspector(page, 'Ada');
+  const box = page.getByRole('textbox', { name: /^Submit a command/ });
+  const cutOff = page.getByRole('button', { name: 'Isolate', exact: true });
   const tops = () =>
     page.evaluate(
       async (selectors) => {
@@ -247,101 +255,101 @@ test('the command box and the buttons stand still while messages come and go @fu
   ).toBeInViewport({ ratio: 1 });
 });
 
-test('who has crashed is told so, and the room goes on in the bar', async ({ page }) => {
-  await open(page, 'slow=5#mine');
+test('a tab shows a crash notice when its node has crashed', async ({ page }) => {
+  await open(page, 'slow=5#my-node');
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
-  await expect(page.getByRole('heading', { name: 'You have crashed' })).toBeVisible();
-  await expect(page.getByText('Your disk keeps what was written.', { exact: false })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
+  await expect(page.getByText('its disk is intact', { exact: false })).toBeVisible();
   await expect(page.getByText('5 voters')).toBeVisible();
   await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
 });
 
-test('a phone without a vote sees who votes, says a word by one press, and reads what became of it', async ({
+test("a non-voter's phone shows the voters, submits a value with one tap and shows the result", async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await open(page, 'host=0&page=lobby&tabs=6#mine');
+  await open(page, 'host=0&page=lobby&tabs=6#my-node');
   await page.evaluate(async () => {
-    const { host, tabs } = window.solo.lesson;
+    const { host, tabs } = window.dev.sim;
     const others = tabs.flatMap(({ id }) => (id === window.quorate.nodeId() ? [] : [id]));
     await host.quorate.start({ protocol: 'raft', voters: others.slice(0, 3) });
   });
   await expect(page.getByRole('heading', { name: 'You are a client' })).toBeVisible();
   await expect(page.getByRole('img', { name: /leader/ })).toBeVisible();
   await page.getByRole('button', { name: 'bulgogi' }).click();
-  await expect(page.getByRole('status').filter({ hasText: 'Your bulgogi is decided.' })).toBeInViewport();
-  await expect(page.getByRole('region', { name: 'Everybody’s last word' })).toContainText('bulgogi 1');
+  await expect(page.getByRole('status').filter({ hasText: 'Your bulgogi is committed.' })).toBeInViewport();
+  await expect(page.getByRole('region', { name: 'Latest choices' })).toContainText('bulgogi 1');
   await page.evaluate(async () => {
     const [alone = '', ...others] = window.quorate.status().voters;
     const cuts = others.flatMap((other) =>
       [alone, window.quorate.nodeId() ?? ''].map((from) => ({ kind: 'cut', from, to: other }) as const),
     );
     const back = others.map((from) => ({ kind: 'cut', from, to: alone }) as const);
-    await window.solo.lesson.host.quorate.faults.set([...cuts, ...back]);
+    await window.dev.sim.host.quorate.faults.set([...cuts, ...back]);
   });
-  await expect(page.getByText(/^You are on .*: 1 of 3\. Your words wait\.$/)).toBeVisible();
-  await page.evaluate(() => window.solo.lesson.host.quorate.stop());
-  await expect(page.getByRole('heading', { name: 'Nothing runs now' })).toBeVisible();
+  await expect(page.getByText(/^You are in .*: 1 of 3 nodes\. Without a quorum/)).toBeVisible();
+  await page.evaluate(() => window.dev.sim.host.quorate.stop());
+  await expect(page.getByRole('heading', { name: 'Nothing is running' })).toBeVisible();
   await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
 });
 
-test('who loses the chalk is told which number is gone @full', async ({ page }) => {
-  await open(page, 'tabs=3#mine');
-  await page.getByRole('button', { name: 'I want the chalk' }).click();
-  const held = page.getByText(/You have the chalk/);
+test('a tab that loses the distributed lock shows which fencing token has expired @full', async ({
+  page,
+}) => {
+  await open(page, 'tabs=3#my-node');
+  await page.getByRole('button', { name: 'Request lock' }).click();
+  const held = page.getByText(/You hold the lock/);
   const number = /\d+/.exec(await held.innerText())?.[0];
   await page.getByRole('button', { name: 'Crash', exact: true }).click();
   await page.getByRole('button', { name: 'Restart', exact: true }).click();
-  await expect(page.getByText(`This tab was away. Number ${number} is not yours any more.`)).toBeVisible();
+  await expect(page.getByText(`this tab was away, so you lost ticket ${number}.`)).toBeVisible();
 });
 
-test('Repair all names the tabs that are closed, which it can’t bring back @full', async ({ page }) => {
+test('the button that clears faults lists the closed tabs that it cannot restart @full', async ({ page }) => {
   await open(page, 'slow=5&closed=2');
-  const calm = page.getByRole('button', { name: 'Repair all' });
-  await expect(calm).toHaveAttribute('title', /Gone: Tomás, Lea/);
-  await openNode(page, 'Ada');
-  await expect(page.getByRole('complementary').getByText(/Gone: Tomás, Lea/)).toBeVisible();
+  const clearFaultsButton = page.getByRole('button', { name: 'Heal all' });
+  await expect(clearFaultsButton).toHaveAttribute('title', /Offline: Tomás, Lea/);
+  await openNodeInspector(page, 'Ada');
+  await expect(page.getByRole('complementary').getByText(/Offline: Tomás, Lea/)).toBeVisible();
 });
 
-test('a voter who has gone is replaced by one press @full', async ({ page }) => {
+test('one button replaces a voter whose tab has closed @full', async ({ page }) => {
   await open(page, 'tabs=5&voters=3&closed=1&slow=5&commands=0');
-  await page.getByRole('button', { name: 'Who votes' }).click();
-  await page.getByRole('button', { name: /^Replace .* by Tomás$/ }).click();
-  await expect(page.getByRole('button', { name: 'Take Tomás’s vote' })).toBeVisible();
+  await page.getByRole('button', { name: 'Membership', exact: true }).click();
+  await page.getByRole('button', { name: /^Replace .* with Tomás$/ }).click();
+  await expect(page.getByRole('button', { name: 'Remove voter Tomás' })).toBeVisible();
   await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
 });
 
-test('the host is gone: everybody reads it, and who has its name reads why, and how to go on @full', async ({
-  page,
-}) => {
+test("guests see a notice when the room's host has left @full", async ({ page }) => {
   await open(page, 'page=lobby&host=0');
-  await page.evaluate(() => window.solo.lesson.host.close());
-  await expect(page.getByText('Ada, the host, is gone.')).toBeVisible({ timeout: 30_000 });
-  await page.evaluate(() => window.solo.lesson.host.open());
-  await expect(page.getByText('Ada, the host, is gone.')).toHaveCount(0);
+  await page.evaluate(() => window.dev.sim.host.close());
+  await expect(page.getByText('The host, Ada, is offline.')).toBeVisible({ timeout: 30_000 });
+  await page.evaluate(() => window.dev.sim.host.open());
+  await expect(page.getByText('The host, Ada, is offline.')).toHaveCount(0);
   await page.evaluate(async () => {
-    const { host } = window.solo.lesson;
+    const { host } = window.dev.sim;
     await host.quorate.members.rename(
       host.id,
-      window.solo.quorate.room().tabs.find((tab) => tab.self)?.name ?? '',
+      window.dev.quorate.room().tabs.find((tab) => tab.self)?.name ?? '',
     );
     host.close();
   });
-  await expect(page.getByText('did not keep the host’s key')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('did not store the host key')).toBeVisible({ timeout: 30_000 });
   await expect(page.getByRole('button', { name: 'Open a new room' })).toBeVisible();
 });
 
-test('Slow and Drop are pressed to begin and pressed again to end', async ({ page }) => {
+test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
   await open(page, 'slow=5');
-  await openNode(page, 'Ada');
-  const slow = page.getByRole('button', { name: 'Slow 120 ms' });
+  await openNodeInspector(page, 'Ada');
+  const slow = page.getByRole('button', { name: 'Delay 120 ms' });
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'true');
-  await expect(page.getByText('Slow 120 ms: Ada ↔ all')).toHaveCount(1);
+  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(1);
   await expect(page.locator('.fault-mark')).toHaveCount(4);
   await slow.click();
   await expect(slow).toHaveAttribute('aria-pressed', 'false');
-  await expect(page.getByText('Slow 120 ms: Ada ↔ all')).toHaveCount(0);
+  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(0);
   await page.getByRole('button', { name: 'Cut a link…' }).click();
   const link = page.getByRole('group', { name: 'Link to' }).getByRole('button', { name: 'Jun' });
   await link.click();
@@ -349,27 +357,29 @@ test('Slow and Drop are pressed to begin and pressed again to end', async ({ pag
   await expect(page.locator('.fault-mark')).toHaveCount(1);
 });
 
-test('how each liar lies can be read whole beside its disc, in both languages @full', async ({ page }) => {
+test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'page=lobby&tabs=4');
   await page.evaluate(async () => {
     await window.quorate.start({ protocol: 'pbft' });
     await window.quorate.pause();
   });
-  for (const strategy of strategies) {
+  for (const strategy of byzantineStrategies) {
     await page.evaluate(async (how) => {
       const { quorate } = window;
-      const lie = async (liar: string): Promise<void> => {
-        await quorate.lies.remove(liar);
-        await quorate.lies.add(liar, how);
-        await quorate.reveal(liar);
+      const makeByzantine = async (byzantineNode: string): Promise<void> => {
+        await quorate.byzantine.remove(byzantineNode);
+        await quorate.byzantine.add(byzantineNode, how);
+        await quorate.reveal(byzantineNode);
       };
-      await Promise.all(quorate.status().voters.map(lie));
+      await Promise.all(quorate.status().voters.map(makeByzantine));
     }, strategy);
-    for (const names of [liesEn.strategies, liesKo.strategies]) {
-      // Its words may stand on several lines.
+    for (const names of [byzantineEn.strategies, byzantineKo.strategies]) {
+      // The label may wrap onto several lines.
       const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
-      await expect(page.locator('.ring .lying .label').filter({ hasText: words })).toHaveCount(4);
+      await expect(page.locator('.ring .byzantine .label').filter({ hasText: words })).toHaveCount(4);
       await page.keyboard.press('l');
     }
   }
@@ -379,29 +389,29 @@ for (const [width, height, tag] of [
   [390, 844, ''],
   [1440, 900, ' @full'],
 ] as const) {
-  test(`the ways to lie come into view when they open at ${width} by ${height}${tag}`, async ({ page }) => {
+  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height}${tag}`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width, height });
-    await open(page, 'slow=5#mine');
-    // With its first entry the log above grows.
+    await open(page, 'slow=5#my-node');
+    // Wait for the first log entry, which makes the log above the list grow.
     await expect(page.getByRole('region', { name: 'My log' }).getByRole('listitem').first()).toBeVisible();
-    await page.getByRole('button', { name: 'Lie…' }).click();
+    await page.getByRole('button', { name: 'Become Byzantine…' }).click();
     await expect(page.getByRole('button', { name: 'Reveal' })).toBeInViewport({ ratio: 1 });
   });
 }
 
-test('a panel at the edge moves nothing, is remembered, and closes by its button, by Escape and by its own @full', async ({
-  page,
-}) => {
+test('a side panel opens and closes without shifting the layout @full', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=5');
   const places = () =>
     page.evaluate(() =>
-      ['.ring', '.record', '#command', '.panel-buttons'].map((selector) =>
+      ['.ring', '.results-pane', '#command', '.panel-buttons'].map((selector) =>
         JSON.stringify(document.querySelector(selector)?.getBoundingClientRect()),
       ),
     );
   const rules = page.getByRole('region', { name: 'Safety' });
-  const button = page.getByRole('button', { name: '5 rules hold' });
+  const button = page.getByRole('button', { name: '5 invariants hold' });
   await expect(button).toBeVisible();
   const before = await places();
   await button.click();
@@ -418,7 +428,9 @@ test('a panel at the edge moves nothing, is remembered, and closes by its button
   await expect(rules).toBeHidden();
 });
 
-test('an entry is followed by its number, and says the command of this tab @full', async ({ page }) => {
+test('selecting a log entry by its index shows the command that this tab submitted @full', async ({
+  page,
+}) => {
   await open(page, 'slow=5&commands=0');
   await page.keyboard.press('c');
   await page.keyboard.type('put /class/a 42');
@@ -426,16 +438,16 @@ test('an entry is followed by its number, and says the command of this tab @full
   const done = page.getByText(/put \/class\/a 42.*entry \d+/);
   await expect(done).toBeVisible();
   const index = /entry (\d+)/.exec((await done.textContent()) ?? '')?.[1] ?? '';
-  await page.getByRole('button', { name: 'Each node' }).click();
+  await page.getByRole('button', { name: 'Logs by node' }).click();
   await page.getByRole('button', { name: `Follow entry ${index}`, exact: true }).click();
   await expect(page.getByRole('status').filter({ hasText: `Entry ${index}` })).toContainText(
     'put /class/a 42',
   );
 });
 
-test('the pace goes one named step a key', async ({ page }) => {
+test('each arrow key press moves the speed slider to the next preset speed', async ({ page }) => {
   await open(page, 'slow=20');
-  const slider = page.getByRole('slider', { name: 'Pace' });
+  const slider = page.getByRole('slider', { name: 'Speed' });
   await slider.focus();
   for (const words of ['40× slower', '80× slower', '160× slower', '320× slower', '1,000× slower']) {
     await page.keyboard.press('ArrowRight');
@@ -446,31 +458,33 @@ test('the pace goes one named step a key', async ({ page }) => {
   await expect.poll(() => page.evaluate(() => window.quorate.status().pace)).toBe(1);
 });
 
-test('the lobby starts what it shows, with the voters chosen', async ({ page }) => {
+test('the lobby starts the selected protocol with the selected voters', async ({ page }) => {
   await open(page, 'page=lobby&tabs=6');
-  await expect(page.getByText('survives 2 crashes')).toBeVisible();
-  await page.getByRole('checkbox', { name: 'Lea votes' }).uncheck();
-  await page.getByRole('checkbox', { name: 'Tomás votes' }).uncheck();
-  await expect(page.getByText('survives 1 crash', { exact: false })).toBeVisible();
-  await page.getByRole('checkbox', { name: '민지 Minji votes' }).uncheck();
-  await expect(page.getByText('Two voters survive no crash', { exact: false }).last()).toBeVisible();
-  await page.getByRole('checkbox', { name: 'Lea votes' }).check();
+  await expect(page.getByText('tolerates 2 crashes')).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Lea is a voter' }).uncheck();
+  await page.getByRole('checkbox', { name: 'Tomás is a voter' }).uncheck();
+  await expect(page.getByText('tolerates 1 crash', { exact: false })).toBeVisible();
+  await page.getByRole('checkbox', { name: '민지 Minji is a voter' }).uncheck();
+  await expect(page.getByText('Two voters tolerate no crashes', { exact: false }).last()).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Lea is a voter' }).check();
   await page.getByRole('button', { name: 'Start Raft' }).click();
   await expect(page.getByText('Raft 3 voters')).toBeVisible();
 });
 
-test('the front page takes a pasted link and Enter, and says what is missing', async ({ page }) => {
-  await open(page, 'page=front');
-  await expect(page.getByText('Write the code first.').first()).toBeVisible();
+test('the home page prompts for a missing room code, and joins when the user pastes an invite link and presses Enter', async ({
+  page,
+}) => {
+  await open(page, 'page=home');
+  await expect(page.getByText('Enter the code first.').first()).toBeVisible();
   await page.getByLabel('Code or link').fill('http://192.168.1.20:3000/?room=maple-otter-42');
   await page.locator('#join-name').fill('Minji');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
 });
 
-test('"Where am I?" flashes the disc on the Stage', async ({ page }) => {
-  await open(page, 'host=0&slow=5#mine');
-  await page.getByRole('button', { name: 'Where am I?' }).click();
+test('"Find my node" highlights the tab\'s own node in the cluster view', async ({ page }) => {
+  await open(page, 'host=0&slow=5#my-node');
+  await page.getByRole('button', { name: 'Find my node' }).click();
   await page.keyboard.press('2');
   await expect(page.getByRole('button', { name: /^민지 Minji, / }).locator('.flash')).toBeAttached();
 });
@@ -483,10 +497,10 @@ for (const [width, height, tag] of [
   test(`no screen scrolls sideways at ${width} by ${height}${tag}`, async ({ page }) => {
     await page.setViewportSize({ width, height });
     for (const query of [
-      'page=front',
+      'page=home',
       'page=lobby&tabs=12',
       'slow=40',
-      'slow=40#mine',
+      'slow=40#my-node',
       'watch=1',
       'page=error',
     ]) {
@@ -497,7 +511,7 @@ for (const [width, height, tag] of [
   });
 }
 
-test('the Stage fits a laptop: it does not scroll at all', async ({ page }) => {
+test('the cluster view fits a laptop screen without scrolling', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await open(page, 'slow=40&tabs=9');
   await expect(page.getByRole('button', { name: 'Messages' })).toBeInViewport({ ratio: 1 });
@@ -506,11 +520,11 @@ test('the Stage fits a laptop: it does not scroll at all', async ({ page }) => {
   ).toBeLessThanOrEqual(0);
 });
 
-test('who has the page translated all the same is told that its words stand still @full', async ({
+test('shows a warning when the browser translates the page, because translated text stops updating @full', async ({
   page,
 }) => {
   await open(page, 'slow=5');
-  // As Chrome does it, from the menu of the page.
+  // Modify the DOM in the same way as Chrome's page translation.
   await page.evaluate(() => {
     for (const element of document.querySelectorAll('#app strong, #app p, #app button')) {
       for (const text of [...element.childNodes].filter((node) => node instanceof Text)) {
@@ -520,5 +534,5 @@ test('who has the page translated all the same is told that its words stand stil
       }
     }
   });
-  await expect(page.getByRole('alert')).toContainText('Your browser translates this page');
+  await expect(page.getByRole('alert')).toContainText('Browser translation stops this page');
 });

@@ -3,19 +3,25 @@ import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 
 /**
- * @typedef {{ readonly rule: string, readonly why: string }} Broken
- * @typedef {{ readonly seed: number, readonly broken: Broken | null, readonly virtualMs: number, readonly story: readonly string[] }} Report
+ * @typedef {{ readonly invariant: string, readonly reason: string }} Violation
+ * @typedef {{ readonly seed: number, readonly violation: Violation | null, readonly virtualMs: number, readonly transcript: readonly string[] }} Report
  * @typedef {{ readonly from: number, readonly seeds: number, readonly tabs: number | null, readonly steps: number }} Rooms
  */
 
-/** Rooms make much that lives for a moment: with the default, a third of the time goes into clearing it away. */
+/**
+ * Memory settings for the worker threads. Room simulations allocate many short-lived objects, and with V8's
+ * default young generation size, garbage collection takes a third of the time.
+ */
 const resourceLimits = { maxYoungGenerationSizeMb: 64 };
 
-/** Rooms that are played before their turn to be told. */
-const aheadMax = 64;
+/**
+ * Limits how many simulations may start ahead of the oldest unfinished one. Results are reported in seed
+ * order, so later ones have to wait in memory.
+ */
+const maxLookahead = 64;
 
-/** Plays rooms on several threads, and tells of them in the order of their seeds. */
-export class RoomWorkers {
+/** Simulates rooms on several threads and yields their reports in seed order. */
+export class RoomSimulationPool {
   /** @type {Worker[]} */
   #workers;
 
@@ -36,7 +42,10 @@ export class RoomWorkers {
    * @returns {AsyncGenerator<Report>}
    */
   async *run({ from, seeds, tabs, steps }) {
-    /** Reports that were not told yet, by their places. @type {Map<number, Promise<Report>>} */
+    /**
+     * Reports that have not been yielded yet, by index.
+     * @type {Map<number, Promise<Report>>}
+     */
     const reports = new Map();
     const idle = [...this.#workers];
     /** @type {(() => void)[]} */
@@ -52,11 +61,11 @@ export class RoomWorkers {
       return report;
     };
     let next = 0;
-    for (let told = 0; told < seeds; told += 1) {
-      // Some rooms take a hundred times as long as others: nobody waits for them but who is told in order.
-      for (; next < Math.min(seeds, told + aheadMax); next += 1) reports.set(next, play(next));
-      const report = /** @type {Promise<Report>} */ (reports.get(told));
-      reports.delete(told);
+    for (let yielded = 0; yielded < seeds; yielded += 1) {
+      // Some rooms take a hundred times as long as others, so keep the other threads busy with later seeds.
+      for (; next < Math.min(seeds, yielded + maxLookahead); next += 1) reports.set(next, play(next));
+      const report = /** @type {Promise<Report>} */ (reports.get(yielded));
+      reports.delete(yielded);
       yield await report;
     }
   }

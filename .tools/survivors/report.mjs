@@ -1,9 +1,9 @@
-// Stryker's report (its mutation testing elements schema), in lines that a person works through.
+// Formats Stryker's report (the mutation testing elements schema) as plain text.
 
 /**
  * @typedef {{ line: number, column: number }} Position both from 1
  * @typedef {object} Mutant
- * @property {string} status `Killed`, `Timeout`, `Survived`, `NoCoverage` (no test runs it), and others that say nothing
+ * @property {string} status `Killed`, `Timeout`, `Survived`, `NoCoverage` (no test runs it), or another status, which is ignored
  * @property {{ start: Position, end: Position }} location
  * @property {string} [replacement]
  * @typedef {{ files: Readonly<Record<string, { source: string, mutants: readonly Mutant[] }>> }} Report
@@ -11,13 +11,13 @@
 
 const killed = ['Killed', 'Timeout', 'RuntimeError'];
 const alive = ['Survived', 'NoCoverage'];
-const lengthMax = 100;
+const maxLength = 100;
 
 /**
- * One line for each file, and one for all: how many of the mutants were killed.
+ * Formats the share of killed mutants, with one line per file and a total.
  * @param {Report} report
  */
-export function describeFiles({ files }) {
+export function formatMutationScores({ files }) {
   const rows = Object.entries(files)
     .map(([file, { mutants }]) => ({
       file,
@@ -27,9 +27,9 @@ export function describeFiles({ files }) {
     .filter(({ all }) => all > 0);
   /** @param {'dead' | 'all'} key */
   const total = (key) => rows.reduce((sum, row) => sum + row[key], 0);
-  return [...rows, { file: 'together', dead: total('dead'), all: total('all') }]
+  return [...rows, { file: 'total', dead: total('dead'), all: total('all') }]
     .map(({ file, dead, all }) => {
-      // Rounded down: 100 % means that none survives.
+      // Round down, so that 100 % means that no mutant survived.
       const share = all === 0 ? 100 : Math.floor((100 * dead) / all);
       return `${String(share).padStart(3)} %  ${`${dead} of ${all}`.padStart(12)}  ${file}`;
     })
@@ -37,10 +37,10 @@ export function describeFiles({ files }) {
 }
 
 /**
- * One line for each survivor: file and line, what was there, what stood there instead.
+ * Formats one line per surviving mutant, with its location, original code and replacement.
  * @param {Report} report
  */
-export function describeSurvivors({ files }) {
+export function formatSurvivingMutants({ files }) {
   return Object.entries(files)
     .flatMap(([file, { source, mutants }]) =>
       mutants
@@ -71,5 +71,5 @@ function textAt(source, { start, end }) {
 /** @param {string} text */
 function shorten(text) {
   const line = text.replaceAll(/\s+/g, ' ').trim();
-  return line.length > lengthMax ? `${line.slice(0, lengthMax - 1)}…` : line;
+  return line.length > maxLength ? `${line.slice(0, maxLength - 1)}…` : line;
 }

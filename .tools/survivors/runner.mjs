@@ -1,16 +1,17 @@
-// Runs a folder's tests for Stryker, within one process: a mutant takes as long as the tests that reach it.
+// A Stryker test runner that runs a folder's tests in-process, so that each mutant costs only the tests that
+// cover it.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import * as fastCheck from 'fast-check';
 import { createServer, createServerModuleRunner } from 'vite';
 import { ESModulesEvaluator } from 'vite/module-runner';
-import { api, collect, runTest } from './tests.mjs';
+import { collectTests, runTest, vitestApiSubset } from './tests.mjs';
 
 /**
- * @typedef {import('./tests.mjs').Test & { id: string, file: string, ms: number }} KnownTest `ms` of processor time
+ * @typedef {import('./tests.mjs').Test & { id: string, file: string, ms: number }} KnownTest `ms` is CPU time
  * @typedef {{ id: string, name: string, fileName: string, timeSpentMs: number, status: 0 | 1, failureMessage?: string }} Result
- * @typedef {object} Switches Stryker's, in the mutated code: which mutant is active, what has been run
+ * @typedef {object} Switches Stryker's global state in the mutated code: the active mutant and the coverage
  * @property {string | undefined} [activeMutant]
  * @property {string} [currentTestId]
  * @property {{ perTest: Record<string, unknown> }} [mutantCoverage]
@@ -18,57 +19,74 @@ import { api, collect, runTest } from './tests.mjs';
  * @property {number | undefined} [hitLimit]
  * @typedef {object} MutantRun
  * @property {{ id: string }} activeMutant
- * @property {string[]} [testFilter] the tests that reach it; without it, all
+ * @property {string[]} [testFilter] the tests that cover the mutant; all tests if omitted
  * @property {number} [hitLimit]
- * @property {'static' | 'runtime'} mutantActivation static: it changes what is done while files are loaded
+ * @property {'static' | 'runtime'} mutantActivation a static mutant affects code that runs at load time
  */
 
 const globals = /** @type {{ __stryker__?: Switches }} */ (globalThis);
 globals.__stryker__ ??= {};
 const switches = globals.__stryker__;
 
-/** What a test did not wait for fails it, as in Vitest. @type {unknown[]} */
+/**
+ * Uncaught errors and unhandled rejections. They fail the current test, as in Vitest.
+ * @type {unknown[]}
+ */
 const uncaught = [];
 for (const event of ['unhandledRejection', 'uncaughtException'])
   process.on(event, (error) => uncaught.push(error));
 
-/** Tests that need more processor time are left out: every change that survives would wait for them. */
+/**
+ * Tests that take more CPU time than this are left out of mutation testing, because they would be rerun for
+ * many mutants.
+ */
 const slowMs = 400;
-/** Their names, in the copy of the sources, for each process that tries mutants. */
+/**
+ * Name of the file through which the parallel mutation-testing processes share the list of slow tests to
+ * skip.
+ */
 const slowTestsFile = 'slow-tests.json';
-/** Of each property. */
-const triesMax = 20;
+/** Maximum number of runs of each fast-check property. */
+const maxPropertyRuns = 20;
 
 /**
- * As fast-check's own, with fewer tries, and without a search for the smallest input that fails: nobody reads it.
+ * Like fast-check's `assert`, but with fewer runs and without shrinking, because the counterexample is never
+ * read.
  * @param {fastCheck.IRawProperty<unknown, boolean>} property
  * @param {fastCheck.Parameters<unknown>} [given]
  */
 function assertProperty(property, given) {
-  const numRuns = Math.min(given?.numRuns ?? triesMax, triesMax);
+  const numRuns = Math.min(given?.numRuns ?? maxPropertyRuns, maxPropertyRuns);
   return fastCheck.assert(property, { ...given, numRuns, endOnFailure: true });
 }
 const properties = { ...fastCheck, default: { ...fastCheck.default, assert: assertProperty } };
 
-/** Gives tests our few functions in place of Vitest's, which work in its own workers alone, and quicker properties. */
+/**
+ * Loads modules for mutation testing. It replaces Vitest, which only works in its own workers, with a minimal
+ * test API. It also makes fast-check do fewer runs.
+ */
 class Evaluator extends ESModulesEvaluator {
   /**
    * @override
    * @param {string} file
    */
   runExternalModule(file) {
-    if (file.includes('/node_modules/vitest/')) return Promise.resolve(api);
+    if (file.includes('/node_modules/vitest/')) return Promise.resolve(vitestApiSubset);
     if (file.includes('/node_modules/fast-check/')) return Promise.resolve(properties);
     return super.runExternalModule(file);
   }
 }
 
-/** A test runner as Stryker wants it (its `TestRunner`). */
+/** Implements Stryker's `TestRunner` interface. */
 class FolderRunner {
   static inject = /** @type {const} */ (['options']);
   /** @type {KnownTest[]} */
   #tests = [];
-  /** The static mutant that the loaded files have in them. @type {string | undefined} */
+  /**
+   * The id of the static mutant that was active when the test files were loaded. In Stryker, a static mutant
+   * is one in code that runs while a module loads.
+   * @type {string | undefined}
+   */
   #loadedWith;
   /** @type {import('vite').ViteDevServer | undefined} */
   #server;
@@ -96,7 +114,7 @@ class FolderRunner {
       optimizeDeps: { noDiscovery: true },
     });
     const ssr = this.#server.environments['ssr'];
-    if (ssr === undefined) throw new Error('Vite has no environment for servers');
+    if (ssr === undefined) throw new Error('Vite has no SSR environment.');
     this.#modules = createServerModuleRunner(ssr, { hmr: false, evaluator: new Evaluator() });
   }
 
@@ -105,13 +123,13 @@ class FolderRunner {
     await this.#server?.close();
   }
 
-  /** Runs every test without a mutant, and answers with what each of the quick ones runs. */
+  /** Runs every test without a mutant, and returns the coverage of the fast ones. */
   async dryRun() {
     await this.#load(undefined);
     const tests = await this.#run(this.#tests, false);
     const slow = this.#tests.filter(({ ms }) => ms > slowMs);
     for (const { id, name } of slow) {
-      process.stderr.write(`left out, since it is slow: ${name}\n`);
+      process.stderr.write(`skipping slow test: ${name}\n`);
       delete switches.mutantCoverage?.perTest[id];
     }
     writeFileSync(slowTestsFile, JSON.stringify(slow.map(({ id }) => id)));
@@ -139,12 +157,13 @@ class FolderRunner {
       true,
     );
     const { hitCount = 0 } = switches;
-    if (hitLimit !== undefined && hitCount > hitLimit) return { status: 'timeout', reason: 'it runs on' };
+    if (hitLimit !== undefined && hitCount > hitLimit)
+      return { status: 'timeout', reason: 'hit limit exceeded' };
     const failed = results.find(({ status }) => status === 1);
     return failed ? killed(failed, results.length) : { status: 'survived', nrOfTests: results.length };
   }
 
-  /** @param {string | undefined} mutant one that is active from the first line */
+  /** @param {string | undefined} mutant the mutant that is active while the files load */
   async #load(mutant) {
     switches.activeMutant = mutant;
     this.#loadedWith = mutant;
@@ -154,8 +173,8 @@ class FolderRunner {
     const slow = existsSync(slowTestsFile) ? JSON.parse(readFileSync(slowTestsFile, 'utf8')) : [];
     this.#modules?.clearCache();
     for (const file of this.files) {
-      const found = await collect(
-        () => this.#modules?.import(file) ?? Promise.reject(new Error('not begun')),
+      const found = await collectTests(
+        () => this.#modules?.import(file) ?? Promise.reject(new Error('The runner is not initialised.')),
       );
       for (const [index, test] of found.entries()) {
         const id = `${path.basename(file)} ${index} ${test.name}`;

@@ -2,11 +2,14 @@ import os from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import type { BrowserContext, LaunchOptions } from '@playwright/test';
-import { plainHostArg } from '../support/harness.js';
-import { Profile } from '../support/profile.js';
-import { root } from '../support/root.js';
+import { insecureHostnameArg } from '../support/harness.js';
+import { BrowserProfile } from '../support/profile.js';
+import { repositoryRoot } from '../support/root.js';
 
-/** The arguments that the tests use as well; the plain host leads to loopback. */
+/**
+ * The same Chromium arguments as in the tests. `insecureHostnameArg` resolves the plain HTTP hostname to
+ * loopback.
+ */
 const args = [
   '--disable-background-networking',
   '--disable-component-update',
@@ -14,22 +17,26 @@ const args = [
   '--no-first-run',
   '--disable-quic',
   '--disable-gpu',
-  // Each tab has a process of its own, or one that crashes would take others of the same site along.
+  // Give each tab its own process, so that a crash does not take other tabs of the same site with it.
   '--renderer-process-limit=64',
-  plainHostArg,
+  insecureHostnameArg,
 ];
 
 /**
- * A browser whose profile is on the disk of the checkout: in a private window, as Playwright's own contexts are, disks are
- * memory, and each write asks another process; and a folder for temporary files may be memory, too.
+ * Creates a browser profile on the same disk as the repository, so that the benchmark measures real disk
+ * writes.
+ * Playwright's default contexts keep storage in memory, and so may the temporary directory.
  */
-export function createProfile(): Promise<Profile> {
-  return Profile.create({ headless: true, ...browserOptions() }, path.join(root, 'e2e', 'dist'));
+export function createProfile(): Promise<BrowserProfile> {
+  return BrowserProfile.create(
+    { headless: true, ...browserOptions() },
+    path.join(repositoryRoot, 'e2e', 'dist'),
+  );
 }
 
 /**
- * What every measured browser is started with: the Chromium that the variable QUORATE_CHROMIUM names, as the tool that
- * starts this sets it, else Playwright's.
+ * Returns the launch options for every benchmarked browser. Uses the Chromium at `QUORATE_CHROMIUM`, which
+ * the launcher script sets, or else Playwright's own.
  */
 export function browserOptions(): Pick<LaunchOptions, 'args' | 'executablePath'> {
   const executablePath = process.env['QUORATE_CHROMIUM'];
@@ -40,19 +47,21 @@ export function browserOptions(): Pick<LaunchOptions, 'args' | 'executablePath'>
   };
 }
 
-export type Machine = {
+export type MachineInfo = {
   readonly browser: string;
   readonly cpu: string;
   readonly cores: number;
   readonly memoryGiB: number;
   readonly system: string;
-  /** Averaged over a minute: above 0 before a run means that the machine does something else, too. */
+  /**
+   * One-minute load average before the benchmark. A value above 0 means that the machine is doing other work.
+   */
   readonly loadBefore: number;
   readonly node: string;
   readonly date: string;
 };
 
-export async function describeMachine(context: BrowserContext): Promise<Machine> {
+export async function describeMachine(context: BrowserContext): Promise<MachineInfo> {
   const page = await context.newPage();
   const session = await context.newCDPSession(page);
   const { product } = await session.send('Browser.getVersion');

@@ -1,15 +1,15 @@
 import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../client/src/api/types.js';
-import { leaderOf, meshed, openTab, type Tab } from '../support/tabs.js';
+import { openTab, type Tab, waitForFullMesh, waitForLeader } from '../support/tabs.js';
 
 const names = ['ada', 'jun', 'minji', 'tomas', 'lea', 'noor', 'sofia', 'amir', 'yuki'];
 
 const linksTimeoutMs = 120_000;
 
-/** A room of real tabs that runs one protocol. */
+/** A room of real browser tabs that runs one protocol. */
 export class Cluster {
   readonly context: BrowserContext;
-  /** From the opening of the first tab to all links up, at all tabs. */
+  /** Milliseconds from opening the first tab until all tabs have all their links. */
   readonly meshMs: number;
   #tabs: Tab[];
 
@@ -19,11 +19,11 @@ export class Cluster {
     this.meshMs = meshMs;
   }
 
-  /** The first tab opens the room, then all others join at once. */
+  /** Opens a room in the first tab, then joins with all other tabs concurrently. */
   static async open(context: BrowserContext, origin: string, size: number): Promise<Cluster> {
-    // A tab that came back after a kill may have to wait until the others have given up its last links.
+    // A tab that is reopened after a kill may have to wait until the others have closed its old links.
     context.setDefaultTimeout(linksTimeoutMs);
-    const beganMs = performance.now();
+    const startMs = performance.now();
     const [hostName, ...others] = names.slice(0, size);
     const host = await openTab(context, `${origin}/?host=1&name=${hostName}`);
     const code = await host.code();
@@ -31,15 +31,18 @@ export class Cluster {
       others.map((name) => openTab(context, `${origin}/?room=${code}&name=${name}`)),
     );
     const tabs = [host, ...joined];
-    await meshed(tabs);
-    return new Cluster(context, tabs, performance.now() - beganMs);
+    await waitForFullMesh(tabs);
+    return new Cluster(context, tabs, performance.now() - startMs);
   }
 
   get tabs(): readonly Tab[] {
     return this.#tabs;
   }
 
-  /** Every tab is a voter; options that are not given are the protocol's defaults. Waits for a leader. */
+  /**
+   * Starts a protocol with every tab as a voter and waits for a leader. Omitted options use the protocol's
+   * defaults.
+   */
   async start(protocol: 'raft' | 'multi-paxos' | 'zab' | 'pbft', options: Json = {}): Promise<Tab> {
     await this.#tabs[0]?.page.evaluate(
       (text) => window.quorate.start(JSON.parse(text)),
@@ -49,24 +52,24 @@ export class Cluster {
   }
 
   leader(): Promise<Tab> {
-    return leaderOf(this.#tabs);
+    return waitForLeader(this.#tabs);
   }
 
-  /** A tab that does not lead. */
+  /** Returns a tab that is not the leader. */
   async follower(): Promise<Tab> {
     const leader = await this.leader();
     const follower = this.#tabs.find((tab) => tab !== leader);
-    if (follower === undefined) throw new Error('a cluster has followers');
+    if (follower === undefined) throw new Error('The cluster has no follower.');
     return follower;
   }
 
-  /** Takes a dead tab out and opens its address anew: the same node, which has to be in the mesh and to catch up. */
+  /** Reopens a dead tab's URL as the same node, and waits until it has rejoined the mesh and caught up. */
   async reopen(dead: Tab): Promise<Tab> {
     const address = dead.page.url();
     const others = this.#tabs.filter((tab) => tab !== dead);
     const back = await openTab(this.context, address);
     this.#tabs = [...others, back];
-    await meshed(this.#tabs);
+    await waitForFullMesh(this.#tabs);
     const index = Math.max(...(await Promise.all(others.map((tab) => tab.status()))).map(appliedIndex));
     await back.page.waitForFunction((least) => window.quorate.status().appliedIndex >= least, index);
     return back;

@@ -1,30 +1,39 @@
 import type { Page } from 'puppeteer-core';
 import type { Tab } from '../support/tabs.js';
-import type { BenchSize } from './options.js';
+import type { BenchSampleSizes } from './options.js';
 import { median } from './statistics.js';
 
 export const valueBytes = 64;
-export const inFlight = 256;
+export const putsInFlight = 256;
 
-/** ms of each put, one after the other, from this tab; `elections`: how often the leader changed meanwhile. */
-export type Latency = { readonly tookMs: readonly number[]; readonly elections: number };
+/**
+ * The duration of each sequential put in milliseconds, and the number of leader changes during the
+ * measurement.
+ */
+export type CommitLatencyResult = { readonly tookMs: readonly number[]; readonly elections: number };
 
-/** Puts values of 64 bytes one at a time and waits for each to be committed and applied. */
-export async function measureLatency(tab: Tab, { warmUp, commits }: BenchSize): Promise<Latency> {
-  await putOneByOne(tab, warmUp);
-  const { reign } = await tab.status();
-  const tookMs = await putOneByOne(tab, commits);
-  return { tookMs, elections: (await tab.status()).reign - reign };
+/**
+ * Measures commit latency by submitting 64-byte puts one at a time and waiting until each is committed and
+ * applied.
+ */
+export async function measureLatency(
+  tab: Tab,
+  { warmUp, commits }: BenchSampleSizes,
+): Promise<CommitLatencyResult> {
+  await putSequentially(tab, warmUp);
+  const { epoch } = await tab.status();
+  const tookMs = await putSequentially(tab, commits);
+  return { tookMs, elections: (await tab.status()).epoch - epoch };
 }
 
-function putOneByOne(tab: Tab, count: number): Promise<number[]> {
+function putSequentially(tab: Tab, count: number): Promise<number[]> {
   return tab.page.evaluate(
     async ([puts, value]) => {
       const tookMs: number[] = [];
       for (let i = 0; i < puts; i += 1) {
-        const beganMs = performance.now();
+        const startMs = performance.now();
         await window.quorate.submit({ op: 'put', path: `/bench/latency/${i % 16}`, value });
-        tookMs.push(performance.now() - beganMs);
+        tookMs.push(performance.now() - startMs);
       }
       return tookMs;
     },
@@ -32,29 +41,29 @@ function putOneByOne(tab: Tab, count: number): Promise<number[]> {
   );
 }
 
-/** Runs this tab's cluster under load until the browser has compiled what is hot in it. */
-export async function warmUp(tab: Tab, { warmUpMs }: BenchSize): Promise<void> {
-  await putManyAtOnce(tab, warmUpMs);
+/** Puts the cluster under load until the browser has JIT-compiled the hot paths. */
+export async function warmUp(tab: Tab, { warmUpMs }: BenchSampleSizes): Promise<void> {
+  await putConcurrently(tab, warmUpMs);
 }
 
-/** Commits a second, of each repeat and their median. */
-export type Throughput = { readonly perSecond: number; readonly repeats: readonly number[] };
+/** Commits per second: the median, and the result of each repetition. */
+export type ThroughputResult = { readonly perSecond: number; readonly repeats: readonly number[] };
 
-/** Keeps 256 puts of 64 bytes in flight from this tab: as soon as one is answered, the next is submitted. */
-export async function measureThroughput(tab: Tab, size: BenchSize): Promise<Throughput> {
-  await putManyAtOnce(tab, size.throughputMs / 4);
+/** Measures throughput by keeping 256 puts of 64 bytes in flight from this tab. */
+export async function measureThroughput(tab: Tab, size: BenchSampleSizes): Promise<ThroughputResult> {
+  await putConcurrently(tab, size.throughputMs / 4);
   const repeats: number[] = [];
   for (let i = 0; i < size.throughputRepeats; i += 1)
-    repeats.push(await putManyAtOnce(tab, size.throughputMs));
+    repeats.push(await putConcurrently(tab, size.throughputMs));
   return { perSecond: median(repeats), repeats };
 }
 
-function putManyAtOnce(tab: Tab, forMs: number): Promise<number> {
+function putConcurrently(tab: Tab, forMs: number): Promise<number> {
   return tab.page.evaluate(
     async ([lanes, lastsMs, value]) => {
       let committed = 0;
-      const beganMs = performance.now();
-      const untilMs = beganMs + lastsMs;
+      const startMs = performance.now();
+      const untilMs = startMs + lastsMs;
       const lane = async (i: number): Promise<void> => {
         while (performance.now() < untilMs) {
           await window.quorate.submit({ op: 'put', path: `/bench/load/${i}`, value });
@@ -62,21 +71,24 @@ function putManyAtOnce(tab: Tab, forMs: number): Promise<number> {
         }
       };
       await Promise.all(Array.from({ length: lanes }, (_, i) => lane(i)));
-      return committed / ((performance.now() - beganMs) / 1_000);
+      return committed / ((performance.now() - startMs) / 1_000);
     },
-    [inFlight, forMs, 'v'.repeat(valueBytes)] as const,
+    [putsInFlight, forMs, 'v'.repeat(valueBytes)] as const,
   );
 }
 
-/** Submits so many puts of 64 bytes a second from this page, which has to be visible, and waits until all are committed. */
-export async function putEvenly(page: Page, perSecond: number, forMs: number): Promise<void> {
+/**
+ * Submits `perSecond` puts of 64 bytes per second for `forMs`, and waits until all are committed. The page
+ * must be visible.
+ */
+export async function putAtFixedRate(page: Page, perSecond: number, forMs: number): Promise<void> {
   await page.evaluate(
     async (rate, lastsMs, value) => {
       const answers: Promise<unknown>[] = [];
-      const beganMs = performance.now();
+      const startMs = performance.now();
       await new Promise<void>((resolve) => {
         const timer = setInterval(() => {
-          const passedMs = Math.min(performance.now() - beganMs, lastsMs);
+          const passedMs = Math.min(performance.now() - startMs, lastsMs);
           while (answers.length < (passedMs / 1_000) * rate)
             answers.push(
               window.quorate.submit({ op: 'put', path: `/bench/even/${answers.length % 16}`, value }),

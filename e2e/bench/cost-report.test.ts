@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { costTextOf } from './cost-report.js';
+import { formatCostReport } from './cost-report.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -12,7 +12,7 @@ const machine = {
   date: '2026-12-20',
 };
 
-test('a state has a line for the leader and one for all others on average, each against the bare exchange', () => {
+test('reports the CPU cost of the leader and the followers relative to messaging without a protocol', () => {
   const leader = { main: 10, workers: 20, others: 30 };
   const bare = { main: 5, workers: 5, others: 10 };
   const states = [
@@ -24,9 +24,9 @@ test('a state has a line for the leader and one for all others on average, each 
     },
     { name: 'bare', tabs: [bare, bare, bare], busy: 1, elections: 0 },
   ];
-  const lines = costTextOf({ machine, states }).split('\n');
+  const lines = formatCostReport({ machine, states }).split('\n');
   expect(lines.slice(4, 6).map((line) => line.split(/ {2,}/))).toEqual([
     ['1 visible', 'leader', '10.0', '20.0', '30.0', '60.0', '3.00', '50 %'],
-    ['', 'each other', '2.0', '3.0', '5.0', '10.0', '0.50'],
+    ['', 'each follower', '2.0', '3.0', '5.0', '10.0', '0.50'],
   ]);
 });

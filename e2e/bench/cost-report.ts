@@ -1,44 +1,47 @@
-import type { Machine } from './browser.js';
-import type { CostFigures } from './cost.js';
-import { aligned, percent, placeOf } from './report-parts.js';
-import type { Spent } from './threads.js';
+import type { MachineInfo } from './browser.js';
+import type { CpuCostResult } from './cost.js';
+import { alignColumns, formatMachine, formatPercent } from './report-parts.js';
+import type { CpuTime } from './threads.js';
 
-/** The report as plain text: two lines for each state of the room, and two for bare exchanges, which come last. */
-export function costTextOf({
+/**
+ * Formats the CPU cost report as plain text, with two lines per measured condition. The last condition is the
+ * baseline: the same messages without a protocol.
+ */
+export function formatCostReport({
   machine,
   states,
 }: {
-  readonly machine: Machine;
-  readonly states: readonly CostFigures[];
+  readonly machine: MachineInfo;
+  readonly states: readonly CpuCostResult[];
 }): string {
   const bare = states.at(-1)?.tabs ?? [];
-  const header = ['ms a second', 'tab', 'main thread', 'worker', 'others', 'all', 'x bare', 'cores busy'];
+  const header = ['ms per second', 'tab', 'main thread', 'worker', 'others', 'all', 'x bare', 'cores busy'];
   const rows = states.flatMap(({ name, tabs, busy, elections }) => [
     [
       elections > 0 ? `${name}, ${elections} elections` : name,
       'leader',
       ...cells(tabs.slice(0, 1), bare.slice(0, 1)),
-      percent(busy),
+      formatPercent(busy),
     ],
-    ['', 'each other', ...cells(tabs.slice(1), bare.slice(1)), ''],
+    ['', 'each follower', ...cells(tabs.slice(1), bare.slice(1)), ''],
   ]);
   return [
-    `What each of ${bare.length} tabs costs, ${machine.date}`,
-    placeOf(machine),
+    `CPU time per tab with ${bare.length} tabs, ${machine.date}`,
+    formatMachine(machine),
     '',
-    ...aligned([header, ...rows]),
+    ...alignColumns([header, ...rows]),
   ].join('\n');
 }
 
-/** Of these tabs on average. */
-function cells(tabs: readonly Spent[], bare: readonly Spent[]): readonly string[] {
-  const mean = (kind: keyof Spent): number => tabs.reduce((sum, tab) => sum + tab[kind], 0) / tabs.length;
-  const all = allOf(tabs);
+/** Returns the table cells for the mean CPU time of `tabs`. `bare` is the baseline without a protocol. */
+function cells(tabs: readonly CpuTime[], bare: readonly CpuTime[]): readonly string[] {
+  const mean = (kind: keyof CpuTime): number => tabs.reduce((sum, tab) => sum + tab[kind], 0) / tabs.length;
+  const all = meanTotalMs(tabs);
   return [
     ...[mean('main'), mean('workers'), mean('others'), all].map((ms) => ms.toFixed(1)),
-    (all / allOf(bare)).toFixed(2),
+    (all / meanTotalMs(bare)).toFixed(2),
   ];
 }
 
-const allOf = (tabs: readonly Spent[]): number =>
+const meanTotalMs = (tabs: readonly CpuTime[]): number =>
   tabs.reduce((sum, { main, workers, others }) => sum + main + workers + others, 0) / tabs.length;

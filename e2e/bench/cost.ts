@@ -1,21 +1,21 @@
 import { majority } from '@quorate/shared/core';
 import type { Browser, Page } from 'puppeteer-core';
-import { kinds } from '../pages/quorum/protocol.js';
-import { launchWithBackground, openInRoom } from '../support/background.js';
+import { frameKinds } from '../pages/quorum/protocol.js';
+import { launchBrowserWithBackgroundTabs, openPageInRoom } from '../support/background.js';
 import { browserOptions } from './browser.js';
-import { putEvenly } from './commits.js';
-import { pause, until } from './detector/room.js';
-import type { CostOptions } from './options.js';
-import { frameBytes, withRawMesh } from './quorum.js';
-import { coreTimes } from './telemetry.js';
-import { type Spent, spentSince, type Threads, threadsOf } from './threads.js';
+import { putAtFixedRate } from './commits.js';
+import { sleep, waitUntil } from './detector/room.js';
+import type { CpuCostOptions } from './options.js';
+import { frameBytes, withBareWebRtcMesh } from './quorum.js';
+import { readCpuCoreTimes } from './telemetry.js';
+import { type CpuTime, findPageThreads, type PageThreads, startCpuMeter } from './threads.js';
 
-/** What one state of a room costs. */
-export type CostFigures = {
+/** The CPU cost of the tabs in one condition, such as idle or under load. */
+export type CpuCostResult = {
   readonly name: string;
-  /** ms a second of each tab; the first one's node leads. */
-  readonly tabs: readonly Spent[];
-  /** Of all cores of the machine, 0 to 1. */
+  /** CPU milliseconds per second for each tab. The first tab is the leader. */
+  readonly tabs: readonly CpuTime[];
+  /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
   readonly elections: number;
 };
@@ -23,28 +23,29 @@ export type CostFigures = {
 type Opener = Pick<Browser, 'newPage'>;
 
 const commandsPerSecond = 100;
-/** Some seconds of them. */
+/** Number of message round trips in the baseline measurement without a protocol. They take a few seconds. */
 const bareExchanges = 1_000;
-/** After opening and after load a page has history to draw and code to compile. */
+/** Time to wait before measuring, so that a page can finish its initial rendering and JIT compilation. */
 const settleMs = 3_000;
 
 /**
- * Raft with nothing to do and with commands, the leader's tab in front of all others and then each tab in a window of its own;
- * and as many bare exchanges as commands.
+ * Measures the CPU cost of Raft when idle and under load. It does so with only the leader's tab visible, and
+ * again with all tabs visible.
+ * For comparison, it also measures the same message rate without a protocol.
  */
-export async function measureCost(
+export async function measureCpuCost(
   url: string,
-  { tabs, size }: CostOptions,
-  say: (text: string) => void,
-): Promise<readonly CostFigures[]> {
-  const browser = await launchWithBackground(browserOptions());
+  { tabs, size }: CpuCostOptions,
+  log: (text: string) => void,
+): Promise<readonly CpuCostResult[]> {
+  const browser = await launchBrowserWithBackgroundTabs(browserOptions());
   const windows = { newPage: () => browser.newPage({ type: 'window' }) };
   try {
-    say('one tab visible');
+    log('one tab visible');
     const one = await measureRoom(browser, url, tabs, size.costMs);
-    say('all visible');
+    log('all visible');
     const all = await measureRoom(windows, url, tabs, size.costMs);
-    say('bare exchanges');
+    log('bare exchanges');
     return [...one, ...all, await measureBare(browser, tabs)];
   } finally {
     await browser.close();
@@ -56,69 +57,82 @@ async function measureRoom(
   url: string,
   tabs: number,
   forMs: number,
-): Promise<readonly CostFigures[]> {
-  const leader = await openInRoom(opener, `${url}/?host=1&name=leader`);
+): Promise<readonly CpuCostResult[]> {
+  const leader = await openPageInRoom(opener, `${url}/?host=1&name=leader`);
   const code = await leader.evaluate(() => window.quorate.room().code);
   const pages = [leader];
   while (pages.length < tabs)
-    pages.push(await openInRoom(opener, `${url}/?room=${code}&name=follower${pages.length}`));
+    pages.push(await openPageInRoom(opener, `${url}/?room=${code}&name=follower${pages.length}`));
   await leader.bringToFront();
   await startRaft(leader, tabs);
-  await putEvenly(leader, commandsPerSecond, forMs);
-  await pause(settleMs);
-  const threads = await threadsOf(pages);
+  await putAtFixedRate(leader, commandsPerSecond, forMs);
+  await sleep(settleMs);
+  const threads = await findPageThreads(pages);
   const states = await Promise.all(pages.map((page) => page.evaluate(() => document.visibilityState)));
   const visible = states.filter((state) => state === 'visible').length;
-  const measure = async (what: string, work: () => Promise<unknown>): Promise<CostFigures> => {
-    const reign = await reignOf(leader);
+  const measure = async (what: string, work: () => Promise<unknown>): Promise<CpuCostResult> => {
+    const epoch = await epochOf(leader);
     const costs = await costOf(threads, work);
-    return { name: `${visible} visible, ${what}`, ...costs, elections: (await reignOf(leader)) - reign };
+    return { name: `${visible} visible, ${what}`, ...costs, elections: (await epochOf(leader)) - epoch };
   };
   const figures = [
-    await measure('nothing to do', () => pause(forMs)),
-    await measure(`${commandsPerSecond} commands/s`, () => putEvenly(leader, commandsPerSecond, forMs)),
+    await measure('idle', () => sleep(forMs)),
+    await measure(`${commandsPerSecond} commands/s`, () => putAtFixedRate(leader, commandsPerSecond, forMs)),
   ];
   await Promise.all(pages.map((page) => page.close()));
   return figures;
 }
 
-const reignOf = (page: Page): Promise<number> => page.evaluate(() => window.quorate.status().reign);
+const epochOf = (page: Page): Promise<number> => page.evaluate(() => window.quorate.status().epoch);
 
-/** Once all are linked, all vote, and this page's node leads. */
+/** Waits for all links, starts Raft with all tabs as voters and makes this page's node the leader. */
 async function startRaft(page: Page, tabs: number): Promise<void> {
   const links = () =>
     page.evaluate(() => window.quorate.room().tabs.filter(({ link }) => link === 'direct').length);
-  await until(async () => (await links()) === tabs - 1, 'the links are up');
+  await waitUntil(async () => (await links()) === tabs - 1, 'the links are up');
   await page.evaluate(() => window.quorate.start({ protocol: 'raft' }));
-  await until(() => page.evaluate(() => window.quorate.status().leader !== null), 'a node leads');
+  await waitUntil(() => page.evaluate(() => window.quorate.status().leader !== null), 'a leader is elected');
   await page.evaluate(async () => {
     const self = window.quorate.nodeId();
     if (window.quorate.status().leader !== self) await window.quorate.transferLeadership(self);
   });
 }
 
-/** The same messages with no protocol, disk or screen: what so many a second would cost, by what each one takes. */
-async function measureBare(browser: Browser, tabs: number): Promise<CostFigures> {
-  return withRawMesh(browser, tabs, async (call, peers, pages) => {
+/**
+ * Measures the baseline CPU cost of exchanging messages without protocol, disk or UI, scaled to the
+ * benchmark's command rate.
+ */
+async function measureBare(browser: Browser, tabs: number): Promise<CpuCostResult> {
+  return withBareWebRtcMesh(browser, tabs, async (call, peers, pages) => {
     const rounds = bareExchanges;
-    const job = { peers, kind: kinds.echo, rounds, inFlight: 1, frameBytes, answers: majority(tabs) - 1 };
+    const job = {
+      peers,
+      kind: frameKinds.echo,
+      rounds,
+      inFlight: 1,
+      frameBytes,
+      answers: majority(tabs) - 1,
+    };
     await call('rounds', job);
-    const threads = await threadsOf(pages);
+    const threads = await findPageThreads(pages);
     const costs = await costOf(threads, () => call('rounds', job), rounds / commandsPerSecond);
     return { name: `${commandsPerSecond} bare exchanges`, ...costs, elections: 0 };
   });
 }
 
-/** What this work costs these tabs for each of these seconds, which are those that it takes unless they are given. */
+/**
+ * Measures each tab's CPU time during `work` and divides it by `seconds`, which defaults to the duration of
+ * `work`.
+ */
 async function costOf(
-  threads: readonly Threads[],
+  threads: readonly PageThreads[],
   work: () => Promise<unknown>,
   seconds?: number,
-): Promise<Pick<CostFigures, 'tabs' | 'busy'>> {
-  const [beganMs, before, rates] = [performance.now(), coreTimes(), threads.map(spentSince)];
+): Promise<Pick<CpuCostResult, 'tabs' | 'busy'>> {
+  const [startMs, before, rates] = [performance.now(), readCpuCoreTimes(), threads.map(startCpuMeter)];
   await work();
-  const lasted = seconds ?? (performance.now() - beganMs) / 1_000;
-  const after = coreTimes();
+  const lasted = seconds ?? (performance.now() - startMs) / 1_000;
+  const after = readCpuCoreTimes();
   return {
     tabs: rates.map((rate) => rate(lasted)),
     busy: (after.busyMs - before.busyMs) / (after.allMs - before.allMs),

@@ -1,38 +1,49 @@
 import type { Tab } from '../support/tabs.js';
 import type { Cluster } from './cluster.js';
-import { endOfLongestGap } from './statistics.js';
+import { findEndOfLongestGap } from './statistics.js';
 
-/** `closed`: as its user closes it. `killed`: its process crashes, worker and all, and nobody is told. */
-export type Ending = 'closed' | 'killed';
+/**
+ * How a tab is terminated. `closed`: the user closes it. `killed`: its process crashes, including the worker,
+ * without notifying its peers.
+ */
+export type TabTermination = 'closed' | 'killed';
 
-/** Commits to see before the leader's end and under the next one. */
-const acknowledgedAfter = 20;
+/** Number of commits to observe before the leader is terminated, and again under the next leader. */
+const commitsToObserve = 20;
 
-/** ms from each end of a leader's tab to the first commit acknowledged at another tab. */
+/**
+ * Terminates the leader's tab `count` times. Returns the milliseconds from each termination to the next
+ * commit acknowledged at another tab.
+ */
 export async function measureFailovers(
   cluster: Cluster,
-  ending: Ending,
+  termination: TabTermination,
   count: number,
 ): Promise<readonly number[]> {
   const tookMs: number[] = [];
   while (tookMs.length < count) {
-    const took = await failOver(cluster, await cluster.leader(), ending);
+    const took = await failOver(cluster, await cluster.leader(), termination);
     if (took !== null) tookMs.push(took);
   }
   return tookMs;
 }
 
-/** `killed` does not wait: there is nobody left to answer. */
-async function end({ page }: Tab, ending: Ending): Promise<void> {
-  if (ending === 'closed') return page.close({ runBeforeUnload: false });
+/**
+ * Terminates a tab. For `killed`, the DevTools command is not awaited, because a crashed page cannot respond.
+ */
+async function terminate({ page }: Tab, termination: TabTermination): Promise<void> {
+  if (termination === 'closed') return page.close({ runBeforeUnload: false });
   const session = await page.context().newCDPSession(page);
   const crashed = page.waitForEvent('crash');
-  session.send('Page.crash').catch(() => 'the page that should answer has crashed');
+  session.send('Page.crash').catch(() => 'the page crashed before it could respond');
   await crashed;
 }
 
-/** Ends the leader's tab. Null when it had ceased to lead just before, which makes its end no failover. */
-async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<number | null> {
+/**
+ * Terminates the leader's tab and returns the failover time in milliseconds. Returns null if the tab had
+ * already lost leadership.
+ */
+async function failOver(cluster: Cluster, leader: Tab, termination: TabTermination): Promise<number | null> {
   const observer = await cluster.follower();
   const oldLeader = await leader.id();
   await observe(observer);
@@ -41,23 +52,26 @@ async function failOver(cluster: Cluster, leader: Tab, ending: Ending): Promise<
     return null;
   }
   const endedAtMs = performance.timeOrigin + performance.now();
-  await end(leader, ending);
-  const acknowledged = await acknowledgedUnder(observer, oldLeader);
-  const goesOnAtMs = endOfLongestGap(endedAtMs, acknowledged);
-  if (goesOnAtMs === null) throw new Error('nothing was acknowledged after the leader had ended');
+  await terminate(leader, termination);
+  const acknowledged = await waitForNewLeaderCommits(observer, oldLeader);
+  const resumedAtMs = findEndOfLongestGap(endedAtMs, acknowledged);
+  if (resumedAtMs === null) throw new Error('No commit was acknowledged after the leader was terminated.');
   if (!leader.page.isClosed()) await leader.close();
   await cluster.reopen(leader);
-  return goesOnAtMs - endedAtMs;
+  return resumedAtMs - endedAtMs;
 }
 
 declare global {
   interface Window {
-    /** Times of acknowledged commits, ms since 1970; how many there were when another led; `stop` ends the loop. */
-    benchFailover?: { readonly acknowledgedMs: number[]; underNext?: number; stop: boolean };
+    /**
+     * State of the write loop that measures the failover. It holds the Unix time in ms of each acknowledged
+     * commit, the number of commits when the leader changed, and a stop flag.
+     */
+    benchFailover?: { readonly acknowledgedMs: number[]; countAtLeaderChange?: number; stop: boolean };
   }
 }
 
-/** Starts a loop that puts one value after the other, and waits until it runs smoothly. */
+/** Starts a loop of sequential puts and waits until several have been acknowledged. */
 async function observe({ page }: Tab): Promise<void> {
   await page.evaluate(() => {
     const observed: Window['benchFailover'] = { acknowledgedMs: [], stop: false };
@@ -68,11 +82,11 @@ async function observe({ page }: Tab): Promise<void> {
         observed.acknowledgedMs.push(performance.timeOrigin + performance.now());
       }
     };
-    run().catch((error: unknown) => console.error(`the loop ended: ${error}`));
+    run().catch((error: unknown) => console.error(`The observer loop failed: ${error}`));
   });
   await page.waitForFunction(
     (least) => (window.benchFailover?.acknowledgedMs.length ?? 0) >= least,
-    acknowledgedAfter,
+    commitsToObserve,
   );
 }
 
@@ -82,19 +96,19 @@ async function stopObserving({ page }: Tab): Promise<void> {
   });
 }
 
-/** Waits until another leads and commits go on, and answers with the times of all acknowledgements. */
-async function acknowledgedUnder({ page }: Tab, oldLeader: string): Promise<readonly number[]> {
+/** Waits until commits continue under a new leader, and returns the times of all acknowledgements. */
+async function waitForNewLeaderCommits({ page }: Tab, oldLeader: string): Promise<readonly number[]> {
   const handle = await page.waitForFunction(
     ([old, wanted]) => {
       const observed = window.benchFailover;
       const { leader } = window.quorate.status();
       if (observed === undefined || leader === null || leader === old) return null;
-      observed.underNext ??= observed.acknowledgedMs.length;
-      if (observed.acknowledgedMs.length < observed.underNext + wanted) return null;
+      observed.countAtLeaderChange ??= observed.acknowledgedMs.length;
+      if (observed.acknowledgedMs.length < observed.countAtLeaderChange + wanted) return null;
       observed.stop = true;
       return observed.acknowledgedMs;
     },
-    [oldLeader, acknowledgedAfter] as const,
+    [oldLeader, commitsToObserve] as const,
     { timeout: 60_000 },
   );
   return (await handle.jsonValue()) ?? [];

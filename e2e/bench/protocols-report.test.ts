@@ -1,7 +1,11 @@
 import { expect, test } from 'vitest';
-import type { ClusterFigures, RunFigures } from './protocols.js';
-import { aimsIn, type Kind, protocolsTextOf } from './protocols-report.js';
-import { summarise } from './statistics.js';
+import type { ClusterBenchmarkResult, ProtocolResult } from './protocols.js';
+import {
+  checkPbftPerformanceTargets,
+  formatProtocolsReport,
+  type ProtocolVariant,
+} from './protocols-report.js';
+import { summariseSamples } from './statistics.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -14,44 +18,53 @@ const machine = {
   date: '2026-01-01',
 };
 
-function runOf(kind: Kind, origin: RunFigures['origin'], commitMs: number, perSecond: number): RunFigures {
+function runOf(
+  kind: ProtocolVariant,
+  origin: ProtocolResult['origin'],
+  commitMs: number,
+  perSecond: number,
+): ProtocolResult {
   return {
     kind,
     origin,
-    leader: { ...summarise([commitMs]), elections: 0 },
-    other: { ...summarise([2 * commitMs]), elections: 0 },
+    leader: { ...summariseSamples([commitMs]), elections: 0 },
+    other: { ...summariseSamples([2 * commitMs]), elections: 0 },
     sentPerCommit: { bytes: 2_048, messages: 27 },
     perSecond,
   };
 }
 
-/** Raw quorum round trips of 1 ms for Raft, 2 ms for PBFT. */
-function clusterOf(tabs: number, runs: readonly RunFigures[]): ClusterFigures {
+/**
+ * Builds a sample benchmark result in which the network round trip to a quorum takes 1 ms for Raft and 2 ms
+ * for PBFT.
+ */
+function clusterOf(tabs: number, runs: readonly ProtocolResult[]): ClusterBenchmarkResult {
   const quorums = {
-    majority: { quorum: 4, ...summarise([1]) },
-    byzantine: { quorum: 5, ...summarise([2]) },
+    majority: { quorum: 4, ...summariseSamples([1]) },
+    byzantine: { quorum: 5, ...summariseSamples([2]) },
   };
   return { tabs, quorums, runs };
 }
 
-const verdicts = (cluster: ClusterFigures) => aimsIn([cluster]).map(({ met }) => met);
+const verdicts = (cluster: ClusterBenchmarkResult) =>
+  checkPbftPerformanceTargets([cluster]).map(({ met }) => met);
 
-test('four tabs on a secure origin are held against the round trip to PBFT’s quorum, and against 3,000 a second', () => {
+test('checks the results of a four-tab PBFT cluster against the latency and throughput targets', () => {
   const runs = [runOf('pbft', 'opfs', 10, 3_000), runOf('tentative', 'opfs', 8, 1)];
   expect(verdicts(clusterOf(4, runs))).toEqual([true, true, true]);
   const slow = [runOf('pbft', 'opfs', 10.1, 2_999), runOf('tentative', 'opfs', 8.1, 1)];
   expect(verdicts(clusterOf(4, slow))).toEqual([false, false, false]);
 });
 
-test('nothing is aimed for with Raft, on plain http, or with more tabs', () => {
+test('sets no performance targets for Raft, for plain HTTP or for clusters of more than four tabs', () => {
   const elsewhere = [runOf('raft', 'opfs', 1, 1), runOf('pbft', 'indexeddb', 1, 1)];
   expect(verdicts(clusterOf(4, elsewhere))).toEqual([]);
   expect(verdicts(clusterOf(7, [runOf('pbft', 'opfs', 1, 1)]))).toEqual([]);
 });
 
-test('each protocol’s commits are given in round trips to its own quorum', () => {
+test("reports each protocol's latency as a multiple of the round trip to its own quorum", () => {
   const runs = [runOf('raft', 'opfs', 3, 1), runOf('pbft', 'indexeddb', 12, 1_234)];
-  const lines = protocolsTextOf({ machine, size: 'full', clusters: [clusterOf(7, runs)] }).split('\n');
+  const lines = formatProtocolsReport({ machine, size: 'full', clusters: [clusterOf(7, runs)] }).split('\n');
   expect(lines).toContainEqual(
     expect.stringMatching(/majority, 4 of 7: 1\.0 ms.*PBFT's quorum, 5 of 7: 2\.0 ms/),
   );
@@ -61,11 +74,11 @@ test('each protocol’s commits are given in round trips to its own quorum', () 
   );
 });
 
-test('a run says that its leaders changed when they did', () => {
+test('mentions leader changes only if there were any', () => {
   const run = runOf('pbft', 'opfs', 10, 1);
-  const restless = { ...run, other: { ...run.other, elections: 2 } };
-  const textOf = (given: RunFigures) =>
-    protocolsTextOf({ machine, size: 'full', clusters: [clusterOf(7, [given])] });
+  const withElections = { ...run, other: { ...run.other, elections: 2 } };
+  const textOf = (given: ProtocolResult) =>
+    formatProtocolsReport({ machine, size: 'full', clusters: [clusterOf(7, [given])] });
   expect(textOf(run)).not.toContain('leaders changed');
-  expect(textOf(restless)).toContain('leaders changed 2 times');
+  expect(textOf(withElections)).toContain('leaders changed 2 times');
 });

@@ -1,34 +1,40 @@
-import type { Machine } from './browser.js';
-import type { ClusterFigures, RunFigures } from './protocols.js';
+import type { MachineInfo } from './browser.js';
+import type { ClusterBenchmarkResult, ProtocolResult } from './protocols.js';
 import {
-  aligned,
-  type Line,
-  milliseconds,
-  originNames,
-  perSecond,
-  placeOf,
-  tableOfLines,
+  alignColumns,
+  formatMachine,
+  formatMs,
+  formatRate,
+  formatReportRows,
+  type ReportRow,
+  storageSetupLabels,
 } from './report-parts.js';
 
-/** All that order commands, and PBFT that answers once a request has prepared. */
-export const kinds = ['raft', 'multi-paxos', 'zab', 'pbft', 'tentative'] as const;
-export type Kind = (typeof kinds)[number];
+/**
+ * The protocols that the benchmark compares. `tentative` is PBFT with tentative execution, which replies as
+ * soon as a request is prepared.
+ */
+export const protocolVariants = ['raft', 'multi-paxos', 'zab', 'pbft', 'tentative'] as const;
+export type ProtocolVariant = (typeof protocolVariants)[number];
 
-/** How many a protocol waits for: all but PBFT for a majority. */
+/** The quorum that a protocol waits for. All protocols except PBFT use a majority. */
 export type QuorumKind = 'majority' | 'byzantine';
-export const quorumKindOf = (kind: Kind): QuorumKind =>
+export const quorumKindByProtocol = (kind: ProtocolVariant): QuorumKind =>
   kind === 'pbft' || kind === 'tentative' ? 'byzantine' : 'majority';
 
-export type ProtocolsFigures = {
-  readonly machine: Machine;
+export type ProtocolComparison = {
+  readonly machine: MachineInfo;
   readonly size: string;
-  readonly clusters: readonly ClusterFigures[];
+  readonly clusters: readonly ClusterBenchmarkResult[];
 };
 
-/** What is aimed for on a secure origin: commits against the raw round trip to as many tabs as make PBFT's quorum. */
-export const targets = { tabs: 4, commitRatio: { pbft: 5, tentative: 4 }, perSecond: 3_000 } as const;
+/**
+ * PBFT's performance targets, for four tabs in a secure context (HTTPS or localhost). `commitRatio` is the
+ * commit latency divided by the network round trip to a quorum.
+ */
+export const pbftTargets = { tabs: 4, commitRatio: { pbft: 5, tentative: 4 }, perSecond: 3_000 } as const;
 
-const kindNames: { readonly [kind in Kind]: string } = {
+const kindNames: { readonly [kind in ProtocolVariant]: string } = {
   raft: 'Raft',
   'multi-paxos': 'Multi-Paxos',
   zab: 'ZAB',
@@ -36,71 +42,85 @@ const kindNames: { readonly [kind in Kind]: string } = {
   tentative: 'PBFT, tentative execution',
 };
 
-/** The report as plain text: what is aimed for, then a table for each size of cluster. Durations are medians. */
-export function protocolsTextOf(figures: ProtocolsFigures): string {
+/**
+ * Formats the comparison as plain text: the targets first, then one table per cluster size. Durations are
+ * medians.
+ */
+export function formatProtocolsReport(figures: ProtocolComparison): string {
   const { machine, size, clusters } = figures;
-  const aims = aimsIn(clusters);
+  const targetRows = checkPbftPerformanceTargets(clusters);
   return [
-    `The protocols side by side, ${size} run, ${machine.date}`,
-    placeOf(machine),
-    'The tab in front draws the Stage all the time; disks are real. Durations are medians.',
-    ...(aims.length > 0 ? ['', ...tableOfLines(aims)] : []),
-    ...clusters.flatMap((cluster) => ['', ...clusterText(cluster)]),
+    `Protocol comparison, ${size} run, ${machine.date}`,
+    formatMachine(machine),
+    'The foreground tab renders the cluster view throughout; disks are real. Durations are medians.',
+    ...(targetRows.length > 0 ? ['', ...formatReportRows(targetRows)] : []),
+    ...clusters.flatMap((cluster) => ['', ...formatClusterTable(cluster)]),
   ].join('\n');
 }
 
-/** None where no cluster of the size that something is aimed for at was measured. */
-export function aimsIn(clusters: readonly ClusterFigures[]): readonly Line[] {
+/**
+ * Compares the results with PBFT's performance targets, and returns the report rows. The targets apply only
+ * to four tabs, so there are no rows if that size was not measured.
+ */
+export function checkPbftPerformanceTargets(
+  clusters: readonly ClusterBenchmarkResult[],
+): readonly ReportRow[] {
   return clusters
-    .filter(({ tabs }) => tabs === targets.tabs)
+    .filter(({ tabs }) => tabs === pbftTargets.tabs)
     .flatMap((cluster) =>
       cluster.runs
         .filter(({ origin }) => origin === 'opfs')
-        .flatMap((run) => aimsOf(run, cluster.quorums.byzantine.p50)),
+        .flatMap((run) => checkRunTargets(run, cluster.quorums.byzantine.p50)),
     );
 }
 
-function aimsOf({ kind, leader, perSecond: reached }: RunFigures, quorumMs: number): readonly Line[] {
+function checkRunTargets(
+  { kind, leader, perSecond: reached }: ProtocolResult,
+  quorumMs: number,
+): readonly ReportRow[] {
   if (kind !== 'pbft' && kind !== 'tentative') return [];
-  const limit = targets.commitRatio[kind];
+  const limit = pbftTargets.commitRatio[kind];
   const ratio = leader.p50 / quorumMs;
   const commit = {
     name: `${kindNames[kind]}: commit from the primary's tab`,
-    figure: milliseconds(leader.p50),
-    more: '',
+    figure: formatMs(leader.p50),
+    details: '',
     ratio: `${ratio.toFixed(2)} x quorum`,
-    target: `<= ${limit} x (${milliseconds(limit * quorumMs)})`,
+    target: `<= ${limit} x (${formatMs(limit * quorumMs)})`,
     met: ratio <= limit,
   };
   if (kind === 'tentative') return [commit];
   const load = {
-    name: `${kindNames[kind]}: commits a second`,
-    figure: perSecond(reached),
-    more: '',
+    name: `${kindNames[kind]}: commits per second`,
+    figure: formatRate(reached),
+    details: '',
     ratio: '',
-    target: `>= ${perSecond(targets.perSecond)}`,
-    met: reached >= targets.perSecond,
+    target: `>= ${formatRate(pbftTargets.perSecond)}`,
+    met: reached >= pbftTargets.perSecond,
   };
   return [commit, load];
 }
 
-/** A table of one size of cluster, below what its quorums take. */
-export function clusterText({ tabs, quorums, runs }: ClusterFigures): readonly string[] {
+/**
+ * Formats the results for one cluster size as a table. Its heading gives the network round-trip time to a
+ * quorum.
+ */
+export function formatClusterTable({ tabs, quorums, runs }: ClusterBenchmarkResult): readonly string[] {
   const { majority, byzantine } = quorums;
   const reference = ({ quorum, p50, p95 }: typeof majority): string =>
-    `${quorum} of ${tabs}: ${milliseconds(p50)}, p95 ${milliseconds(p95)}`;
+    `${quorum} of ${tabs}: ${formatMs(p50)}, p95 ${formatMs(p95)}`;
   const header = ['', "leader's tab", 'p95', 'x quorum', 'another tab', 'p95', 'x quorum', 'commits'];
   const rows = runs.map((run) => {
-    const quorumMs = quorums[quorumKindOf(run.kind)].p50;
+    const quorumMs = quorums[quorumKindByProtocol(run.kind)].p50;
     const { kind, origin, leader, other, sentPerCommit } = run;
     return [
-      `${kindNames[kind]}, ${originNames[origin]}`,
+      `${kindNames[kind]}, ${storageSetupLabels[origin]}`,
       ...[leader, other].flatMap(({ p50, p95 }) => [
-        milliseconds(p50),
-        milliseconds(p95),
+        formatMs(p50),
+        formatMs(p95),
         (p50 / quorumMs).toFixed(2),
       ]),
-      perSecond(run.perSecond),
+      formatRate(run.perSecond),
       sentPerCommit.messages.toFixed(1),
       `${(sentPerCommit.bytes / 1_024).toFixed(1)} KiB`,
       changes(leader.elections + other.elections),
@@ -108,15 +128,19 @@ export function clusterText({ tabs, quorums, runs }: ClusterFigures): readonly s
   });
   return [
     `${tabs} tabs. Raw round trip to a majority, ${reference(majority)}; to PBFT's quorum, ${reference(byzantine)}`,
-    ...aligned([[...header, 'messages a commit', 'bytes a commit', ''], ...rows]),
+    ...alignColumns([[...header, 'messages per commit', 'bytes per commit', ''], ...rows]),
   ];
 }
 
 function changes(count: number): string {
-  return count === 0 ? '' : `leaders changed ${count} times meanwhile`;
+  return count === 0 ? '' : `leaders changed ${count} times during the run`;
 }
 
-export function protocolsJsonOf(figures: ProtocolsFigures): string {
-  const verdicts = aimsIn(figures.clusters).map(({ name, target, met }) => ({ name, target, met }));
-  return JSON.stringify({ targets: targets, ...figures, verdicts }, null, 2);
+export function formatProtocolsJson(figures: ProtocolComparison): string {
+  const verdicts = checkPbftPerformanceTargets(figures.clusters).map(({ name, target, met }) => ({
+    name,
+    target,
+    met,
+  }));
+  return JSON.stringify({ pbftTargets, ...figures, verdicts }, null, 2);
 }

@@ -1,77 +1,94 @@
 import type { BrowserContext } from '@playwright/test';
-import { byzantineQuorum, majority } from '@quorate/shared/core';
+import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import type { Json } from '../../client/src/api/types.js';
-import { plainHost } from '../support/harness.js';
+import { insecureHostname } from '../support/harness.js';
 import type { RunningServer } from '../support/server.js';
-import { patient } from '../support/tabs.js';
+import { generousRaftTimeouts } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
-import type { BenchSize, ProtocolsOptions } from './options.js';
-import { clusterText, type Kind, kinds, type QuorumKind } from './protocols-report.js';
-import { measureQuorums } from './quorum.js';
-import type { Origin } from './report-parts.js';
-import { type Summary, summarise } from './statistics.js';
-import { collectConnections, type Sent, sentDuring } from './traffic.js';
+import type { BenchSampleSizes, ProtocolComparisonOptions } from './options.js';
+import {
+  formatClusterTable,
+  type ProtocolVariant,
+  protocolVariants,
+  type QuorumKind,
+} from './protocols-report.js';
+import { measureQuorumRoundTrips } from './quorum.js';
+import type { StorageSetup } from './report-parts.js';
+import { type SampleSummary, summariseSamples } from './statistics.js';
+import { measureTraffic, recordPeerConnections, type TrafficCount } from './traffic.js';
 
-export type RunFigures = {
-  readonly kind: Kind;
-  readonly origin: Origin;
-  /** ms of one put at a time, from the leader's (the primary's) tab and from another's. */
-  readonly leader: Summary & { readonly elections: number };
-  readonly other: Summary & { readonly elections: number };
-  /** What all tabs together sent for each put of the leader's tab, telemetry left out. */
-  readonly sentPerCommit: Sent;
-  /** 256 puts in flight from the leader's tab, whose client sends many in one request. */
+export type ProtocolResult = {
+  readonly kind: ProtocolVariant;
+  readonly origin: StorageSetup;
+  /**
+   * Latency in milliseconds of sequential puts from the leader's (or primary's) tab, and the number of
+   * elections during the measurement.
+   */
+  readonly leader: SampleSummary & { readonly elections: number };
+  readonly other: SampleSummary & { readonly elections: number };
+  /** Total traffic of all tabs per put from the leader's tab, excluding telemetry. */
+  readonly sentPerCommit: TrafficCount;
+  /** Commits per second with 256 puts in flight from the leader's tab, whose client batches them. */
   readonly perSecond: number;
 };
 
-export type ClusterFigures = {
+export type ClusterBenchmarkResult = {
   readonly tabs: number;
-  /** The raw round trip to a quorum, the sender counted. */
-  readonly quorums: { readonly [kind in QuorumKind]: Summary & { readonly quorum: number } };
-  readonly runs: readonly RunFigures[];
+  /**
+   * The network round-trip time, without a protocol, to a majority and to a PBFT quorum. The quorum size
+   * includes the sender.
+   */
+  readonly quorums: { readonly [kind in QuorumKind]: SampleSummary & { readonly quorum: number } };
+  readonly runs: readonly ProtocolResult[];
 };
 
-type Say = (text: string) => void;
+type Logger = (text: string) => void;
 
 /**
- * A busy machine must not change leaders: it is commits that are compared. And a replica that leaves its view alone, because
- * it had to wait for a second, would be missing from then on.
+ * A long PBFT view timeout, so that a stall on a busy machine does not make a replica start a view change and
+ * drop out of the measurement.
  */
-const patientViews = { viewTimeoutMs: 10_000 } as const;
+const longViewTimeout = { viewTimeoutMs: 10_000 } as const;
 
-const started: {
-  readonly [kind in Kind]: { readonly protocol: Exclude<Kind, 'tentative'>; readonly options: Json };
+const startOptions: {
+  readonly [kind in ProtocolVariant]: {
+    readonly protocol: Exclude<ProtocolVariant, 'tentative'>;
+    readonly options: Json;
+  };
 } = {
-  raft: { protocol: 'raft', options: patient },
-  'multi-paxos': { protocol: 'multi-paxos', options: patient },
-  zab: { protocol: 'zab', options: { tickMs: patient.heartbeatMs } },
-  pbft: { protocol: 'pbft', options: patientViews },
-  tentative: { protocol: 'pbft', options: { ...patientViews, tentativeExecution: true } },
+  raft: { protocol: 'raft', options: generousRaftTimeouts },
+  'multi-paxos': { protocol: 'multi-paxos', options: generousRaftTimeouts },
+  zab: { protocol: 'zab', options: { tickMs: generousRaftTimeouts.heartbeatMs } },
+  pbft: { protocol: 'pbft', options: longViewTimeout },
+  tentative: { protocol: 'pbft', options: { ...longViewTimeout, tentativeExecution: true } },
 };
 
-/** Clusters of each size, on both origins: each kind in tabs of its own. */
-export async function measureProtocols(
+/**
+ * Benchmarks every protocol at each cluster size, in a secure context and optionally on plain HTTP. Each
+ * measurement uses fresh tabs.
+ */
+export async function benchmarkProtocols(
   context: BrowserContext,
   server: RunningServer,
-  { clusters, size, isSecureOnly }: ProtocolsOptions,
-  say: Say,
-): Promise<readonly ClusterFigures[]> {
-  await collectConnections(context);
-  const urls = { opfs: server.url, indexeddb: `http://${plainHost}:${server.port}` } as const;
-  const origins: readonly Origin[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
-  const measured: ClusterFigures[] = [];
+  { clusters, size, isSecureOnly }: ProtocolComparisonOptions,
+  log: Logger,
+): Promise<readonly ClusterBenchmarkResult[]> {
+  await recordPeerConnections(context);
+  const urls = { opfs: server.url, indexeddb: `http://${insecureHostname}:${server.port}` } as const;
+  const origins: readonly StorageSetup[] = isSecureOnly ? ['opfs'] : ['opfs', 'indexeddb'];
+  const measured: ClusterBenchmarkResult[] = [];
   for (const tabs of clusters) {
-    // Before and after the rest, since a machine is not the same all the time.
+    // Measure the baseline before and after, because the machine's speed varies over time.
     const before = await measureReferences(context, tabs, size);
-    const runs: RunFigures[] = [];
+    const runs: ProtocolResult[] = [];
     for (const origin of origins) {
-      for (const kind of kinds) {
+      for (const kind of protocolVariants) {
         const cluster = await Cluster.open(context, urls[origin], tabs);
         const run = { kind, origin, ...(await measureRun(cluster, kind, size)) };
         await cluster.close();
         runs.push(run);
-        say(
+        log(
           `${tabs} tabs, ${origin}, ${kind}: ${run.leader.p50.toFixed(1)} ms, ${Math.round(run.perSecond)}/s`,
         );
       }
@@ -79,47 +96,50 @@ export async function measureProtocols(
     const after = await measureReferences(context, tabs, size);
     const pooled = (kind: QuorumKind) => ({
       quorum: quorumOf[kind](tabs),
-      ...summarise([...before[kind], ...after[kind]]),
+      ...summariseSamples([...before[kind], ...after[kind]]),
     });
     const quorums = { majority: pooled('majority'), byzantine: pooled('byzantine') };
     const cluster = { tabs, quorums, runs };
-    // All of it comes at the end, which may be half an hour away.
-    say(clusterText(cluster).join('\n'));
+    // Print each table now, because the full report may be half an hour away.
+    log(formatClusterTable(cluster).join('\n'));
     measured.push(cluster);
   }
   return measured;
 }
 
-const quorumOf = { majority, byzantine: byzantineQuorum } as const;
+const quorumOf = { majority, byzantine: byzantineQuorumSize } as const;
 
-/** ms of raw round trips; where both quorums are of one size, they are the same ones. */
+/**
+ * Measures the network round trip, without a protocol, to a majority and to a PBFT quorum, in milliseconds.
+ * If both have the same size, it measures only once.
+ */
 async function measureReferences(
   context: BrowserContext,
   tabs: number,
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<{ readonly [kind in QuorumKind]: readonly number[] }> {
   const quorums = [...new Set([quorumOf.majority(tabs), quorumOf.byzantine(tabs)])];
-  const measured = await measureQuorums(context, tabs, quorums, size);
+  const measured = await measureQuorumRoundTrips(context, tabs, quorums, size);
   const [majority = []] = measured;
   return { majority, byzantine: measured.at(-1) ?? [] };
 }
 
 async function measureRun(
   cluster: Cluster,
-  kind: Kind,
-  size: BenchSize,
-): Promise<Omit<RunFigures, 'kind' | 'origin'>> {
-  const { protocol, options } = started[kind];
+  kind: ProtocolVariant,
+  size: BenchSampleSizes,
+): Promise<Omit<ProtocolResult, 'kind' | 'origin'>> {
+  const { protocol, options } = startOptions[kind];
   await cluster.start(protocol, options);
   await warmUp(await cluster.leader(), size);
   const leaderTab = await cluster.leader();
-  const { result: leader, sent } = await sentDuring(cluster.tabs, () => measureLatency(leaderTab, size));
+  const { result: leader, sent } = await measureTraffic(cluster.tabs, () => measureLatency(leaderTab, size));
   const other = await measureLatency(await cluster.follower(), size);
   const { perSecond } = await measureThroughput(await cluster.leader(), size);
   const puts = size.warmUp + size.commits;
   return {
-    leader: { ...summarise(leader.tookMs), elections: leader.elections },
-    other: { ...summarise(other.tookMs), elections: other.elections },
+    leader: { ...summariseSamples(leader.tookMs), elections: leader.elections },
+    other: { ...summariseSamples(other.tookMs), elections: other.elections },
     sentPerCommit: { bytes: sent.bytes / puts, messages: sent.messages / puts },
     perSecond,
   };

@@ -1,54 +1,73 @@
 import type { BrowserContext } from '@playwright/test';
 import { majority } from '@quorate/shared/core';
-import type { Harness } from '../pages/quorum/harness.js';
-import { kinds } from '../pages/quorum/protocol.js';
-import { type Calls, callOn, type Evaluates, serveHarness } from '../support/harness.js';
-import { until } from './detector/room.js';
-import type { BenchSize } from './options.js';
+import type { QuorumLatencyHarness } from '../pages/quorum/harness.js';
+import { frameKinds } from '../pages/quorum/protocol.js';
+import {
+  createHarnessCaller,
+  type HarnessCaller,
+  type ScriptablePage,
+  serveHarness,
+} from '../support/harness.js';
+import { waitUntil } from './detector/room.js';
+import type { BenchSampleSizes } from './options.js';
 
-/** What the same browser and mesh do without a protocol and without a disk; ms. */
-export type RawFigures = {
+/** Baseline measurements of the browser and mesh without a protocol. Durations are in milliseconds. */
+export type BaselineResult = {
   readonly roundTripMs: readonly number[];
   readonly workerRoundTripMs: readonly number[];
   readonly quorumMs: readonly number[];
-  /** Of one record appended to a file in OPFS and flushed, by a worker that does nothing else. */
+  /** Time to append one record to an OPFS file and flush it, in an otherwise idle worker. */
   readonly flushMs: readonly number[];
   readonly valuesPerSecond: number;
 };
 
-/** About an AppendEntries with one value of 64 bytes. */
+/** Approximate size of an AppendEntries message with one 64-byte value. */
 export const frameBytes = 192;
 const valuesPerFrame = 64;
 const valueBytes = 64;
 const framesInFlight = 4;
 
-/** Measures the links and the bare replication loop between so many tabs, in pages of its own. */
-export function measureRaw(context: BrowserContext, tabs: number, size: BenchSize): Promise<RawFigures> {
-  return withRawMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
+/**
+ * Measures the network between `tabs` pages that run no consensus protocol, as a baseline. It times round
+ * trips over one link and to a majority of the pages.
+ */
+export function measureBaseline(
+  context: BrowserContext,
+  tabs: number,
+  size: BenchSampleSizes,
+): Promise<BaselineResult> {
+  return withBareWebRtcMesh(context, tabs, (call, peers) => measureFrom(call, peers, size));
 }
 
-/** The ms of round trips between so many tabs, for each of these quorums, the sender counted, as `measureRaw` has them for a majority. */
-export function measureQuorums(
+/** Measures raw round trips in milliseconds for each of the given quorum sizes, which include the sender. */
+export function measureQuorumRoundTrips(
   context: BrowserContext,
   tabs: number,
   quorums: readonly number[],
-  size: BenchSize,
+  size: BenchSampleSizes,
 ): Promise<readonly (readonly number[])[]> {
-  return withRawMesh(context, tabs, async (call, peers) => {
+  return withBareWebRtcMesh(context, tabs, async (call, peers) => {
     const tookMs: (readonly number[])[] = [];
     for (const quorum of quorums) tookMs.push(await measureQuorum(call, peers, quorum, size));
     return tookMs;
   });
 }
 
-/** A page of Playwright or of Puppeteer. */
-type RawPage = Evaluates & { goto(url: string): Promise<unknown>; close(): Promise<void> };
+/** A Playwright or Puppeteer page. */
+type RawPage = ScriptablePage & { goto(url: string): Promise<unknown>; close(): Promise<void> };
 
-/** Does this with the first of so many linked pages of one browser, which have the product's mesh and nothing else of it. */
-export async function withRawMesh<Page extends RawPage, Result>(
+/**
+ * Opens `tabs` pages that are linked by Quorate's WebRTC mesh but run no protocol or UI, runs `measure` on
+ * the first and closes them.
+ */
+export async function withBareWebRtcMesh<Page extends RawPage, Result>(
   browser: { newPage(): Promise<Page> },
   tabs: number,
-  measure: (first: Calls<Harness>, peers: readonly string[], pages: readonly Page[]) => Promise<Result>,
+  measure: (
+    first: HarnessCaller<QuorumLatencyHarness>,
+    peers: readonly string[],
+    pages: readonly Page[],
+  ) => Promise<Result>,
 ): Promise<Result> {
   const server = await serveHarness('quorum');
   const pages: Page[] = [];
@@ -59,13 +78,13 @@ export async function withRawMesh<Page extends RawPage, Result>(
       pages.push(page);
       await page.goto(`${server.url}?id=${id}`);
     }
-    const calls = pages.map((page) => callOn<Harness>(page));
-    await Promise.all(calls.map((call) => call('want', ids)));
+    const calls = pages.map((page) => createHarnessCaller<QuorumLatencyHarness>(page));
+    await Promise.all(calls.map((call) => call('connect', ids)));
     for (const call of calls)
-      await until(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
+      await waitUntil(async () => (await call('linksUp')) === tabs - 1, 'the links are up');
     const [first] = calls;
     const [, ...peers] = ids;
-    if (first === undefined) throw new Error('no tab');
+    if (first === undefined) throw new Error('Expected at least one tab.');
     return await measure(first, peers, pages);
   } finally {
     await Promise.all(pages.map((page) => page.close()));
@@ -73,31 +92,43 @@ export async function withRawMesh<Page extends RawPage, Result>(
   }
 }
 
-/** One frame to all, until a quorum has answered; the sender's own vote takes no time here. */
+/**
+ * Sends one frame to all peers and measures the time until a quorum has responded. The sender's own vote
+ * takes no time.
+ */
 async function measureQuorum(
-  call: Calls<Harness>,
+  call: HarnessCaller<QuorumLatencyHarness>,
   peers: readonly string[],
   quorum: number,
-  { warmUp, roundTrips }: BenchSize,
+  { warmUp, roundTrips }: BenchSampleSizes,
 ): Promise<readonly number[]> {
-  const job = { peers, kind: kinds.echo, inFlight: 1, frameBytes, answers: quorum - 1 };
+  const job = { peers, kind: frameKinds.echo, inFlight: 1, frameBytes, answers: quorum - 1 };
   await call('rounds', { ...job, rounds: warmUp });
   return (await call('rounds', { ...job, rounds: roundTrips })).tookMs;
 }
 
-/** What the loop does when a majority, with the sender, has to have each frame on its disk. */
-export type DurableFigures = { readonly tookMs: readonly number[]; readonly valuesPerSecond: number };
+/**
+ * Latency and throughput of replication without a consensus protocol, in which a majority of tabs, including
+ * the sender, writes each message to disk.
+ */
+export type DurableBaselineResult = { readonly tookMs: readonly number[]; readonly valuesPerSecond: number };
 
-/** One frame at a time, and as many values in flight as our own clusters have then. The sender's page is in front. */
-export function measureDurable(
+/**
+ * Measures replication without a consensus protocol: one tab sends data to all others and waits until a
+ * majority has written it to disk.
+ * Latency is measured with one message in flight, and throughput with many.
+ */
+export function measureDurableBaseline(
   context: BrowserContext,
   tabs: number,
-  { warmUp, roundTrips }: BenchSize,
-): Promise<DurableFigures> {
-  return withRawMesh(context, tabs, async (call, peers, pages) => {
+  { warmUp, roundTrips }: BenchSampleSizes,
+): Promise<DurableBaselineResult> {
+  return withBareWebRtcMesh(context, tabs, async (call, peers, pages) => {
     await pages[0]?.bringToFront();
-    await Promise.all(pages.map((page) => callOn<Harness>(page)('flushes', warmUp, frameBytes)));
-    const job = { peers, kind: kinds.store, answers: majority(tabs) };
+    await Promise.all(
+      pages.map((page) => createHarnessCaller<QuorumLatencyHarness>(page)('flushes', warmUp, frameBytes)),
+    );
+    const job = { peers, kind: frameKinds.store, answers: majority(tabs) };
     const single = { ...job, inFlight: 1, frameBytes };
     const load = { ...job, inFlight: framesInFlight, frameBytes: valuesPerFrame * valueBytes };
     await call('rounds', { ...single, rounds: warmUp });
@@ -109,18 +140,18 @@ export function measureDurable(
 }
 
 async function measureFrom(
-  call: Calls<Harness>,
+  call: HarnessCaller<QuorumLatencyHarness>,
   peers: readonly string[],
-  size: BenchSize,
-): Promise<RawFigures> {
+  size: BenchSampleSizes,
+): Promise<BaselineResult> {
   const { warmUp, roundTrips } = size;
   const [peer = ''] = peers;
   const quorum = majority(peers.length + 1);
   const single = (rounds: number) =>
-    call('rounds', { peers: [peer], kind: kinds.echo, rounds, inFlight: 1, frameBytes, answers: 1 });
+    call('rounds', { peers: [peer], kind: frameKinds.echo, rounds, inFlight: 1, frameBytes, answers: 1 });
   const load = {
     peers,
-    kind: kinds.acknowledge,
+    kind: frameKinds.acknowledge,
     inFlight: framesInFlight,
     frameBytes: valuesPerFrame * valueBytes,
     answers: quorum - 1,

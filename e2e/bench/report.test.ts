@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Figures, linesOf, type OriginFigures, textOf } from './report.js';
-import { summarise } from './statistics.js';
+import { buildReportRows, formatRaftReport, type RaftResult, type StorageSetupResult } from './report.js';
+import { summariseSamples } from './statistics.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -14,69 +14,73 @@ const machine = {
 };
 
 function originOf(
-  origin: OriginFigures['origin'],
+  origin: StorageSetupResult['origin'],
   commitMs: number,
   commitsPerSecond: number,
-): OriginFigures {
+): StorageSetupResult {
   return {
     origin,
     meshMs: [2_000],
-    leader: { ...summarise([commitMs]), elections: 0 },
-    follower: { ...summarise([2 * commitMs]), elections: 0 },
+    leader: { ...summariseSamples([commitMs]), elections: 0 },
+    follower: { ...summariseSamples([2 * commitMs]), elections: 0 },
     leaderPerSecond: commitsPerSecond,
     followerPerSecond: commitsPerSecond,
   };
 }
 
-function figures(overrides: Partial<Figures> = {}): Figures {
+function figures(overrides: Partial<RaftResult> = {}): RaftResult {
   return {
     machine,
     tabs: 5,
     size: 'full',
     raw: {
-      roundTripMs: summarise([1]),
-      workerRoundTripMs: summarise([1.2]),
-      quorumMs: summarise([2]),
-      flushMs: summarise([0.2]),
+      roundTripMs: summariseSamples([1]),
+      workerRoundTripMs: summariseSamples([1.2]),
+      quorumMs: summariseSamples([2]),
+      flushMs: summariseSamples([0.2]),
       valuesPerSecond: 20_000,
     },
     origins: [originOf('opfs', 3.4, 8_000), originOf('indexeddb', 7, 7_999)],
-    failoverMs: { closed: summarise([200, 499, 800]), killed: summarise([500]) },
+    failoverMs: { closed: summariseSamples([200, 499, 800]), killed: summariseSamples([500]) },
     ...overrides,
   };
 }
 
-function met(given: Figures, start: string): readonly (boolean | null)[] {
-  return linesOf(given)
+function met(given: RaftResult, start: string): readonly (boolean | null)[] {
+  return buildReportRows(given)
     .filter(({ name }) => name.startsWith(start))
     .map((line) => line.met);
 }
 
-test('a commit is held against the quorum round trip of its run, by the factor of its disk', () => {
+test('sets the commit latency target as a storage-dependent multiple of the quorum round-trip time', () => {
   expect(met(figures(), 'commit from the leader')).toEqual([true, true]);
   const slow = figures({ origins: [originOf('opfs', 3.5, 1), originOf('indexeddb', 7.1, 1)] });
   expect(met(slow, 'commit from the leader')).toEqual([false, false]);
 });
 
-test('throughput is held against a number of its own, and met at exactly that', () => {
-  expect(met(figures(), 'commits a second, 256 in flight at the leader')).toEqual([true, false]);
+test('counts the throughput target as met when the result equals it exactly', () => {
+  expect(met(figures(), 'commits per second, 256 in flight at the leader')).toEqual([true, false]);
 });
 
-test('failover is judged by its median, and shows the worst beside it', () => {
+test('checks the median failover time and also shows the worst', () => {
   expect(met(figures(), 'failover')).toEqual([true, false]);
-  expect(linesOf(figures()).find(({ name }) => name.includes('closed'))?.more).toBe('worst 800 ms of 3');
+  expect(buildReportRows(figures()).find(({ name }) => name.includes('closed'))?.details).toBe(
+    'worst 800 ms of 3',
+  );
 });
 
-test('what is for information only is neither met nor missed', () => {
+test('shows neither pass nor fail for a report row that has no target', () => {
   expect(met(figures(), 'commit from another tab')).toEqual([null, null]);
   expect(met(figures(), 'raw')).toEqual([null, null, null, null, null]);
 });
 
-test('the text says where it was measured, and that leaders changed when they did', () => {
-  const calm = textOf(figures());
-  expect(calm).toContain('Chromium 1 on 2 cores (a processor)');
-  expect(calm).not.toContain('Leaders changed');
+test('mentions leader changes in the report only if there were any', () => {
+  const stable = formatRaftReport(figures());
+  expect(stable).toContain('Chromium 1 on 2 cores (a processor)');
+  expect(stable).not.toContain('Leaders changed');
   const opfs = originOf('opfs', 3, 9_000);
-  const restless = textOf(figures({ origins: [{ ...opfs, leader: { ...opfs.leader, elections: 2 } }] }));
-  expect(restless).toContain('Leaders changed 2 times');
+  const withElections = formatRaftReport(
+    figures({ origins: [{ ...opfs, leader: { ...opfs.leader, elections: 2 } }] }),
+  );
+  expect(withElections).toContain('Leaders changed 2 times');
 });

@@ -1,15 +1,18 @@
-import type { Machine } from './browser.js';
-import { aligned, milliseconds, percent, placeOf } from './report-parts.js';
-import type { TelemetryFigures } from './telemetry.js';
+import type { MachineInfo } from './browser.js';
+import { alignColumns, formatMachine, formatMs, formatPercent } from './report-parts.js';
+import type { TelemetryBenchmarkResult } from './telemetry.js';
 
-/** The report as plain text: a line for each state of the room, held against the first. */
-export function watchedTextOf({
+/**
+ * Formats the results of the telemetry benchmark as plain text, with one line per configuration (such as with
+ * or without spectators). Ratios are relative to the first line.
+ */
+export function formatTelemetryReport({
   machine,
   tabs,
-  watchers,
+  spectators,
   size,
   states,
-}: TelemetryFigures & { readonly machine: Machine }): string {
+}: TelemetryBenchmarkResult & { readonly machine: MachineInfo }): string {
   const [first] = states;
   const header = [
     'commit at the leader',
@@ -21,31 +24,31 @@ export function watchedTextOf({
     'cores busy',
     'leader’s page',
     'its links',
-    'telemetry a voter',
-    'all else a voter',
+    'telemetry per voter',
+    'other traffic per voter',
   ];
   const rows = states.map(({ name, commits, busy, leaderBusy, bulk, other, links }) => [
     name,
-    milliseconds(commits.p50),
-    times(commits.p50, first?.commits.p50),
-    milliseconds(commits.p95),
-    times(commits.p95, first?.commits.p95),
+    formatMs(commits.p50),
+    formatRatio(commits.p50, first?.commits.p50),
+    formatMs(commits.p95),
+    formatRatio(commits.p95, first?.commits.p95),
     `${commits.count}${commits.elections > 0 ? `, ${commits.elections} elections` : ''}`,
-    percent(busy),
-    percent(leaderBusy),
+    formatPercent(busy),
+    formatPercent(leaderBusy),
     `${links}`,
     traffic(bulk),
     traffic(other),
   ]);
   return [
-    `Raft on ${tabs} tabs, ${watchers} watching, ${size} run, ${machine.date}`,
-    placeOf(machine),
+    `Raft on ${tabs} tabs, ${spectators} watching, ${size} run, ${machine.date}`,
+    formatMachine(machine),
     '',
-    ...aligned([header, ...rows]),
+    ...alignColumns([header, ...rows]),
   ].join('\n');
 }
 
-function times(value: number, reference: number | undefined): string {
+function formatRatio(value: number, reference: number | undefined): string {
   return reference === undefined ? '' : `${(value / reference).toFixed(2)} x`;
 }
 

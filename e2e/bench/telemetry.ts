@@ -1,90 +1,100 @@
 import os from 'node:os';
 import type { BrowserContext, Page } from '@playwright/test';
-import { openTab, patient, type Tab } from '../support/tabs.js';
+import { generousRaftTimeouts, openTab, type Tab } from '../support/tabs.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, warmUp } from './commits.js';
-import type { BenchSize, TelemetryOptions } from './options.js';
-import { type Summary, summarise } from './statistics.js';
-import { collectConnections, type Sent, sentBy } from './traffic.js';
+import type { BenchSampleSizes, TelemetryOptions } from './options.js';
+import { type SampleSummary, summariseSamples } from './statistics.js';
+import { readTrafficStats, recordPeerConnections, type TrafficCount } from './traffic.js';
 
-/** One state of the room, and what a commit took in it. */
-export type WatchedFigures = {
+/**
+ * The commit latency and load measured in one configuration of the benchmark, such as with or without
+ * spectators.
+ */
+export type TelemetryScenarioResult = {
   readonly name: string;
-  readonly commits: Summary & { readonly elections: number };
-  /** Of all cores of the machine, 0 to 1. */
+  readonly commits: SampleSummary & { readonly elections: number };
+  /** Utilisation of all the machine's cores, from 0 to 1. */
   readonly busy: number;
-  /** Processor time of the main thread of the leader's page, as a share of the time that went by. */
+  /** CPU time of the main thread of the leader's page, as a fraction of the elapsed time. */
   readonly leaderBusy: number;
-  /** What one voter sent a second, on average: in bulk, which is telemetry, and otherwise. */
-  readonly bulk: Sent;
-  readonly other: Sent;
+  /**
+   * Mean telemetry traffic that each voting node sends per second, measured on the low-priority data channel.
+   */
+  readonly bulk: TrafficCount;
+  readonly other: TrafficCount;
   readonly links: number;
 };
 
-export type TelemetryFigures = {
+export type TelemetryBenchmarkResult = {
   readonly tabs: number;
-  readonly watchers: number;
+  readonly spectators: number;
   readonly size: string;
-  readonly states: readonly WatchedFigures[];
+  readonly states: readonly TelemetryScenarioResult[];
 };
 
-type Say = (text: string) => void;
+type Logger = (text: string) => void;
 
-/** Watchers that were just opened have links to make, history to catch up with, and code to compile. */
+/** Time for newly opened spectators to set up links, catch up on history and compile code. */
 const settleMs = 15_000;
-/** Pages that open at once: more would starve the cluster of its heartbeats. */
+/** Number of pages opened concurrently. More would delay the cluster's heartbeats. */
 const openAtOnce = 4;
-/** A machine that all these pages saturate takes its time. */
-const seesLeaderMs = 240_000;
+/** How long a spectator may take to see the leader on a saturated machine. */
+const leaderTimeoutMs = 240_000;
 
 /**
- * Commits at the leader of one cluster: with nobody watching; with as many pages of another room open, which cost the machine
- * what browsers cost; with them watching; with them watching and drawing nothing; and with nobody again. Elections are
- * patient: else a machine that is saturated would change leaders all the time, and it is commits that are compared.
+ * Measures commit latency at the leader in five states:
+ * - no spectators
+ * - spectators in another room, which shows the cost of the pages alone
+ * - spectators in this room
+ * - the same spectators with rendering disabled
+ * - no spectators again
+ *
+ * Election timeouts are long, because a saturated machine would otherwise keep changing leaders.
  */
-export async function measureTelemetry(
+export async function measureTelemetryOverhead(
   context: BrowserContext,
   url: string,
-  { tabs, watchers, size }: TelemetryOptions,
-  say: Say,
-): Promise<TelemetryFigures> {
-  await collectConnections(context);
+  { tabs, spectators, size }: TelemetryOptions,
+  log: Logger,
+): Promise<TelemetryBenchmarkResult> {
+  await recordPeerConnections(context);
   const cluster = await Cluster.open(context, url, tabs);
-  const leader = await cluster.start('raft', patient);
+  const leader = await cluster.start('raft', generousRaftTimeouts);
   await warmUp(leader, size);
-  const states: WatchedFigures[] = [];
+  const states: TelemetryScenarioResult[] = [];
   const measure = async (name: string): Promise<void> => {
     states.push(await measureState(name, cluster, size));
     const last = states.at(-1);
-    say(`${name}: ${last?.commits.p50.toFixed(1)} ms, p95 ${last?.commits.p95.toFixed(1)} ms`);
+    log(`${name}: ${last?.commits.p50.toFixed(1)} ms, p95 ${last?.commits.p95.toFixed(1)} ms`);
   };
-  await measure('nobody watches');
+  await measure('no spectators');
 
   const elsewhere = await openTab(context, `${url}/?host=1&name=elsewhere`);
-  const strangers = await openWatchers(context, url, await elsewhere.code(), watchers);
+  const strangers = await openSpectators(context, url, await elsewhere.code(), spectators);
   await elsewhere.page.waitForTimeout(settleMs);
-  await measure(`${watchers} pages watch another room`);
+  await measure(`${spectators} spectators in another room`);
   await Promise.all([elsewhere, ...strangers].map((tab) => tab.close()));
 
-  const watching = await openWatchers(context, url, await leader.code(), watchers);
-  say(`${watchers} watchers have opened`);
-  const timeout = seesLeaderMs;
+  const watching = await openSpectators(context, url, await leader.code(), spectators);
+  log(`${spectators} spectators are open`);
+  const timeout = leaderTimeoutMs;
   for (const { page } of watching)
     await page.waitForFunction(() => window.quorate.status().leader !== null, undefined, { timeout });
   await leader.page.waitForTimeout(settleMs);
-  await measure(`${watchers} watch`);
+  await measure(`${spectators} spectators`);
 
   for (const { page } of watching) await stopDrawing(page);
-  await measure(`${watchers} watch, and draw nothing`);
+  await measure(`${spectators} spectators, not rendering`);
 
   await Promise.all(watching.map((tab) => tab.close()));
   await leader.page.waitForTimeout(settleMs);
-  await measure('nobody watches any more');
+  await measure('no spectators again');
   await cluster.close();
-  return { tabs, watchers, size: size.name, states };
+  return { tabs, spectators, size: size.name, states };
 }
 
-async function openWatchers(
+async function openSpectators(
   context: BrowserContext,
   url: string,
   code: string,
@@ -100,14 +110,18 @@ async function openWatchers(
   return tabs;
 }
 
-/** The page goes on taking everything in. */
+/** Disables rendering. The page keeps receiving and processing events. */
 async function stopDrawing(page: Page): Promise<void> {
   await page.evaluate(() => {
     window.requestAnimationFrame = () => 0;
   });
 }
 
-async function measureState(name: string, cluster: Cluster, size: BenchSize): Promise<WatchedFigures> {
+async function measureState(
+  name: string,
+  cluster: Cluster,
+  size: BenchSampleSizes,
+): Promise<TelemetryScenarioResult> {
   const leader = await cluster.leader();
   const session = await leader.page.context().newCDPSession(leader.page);
   await session.send('Performance.enable', { timeDomain: 'threadTicks' });
@@ -115,25 +129,27 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
     const { metrics } = await session.send('Performance.getMetrics');
     return 1_000 * (metrics.find((metric) => metric.name === 'TaskDuration')?.value ?? 0);
   };
-  const look = async () => ({
+  const readCounters = async () => ({
     atMs: performance.now(),
-    cores: coreTimes(),
+    cores: readCpuCoreTimes(),
     workedMs: await workedMs(),
-    sent: await Promise.all(cluster.tabs.map((tab) => sentBy(tab))),
+    sent: await Promise.all(cluster.tabs.map((tab) => readTrafficStats(tab))),
   });
-  const before = await look();
+  const before = await readCounters();
   const { tookMs, elections } = await measureLatency(leader, size);
-  const after = await look();
+  const after = await readCounters();
   await session.detach();
   const tookAllMs = after.atMs - before.atMs;
-  const rate = (of: (sent: { readonly bulk: Sent; readonly other: Sent }) => number): number => {
+  const rate = (
+    of: (sent: { readonly bulk: TrafficCount; readonly other: TrafficCount }) => number,
+  ): number => {
     const sum = (all: typeof before.sent): number => all.reduce((total, sent) => total + of(sent), 0);
     return (1_000 * (sum(after.sent) - sum(before.sent))) / cluster.tabs.length / tookAllMs;
   };
   const { tabs } = await leader.room();
   return {
     name,
-    commits: { ...summarise(tookMs), elections },
+    commits: { ...summariseSamples(tookMs), elections },
     busy: (after.cores.busyMs - before.cores.busyMs) / (after.cores.allMs - before.cores.allMs),
     leaderBusy: (after.workedMs - before.workedMs) / tookAllMs,
     bulk: { bytes: rate(({ bulk }) => bulk.bytes), messages: rate(({ bulk }) => bulk.messages) },
@@ -142,8 +158,8 @@ async function measureState(name: string, cluster: Cluster, size: BenchSize): Pr
   };
 }
 
-/** Of all cores of the machine, since it began. */
-export function coreTimes(): { readonly busyMs: number; readonly allMs: number } {
+/** Returns the busy and total time of all the machine's cores since boot. */
+export function readCpuCoreTimes(): { readonly busyMs: number; readonly allMs: number } {
   let busyMs = 0;
   let allMs = 0;
   for (const { times } of os.cpus()) {

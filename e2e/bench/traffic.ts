@@ -1,17 +1,19 @@
 import type { BrowserContext } from '@playwright/test';
 import type { Tab } from '../support/tabs.js';
 
-export type Sent = { readonly bytes: number; readonly messages: number };
+export type TrafficCount = { readonly bytes: number; readonly messages: number };
 
 declare global {
   interface Window {
-    /** Every connection that this page has made. */
+    /** Every peer connection that this page has created. */
     benchConnections?: RTCPeerConnection[];
   }
 }
 
-/** Pages that are opened from now on keep their connections, so that it can be asked what went over them. */
-export async function collectConnections(context: BrowserContext): Promise<void> {
+/**
+ * Makes pages opened from now on record their peer connections, so that their traffic statistics can be read.
+ */
+export async function recordPeerConnections(context: BrowserContext): Promise<void> {
   await context.addInitScript(() => {
     const made: RTCPeerConnection[] = [];
     window.benchConnections = made;
@@ -24,13 +26,16 @@ export async function collectConnections(context: BrowserContext): Promise<void>
   });
 }
 
-/** What these tabs sent to each other while `work` was done, apart from bulk. */
-export async function sentDuring<Result>(
+/**
+ * Runs `work` and returns its result together with the WebRTC traffic that the tabs sent meanwhile. The bulk
+ * data channel, which carries telemetry, is not counted.
+ */
+export async function measureTraffic<Result>(
   tabs: readonly Tab[],
   work: () => Promise<Result>,
-): Promise<{ readonly result: Result; readonly sent: Sent }> {
-  const sum = async (): Promise<Sent> => {
-    const all = (await Promise.all(tabs.map((tab) => sentBy(tab)))).map(({ other }) => other);
+): Promise<{ readonly result: Result; readonly sent: TrafficCount }> {
+  const sum = async (): Promise<TrafficCount> => {
+    const all = (await Promise.all(tabs.map((tab) => readTrafficStats(tab)))).map(({ other }) => other);
     return {
       bytes: all.reduce((total, { bytes }) => total + bytes, 0),
       messages: all.reduce((total, { messages }) => total + messages, 0),
@@ -43,8 +48,13 @@ export async function sentDuring<Result>(
   return { result, sent };
 }
 
-/** What a tab has sent so far on its open links, as the browser counts it: in bulk, and on the channel of all else. */
-export function sentBy({ page }: Tab): Promise<{ readonly bulk: Sent; readonly other: Sent }> {
+/**
+ * Returns the WebRTC traffic that a tab has sent on its open links. The `bulk` data channel, which carries
+ * telemetry, is counted separately from the others.
+ */
+export function readTrafficStats({
+  page,
+}: Tab): Promise<{ readonly bulk: TrafficCount; readonly other: TrafficCount }> {
   return page.evaluate(async () => {
     const sum = { bulk: { bytes: 0, messages: 0 }, other: { bytes: 0, messages: 0 } };
     for (const connection of window.benchConnections ?? []) {

@@ -3,57 +3,67 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page } from '@playwright/test';
-import { browserIn } from '../support/browser-in.js';
-import { expectAnswer, expectList, linkOf, openPage, sheetsOf, untilChecked } from '../support/check.js';
+import { launchInNamespace } from '../support/browser-in.js';
 import { test as live } from '../support/live.js';
-import { canMakeNamespaces, Namespaces } from '../support/namespaces.js';
+import { canCreateNetworkNamespaces, NetworkNamespaces } from '../support/namespaces.js';
+import {
+  countPrintedPages,
+  expectCheckResult,
+  expectDeviceList,
+  networkCheckTimeout,
+  openPage,
+  readQrLink,
+} from '../support/network-check.js';
 import { startServer } from '../support/server.js';
 import { startCoturn } from './coturn.js';
-import { machineOf } from './machines.js';
+import { createNetworkMachine } from './machines.js';
 
 const [laptop, firstPhone, secondPhone, turnMachine] = [0, 1, 2, 3];
 
 type Classroom = {
-  readonly namespaces: Namespaces;
+  readonly namespaces: NetworkNamespaces;
   addressOf(machine: number): Promise<string>;
-  /** From now on these machines lose what comes in and matches this rule of nftables. */
+  /** Makes these machines drop incoming packets that match an nftables rule. */
   drop(machines: readonly number[], match: string): Promise<void>;
-  /** Starts a server with these options, opens a check on the laptop, and has the two phones scan its code. */
+  /**
+   * Starts a server with these options, opens the network check on the laptop and joins it from both phones.
+   */
   check(...options: readonly string[]): Promise<{ readonly host: Page; readonly phone: Page }>;
 };
 
 const test = live.extend<{ classroom: Classroom }>({
   classroom: async ({ launchOptions }, use) => {
-    const namespaces = await Namespaces.create(4);
-    const ends = [() => namespaces.close()];
+    const namespaces = await NetworkNamespaces.create(4);
+    const cleanups = [() => namespaces.close()];
     const check: Classroom['check'] = async (...options) => {
       const server = await startServer(0, ...options);
-      ends.push(server.stop);
+      cleanups.push(server.stop);
       const open = async (machine: number, url: string): Promise<Page> => {
-        const { context, close } = await browserIn(namespaces, machine, launchOptions);
-        ends.push(close);
+        const { context, close } = await launchInNamespace(namespaces, machine, launchOptions);
+        cleanups.push(close);
         return openPage(context, url);
       };
       const host = await open(laptop, `http://${namespaces.address}:${server.port}/check/?host=1`);
-      const { href } = await linkOf(host);
+      const { href } = await readQrLink(host);
       await open(firstPhone, href);
-      await expect(host.getByRole('heading', { level: 1 })).toContainText('This device', untilChecked);
+      await expect(host.getByRole('heading', { level: 1 })).toContainText('This device', networkCheckTimeout);
       return { host, phone: await open(secondPhone, href) };
     };
     await use({
       namespaces,
       check,
-      addressOf: async (machine) => (await machineOf(namespaces, machine)).address,
+      addressOf: async (machine) => (await createNetworkMachine(namespaces, machine)).address,
       drop: async (machines, match) => {
         const table = `table inet wifi { chain in { type filter hook input priority filter; iif != lo ${match} drop; }; }`;
-        for (const machine of machines) await (await machineOf(namespaces, machine)).run('nft', table);
+        for (const machine of machines)
+          await (await createNetworkMachine(namespaces, machine)).run('nft', table);
       },
     });
-    for (const end of ends.reverse()) await end();
+    for (const end of cleanups.reverse()) await end();
   },
 });
 
-/** Every machine of the class hears the servers, and nobody else. */
+/** Enables client isolation: each device receives packets only from the servers. */
 async function isolate({ namespaces, addressOf, drop }: Classroom): Promise<void> {
   const servers = [namespaces.address, await addressOf(turnMachine)];
   for (const match of [`ip saddr != { ${servers} }`, 'meta nfproto ipv6'])
@@ -61,82 +71,90 @@ async function isolate({ namespaces, addressOf, drop }: Classroom): Promise<void
 }
 
 const twice = (line: string): string[] => [line, line];
-const sheet = (host: Page) => host.locator('.check-sheet');
+const sheet = (host: Page) => host.locator('.check-report');
 
-// Only root can make a network of its own.
-if (canMakeNamespaces()) {
-  test('in an open network that filters multicast, phones reach each other directly @full', async ({
+// Network namespaces need root.
+if (canCreateNetworkNamespaces()) {
+  test('the network check reports direct links in a network that blocks only multicast @full', async ({
     classroom,
   }) => {
     await classroom.namespaces.filterMulticast();
     const { host, phone } = await classroom.check();
-    await expectAnswer(phone, 'Ready for class', 'Keep the screen on');
-    await expect(phone.getByText('It reaches other devices by itself.')).toBeVisible();
-    await expectList(host, twice('ready | yes | yes | not set up | yes | yes | right | may lock'));
-    await expectAnswer(host, 'Both devices are ready', 'keep their screens on');
-    await expect(sheet(host)).not.toContainText('Not all of them reach each other');
+    await expectCheckResult(phone, 'Ready for class', 'Keep the screen on');
+    await expect(phone.getByText('Connects directly to other devices.')).toBeVisible();
+    await expectDeviceList(host, twice('ready | yes | yes | not set up | yes | yes | in sync | may lock'));
+    await expectCheckResult(host, 'Both devices are ready', 'keep their screens on');
+    await expect(sheet(host)).not.toContainText('Some devices can’t reach each other');
   });
 
-  test('where clients are isolated, phones are ready by way of the server @full', async ({ classroom }) => {
+  test('the network check reports relayed links when Wi-Fi client isolation blocks direct ones @full', async ({
+    classroom,
+  }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check();
-    await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
-    await expectList(host, twice('ready, relayed | yes | no | not set up | yes | yes | right | may lock'));
-    await expectAnswer(host, 'Both devices are ready', 'leave the server running');
+    await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
+    await expectDeviceList(
+      host,
+      twice('ready, relayed | yes | no | not set up | yes | yes | in sync | may lock'),
+    );
+    await expectCheckResult(host, 'Both devices are ready', 'if the server stays running');
     await expect(sheet(host)).toContainText('The usual causes are client isolation');
     await expect(sheet(host)).toContainText(
       `1${classroom.namespaces.address}TCP ${new URL(host.url()).port}`,
     );
-    await expect(sheet(host)).toContainText('A lesson needs only rule 1');
+    await expect(sheet(host)).toContainText('Rule 1 is enough for a lesson');
   });
 
-  test('where phones reach the laptop and not each other, the second one finds it out @full', async ({
+  test("the second phone's check detects that phones can reach the laptop but not each other @full", async ({
     classroom,
   }) => {
     const phones = [firstPhone, secondPhone];
     await classroom.drop(phones, `ip saddr { ${await Promise.all(phones.map(classroom.addressOf))} }`);
     await classroom.drop(phones, 'meta nfproto ipv6');
     const { host, phone } = await classroom.check();
-    await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
-    await expect(phone.getByText('Not to another device of the class.')).toBeVisible();
-    await expectAnswer(host, 'Both devices are ready', 'Not all reach each other directly');
+    await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
+    await expect(phone.getByText('Can’t connect to another student’s device.')).toBeVisible();
+    await expectCheckResult(host, 'Both devices are ready', 'Some devices can’t connect directly');
   });
 
-  test('where clients are isolated and the relay is off, the teacher still hears of it @full', async ({
+  test('the teacher receives the network check results even when no link to the phones can be established @full', async ({
     classroom,
   }) => {
     await isolate(classroom);
     const { host, phone } = await classroom.check('--relay', 'off');
-    await expectAnswer(phone, 'This device can’t take part yet', 'switch the server’s relay on');
-    await expectList(
+    await expectCheckResult(phone, 'This device can’t join yet', 'turn on the server’s relay');
+    await expectDeviceList(
       host,
-      twice('can’t take part | yes | no | not set up | switched off | yes | right | may lock'),
+      twice('can’t join | yes | no | not set up | off | yes | in sync | may lock'),
     );
-    await expectAnswer(host, '2 of 2 devices can’t take part', 'Start the server without --relay off');
+    await expectCheckResult(host, '2 of 2 devices can’t join', 'Start the server without --relay off');
     await expect(sheet(host)).toContainText('The server’s relay is off.');
-    expect(await sheetsOf(host, 'Letter')).toBe(1);
+    expect(await countPrintedPages(host, 'Letter')).toBe(1);
   });
 
-  test('where UDP is blocked as well, TURN gets through by TCP, and only while it runs @full', async ({
+  test('the network check reports TURN over TCP when the network blocks both direct links and UDP @full', async ({
     classroom,
   }) => {
     await isolate(classroom);
     await classroom.drop([laptop, firstPhone, secondPhone], 'meta l4proto udp');
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-turn-'));
-    const coturn = await startCoturn(await machineOf(classroom.namespaces, turnMachine), folder);
+    const coturn = await startCoturn(await createNetworkMachine(classroom.namespaces, turnMachine), folder);
     process.env['QUORATE_TURN_SECRET'] = coturn.secret;
     try {
       const { host, phone } = await classroom.check('--turn', coturn.address);
-      await expectAnswer(phone, 'Ready, by way of TURN', 'through the TURN server');
-      await expectList(host, twice('ready, by TURN | yes | no | yes | yes | yes | right | may lock'));
-      await expectAnswer(host, 'Both devices are ready', 'TURN gets through');
+      await expectCheckResult(phone, 'Ready, via TURN', 'through the TURN server');
+      await expectDeviceList(
+        host,
+        twice('ready, via TURN | yes | no | yes | yes | yes | in sync | may lock'),
+      );
+      await expectCheckResult(host, 'Both devices are ready', 'TURN works');
       await expect(sheet(host)).toContainText(`${coturn.address}UDP 3478 TCP 443 TCP 443 (TLS)`);
-      expect(await sheetsOf(host, 'Letter')).toBe(1);
+      expect(await countPrintedPages(host, 'Letter')).toBe(1);
 
       await coturn.stop();
       await phone.reload();
-      await expectAnswer(phone, 'Ready, by way of the server', 'only through the server');
-      await expect(phone.getByText('Nothing got through by the TURN server.')).toBeVisible();
+      await expectCheckResult(phone, 'Ready, via the server', 'only through the server');
+      await expect(phone.getByText('Can’t connect through the TURN server.')).toBeVisible();
     } finally {
       delete process.env['QUORATE_TURN_SECRET'];
       await coturn.stop();

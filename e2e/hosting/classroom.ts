@@ -5,28 +5,40 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { test as base } from '../support/live.js';
-import { Namespaces } from '../support/namespaces.js';
-import { root } from '../support/root.js';
+import { NetworkNamespaces } from '../support/namespaces.js';
+import { repositoryRoot } from '../support/root.js';
 import type { Tab } from '../support/tabs.js';
-import { chromiumOn, firefoxOn, type Machine, machineOf, openRoomOn } from './machines.js';
+import {
+  createNetworkMachine,
+  launchChromiumOnMachine,
+  launchFirefoxOnMachine,
+  type NetworkMachine,
+  openRoomOnLaptops,
+} from './machines.js';
 
-/** Two machines in one Wi-Fi with the server: Chromium on the teacher's, Firefox on the other. */
-export type Classroom = {
-  readonly namespaces: Namespaces;
-  /** From now on each machine silently drops what it gets by these rules of nftables, also from its own tabs. */
+/**
+ * Two simulated machines on the same Wi-Fi as the server: the teacher's runs Chromium and the other runs
+ * Firefox.
+ */
+export type SimulatedClassroomNetwork = {
+  readonly namespaces: NetworkNamespaces;
+  /**
+   * Makes both machines silently drop incoming packets that match these nftables rules, including packets
+   * from their own tabs.
+   */
   filter(...rules: readonly string[]): Promise<void>;
-  /** The teacher's machine gets another address, as in another Wi-Fi. */
+  /** Gives the teacher's machine a new IP address, as if it had joined another Wi-Fi network. */
   switchWifi(): Promise<void>;
-  /** Opens a room of five tabs, by turns on both machines; the host's is the first. */
+  /** Opens a room of five tabs, alternating between the two machines. The host's tab is first. */
   openRoom(servedBy?: 'school' | 'teacher'): Promise<Tab[]>;
 };
 
-async function filter(machine: Machine, rules: readonly string[]): Promise<void> {
+async function filter(machine: NetworkMachine, rules: readonly string[]): Promise<void> {
   const chain = `chain in { type filter hook input priority filter; ${rules.map((rule) => `${rule} drop;`).join(' ')} }`;
   await machine.run('nft', `table inet wifi; delete table inet wifi; table inet wifi { ${chain}; }`);
 }
 
-async function switchWifi(machine: Machine, router: string): Promise<void> {
+async function switchWifi(machine: NetworkMachine, router: string): Promise<void> {
   const address = machine.address.replace(/\d+$/, '200');
   const [, device = ''] = /dev (\S+)/.exec(await machine.run('ip', 'route', 'show', 'default')) ?? [];
   await machine.run('ip', 'address', 'flush', 'dev', device);
@@ -34,37 +46,46 @@ async function switchWifi(machine: Machine, router: string): Promise<void> {
   await machine.run('ip', 'route', 'add', 'default', 'via', router);
 }
 
-/** Starts a server on this machine, at the usual port. Answers with how to end it. */
-async function serveOn(machine: Machine): Promise<() => Promise<void>> {
-  const main = path.join(root, 'signaling-server/dist/src/main.js');
+/** Starts a signaling server on the machine's default port. Returns a function that stops it. */
+async function serveOn(machine: NetworkMachine): Promise<() => Promise<void>> {
+  const main = path.join(repositoryRoot, 'signaling-server/dist/src/main.js');
   const child = spawn(machine.enter, [process.execPath, main], { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(child.stdout, 'data');
   return async () => void child.kill('SIGKILL');
 }
 
-/** Tests in a classroom's network. They need root, and Debian's nftables, libnss3-tools and firefox-esr. */
-export const test = base.extend<{ classroom: Classroom }>({
+/**
+ * Playwright test with a simulated classroom network. Requires root and the Debian packages nftables,
+ * libnss3-tools and firefox-esr.
+ */
+export const test = base.extend<{ classroom: SimulatedClassroomNetwork }>({
   classroom: async ({ launchOptions, server }, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-class-'));
-    const namespaces = await Namespaces.create(2);
-    const ends: (() => Promise<void>)[] = [() => rm(folder, { recursive: true }), () => namespaces.close()];
+    const namespaces = await NetworkNamespaces.create(2);
+    const cleanups: (() => Promise<void>)[] = [
+      () => rm(folder, { recursive: true }),
+      () => namespaces.close(),
+    ];
     const home = (name: string) => ({ folder: path.join(folder, name), host: '', authority: null });
     try {
-      const [teacher, student] = await Promise.all([machineOf(namespaces, 0), machineOf(namespaces, 1)]);
+      const [teacher, student] = await Promise.all([
+        createNetworkMachine(namespaces, 0),
+        createNetworkMachine(namespaces, 1),
+      ]);
       const openRoom = async (servedBy = 'school'): Promise<Tab[]> => {
-        const chromium = await chromiumOn(teacher, home('chromium'), launchOptions);
-        ends.push(chromium.close);
-        const firefox = await firefoxOn(student, home('firefox'));
-        ends.push(firefox.close);
+        const chromium = await launchChromiumOnMachine(teacher, home('chromium'), launchOptions);
+        cleanups.push(chromium.close);
+        const firefox = await launchFirefoxOnMachine(student, home('firefox'));
+        cleanups.push(firefox.close);
         if (servedBy === 'school')
-          return openRoomOn(`http://${namespaces.address}:${server.port}`, chromium, firefox);
-        ends.push(await serveOn(teacher));
-        // The teacher's own tabs call it localhost.
+          return openRoomOnLaptops(`http://${namespaces.address}:${server.port}`, chromium, firefox);
+        cleanups.push(await serveOn(teacher));
+        // The teacher's own tabs reach the server as localhost.
         const own = {
           ...chromium,
           open: (url: string) => chromium.open(url.replace(teacher.address, 'localhost')),
         };
-        return openRoomOn(`http://${teacher.address}:3000`, own, firefox);
+        return openRoomOnLaptops(`http://${teacher.address}:3000`, own, firefox);
       };
       await use({
         namespaces,
@@ -74,7 +95,7 @@ export const test = base.extend<{ classroom: Classroom }>({
         openRoom,
       });
     } finally {
-      for (const end of ends.reverse()) await end();
+      for (const end of cleanups.reverse()) await end();
     }
   },
 });

@@ -5,18 +5,18 @@ import { chmod, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect } from '@playwright/test';
-import { root } from '../support/root.js';
-import type { Machine } from './machines.js';
+import { repositoryRoot } from '../support/root.js';
+import type { NetworkMachine } from './machines.js';
 
 const run = promisify(execFile);
-const deploy = path.join(root, 'signaling-server/deploy');
+const deploy = path.join(repositoryRoot, 'signaling-server/deploy');
 
-export const turnHost = 'turn.school.test';
+export const turnServerHostname = 'turn.school.test';
 
-export type Coturn = {
+export type CoturnServer = {
   readonly address: string;
   readonly secret: string;
-  /** The certificate of the authority that has signed coturn's, as a file. */
+  /** Path of the certificate of the CA that signed coturn's certificate. */
   readonly authority: string;
   stop(): Promise<void>;
 };
@@ -27,19 +27,21 @@ async function certify(folder: string): Promise<void> {
     return run('openssl', [...args.split(' '), ...more], { cwd: folder });
   };
   await request('authority');
-  const extensions = [`subjectAltName=DNS:${turnHost}`, 'basicConstraints=CA:FALSE'].flatMap((each) => [
-    '-addext',
-    each,
-  ]);
+  const extensions = [`subjectAltName=DNS:${turnServerHostname}`, 'basicConstraints=CA:FALSE'].flatMap(
+    (each) => ['-addext', each],
+  );
   await request('turn', '-CA', 'authority.pem', '-CAkey', 'authority.key', ...extensions);
 }
 
-/** Starts the distribution's coturn as docs/hosting.md says: our two files, and a school's lines after them. */
+/**
+ * Starts the distribution's coturn as described in docs/hosting.md, with Quorate's two configuration files
+ * followed by site-specific settings.
+ */
 export async function startCoturn(
-  machine: Machine,
+  machine: NetworkMachine,
   folder: string,
   ...more: readonly string[]
-): Promise<Coturn> {
+): Promise<CoturnServer> {
   await certify(folder);
   await chmod(folder, 0o755);
   const { address } = machine;
@@ -56,7 +58,7 @@ export async function startCoturn(
   await writeFile(file, `${lines.join('\n')}\n`);
   await run('chown', ['turnserver', path.join(folder, 'turn.key')]);
   await machine.run('nft', '-f', path.join(deploy, 'turnserver.nft'));
-  // As its unit does: a user of its own, who may listen at 443.
+  // Like the systemd unit, run as a dedicated user that may bind port 443.
   const user =
     '--reuid turnserver --regid turnserver --clear-groups --inh-caps +net_bind_service --ambient-caps +net_bind_service';
   const args = ['setpriv', ...user.split(' '), 'turnserver', '-c', file, '--pidfile=', '--log-file=stdout'];

@@ -3,17 +3,17 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { devices, expect } from '@playwright/test';
 import type { Page as FirefoxPage } from 'puppeteer-core';
-import { linkOf, openPage, untilChecked } from '../support/check.js';
 import { startFirefox } from '../support/firefox.js';
-import { plainHostArg } from '../support/harness.js';
+import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
-import { startSafari } from '../support/safari.js';
-import { startHttps } from '../support/server.js';
-import { entered, openTab, patient } from '../support/tabs.js';
+import { networkCheckTimeout, openPage, readQrLink } from '../support/network-check.js';
+import { startWebKit } from '../support/safari.js';
+import { startHttpsServer } from '../support/server.js';
+import { generousRaftTimeouts, openTab, waitForJoin } from '../support/tabs.js';
 
 declare global {
   interface Window {
-    /** The wake locks that the browser has given to this page. */
+    /** The wake locks that the browser has granted to this page. */
     locks: WakeLockSentinel[];
   }
 }
@@ -21,8 +21,8 @@ declare global {
 const keepOn = 'Keep this screen on';
 const { defaultBrowserType: _, ...phone } = devices['Pixel 7'];
 
-/** To run in a page before its scripts: it notes what the browser answers, and changes nothing. */
-function noteLocks(): void {
+/** Init script that records granted wake locks without changing their behaviour. */
+function recordWakeLocks(): void {
   window.locks = [];
   if (!('wakeLock' in navigator)) return;
   const request = navigator.wakeLock.request.bind(navigator.wakeLock);
@@ -35,44 +35,47 @@ function noteLocks(): void {
 
 const heldLocks = (): number => window.locks.filter((lock) => !lock.released).length;
 
-/** Firefox takes no press on its warning for a moment, against clicks that a page has tricked somebody into. */
-async function goOnInFirefox(page: FirefoxPage): Promise<void> {
+/**
+ * Accepts Firefox's certificate warning. Retries, because Firefox briefly ignores clicks there to prevent
+ * clickjacking.
+ */
+async function acceptCertificateInFirefox(page: FirefoxPage): Promise<void> {
   await expect(async () => {
     if (await page.evaluate(() => document.documentURI.startsWith('https:'))) return;
-    const goOn = await page.$('>>> #exception-button');
-    await page.click((await goOn?.isVisible()) ? '>>> #exception-button' : '>>> #advanced-button');
-    throw new Error('Firefox still warns');
+    const acceptButton = await page.$('>>> #exception-button');
+    await page.click((await acceptButton?.isVisible()) ? '>>> #exception-button' : '>>> #advanced-button');
+    throw new Error('Firefox still shows the certificate warning.');
   }).toPass({ timeout: 60_000 });
 }
 
-test('Chromium and Firefox accept the warning once, decide a word with their screens on, and find a restarted server again @full', async ({
+test('a room with Chromium and Firefox tabs works over self-signed HTTPS @full', async ({
   page,
   context,
 }) => {
   const home = await mkdtemp(path.join(tmpdir(), 'quorate-home-'));
-  let server = await startHttps(0, home);
+  let server = await startHttpsServer(0, home);
   const firefox = await startFirefox();
   try {
-    // The certificate does not name this address, as it names none that a phone types.
+    // The certificate does not cover this address, just as it covers no address that a phone would use.
     const origin = `https://127.0.0.1:${server.port}`;
     const sockets: string[] = [];
     page.on('websocket', (socket) => socket.once('framereceived', () => sockets.push(socket.url())));
     await context.grantPermissions(['screen-wake-lock']);
-    await page.addInitScript(noteLocks);
+    await page.addInitScript(recordWakeLocks);
     await expect(page.goto(`${origin}/?host=1&name=Ada`)).rejects.toThrow('ERR_CERT_AUTHORITY_INVALID');
     await page.getByRole('button', { name: 'Advanced' }).click();
     await page.locator('#proceed-link').click();
-    const ada = await entered(page);
+    const ada = await waitForJoin(page);
 
     const jun = await firefox.newPage();
-    await jun.evaluateOnNewDocument(noteLocks);
+    await jun.evaluateOnNewDocument(recordWakeLocks);
     await expect(jun.goto(`${origin}/?room=${await ada.code()}&name=Jun`)).rejects.toThrow(/CERT/);
-    await goOnInFirefox(jun);
+    await acceptCertificateInFirefox(jun);
     await expect.poll(async () => (await ada.room()).tabs.map((tab) => tab.link)).toEqual(['self', 'direct']);
 
     await page.evaluate(
       (options) => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()], options }),
-      patient,
+      generousRaftTimeouts,
     );
     await jun.waitForFunction(() => window.quorate.status().leader !== null);
     await jun.evaluate(() => window.quorate.submit({ op: 'put', path: '/lunch', value: 'pizza' }));
@@ -84,7 +87,7 @@ test('Chromium and Firefox accept the warning once, decide a word with their scr
     const states = async () => [await page.evaluate(state), await jun.evaluate(state)];
     await server.stop();
     await expect.poll(states).toEqual(['offline', 'offline']);
-    server = await startHttps(server.port, home);
+    server = await startHttpsServer(server.port, home);
     await expect.poll(states).toEqual(['online', 'online']);
   } finally {
     await firefox.close();
@@ -93,7 +96,7 @@ test('Chromium and Firefox accept the warning once, decide a word with their scr
   }
 });
 
-test('a phone is asked to keep its screen on for as long as its browser does not @full', async ({
+test('a phone shows the hint to keep its screen on only while it holds no wake lock @full', async ({
   browser,
   context,
   server,
@@ -101,13 +104,13 @@ test('a phone is asked to keep its screen on for as long as its browser does not
   const host = await openTab(context, `${server.url}/?host=1&name=Ada`);
   const student = await browser.newContext(phone);
   await student.grantPermissions(['screen-wake-lock']);
-  await student.addInitScript(noteLocks);
+  await student.addInitScript(recordWakeLocks);
   const { page } = await openTab(student, `${server.url}/?room=${await host.code()}&name=Jun`);
   await expect.poll(() => page.evaluate(heldLocks)).toBe(1);
-  await expect(page.getByText('You are in')).toBeVisible();
+  await expect(page.getByText('You have joined')).toBeVisible();
   await expect(page.getByText(keepOn)).toBeHidden();
 
-  // As where the battery runs low.
+  // Browsers release the lock when the battery runs low.
   await page.evaluate(() => window.locks[0]?.release());
   await page.getByText(keepOn).tap();
   await expect(page.getByText(keepOn)).toBeHidden();
@@ -115,12 +118,12 @@ test('a phone is asked to keep its screen on for as long as its browser does not
   await student.close();
 });
 
-test('on plain http, a phone without a vote is asked to keep its screen on, too @full', async ({
+test('on plain HTTP, a phone is asked to keep its screen on even if its node does not vote @full', async ({
   playwright,
   launchOptions,
   server,
 }) => {
-  const args = [...(launchOptions.args ?? []), plainHostArg];
+  const args = [...(launchOptions.args ?? []), insecureHostnameArg];
   const browser = await playwright.chromium.launch({ ...launchOptions, args });
   const context = await browser.newContext(phone);
   const host = await openTab(context, `${server.plainUrl}/?host=1&name=Ada`);
@@ -134,15 +137,15 @@ test('on plain http, a phone without a vote is asked to keep its screen on, too 
   await browser.close();
 });
 
-test('Safari’s engine refuses the wake lock at first, and gives it at a touch @full', async ({
+test('WebKit denies the wake lock at first and grants it after a touch @full', async ({
   context,
   server,
 }) => {
   const host = await openPage(context, `${server.url}/check/?host=1`);
-  const safari = await startSafari(phone.viewport.width, phone.viewport.height);
+  const safari = await startWebKit(phone.viewport.width, phone.viewport.height);
   try {
-    await safari.goto(`${server.url}/check/${(await linkOf(host)).search}`);
-    await expect(host.getByRole('cell', { name: 'may lock' })).toBeVisible(untilChecked);
+    await safari.goto(`${server.url}/check/${(await readQrLink(host)).search}`);
+    await expect(host.getByRole('cell', { name: 'may lock' })).toBeVisible(networkCheckTimeout);
     await safari.touch('h1');
     await expect(host.getByRole('cell', { name: 'stays on' })).toBeVisible();
   } finally {

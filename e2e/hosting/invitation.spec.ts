@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
-import { expectAnswer, linkOf, openPage } from '../support/check.js';
 import { test } from '../support/live.js';
+import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
 import { blockWebSocket } from '../support/no-websocket.js';
 import { startProxy } from '../support/proxy.js';
 import { startServer } from '../support/server.js';
-import { entered, meshed, openTab } from '../support/tabs.js';
+import { openTab, waitForFullMesh, waitForJoin } from '../support/tabs.js';
 
 /** Waits until the page's QR code holds a link that starts with `prefix`. */
 async function expectInvitation(page: Page, prefix: string): Promise<void> {
@@ -13,11 +13,11 @@ async function expectInvitation(page: Page, prefix: string): Promise<void> {
 
 async function openProjector(host: Page): Promise<Page> {
   const opened = host.context().waitForEvent('page');
-  await host.getByRole('button', { name: 'The wall' }).click();
-  return (await entered(await opened)).page;
+  await host.getByRole('button', { name: 'Projector' }).click();
+  return (await waitForJoin(await opened)).page;
 }
 
-test('lobby, projector and network check follow a change of Wi-Fi and the teacher’s choice @full', async ({
+test("the invite link on every screen updates when the server's LAN address changes or the teacher selects another address @full", async ({
   context,
   server,
 }) => {
@@ -50,7 +50,7 @@ for (const [prefix, options, tag] of [
   ['', [], ' @full'],
 ] as const) {
   const name = `at ${prefix}/, ${options.length > 0 ? 'with' : 'without'} --trust-proxy`;
-  test(`works behind a reverse proxy ${name}${tag}`, async ({ profile }) => {
+  test(`invite links work behind a reverse proxy ${name}${tag}`, async ({ profile }) => {
     const server = await startServer(0, ...options);
     const proxy = await startProxy(server.port, prefix);
     const base = `${proxy.origin}${prefix}`;
@@ -63,17 +63,17 @@ for (const [prefix, options, tag] of [
       const phone = await context.newPage();
       await phone.addInitScript(blockWebSocket);
       await phone.goto(`${base}/?room=${await ada.code()}&name=Jun`);
-      await meshed([ada, await entered(phone)]);
+      await waitForFullMesh([ada, await waitForJoin(phone)]);
       if (tag !== '') {
         await expectInvitation(await openProjector(ada.page), `${base}/`);
         const check = await openPage(context, `${base}/check?host=1`);
         await expectInvitation(check, `${base}/check/`);
-        await expectAnswer(
-          await openPage(context, (await linkOf(check)).href),
+        await expectCheckResult(
+          await openPage(context, (await readQrLink(check)).href),
           'Ready for class',
           'screen on',
         );
-        await phone.goto(`${base}/alone`);
+        await phone.goto(`${base}/playground`);
         await expect(phone.getByRole('heading').first()).toBeVisible();
         await phone.goto(`${base}/no/such/page`);
         await expect(phone).toHaveURL(`${base}/`);

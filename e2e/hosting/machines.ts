@@ -8,63 +8,74 @@ import { pipeline } from 'node:stream';
 import { promisify } from 'node:util';
 import { chromium, expect } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
-import { asPlaywrights } from '../support/background.js';
+import { asPlaywrightPage } from '../support/background.js';
 import type { LaunchOptions } from '../support/browser-in.js';
-import { quiet } from '../support/live.js';
-import type { Namespaces } from '../support/namespaces.js';
-import { entered, openTab, type Tab } from '../support/tabs.js';
+import { reducedMotionOptions } from '../support/live.js';
+import type { NetworkNamespaces } from '../support/namespaces.js';
+import { openTab, type Tab, waitForJoin } from '../support/tabs.js';
 
 const run = promisify(execFile);
 
-/** One namespace of a school's network. */
-export type Machine = {
+/** A simulated machine: one network namespace in the test network. */
+export type NetworkMachine = {
   readonly address: string;
-  /** A program that runs the command it is given there. */
+  /** Path of a program that runs its arguments as a command inside the namespace. */
   readonly enter: string;
-  /** Answers with what the command has printed. */
+  /** Runs a command inside the namespace and returns its stdout. */
   run(...command: readonly string[]): Promise<string>;
 };
 
-export async function machineOf(namespaces: Namespaces, index: number): Promise<Machine> {
-  const enter = await namespaces.program(index, 'env');
+export async function createNetworkMachine(
+  namespaces: NetworkNamespaces,
+  index: number,
+): Promise<NetworkMachine> {
+  const enter = await namespaces.createLauncher(index, 'env');
   const runThere = async (...command: readonly string[]) => (await run(enter, command)).stdout;
   return { address: (await runThere('hostname', '-I')).split(' ')[0] ?? '', enter, run: runThere };
 }
 
-/** What a browser knows of its school. */
-export type Home = {
-  /** A new one, for the profile. */
+/** The profile folder, hostname and trusted certificate that a test browser starts with. */
+export type BrowserEnvironment = {
+  /** An unused folder for the browser profile. */
   readonly folder: string;
-  /** A line of /etc/hosts. */
+  /** An additional line for /etc/hosts. */
   readonly host: string;
-  /** The certificate of an authority that the browser trusts besides its own, as a file. */
+  /** Path of an additional CA certificate that the browser trusts, or null. */
   readonly authority: string | null;
 };
 
-/** Writes a program that starts `command` on the machine, and the database of certificates at `trust`. */
-async function launcher(machine: Machine, { folder, host, authority }: Home, trust: string, command: string) {
+/**
+ * Creates a certificate database at `trust` and writes a script that starts `command` on the machine. Returns
+ * the script's path.
+ */
+async function writeLauncher(
+  machine: NetworkMachine,
+  { folder, host, authority }: BrowserEnvironment,
+  trust: string,
+  command: string,
+) {
   await mkdir(trust, { recursive: true });
   await run('certutil', ['-N', '--empty-password', '-d', `sql:${trust}`]);
   if (authority !== null)
     await run('certutil', ['-A', '-n', 'school', '-t', 'C,,', '-i', authority, '-d', `sql:${trust}`]);
   await writeFile(path.join(folder, 'hosts'), `127.0.0.1 localhost\n${host}\n`);
-  // A namespace is entered with mounts of its own, so nobody else sees these hosts.
+  // The namespace has its own mounts, so this hosts file is invisible to other processes.
   const inside = `mount --bind ${folder}/hosts /etc/hosts && HOME=${folder} exec ${command} "$@"`;
   const file = path.join(folder, 'launch');
   await writeFile(file, `#!/bin/sh\nexec ${machine.enter} sh -c '${inside}' sh "$@"\n`, { mode: 0o755 });
   return file;
 }
 
-/** A browser on a machine of its own. */
-export type Laptop = {
-  /** Opens a page and waits until it is in its room. */
+/** A browser that runs on its own simulated machine. */
+export type SimulatedLaptop = {
+  /** Opens a page and waits until it has joined its room. */
   open(url: string): Promise<Tab>;
   close(): Promise<void>;
 };
 
 declare global {
   interface Window {
-    /** Every connection that a laptop's page has made. */
+    /** Every peer connection that this page has created. */
     connections: RTCPeerConnection[];
   }
 }
@@ -79,17 +90,21 @@ function keepConnections(): void {
   };
 }
 
-export async function chromiumOn(machine: Machine, home: Home, options: LaunchOptions): Promise<Laptop> {
+export async function launchChromiumOnMachine(
+  machine: NetworkMachine,
+  home: BrowserEnvironment,
+  options: LaunchOptions,
+): Promise<SimulatedLaptop> {
   const command = process.env['QUORATE_CHROMIUM'] ?? chromium.executablePath();
-  const executablePath = await launcher(machine, home, path.join(home.folder, '.pki/nssdb'), command);
+  const executablePath = await writeLauncher(machine, home, path.join(home.folder, '.pki/nssdb'), command);
   const browser = await chromium.launch({ ...options, executablePath });
-  const context = await browser.newContext(quiet);
+  const context = await browser.newContext(reducedMotionOptions);
   await context.addInitScript(keepConnections);
   return { open: (url) => openTab(context, url), close: () => browser.close() };
 }
 
-/** Makes a port of the machine's loopback answer at the same port of ours. */
-async function forward(machine: Machine): Promise<{ readonly port: number; readonly server: Server }> {
+/** Forwards a local loopback port to the same port on the machine's loopback interface. */
+async function forward(machine: NetworkMachine): Promise<{ readonly port: number; readonly server: Server }> {
   const server = createServer((near) => {
     const far = connect(port, machine.address);
     pipeline(near, far, near, () => far.destroy());
@@ -105,14 +120,20 @@ async function forward(machine: Machine): Promise<{ readonly port: number; reado
   return { port, server: server.unref() };
 }
 
-/** The distribution's Firefox. It is driven on its own loopback alone. */
-export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
+/**
+ * Launches the distribution's Firefox on the machine. Its debugging port only listens on loopback, so it is
+ * forwarded.
+ */
+export async function launchFirefoxOnMachine(
+  machine: NetworkMachine,
+  home: BrowserEnvironment,
+): Promise<SimulatedLaptop> {
   const userDataDir = path.join(home.folder, 'profile');
   const { port, server } = await forward(machine);
   const command = process.env['QUORATE_FIREFOX'] ?? '/usr/bin/firefox-esr';
   const browser = await puppeteer.launch({
     browser: 'firefox',
-    executablePath: await launcher(machine, home, userDataDir, command),
+    executablePath: await writeLauncher(machine, home, userDataDir, command),
     userDataDir,
     debuggingPort: port,
     timeout: 120_000,
@@ -120,25 +141,29 @@ export async function firefoxOn(machine: Machine, home: Home): Promise<Laptop> {
   });
   const open = async (url: string): Promise<Tab> => {
     const page = await browser.newPage();
-    // Firefox reports a connection that fails as if a script had thrown.
+    // Firefox reports failed connections as page errors.
     page.on('pageerror', (error) => {
       if (!/WebRTC: | ws:/.test(String(error))) thrown.push(error);
     });
     await page.evaluateOnNewDocument(keepConnections);
     await page.goto(url);
-    return entered(asPlaywrights(page));
+    return waitForJoin(asPlaywrightPage(page));
   };
   const thrown: unknown[] = [];
   const close = async () => {
     await browser.close();
     server.close();
-    expect.soft(thrown, 'errors that no page of Firefox has caught').toEqual([]);
+    expect.soft(thrown, 'uncaught errors in Firefox pages').toEqual([]);
   };
   return { open, close };
 }
 
-/** Opens a room of five tabs, by turns on both laptops; the host's is the first. */
-export async function openRoomOn(origin: string, one: Laptop, other: Laptop): Promise<Tab[]> {
+/** Opens a room of five tabs, alternating between the two laptops. The host's tab is first. */
+export async function openRoomOnLaptops(
+  origin: string,
+  one: SimulatedLaptop,
+  other: SimulatedLaptop,
+): Promise<Tab[]> {
   const host = await one.open(`${origin}/?host=1&name=ada`);
   const tabs = [host];
   for (const [name, laptop] of Object.entries({ jun: other, minji: one, tomas: other, lea: one }))

@@ -1,16 +1,26 @@
 import { expect } from '@playwright/test';
 import type { LinkPath } from '../../client/src/api/types.js';
-import { canMakeNamespaces } from '../support/namespaces.js';
-import { host, leaderOf, linkedBy, nth, startRaft, type Tab } from '../support/tabs.js';
-import { type Classroom, test } from './classroom.js';
-import { Load, unhurried } from './load.js';
+import { canCreateNetworkNamespaces } from '../support/namespaces.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  startRaft,
+  type Tab,
+  waitForLeader,
+  waitForLinks,
+} from '../support/tabs.js';
+import { type SimulatedClassroomNetwork, test } from './classroom.js';
+import { ReadWriteWorkload, slowRaftOptions } from './load.js';
 
 const noUdp = 'meta l4proto udp';
 
-/** Waits until all links take this path, and the host's Stage shows it on each. */
+/**
+ * Waits until all links between the tabs are of the given kind, such as direct or relayed, and checks that
+ * the host's cluster view shows it.
+ */
 async function expectPath(tabs: readonly Tab[], path: LinkPath): Promise<void> {
-  await linkedBy(tabs, path, 120_000);
-  await expect(host(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
+  await waitForLinks(tabs, path, 120_000);
+  await expect(getHostTab(tabs).page.locator('.links .relayed')).toHaveCount(path === 'relayed' ? 10 : 0);
 }
 
 declare global {
@@ -19,7 +29,10 @@ declare global {
   }
 }
 
-/** To run in a page: notes every state that its links are in. A link that goes down is so for half a second at least. */
+/**
+ * Page script that periodically records the state of the page's links. It misses no outage, because a link
+ * stays down for at least half a second.
+ */
 function watchLinks(): void {
   window.linkStates = new Set();
   setInterval(() => {
@@ -34,7 +47,11 @@ async function expectNoLinkDown(tabs: readonly Tab[]): Promise<void> {
     );
 }
 
-const networks: readonly (readonly [string, (classroom: Classroom) => Promise<void>, LinkPath])[] = [
+const networks: readonly (readonly [
+  string,
+  (classroom: SimulatedClassroomNetwork) => Promise<void>,
+  LinkPath,
+])[] = [
   ['multicast is filtered', ({ namespaces }) => namespaces.filterMulticast(), 'direct'],
   [
     'clients are isolated',
@@ -45,41 +62,42 @@ const networks: readonly (readonly [string, (classroom: Classroom) => Promise<vo
   ['UDP is blocked', ({ filter }) => filter(noUdp), 'relayed'],
 ];
 
-// Only root can make a network of its own.
-if (canMakeNamespaces()) {
+// Network namespaces need root.
+if (canCreateNetworkNamespaces()) {
   for (const [network, prepare, path] of networks) {
-    test(`where ${network}, five tabs of Chromium and Firefox are ${path} and keep a linearizable history @full`, async ({
+    test(`when ${network}, five Chromium and Firefox tabs use ${path} links and keep a linearizable history @full`, async ({
       classroom,
     }) => {
       test.slow();
       await prepare(classroom);
       const tabs = await classroom.openRoom();
-      await linkedBy(tabs, path, 120_000);
-      await startRaft(tabs, unhurried);
-      const load = new Load(tabs);
-      await load.more(60);
+      await waitForLinks(tabs, path, 120_000);
+      await startRaft(tabs, slowRaftOptions);
+      const load = new ReadWriteWorkload(tabs);
+      await load.waitForCommands(60);
       await expectPath(tabs, path);
       await load.end();
     });
   }
 
-  test('paths change from relay to direct and back during an election, and no link goes down @full', async ({
+  test('links switch from relayed to direct and back during an election without going down @full', async ({
     classroom,
   }) => {
     test.slow();
     await classroom.filter(noUdp);
     const tabs = await classroom.openRoom();
-    await linkedBy(tabs, 'relayed', 120_000);
-    const leader = await startRaft(tabs, unhurried);
+    await waitForLinks(tabs, 'relayed', 120_000);
+    const leader = await startRaft(tabs, slowRaftOptions);
     for (const { page } of tabs) await page.evaluate(watchLinks);
-    const load = new Load(tabs);
-    await load.more(10);
-    const { reign } = await leader.status();
+    const load = new ReadWriteWorkload(tabs);
+    await load.waitForCommands(10);
+    const { epoch } = await leader.status();
 
-    // Two of five ask for votes for as long as this takes: the third vote comes when the direct path has just broken.
+    // Two of five voters keep requesting votes in the meantime. The third vote arrives just after the direct
+    // path has broken.
     const down = [leader, ...tabs.filter((tab) => tab !== leader).slice(-2)];
     const ids = await Promise.all(down.map((tab) => tab.id()));
-    for (const id of ids) await host(tabs).page.evaluate((node) => window.quorate.crash(node), id);
+    for (const id of ids) await getHostTab(tabs).page.evaluate((node) => window.quorate.crash(node), id);
     const asking = tabs.filter((tab) => !down.includes(tab));
     for (const tab of asking)
       await expect.poll(async () => (await tab.status()).role, { timeout: 60_000 }).toContain('candidate');
@@ -89,8 +107,8 @@ if (canMakeNamespaces()) {
     for (const tab of down) await tab.page.evaluate(() => window.quorate.restart());
     await expectPath(tabs, 'relayed');
 
-    expect((await (await leaderOf(tabs)).status()).reign).toBeGreaterThan(reign);
-    await load.more(30);
+    expect((await (await waitForLeader(tabs)).status()).epoch).toBeGreaterThan(epoch);
+    await load.waitForCommands(30);
     await load.end();
     await expectNoLinkDown(tabs);
   });
@@ -99,41 +117,45 @@ if (canMakeNamespaces()) {
     ['direct', []],
     ['relayed', [noUdp]],
   ] as const) {
-    test(`the teacher’s laptop switches its Wi-Fi under load, and its links are ${path} again @full`, async ({
+    test(`${path} links recover after the teacher's laptop switches Wi-Fi under load @full`, async ({
       classroom,
     }) => {
       test.slow();
       await classroom.filter(...rules);
       const tabs = await classroom.openRoom();
-      await linkedBy(tabs, path, 120_000);
-      await startRaft(tabs, unhurried);
+      await waitForLinks(tabs, path, 120_000);
+      await startRaft(tabs, slowRaftOptions);
       for (const { page } of tabs) await page.evaluate(watchLinks);
-      const load = new Load(tabs);
-      await load.more(20);
+      const load = new ReadWriteWorkload(tabs);
+      await load.waitForCommands(20);
       await classroom.switchWifi();
       const switchedAtMs = performance.now();
-      await load.more(3);
-      console.log(`all tabs were answered again after ${Math.round(performance.now() - switchedAtMs)} ms`);
-      await load.more(20);
+      await load.waitForCommands(3);
+      console.log(
+        `all tabs received responses again after ${Math.round(performance.now() - switchedAtMs)} ms`,
+      );
+      await load.waitForCommands(20);
       await expectPath(tabs, path);
       await load.end();
       await expectNoLinkDown(tabs);
     });
   }
 
-  test('the laptop that is the server gets another address: the others lose the server, and the class goes on @full', async ({
+  test('the cluster keeps running when the laptop that runs the server changes its address @full', async ({
     classroom,
   }) => {
     test.slow();
     const tabs = await classroom.openRoom('teacher');
-    await linkedBy(tabs, 'direct', 120_000);
-    await startRaft(tabs, unhurried);
-    const load = new Load(tabs);
-    await load.more(10);
+    await waitForLinks(tabs, 'direct', 120_000);
+    await startRaft(tabs, slowRaftOptions);
+    const load = new ReadWriteWorkload(tabs);
+    await load.waitForCommands(10);
     await classroom.switchWifi();
-    await expect.poll(async () => (await nth(tabs, 1).room()).server, { timeout: 60_000 }).not.toBe('online');
+    await expect
+      .poll(async () => (await getItemOrThrow(tabs, 1).room()).server, { timeout: 60_000 })
+      .not.toBe('online');
     await expectPath(tabs, 'direct');
-    await load.more(10);
+    await load.waitForCommands(10);
     await load.end();
   });
 }

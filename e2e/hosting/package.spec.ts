@@ -6,22 +6,28 @@ import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { root } from '../support/root.js';
+import { repositoryRoot } from '../support/root.js';
 import { openRoom } from '../support/tabs.js';
 
 const run = promisify(execFile);
 
-/** Runs a command in a namespace without any interface. Where the system makes none, npm's `offline` is all that holds. */
-const unplugged = spawnSync('unshare', ['-rn', 'true']).status === 0 ? ['unshare', '-rn'] : [];
+/**
+ * Command prefix that runs a command in a network namespace without interfaces. If namespaces are
+ * unavailable, only npm's `offline` setting applies.
+ */
+const offlinePrefix = spawnSync('unshare', ['-rn', 'true']).status === 0 ? ['unshare', '-rn'] : [];
 
-/** Runs npx in a folder until the server has printed its addresses; `use` gets them. Then it is stopped as by Ctrl-C. */
+/**
+ * Runs npx in a folder, passes its output to `use` once the server has printed its addresses, then stops it
+ * with SIGINT.
+ */
 async function withNpx(
   folder: string,
   [command = '', ...args]: readonly string[],
   use: (printed: string) => Promise<void> | void,
 ): Promise<void> {
   const child = spawn(command, args, {
-    ...within(folder),
+    ...cleanNpmOptions(folder),
     detached: true,
     stdio: ['ignore', 'pipe', 'inherit'],
   });
@@ -39,8 +45,11 @@ async function withNpx(
   }
 }
 
-/** As in a terminal of somebody else's: an empty cache, no registry, and nothing of the npm that runs these tests. */
-function within(folder: string) {
+/**
+ * Returns spawn options that imitate a new user's terminal: an empty cache, no registry and no inherited npm
+ * settings.
+ */
+function cleanNpmOptions(folder: string) {
   const own = Object.entries(process.env).filter(([name]) => !/^npm_/i.test(name));
   const npm = {
     npm_config_cache: path.join(folder, 'cache'),
@@ -50,15 +59,17 @@ function within(folder: string) {
   return { cwd: path.join(folder, 'empty'), env: { ...Object.fromEntries(own), ...npm } };
 }
 
-test('the package starts by npx in an empty folder with the network off, and carries all it needs', async ({
+test('the npm package is self-contained and starts with npx in an empty folder while offline', async ({
   context,
 }) => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-package-'));
   try {
-    await mkdir(within(folder).cwd);
-    const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], { cwd: root });
+    await mkdir(cleanNpmOptions(folder).cwd);
+    const packed = await run('npm', ['pack', '--silent', '--pack-destination', folder], {
+      cwd: repositoryRoot,
+    });
     const tarball = `../${packed.stdout.trim()}`;
-    await withNpx(folder, [...unplugged, 'npx', tarball, '--port', '0'], (printed) => {
+    await withNpx(folder, [...offlinePrefix, 'npx', tarball, '--port', '0'], (printed) => {
       expect(printed).toContain('Quorate is running.');
     });
 
@@ -75,10 +86,10 @@ test('the package starts by npx in an empty folder with the network off, and car
       context.on('request', (request) => void (request.url().includes(url) || missed.push(request.url())));
       context.on('response', (response) => void (response.status() < 400 || missed.push(response.url())));
       const [second] = await Promise.all([
-        run('npx', [tarball, '--port', port], within(folder)).catch((error: unknown) => error),
+        run('npx', [tarball, '--port', port], cleanNpmOptions(folder)).catch((error: unknown) => error),
         openRoom(context, url, ['ada', 'jun']),
       ]);
-      expect(missed, 'asked of somebody else, or not found').toEqual([]);
+      expect(missed, 'requests that went to another origin or failed').toEqual([]);
       expect(second).toMatchObject({
         code: 1,
         stderr: expect.stringContaining(`Try: npx ${tarball} --port `),

@@ -2,9 +2,17 @@ import { expect } from '@playwright/test';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
 import { blockWebSocket } from '../support/no-websocket.js';
-import { startSafari } from '../support/safari.js';
+import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';
-import { agreed, entered, hasPreloaded, linkedBy, meshed, openTab, startRaft } from '../support/tabs.js';
+import {
+  hasPreloadedChunks,
+  openTab,
+  startRaft,
+  waitForFullMesh,
+  waitForJoin,
+  waitForLinks,
+  waitForStoresToAgree,
+} from '../support/tabs.js';
 
 test('a cluster keeps running while the server is down, and accepts new tabs after it restarts @full', async ({
   context,
@@ -17,15 +25,15 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
       const page = await context.newPage();
       await page.addInitScript(initScript);
       await page.goto(`${link}&name=${name}`);
-      return entered(page);
+      return waitForJoin(page);
     };
     const polling = await join('Jun', blockWebSocket);
     const relayed = await join('Lea', () => Reflect.deleteProperty(window, 'RTCPeerConnection'));
-    await Promise.all([meshed([ada, polling]), linkedBy([ada, relayed], 'relayed')]);
+    await Promise.all([waitForFullMesh([ada, polling]), waitForLinks([ada, relayed], 'relayed')]);
     await startRaft([ada, polling, relayed]);
     await ada.submit({ op: 'put', path: '/before', value: 1 });
     for (const { page } of [polling, relayed])
-      await page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
+      await page.waitForFunction(hasPreloadedChunks, undefined, { polling: 50 });
 
     await server.stop();
     await (await context.newCDPSession(polling.page)).send('Network.clearBrowserCache');
@@ -43,7 +51,7 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
     server = await startServer(server.port);
     expect(await relayed.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 });
     await expect(relayed.page.getByText('The server is offline')).toBeHidden();
-    await agreed([ada, polling, relayed]);
+    await waitForStoresToAgree([ada, polling, relayed]);
     const tom = await openTab(context, `${link}&name=Tom`);
     await expect(async () =>
       expect(await tom.submit({ op: 'get', path: '/during' })).toMatchObject({ value: 2 }),
@@ -53,7 +61,7 @@ test('a cluster keeps running while the server is down, and accepts new tabs aft
   }
 });
 
-/** What Firefox and Safari's engine are driven by. */
+/** A common interface for driving Firefox and WebKit. */
 type Driven = {
   goto(url: string): Promise<unknown>;
   run(script: () => unknown): Promise<unknown>;
@@ -72,23 +80,27 @@ async function drivenFirefox(): Promise<Driven> {
 
 for (const [name, start] of [
   ['Firefox', drivenFirefox],
-  ['Safari’s engine', (): Promise<Driven> => startSafari(390, 844)],
+  ['Safari’s engine', (): Promise<Driven> => startWebKit(390, 844)],
 ] as const) {
-  test(`${name} restarts its node from memory while the server is down @full`, async ({ context }) => {
+  test(`${name} can restart its node while the server is down, using the code that the page has already loaded @full`, async ({
+    context,
+  }) => {
     const server = await startServer();
     const ada = await openTab(context, `${server.url}/?host=1&name=Ada`);
     const phone = await start();
     try {
       await phone.goto(`${server.url}/?room=${await ada.code()}&name=Jun`);
       await ada.page.waitForFunction(() => window.quorate.room().tabs.length === 2);
-      await expect.poll(() => phone.run(hasPreloaded), { timeout: 60_000 }).toBe(true);
-      await expect.poll(async () => (await ada.room()).tabs.some(({ link }) => link === 'direct')).toBe(true);
+      await expect.poll(() => phone.run(hasPreloadedChunks), { timeout: 60_000 }).toBe(true);
+      // The phone is the only voter: this WebKit build has no WebRTC, so it has no link without the server.
+      await ada.page.evaluate(() => {
+        const others = window.quorate.room().tabs.filter(({ self }) => !self);
+        return window.quorate.start({ protocol: 'raft', voters: others.map(({ id }) => id) });
+      });
+      await expect.poll(() => phone.run(() => window.quorate.status().running)).toBe(true);
+      await phone.run(() => window.quorate.submit({ op: 'put', path: '/a', value: 1 }));
       await server.stop();
 
-      await ada.page.evaluate(() =>
-        window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }),
-      );
-      await ada.submit({ op: 'put', path: '/a', value: 1 });
       await phone.run(() => window.quorate.crash());
       await phone.run(() => window.quorate.restart());
       expect(await phone.run(() => window.quorate.submit({ op: 'get', path: '/a' }))).toMatchObject({

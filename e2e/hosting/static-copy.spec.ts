@@ -2,16 +2,16 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { expectAnswer, linkOf, openPage } from '../support/check.js';
 import { serveFolder } from '../support/harness.js';
 import { test as live } from '../support/live.js';
+import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
 import { blockWebSocket } from '../support/no-websocket.js';
-import { root } from '../support/root.js';
+import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { agreed, entered, meshed, openTab, startRaft } from '../support/tabs.js';
+import { openTab, startRaft, waitForFullMesh, waitForJoin, waitForStoresToAgree } from '../support/tabs.js';
 
 type Copy = {
-  /** Of a web server that knows nothing of Quorate. */
+  /** The origin of a generic static web server. */
   readonly origin: string;
   readonly url: string;
   configure(text: string): Promise<void>;
@@ -22,7 +22,7 @@ const test = live.extend<{ copy: Copy }>({
   copy: async ({}, use) => {
     const folder = await mkdtemp(path.join(tmpdir(), 'quorate-copy-'));
     const client = path.join(folder, 'classes/quorate');
-    await cp(path.join(root, 'client/dist'), client, { recursive: true });
+    await cp(path.join(repositoryRoot, 'client/dist'), client, { recursive: true });
     const web = await serveFolder(folder);
     await use({
       origin: new URL(web.plainUrl).origin,
@@ -34,7 +34,7 @@ const test = live.extend<{ copy: Copy }>({
   },
 });
 
-test('a copy in a folder of any web server meets at the server that it names, and its links lead to the copy @full', async ({
+test('a client hosted on a static site uses its configured signaling server @full', async ({
   profile,
   copy,
 }) => {
@@ -53,31 +53,31 @@ test('a copy in a folder of any web server meets at the server that it names, an
     await expect(ada.page.locator('.invite .address')).toHaveText(copy.url.replace('http://', ''));
 
     const phone = await context.newPage();
-    // By long polling, which browsers hold to other rules than WebSocket.
+    // Use long polling, which is subject to CORS, unlike WebSocket.
     await phone.addInitScript(blockWebSocket);
     await phone.goto(link);
     await phone.locator('#join-name').fill('Jun');
     await phone.keyboard.press('Enter');
     const tabs = [
       ada,
-      await entered(phone),
+      await waitForJoin(phone),
       await openTab(context, `${server.url}/?room=${code}&name=Minji`),
     ];
-    await meshed(tabs);
+    await waitForFullMesh(tabs);
     await startRaft(tabs);
     await ada.submit({ op: 'put', path: '/a', value: 1 });
-    await agreed(tabs);
+    await waitForStoresToAgree(tabs);
 
     const id = await ada.id();
     await ada.page.reload();
-    expect(await (await entered(ada.page)).id()).toBe(id);
-    const wall = context.waitForEvent('page');
-    await ada.page.getByRole('button', { name: 'The wall' }).click();
-    expect((await entered(await wall)).page.url()).toContain(copy.url);
+    expect(await (await waitForJoin(ada.page)).id()).toBe(id);
+    const projector = context.waitForEvent('page');
+    await ada.page.getByRole('button', { name: 'Projector' }).click();
+    expect((await waitForJoin(await projector)).page.url()).toContain(copy.url);
 
     await phone.goto(copy.url);
-    await phone.locator('a[href="alone/"]').click();
-    await expect(phone).toHaveURL(new RegExp(`^${copy.url}alone/`));
+    await phone.locator('a[href="playground/"]').click();
+    await expect(phone).toHaveURL(new RegExp(`^${copy.url}playground/`));
     await expect(phone.getByRole('heading').first()).toBeVisible();
     expect(missed).toEqual([]);
   } finally {
@@ -85,23 +85,27 @@ test('a copy in a folder of any web server meets at the server that it names, an
   }
 });
 
-test('a copy that is set up wrongly says what to mend @full', async ({ profile, server, copy }) => {
+test('a statically hosted copy of the client that is misconfigured explains what to fix @full', async ({
+  profile,
+  server,
+  copy,
+}) => {
   const page = await (await profile.context()).newPage();
-  const says = async (what: string): Promise<void> => {
+  const expectSetupError = async (what: string): Promise<void> => {
     await page.goto(`${copy.url}?host=1&name=Ada`);
-    await expect(page.getByRole('alert')).toContainText('has no server');
+    await expect(page.getByRole('alert')).toContainText('has no usable server');
     await expect(page.getByText(what)).toBeVisible();
   };
-  await says(`${copy.url}config.json has to say`);
+  await expectSetupError(`${copy.url}config.json must contain`);
   await copy.configure('{ "server": "signal.school.example" }');
-  await says('config.json has to say');
+  await expectSetupError('config.json must contain');
   await copy.configure(JSON.stringify({ server: server.url }));
-  await says(`has to be started with --origin ${copy.origin}`);
-  await page.getByRole('link', { name: 'front page' }).click();
+  await expectSetupError(`must be started with --origin ${copy.origin}`);
+  await page.getByRole('link', { name: 'Home page' }).click();
   await expect(page).toHaveURL(copy.url);
 });
 
-test('the check before class works from a copy, and its sheet names both the copy and the server @full', async ({
+test('the network check works when the client is hosted on a static site @full', async ({
   profile,
   copy,
 }) => {
@@ -110,14 +114,14 @@ test('the check before class works from a copy, and its sheet names both the cop
     const context = await profile.context();
     const host = await openPage(context, copy.url);
     await host.getByRole('link', { name: 'Before class' }).click();
-    await expectAnswer(host, 'This copy of the page is set up wrongly', 'what to mend');
+    await expectCheckResult(host, 'This copy of the page is misconfigured', 'what needs fixing');
     await copy.configure(JSON.stringify({ server: server.url }));
     await host.reload();
-    const { href } = await linkOf(host);
+    const { href } = await readQrLink(host);
     expect(href).toContain(`${copy.url}check/?room=`);
-    await expectAnswer(await openPage(context, href), 'Ready for class', 'Keep the screen on');
+    await expectCheckResult(await openPage(context, href), 'Ready for class', 'Keep the screen on');
     for (const port of [server.port, new URL(copy.origin).port])
-      await expect(host.locator('.check-sheet')).toContainText(`TCP ${port}`);
+      await expect(host.locator('.check-report')).toContainText(`TCP ${port}`);
   } finally {
     await server.stop();
   }

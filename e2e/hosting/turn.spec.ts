@@ -2,15 +2,15 @@ import { spawn } from 'node:child_process';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { createSignalingServer } from '@quorate/signaling-server';
-import { canMakeNamespaces } from '../support/namespaces.js';
-import { root } from '../support/root.js';
-import { host, linkedBy, startRaft, type Tab } from '../support/tabs.js';
-import { turnHost } from './coturn.js';
-import { Load, unhurried } from './load.js';
-import { openRoomOn } from './machines.js';
+import { canCreateNetworkNamespaces } from '../support/namespaces.js';
+import { repositoryRoot } from '../support/root.js';
+import { getHostTab, startRaft, type Tab, waitForLinks } from '../support/tabs.js';
+import { turnServerHostname } from './coturn.js';
+import { ReadWriteWorkload, slowRaftOptions } from './load.js';
+import { openRoomOnLaptops } from './machines.js';
 import { test } from './school.js';
 
-/** How each of a tab's connections that is up reaches its TURN server, as the browser tells it. */
+/** Returns the TURN transport of each of the tab's open connections, according to `getStats()`. */
 function transportsOf({ page }: Tab): Promise<unknown[]> {
   return page.evaluate(() => {
     const up = window.connections.filter((each) => each.connectionState === 'connected');
@@ -26,9 +26,9 @@ function transportsOf({ page }: Tab): Promise<unknown[]> {
   });
 }
 
-const expectTurnAlone = (tabs: readonly Tab[]): Promise<void> => linkedBy(tabs, 'turn', 120_000);
+const expectTurnAlone = (tabs: readonly Tab[]): Promise<void> => waitForLinks(tabs, 'turn', 120_000);
 
-/** To run in a page: whether the TURN server gives an allocation for these credentials. */
+/** Page script that tests whether the TURN server grants an allocation for these credentials. */
 function allocates(iceServers: RTCIceServer[]): Promise<string> {
   const connection = new RTCPeerConnection({ iceServers, iceTransportPolicy: 'relay' });
   connection.createDataChannel('probe');
@@ -39,40 +39,41 @@ function allocates(iceServers: RTCIceServer[]): Promise<string> {
   }).finally(() => connection.close());
 }
 
-// Only root can make a network of its own.
-if (canMakeNamespaces()) {
+// Network namespaces need root.
+if (canCreateNetworkNamespaces()) {
   test.slow();
 
   for (const transport of ['udp', 'tcp', 'tls'] as const) {
-    test(`five tabs of Chromium and Firefox keep a linearizable history by TURN alone, over ${transport} @full`, async ({
+    test(`five Chromium and Firefox tabs keep a linearizable history using only TURN over ${transport} @full`, async ({
       school,
     }) => {
       const coturn = await school.startCoturn();
       const [chromium, firefox] = await school.startBrowsers(coturn, transport);
       const origin = await school.startServer(coturn);
-      const tabs = await openRoomOn(origin, chromium, firefox);
+      const tabs = await openRoomOnLaptops(origin, chromium, firefox);
       await expectTurnAlone(tabs);
-      await startRaft(tabs, unhurried);
-      const load = new Load(tabs);
-      await load.more(40);
+      await startRaft(tabs, slowRaftOptions);
+      const load = new ReadWriteWorkload(tabs);
+      await load.waitForCommands(40);
       await load.end();
-      await expect(host(tabs).page.locator('.links .turn')).toHaveCount(10);
+      await expect(getHostTab(tabs).page.locator('.links .turn')).toHaveCount(10);
       for (const tab of tabs) expect(await transportsOf(tab)).toEqual(Array(4).fill(transport));
     });
   }
 
-  test('expired credentials are refused, tabs make new links by renewed ones, and old links go on @full', async ({
+  test('expired TURN credentials are rejected, new links use renewed ones, and existing links stay up @full', async ({
     school,
   }) => {
-    // Firefox then refreshes its allocation, and authenticates anew, every ten seconds. Chromium keeps to its ten minutes.
+    // With these settings Firefox refreshes and reauthenticates its allocation every ten seconds. Chromium
+    // keeps its ten-minute interval.
     const coturn = await school.startCoturn('stale-nonce=5', 'max-allocate-lifetime=20');
     const [chromium, firefox] = await school.startBrowsers(coturn, 'udp');
     const server = await createSignalingServer({
       port: 0,
       relay: false,
-      staticDir: path.join(root, 'client/dist'),
-      turn: { urls: [`turn:${turnHost}`], secret: coturn.secret },
-      limits: { turnCredentialsLifeMs: 45_000 },
+      staticDir: path.join(repositoryRoot, 'client/dist'),
+      turn: { urls: [`turn:${turnServerHostname}`], secret: coturn.secret },
+      limits: { turnCredentialsTtlMs: 45_000 },
     });
     try {
       const origin = `http://${school.address}:${server.port}`;
@@ -96,7 +97,7 @@ if (canMakeNamespaces()) {
       for (const tab of [ada, jun])
         expect(await probe.evaluate(allocates, await lastUsedBy(tab))).toBe('relay');
 
-      // Until these have expired too, the first link has had to refresh with credentials that are over.
+      // By the time these have expired too, the first link has had to refresh with expired credentials.
       await expired(await lastUsedBy(ada));
       expect(await ada.page.evaluate((at) => window.connections[at]?.connectionState, firstLink)).toBe(
         'connected',
@@ -106,7 +107,7 @@ if (canMakeNamespaces()) {
     }
   });
 
-  test('coturn relays between its own clients, and to nobody else @full', async ({ school }) => {
+  test('coturn relays only between its own clients @full', async ({ school }) => {
     const { address, secret } = await school.startCoturn('user-quota=8');
     const { bystander, turnMachine } = school;
     const printed = (error: unknown) =>

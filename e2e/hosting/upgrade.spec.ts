@@ -2,15 +2,15 @@ import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promis
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
-import { expectAnswer, linkOf, openPage } from '../support/check.js';
 import { test as live } from '../support/live.js';
-import { root } from '../support/root.js';
+import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
+import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
-import { entered, hasPreloaded, meshed, openTab, startRaft } from '../support/tabs.js';
+import { hasPreloadedChunks, openTab, startRaft, waitForFullMesh, waitForJoin } from '../support/tabs.js';
 
 /** Copies the built client to `folder`, with another hash in the name of every script and style sheet. */
 async function copyWithOtherHashes(folder: string): Promise<void> {
-  const dist = path.join(root, 'client/dist');
+  const dist = path.join(repositoryRoot, 'client/dist');
   const files = (await readdir(dist, { recursive: true })).filter((file) => /\.(js|css|html)$/.test(file));
   const names = new Set(files.map((file) => path.basename(file)));
   const rename = (text: string): string =>
@@ -24,7 +24,7 @@ async function copyWithOtherHashes(folder: string): Promise<void> {
   }
 }
 
-/** A server that `upgrade` restarts with another build. */
+/** A test server. Calling `upgrade` restarts it with a different build of the client. */
 type Site = { readonly url: string; upgrade(): Promise<void> };
 
 const test = live.extend<{ site: Site }>({
@@ -43,16 +43,16 @@ const test = live.extend<{ site: Site }>({
   },
 });
 
-test('after an upgrade, a tab on the front page joins and an old tab restarts its node', async ({
+test('after a server upgrade, tabs that loaded the old build can still join a room and restart their node', async ({
   context,
   site,
 }) => {
   const ada = await openTab(context, `${site.url}/?host=1&name=Ada`);
   await startRaft([ada]);
   await ada.submit({ op: 'put', path: '/a', value: 1 });
-  await ada.page.waitForFunction(hasPreloaded, undefined, { polling: 50 });
-  const front = await openPage(context, `${site.url}/?room=${await ada.code()}`);
-  await front.locator('#join-name').fill('Jun');
+  await ada.page.waitForFunction(hasPreloadedChunks, undefined, { polling: 50 });
+  const home = await openPage(context, `${site.url}/?room=${await ada.code()}`);
+  await home.locator('#join-name').fill('Jun');
 
   await site.upgrade();
   await expect.poll(async () => (await ada.room()).server).toBe('online');
@@ -60,27 +60,34 @@ test('after an upgrade, a tab on the front page joins and an old tab restarts it
   await ada.page.evaluate(() => window.quorate.restart());
   expect(await ada.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 });
 
-  await Promise.all([front.waitForEvent('load'), front.keyboard.press('Enter')]);
-  const jun = await entered(front);
-  await meshed([ada, jun]);
+  await Promise.all([home.waitForEvent('load'), home.keyboard.press('Enter')]);
+  const jun = await waitForJoin(home);
+  await waitForFullMesh([ada, jun]);
   await expect(async () =>
     expect(await jun.submit({ op: 'get', path: '/a' })).toMatchObject({ value: 1 }),
   ).toPass();
   await ada.page.keyboard.press('l');
   await expect(ada.page.locator('html')).toHaveAttribute('lang', 'ko');
-  await expect(ada.page.locator('.trouble.notice')).toBeHidden();
+  await expect(ada.page.locator('.error.notice')).toBeHidden();
 });
 
-test('after an upgrade, an open network check does not blame the disk @full', async ({ context, site }) => {
+test('a network check that is open during a server upgrade reloads and passes again @full', async ({
+  context,
+  site,
+}) => {
   const host = await openPage(context, `${site.url}/check/?host=1`);
-  const phone = await openPage(context, `${site.url}/check/${(await linkOf(host)).search}`);
-  await expectAnswer(phone, 'Ready for class', '');
+  const phone = await openPage(context, `${site.url}/check/${(await readQrLink(host)).search}`);
+  await expectCheckResult(phone, 'Ready for class', '');
   await Promise.all([phone.waitForEvent('load'), site.upgrade()]);
-  await expectAnswer(phone, 'Ready for class', '');
+  await expectCheckResult(phone, 'Ready for class', '');
 });
 
-for (const chunk of ['lab', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
-  test(`asks for a reload when the ${chunk} chunk is missing @full`, async ({ context, page, server }) => {
+for (const chunk of ['node-worker', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
+  test(`the page asks the user to reload when the ${chunk} chunk is missing @full`, async ({
+    context,
+    page,
+    server,
+  }) => {
     await context.route(`**/assets/${chunk}-*`, (route) => route.fulfill({ status: 404 }));
     await page.goto(`${server.url}/?host=1&name=Ada`);
     await expect(page.getByText('Part of this page did not load')).toBeVisible();
@@ -88,7 +95,7 @@ for (const chunk of ['lab', 'registry', 'browser-relay', 'qr-drawing', 'korean',
   });
 }
 
-test('asks for a reload when the new server rejects this page’s protocol version @full', async ({
+test('the page asks the user to reload when the upgraded server rejects its protocol version @full', async ({
   context,
   site,
 }) => {

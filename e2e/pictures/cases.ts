@@ -1,11 +1,14 @@
 import { mkdir, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { BrowserContext } from '@playwright/test';
-import { openCase, type Seat, seats } from '../support/cases.js';
-import { openSolo, type SoloServer } from '../support/solo.js';
+import { openDemoCase, type ViewerRole, viewerRoles } from '../support/cases.js';
+import { openSimulatedRoom, type SimulatedRoomServer } from '../support/simulated-room.js';
 
-/** Each key turns one of the two over: after four pictures all is as before. */
-const looks = [
+/**
+ * The theme and language combinations to screenshot, each with the keyboard shortcut that switches to the
+ * next. After four screenshots the page is back in its initial state.
+ */
+const variants = [
   ['en-light', 'l'],
   ['ko-light', 't'],
   ['ko-dark', 'l'],
@@ -14,31 +17,32 @@ const looks = [
 const settleMs = 250;
 
 /**
- * Takes every case that the screens must show well, in all sizes, themes and languages, for whoever changes them to look at. `folder` gets an
- * `index.html` that shows them side by side. `only`: these cases; all where it is empty.
+ * Takes screenshots of the demo cases in all sizes, themes and languages, for visual review. Writes them to
+ * `folder` with an `index.html` that shows them side by side. `only` selects cases, and an empty list selects
+ * all.
  */
-export async function takeCases(
-  server: SoloServer,
+export async function screenshotDemoCases(
+  server: SimulatedRoomServer,
   context: BrowserContext,
   folder: string,
   only: readonly string[],
 ): Promise<void> {
   await mkdir(folder, { recursive: true });
-  const front = await context.newPage();
-  await openSolo(server, front, 'page=front');
-  const all = await front.evaluate(() => window.soloCases);
+  const home = await context.newPage();
+  await openSimulatedRoom(server, home, 'page=home');
+  const all = await home.evaluate(() => window.uiFixtures);
   const unknown = only.filter((name) => !all.includes(name));
   if (unknown.length > 0)
-    throw new Error(`There is no case ${unknown.join(', ')}. There are: ${all.join(', ')}.`);
+    throw new Error(`Unknown case: ${unknown.join(', ')}. Available cases: ${all.join(', ')}.`);
   const taken: string[] = [];
   for (const name of only.length > 0 ? only : all)
-    for (const seat of Object.keys(seats) as Seat[]) {
+    for (const role of Object.keys(viewerRoles) as ViewerRole[]) {
       const page = await context.newPage();
-      await openCase((to, query) => openSolo(server, to, query), page, name, seat);
-      for (const size of seats[seat].sizes) {
+      await openDemoCase((to, query) => openSimulatedRoom(server, to, query), page, name, role);
+      for (const size of viewerRoles[role].sizes) {
         await page.setViewportSize(size);
-        for (const [look, key] of looks) {
-          const file = `${[name, seat, size.width, look].join('-')}.png`;
+        for (const [look, key] of variants) {
+          const file = `${[name, role, size.width, look].join('-')}.png`;
           await page.waitForTimeout(settleMs);
           await writeFile(path.join(folder, file), await page.screenshot());
           taken.push(file);

@@ -1,15 +1,15 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { nth } from './tabs.js';
+import { getItemOrThrow } from './tabs.js';
 
 declare global {
   interface Window {
-    /** Every connection that the page's scripts have made. */
+    /** Every peer connection that the page's scripts have created. */
     madeConnections?: RTCPeerConnection[];
   }
 }
 
-/** To run in a page before its own scripts. */
-export function keepConnections(): void {
+/** Init script that records every peer connection in `window.madeConnections`. */
+export function trackPeerConnections(): void {
   const made: RTCPeerConnection[] = [];
   window.madeConnections = made;
   window.RTCPeerConnection = class extends RTCPeerConnection {
@@ -20,12 +20,12 @@ export function keepConnections(): void {
   };
 }
 
-/** Lets a test look at the WebRTC connections that the pages of this context make, and close them behind their backs. */
+/** Records the peer connections of all pages in this context, so that a test can inspect or close them. */
 export async function recordConnections(context: BrowserContext): Promise<void> {
-  await context.addInitScript(keepConnections);
+  await context.addInitScript(trackPeerConnections);
 }
 
-/** How many connections a page has made so far, and how many of them are up. */
+/** Returns how many peer connections a page has created, and how many of them are connected. */
 export function countConnections(page: Page): Promise<{ readonly made: number; readonly up: number }> {
   return page.evaluate(() => {
     const made = window.madeConnections ?? [];
@@ -36,22 +36,24 @@ export function countConnections(page: Page): Promise<{ readonly made: number; r
   });
 }
 
-/** Closes one connection that is up, as if the network had taken it: the page's own scripts are not asked. */
-export function cutConnection(page: Page): Promise<void> {
+/**
+ * Simulates a network failure by closing one open peer connection without going through the page's own code.
+ */
+export function closeOneConnection(page: Page): Promise<void> {
   return page.evaluate(() => {
     const up = window.madeConnections?.find(({ connectionState }) => connectionState === 'connected');
-    if (up === undefined) throw new Error('no connection is up');
+    if (up === undefined) throw new Error('The page has no open connection.');
     up.close();
   });
 }
 
-/** A page of Playwright, or of Puppeteer. */
+/** A Playwright or Puppeteer page. */
 type AnyPage = {
   evaluate(look: (given: string) => readonly string[], given: string): Promise<readonly string[]>;
 };
 
-/** The DTLS fingerprints at one end of the connections of a page that are up. */
-export function fingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
+/** Returns the local (`own`) or remote (`other`) DTLS fingerprints of a page's open connections. */
+export function getDtlsFingerprints(page: AnyPage, end: 'own' | 'other'): Promise<readonly string[]> {
   return page.evaluate(
     (side) =>
       (window.madeConnections ?? [])
@@ -64,11 +66,14 @@ export function fingerprints(page: AnyPage, end: 'own' | 'other'): Promise<reado
   );
 }
 
-/** Ends the connection between these two, as if the network had taken it: the pages' own scripts are not asked. */
-export async function cutBetween(one: AnyPage, other: AnyPage): Promise<void> {
-  const known = await fingerprints(other, 'other');
-  const shared = (await fingerprints(one, 'own')).filter((own) => known.includes(own));
-  expect(shared, 'connections between the two').toHaveLength(1);
+/**
+ * Simulates a network failure by closing the connection between two pages without going through their own
+ * code.
+ */
+export async function closeConnectionBetween(one: AnyPage, other: AnyPage): Promise<void> {
+  const known = await getDtlsFingerprints(other, 'other');
+  const shared = (await getDtlsFingerprints(one, 'own')).filter((own) => known.includes(own));
+  expect(shared, 'connections between the two pages').toHaveLength(1);
   await one.evaluate(
     (own) => {
       const found = window.madeConnections?.find(({ localDescription }) =>
@@ -77,11 +82,11 @@ export async function cutBetween(one: AnyPage, other: AnyPage): Promise<void> {
       found?.close();
       return [];
     },
-    nth(shared, 0),
+    getItemOrThrow(shared, 0),
   );
 }
 
-/** To run in a page before its own scripts: it is a browser without WebRTC then. */
-export function withoutWebRtc(): void {
+/** Init script that removes WebRTC from the page. */
+export function disableWebRtc(): void {
   Reflect.deleteProperty(window, 'RTCPeerConnection');
 }

@@ -1,50 +1,59 @@
-import { nextInt, pick, type RandomState, seedRandom } from '@quorate/shared/core';
-import { fuzzBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
+import { nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { generateMalformedBytes, mutateBytes, randomBytes } from '@quorate/shared/fuzz';
 import { findProtocol } from '@quorate/shared/registry';
 import { encodeEnvelope, encodeOperation } from '@quorate/shared/store';
 import { decodeFrame, encodeFrame, type Frame, WireError } from '@quorate/shared/wire';
-import { framesSentBy, type HostileTab } from './hostile.js';
+import { type HostileTab, readSentFrames } from './hostile.js';
 import type { Tab } from './tabs.js';
 
 const framesPerBatch = 400;
-/** Of so many frames one is a request: each of those may end in the log. */
+/**
+ * One in this many garbage frames is a client request. Requests are kept rare because each may end up in the
+ * replicated log.
+ */
 const requestEvery = 8;
 
 /**
- * Has a tab write garbage to all others as fast as its links take it, while `use` is awaited again and again, until so many ms have passed,
- * and `uses` of them. `honest` are tabs of the same run in which `recordChannels` runs. Answers with how many frames were written.
+ * Floods all other tabs with garbage frames from the hostile tab `eve`, and returns the number of frames
+ * sent.
+ * Meanwhile it calls `use` repeatedly to exercise the cluster. It stops after at least `until.ms`
+ * milliseconds and `until.uses` calls.
+ * The tabs in `correct` must be in the same run and have `recordDataChannels` installed.
  */
-export async function flood(
+export async function floodWithGarbage(
   eve: HostileTab,
-  honest: readonly Tab[],
+  correct: readonly Tab[],
   protocol: string,
   until: { readonly ms: number; readonly uses: number },
   use: (count: number) => Promise<void>,
 ): Promise<number> {
-  const clients = await Promise.all([eve.tab, ...honest].map((tab) => tab.id()));
-  const garbage = new Garbage(protocol, clients);
-  // Before the first garbage, which goes by the same channels.
-  const own = await framesSentBy(eve.page);
+  const clients = await Promise.all([eve.tab, ...correct].map((tab) => tab.id()));
+  const garbage = new GarbageGenerator(protocol, clients);
+  // Capture Eve's valid frames first, because the garbage is recorded on the same channels.
+  const own = await readSentFrames(eve.page);
   const endsAt = Date.now() + until.ms;
   let [written, used] = [0, 0];
   const isOver = () => Date.now() >= endsAt && used >= until.uses;
   const write = async () => {
     while (!isOver()) {
-      const samples = (await Promise.all(honest.map(({ page }) => framesSentBy(page)))).flat();
+      const samples = (await Promise.all(correct.map(({ page }) => readSentFrames(page)))).flat();
       const frames = garbage.batch(samples, own);
       await eve.send('protocol', ...frames);
       written += frames.length;
     }
   };
-  const ask = async () => {
+  const runWorkload = async () => {
     for (; !isOver(); used += 1) await use(used);
   };
-  await Promise.all([write(), ask()]);
+  await Promise.all([write(), runWorkload()]);
   return written;
 }
 
-/** What a tab that means harm writes to a run of this protocol, without end: equal samples, equal bytes. */
-class Garbage {
+/**
+ * Generates malicious frames for a run of the given protocol. The output is deterministic for the same
+ * samples.
+ */
+class GarbageGenerator {
   readonly #protocol: string;
   readonly #clients: readonly string[];
   readonly #random: RandomState;
@@ -56,18 +65,21 @@ class Garbage {
   }
 
   /**
-   * Arbitrary bytes, changed frames, and requests for what is no command. `samples` are frames of the run, `own` those that the hostile tab
-   * has sent itself. Lies that honest nodes could have said are among them only where a protocol bears liars.
+   * Generates a batch of garbage frames: random bytes, mutated frames and requests with invalid commands.
+   * It mutates `samples`, captured from the cluster, and `own`, sent by the hostile tab. A mutation that is
+   * still a valid message is kept only if the protocol tolerates Byzantine nodes.
    */
   batch(samples: readonly Uint8Array[], own: readonly Uint8Array[]): Uint8Array[] {
     const requests = own.flatMap(readRequests);
     const frames: Uint8Array[] = [];
     while (frames.length < framesPerBatch) {
       if (requests.length > 0 && frames.length % requestEvery === 0)
-        frames.push(this.#request(pick(this.#random, requests)));
-      // Once Paxos has chosen, its nodes say nothing more.
+        frames.push(this.#request(pickRandom(this.#random, requests)));
+      // There may be no samples, because Paxos nodes stop sending once a value is chosen.
       const bytes =
-        samples.length === 0 ? randomBytes(this.#random, 200) : fuzzBytes(this.#random, samples, 1);
+        samples.length === 0
+          ? randomBytes(this.#random, 200)
+          : generateMalformedBytes(this.#random, samples, 1);
       if (this.#protocol === 'pbft' || !this.#isMessage(bytes)) frames.push(bytes);
     }
     return frames;
@@ -89,24 +101,27 @@ class Garbage {
     return encodeFrame({ ...frame, body: { ...body, requests } });
   }
 
-  /** Bytes in the place of a command: anything, or what is no operation, in somebody's session. */
+  /**
+   * Returns an invalid command made of random or mutated bytes. It is sometimes wrapped so that it appears to
+   * come from a client's session.
+   */
   #command(): Uint8Array {
     const random = this.#random;
     const valid = encodeOperation({ op: 'put', path: '/chat/1', value: { by: 'eve', text: 'x' } });
-    const operation = pick(random, [
+    const operation = pickRandom(random, [
       randomBytes(random, 60),
       mutateBytes(random, valid, valid),
       new TextEncoder().encode('/chat'),
     ]);
-    const sequence = pick(random, [1, 2, 2 ** 50]);
+    const sequence = pickRandom(random, [1, 2, 2 ** 50]);
     const envelope = encodeEnvelope({
-      client: pick(random, this.#clients),
+      client: pickRandom(random, this.#clients),
       session: nextInt(random, 1, 30),
       sequence,
       firstUnanswered: sequence,
       operation,
     });
-    return pick(random, [operation, envelope]);
+    return pickRandom(random, [operation, envelope]);
   }
 }
 
@@ -115,7 +130,9 @@ type RequestFrame = {
   readonly body: { readonly requests: readonly object[] };
 };
 
-/** Null for what is none: garbage of an earlier flood is among the samples. */
+/**
+ * Decodes a frame, or returns null if it is invalid. The samples may include garbage from an earlier flood.
+ */
 function readFrame(bytes: Uint8Array): Frame | null {
   try {
     return decodeFrame(bytes);
@@ -125,11 +142,11 @@ function readFrame(bytes: Uint8Array): Frame | null {
   }
 }
 
-/** The frame, where it holds requests of a client of a replicated log. */
+/** Decodes a frame of client requests into a one-element list. Returns an empty list for any other frame. */
 function readRequests(bytes: Uint8Array): RequestFrame[] {
   const frame = readFrame(bytes);
   if (frame?.kind !== 'message') return [];
-  // Garbage that was made of a request is among them, with anything in the place of its list.
+  // The frame may be a mutated request, in which `requests` can have any type.
   const body = frame.body as { readonly type?: string; readonly requests?: unknown } | null;
   const requests = body?.type === 'clientRequests' && Array.isArray(body.requests) ? body.requests : [];
   return requests.length === 0 ? [] : [{ frame, body: { ...body, requests } }];

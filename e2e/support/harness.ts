@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { build } from 'vite';
-import { root } from './root.js';
+import { repositoryRoot } from './root.js';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html',
@@ -13,27 +13,32 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
 };
 
-/** A host name that test browsers map to loopback: an origin without a secure context, like a LAN address. */
-export const plainHost = 'classroom.test';
-export const plainHostArg = `--host-resolver-rules=MAP ${plainHost} 127.0.0.1`;
+/** A hostname that test browsers resolve to loopback. Like a LAN address, it is not a secure context. */
+export const insecureHostname = 'classroom.test';
+export const insecureHostnameArg = `--host-resolver-rules=MAP ${insecureHostname} 127.0.0.1`;
 
 export type HarnessServer = {
-  /** A secure context. */
+  /** URL of the server as a secure context. */
   readonly url: string;
-  /** None: for browsers started with `plainHostArg`. */
+  /**
+   * URL of the server as an insecure context. It works only in browsers launched with `insecureHostnameArg`.
+   */
   readonly plainUrl: string;
   close(): Promise<void>;
 };
 
-/** Builds the page of `e2e/pages/NAME` as the app itself is built, and serves it on a free port of loopback. */
+/**
+ * Builds the page in `e2e/pages/NAME` with the app's Vite configuration, and serves it on a free loopback
+ * port.
+ */
 export async function serveHarness(name: string): Promise<HarnessServer> {
   const folder = await mkdtemp(path.join(tmpdir(), `quorate-${name}-`));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
-  // Whoever is interrupted doesn't get to close it.
+  // An interrupted test run never calls `close`.
   process.once('exit', remove);
   await build({
-    root: path.join(root, 'e2e', 'pages', name),
-    configFile: path.join(root, 'client', 'vite.config.ts'),
+    root: path.join(repositoryRoot, 'e2e', 'pages', name),
+    configFile: path.join(repositoryRoot, 'client', 'vite.config.ts'),
     logLevel: 'warn',
     build: { outDir: folder, emptyOutDir: false, target: 'es2023' },
   });
@@ -48,7 +53,7 @@ export async function serveHarness(name: string): Promise<HarnessServer> {
   };
 }
 
-/** A web server that sends files and does nothing else, on a free port of loopback. */
+/** Starts a plain static file server for `folder` on a free loopback port. */
 export async function serveFolder(folder: string): Promise<HarnessServer> {
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? '/', 'http://localhost');
@@ -61,7 +66,7 @@ export async function serveFolder(folder: string): Promise<HarnessServer> {
   const port = await listen(server);
   return {
     url: `http://127.0.0.1:${port}/`,
-    plainUrl: `http://${plainHost}:${port}/`,
+    plainUrl: `http://${insecureHostname}:${port}/`,
     close: async () => {
       server.closeAllConnections();
       await new Promise((resolve) => server.close(resolve));
@@ -69,20 +74,20 @@ export async function serveFolder(folder: string): Promise<HarnessServer> {
   };
 }
 
-/** A page of Playwright or of Puppeteer. */
-export type Evaluates = { evaluate(script: string): Promise<unknown> };
+/** A Playwright or Puppeteer page. */
+export type ScriptablePage = { evaluate(script: string): Promise<unknown> };
 
-/** Calls functions of `globalThis.harness` in a page, by name. */
-export type Calls<Harness extends { readonly [name: string]: (...args: never) => unknown }> = <
+/** A function that calls a method of a page's `globalThis.harness` by name. */
+export type HarnessCaller<Harness extends { readonly [name: string]: (...args: never) => unknown }> = <
   Name extends keyof Harness,
 >(
   name: Name,
   ...args: Parameters<Harness[Name]>
 ) => Promise<Awaited<ReturnType<Harness[Name]>>>;
 
-export function callOn<Harness extends { readonly [name: string]: (...args: never) => unknown }>(
-  page: Evaluates,
-): Calls<Harness> {
+export function createHarnessCaller<Harness extends { readonly [name: string]: (...args: never) => unknown }>(
+  page: ScriptablePage,
+): HarnessCaller<Harness> {
   return <Name extends keyof Harness>(name: Name, ...args: Parameters<Harness[Name]>) =>
     page.evaluate(`harness.${String(name)}(...${JSON.stringify(args)})`) as Promise<
       Awaited<ReturnType<Harness[Name]>>

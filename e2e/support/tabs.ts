@@ -1,12 +1,12 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type {
+  ClusterStatus,
   Command,
   CommandResult,
   Json,
   LinkPath,
   QuorateApi,
   RoomInfo,
-  Status,
   TabInfo,
 } from '../../client/src/api/types.js';
 import { pageErrors } from './page-errors.js';
@@ -18,19 +18,19 @@ declare global {
 }
 
 /**
- * Timeouts that a machine with more to do than these tests keeps, too: an election must not be the load's doing. Lab ms.
+ * Raft timeouts, in milliseconds of cluster time, that are long enough to avoid elections on a busy machine.
  */
-export const patient = {
+export const generousRaftTimeouts = {
   electionTimeoutMinMs: 600,
   electionTimeoutMaxMs: 1_200,
   heartbeatMs: 150,
 } as const;
 
-/** One tab of a room, driven by its own window.quorate. */
+/** One browser tab in a room, controlled through its `window.quorate`. */
 export class Tab {
   readonly page: Page;
-  /** The last entry that this tab's commands are known to have become, and in which run. */
-  written: { readonly run: string | null; readonly index: number } = { run: null, index: 0 };
+  /** The run and log index of the last command that this tab is known to have committed. */
+  lastWrite: { readonly run: string | null; readonly index: number } = { run: null, index: 0 };
 
   constructor(page: Page) {
     this.page = page;
@@ -40,7 +40,7 @@ export class Tab {
     return this.page.evaluate(() => window.quorate.nodeId());
   }
 
-  status(): Promise<Status> {
+  status(): Promise<ClusterStatus> {
     return this.page.evaluate(() => window.quorate.status());
   }
 
@@ -52,24 +52,26 @@ export class Tab {
     return (await this.room()).code;
   }
 
-  /** How this tab sees the tab `id`. */
-  async seen(id: string): Promise<TabInfo | undefined> {
+  /** Returns what this tab knows about the tab with the given ID. */
+  async tabInfo(id: string): Promise<TabInfo | undefined> {
     return (await this.room()).tabs.find((tab) => tab.id === id);
   }
 
   async submit(command: Command): Promise<CommandResult> {
-    // As text: the types of what Playwright passes on don't end on values nested without end.
+    // Pass JSON text, because Playwright's argument types cannot handle recursive value types.
     const result = await this.page.evaluate(
       (text) => window.quorate.submit(JSON.parse(text)),
       JSON.stringify(command),
     );
-    if ('index' in result) this.written = { run: (await this.status()).run, index: result.index };
+    if ('index' in result) this.lastWrite = { run: (await this.status()).run, index: result.index };
     return result;
   }
 
-  /** Runs an expression such as `quorate.stop()`, and answers with its error's code, or `ok`. */
-  codeOf(expression: string): Promise<string> {
-    // As text, since most of what is given here the types would not allow.
+  /**
+   * Evaluates an expression such as `quorate.stop()` in the page. Returns its error code, or `ok` on success.
+   */
+  errorCodeOf(expression: string): Promise<string> {
+    // Pass source text, because most of these expressions would not type-check.
     return this.page.evaluate(
       `Promise.resolve().then(() => ${expression}).then(() => 'ok', (error) => error.code ?? String(error))`,
     );
@@ -80,11 +82,11 @@ export class Tab {
   }
 }
 
-/** By time, since a hidden page has no frames to wait by. */
-const looking = { polling: 50 } as const;
+/** Playwright wait options that poll with a timer, because hidden pages get no animation frames. */
+const timerPolling = { polling: 50 } as const;
 
-/** Waits until the page is in its room. */
-export async function entered(page: Page): Promise<Tab> {
+/** Waits until the page has joined its room. */
+export async function waitForJoin(page: Page): Promise<Tab> {
   await page.waitForFunction(
     () => {
       try {
@@ -94,38 +96,38 @@ export async function entered(page: Page): Promise<Tab> {
       }
     },
     undefined,
-    looking,
+    timerPolling,
   );
   return new Tab(page);
 }
 
-/** Opens a page and waits until it is in its room. */
+/** Opens a page and waits until it has joined its room. */
 export async function openTab(context: BrowserContext, url: string): Promise<Tab> {
   pageErrors.watch(context);
   const page = await context.newPage();
   await page.goto(url);
-  return entered(page);
+  return waitForJoin(page);
 }
 
-/** The host's tab and those that joined it, all linked to each other. */
+/** Opens a room with one tab per name and waits for a full mesh. The first tab is the host. */
 export async function openRoom(
   context: BrowserContext,
   origin: string,
   names: readonly string[],
 ): Promise<Tab[]> {
   const [first, ...others] = names;
-  const host = await openTab(context, `${origin}/?host=1&name=${first}`);
-  const code = await host.code();
+  const hostTab = await openTab(context, `${origin}/?host=1&name=${first}`);
+  const code = await hostTab.code();
   const joined = await Promise.all(
     others.map((name) => openTab(context, `${origin}/?room=${code}&name=${name}`)),
   );
-  const tabs = [host, ...joined];
-  await meshed(tabs);
+  const tabs = [hostTab, ...joined];
+  await waitForFullMesh(tabs);
   return tabs;
 }
 
-/** Waits until every one of these tabs has a link of WebRTC to every other, and to so many more. */
-export async function meshed(tabs: readonly Tab[], more = 0): Promise<void> {
+/** Waits until each tab has WebRTC links to all the other tabs, and to `more` additional ones. */
+export async function waitForFullMesh(tabs: readonly Tab[], more = 0): Promise<void> {
   for (const tab of tabs) {
     await tab.page.waitForFunction(
       (count) => {
@@ -135,13 +137,13 @@ export async function meshed(tabs: readonly Tab[], more = 0): Promise<void> {
         return linked.length >= count;
       },
       tabs.length + more,
-      looking,
+      timerPolling,
     );
   }
 }
 
-/** Waits until each of these tabs has a link to every other, by this path. */
-export async function linkedBy(tabs: readonly Tab[], path: LinkPath, timeout = 60_000): Promise<void> {
+/** Waits until each tab has a link of the given kind, such as direct or relayed, to every other tab. */
+export async function waitForLinks(tabs: readonly Tab[], path: LinkPath, timeout = 60_000): Promise<void> {
   const ids = await Promise.all(tabs.map((tab) => tab.id()));
   for (const tab of tabs) {
     const paths = async () =>
@@ -150,50 +152,55 @@ export async function linkedBy(tabs: readonly Tab[], path: LinkPath, timeout = 6
   }
 }
 
-export function startRaft(tabs: readonly Tab[], options: Json = patient): Promise<Tab> {
+export function startRaft(tabs: readonly Tab[], options: Json = generousRaftTimeouts): Promise<Tab> {
   return startRun(tabs, 'raft', options);
 }
 
-/** Starts a run with all these tabs as voters, the first being the host, and answers with the leader. */
+/** Starts a run from the first tab, with all tabs as voters, and returns the leader. */
 export async function startRun(tabs: readonly Tab[], protocol: string, options: Json): Promise<Tab> {
-  await host(tabs).page.evaluate(
+  await getHostTab(tabs).page.evaluate(
     (text) => window.quorate.start(JSON.parse(text)),
     JSON.stringify({ protocol, options }),
   );
-  return leaderOf(tabs);
+  return waitForLeader(tabs);
 }
 
-/** To run in a page: whether each of these words was delivered to its node. */
-export function hasHeard(words: readonly string[]): boolean {
-  const heard = window.quorate.trace().flatMap((event) => (event.type === 'delivery' ? event.preview : []));
-  return words.every((word) => heard.some((preview) => preview.includes(word)));
+/** Page script that returns whether all of these messages have been delivered. */
+export function hasDeliveredMessages(words: readonly string[]): boolean {
+  const received = window.quorate
+    .trace()
+    .flatMap((event) => (event.type === 'delivery' ? event.preview : []));
+  return words.every((word) => received.some((preview) => preview.includes(word)));
 }
 
-/** The first tab, which has opened the room. */
-export function host(tabs: readonly Tab[]): Tab {
-  return nth(tabs, 0);
+/** Returns the first tab, which opened the room. */
+export function getHostTab(tabs: readonly Tab[]): Tab {
+  return getItemOrThrow(tabs, 0);
 }
 
-export function nth<T>(of: readonly T[], index: number): T {
+export function getItemOrThrow<T>(of: readonly T[], index: number): T {
   const item = of[index];
-  if (item === undefined) throw new Error(`there are only ${of.length}`);
+  if (item === undefined) throw new Error(`Index out of range: the list has only ${of.length} items.`);
   return item;
 }
 
-/** All tabs but one. */
-export function without(tabs: readonly Tab[], one: Tab): Tab[] {
+/** Returns all tabs except `one`. */
+export function getOtherTabs(tabs: readonly Tab[], one: Tab): Tab[] {
   return tabs.filter((tab) => tab !== one);
 }
 
-/** Longer than an election takes on any machine: a node that has left the others' reign for good is an error, not a reason to wait. */
+/**
+ * How long to wait for all tabs to agree on a leader. It is longer than an election takes on any machine, so
+ * exceeding it indicates a bug.
+ */
 const leaderTimeoutMs = 120_000;
 
-/** Waits until one of these tabs leads all of them, or is the primary of one view, and answers with it. */
-export async function leaderOf(tabs: readonly Tab[]): Promise<Tab> {
+/** Waits until all tabs agree on one leader (or primary) among them, and returns its tab. */
+export async function waitForLeader(tabs: readonly Tab[]): Promise<Tab> {
   let leader: Tab | undefined;
   await expect(async () => {
     const statuses = await Promise.all(tabs.map((tab) => tab.status()));
-    const leaders = new Set(statuses.map((status) => `${status.leader} in ${status.reign}`));
+    const leaders = new Set(statuses.map((status) => `${status.leader} in ${status.epoch}`));
     expect([...leaders]).toHaveLength(1);
     const index = statuses.findIndex(
       ({ role }) => role === 'leader' || role === 'leading' || role === 'primary',
@@ -207,28 +214,29 @@ export async function leaderOf(tabs: readonly Tab[]): Promise<Tab> {
 }
 
 /**
- * Waits until all these tabs have applied the same entries, those among them that their commands were answered to be, and answers
- * with the digest that they share. A status is told five times a second: right after an answer all may still tell the same of before.
+ * Waits until all tabs have applied the same log entries, and returns the digest of their store.
+ * Each tab must also have applied its own last write, because the tabs could otherwise agree on an outdated
+ * status.
  */
-export async function agreed(tabs: readonly Tab[]): Promise<string> {
+export async function waitForStoresToAgree(tabs: readonly Tab[]): Promise<string> {
   let digest = '';
   await expect(async () => {
     const statuses = await Promise.all(tabs.map((tab) => tab.status()));
     const states = new Set(statuses.map((status) => `${status.appliedIndex} ${status.digest}`));
     expect([...states]).toHaveLength(1);
-    for (const { written } of tabs)
-      if (written.run === statuses[0]?.run)
-        expect(statuses[0]?.appliedIndex).toBeGreaterThanOrEqual(written.index);
+    for (const { lastWrite } of tabs)
+      if (lastWrite.run === statuses[0]?.run)
+        expect(statuses[0]?.appliedIndex).toBeGreaterThanOrEqual(lastWrite.index);
     digest = statuses[0]?.digest ?? '';
     expect(digest).not.toBe('');
   }).toPass();
   return digest;
 }
 
-/** Runs in the page. Whether it has loaded all chunks that it preloads after joining. */
-export function hasPreloaded(): boolean {
+/** Page script that returns whether the page has loaded all the chunks that it preloads after joining. */
+export function hasPreloadedChunks(): boolean {
   const names = performance.getEntries().map(({ name }) => name);
-  return ['worker kept', '/korean-', '/qr-drawing-'].every((part) =>
+  return ['worker cached', '/korean-', '/qr-drawing-'].every((part) =>
     names.some((name) => name.includes(part)),
   );
 }

@@ -1,17 +1,17 @@
-export type Times = {
+export type DetectionTimes = {
   readonly suspectedMs: readonly number[];
   readonly trustedMs: readonly number[];
-  /** Of others, by a tab that has thawed; in the mean. */
+  /** Mean number of other nodes that a frozen tab wrongly suspects after it resumes. */
   readonly accusations: number;
 };
 
-export type DetectorFigures = {
+export type DetectorBenchRow = {
   readonly condition: string;
   readonly detector: string;
-  readonly closed: Times;
-  readonly killed: Times;
-  readonly frozen: Times;
-  /** Null where it was not watched for long enough. */
+  readonly closed: DetectionTimes;
+  readonly killed: DetectionTimes;
+  readonly frozen: DetectionTimes;
+  /** False suspicions per hour, or null if the observation was too short to measure them. */
   readonly falsePerHour: number | null;
   readonly framesPerSecond: number;
 };
@@ -22,13 +22,13 @@ const columns = [
   'closed, ms',
   'killed, ms',
   'trusted after a thaw, ms',
-  'accusations by the thawed',
-  'false suspicions an hour',
-  'messages a second and tab',
+  'suspicions by the thawed node',
+  'false suspicions per hour',
+  'messages per second per tab',
 ] as const;
 
-/** A Markdown table; times as mean / 95th percentile. */
-export function detectorTable(rows: readonly DetectorFigures[]): string {
+/** Formats the results as a Markdown table. Times are shown as mean / 95th percentile. */
+export function formatDetectorTable(rows: readonly DetectorBenchRow[]): string {
   const lines = rows.map((row) => [
     row.condition,
     row.detector,

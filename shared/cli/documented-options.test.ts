@@ -1,23 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { runnableProtocols } from '../src/facts.js';
+import { listProtocolNames } from '../src/manifest.js';
 import { findProtocol } from '../src/registry.js';
 
-const folders = runnableProtocols().map(
+const folders = listProtocolNames().map(
   (name) =>
     [name, `${findProtocol(name)?.kind === 'broadcast' ? 'broadcast' : 'consensus'}/${name}`] as const,
 );
 
 describe.each(folders)('the README of %s', (protocolName, folder) => {
   const protocol = findProtocol(protocolName);
-  if (protocol === null) throw new Error(`there is no ${protocolName}`);
+  if (protocol === null) throw new Error(`Unknown protocol ${protocolName}.`);
   const { parseOptions } = protocol;
   const defaults = parseOptions({}) as { readonly [name: string]: unknown };
-  const rows = documented(folder, defaults);
+  const rows = readOptionTable(folder, defaults);
 
   test('lists every option with its default', () => {
-    const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
-    // Options of what a protocol stands on are listed in a README of their own.
+    const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
+    // Options of an underlying protocol are documented in that protocol's README.
     const known = Object.entries(defaults).map(([name, value]) => [
       name,
       typeof value === 'object' ? '' : String(value),
@@ -25,24 +25,27 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
     expect(listed).toEqual(Object.fromEntries(known));
   });
 
-  test.each(rows.filter(({ range }) => range !== ''))('$name reaches from $range', ({ name, range }) => {
-    const [min, max] = range.split(' to ').map(Number);
-    const refusal = `${name} must be a whole number from ${range}.`;
-    for (const beyond of [Number(min) - 1, Number(max) + 1])
-      expect(() => parseOptions({ [name]: beyond })).toThrow(refusal);
-  });
+  test.each(rows.filter(({ range }) => range !== ''))(
+    'rejects values of $name outside the documented range $range',
+    ({ name, range }) => {
+      const [min, max] = range.split(' to ').map(Number);
+      const message = `${name} must be a whole number from ${range}.`;
+      for (const beyond of [Number(min) - 1, Number(max) + 1])
+        expect(() => parseOptions({ [name]: beyond })).toThrow(message);
+    },
+  );
 });
 
-type Row = { readonly name: string; readonly byDefault: string; readonly range: string };
+type Row = { readonly name: string; readonly defaultValue: string; readonly range: string };
 
-/** The table of options in a README. */
-function documented(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
+/** Parses the table of options in a protocol's README. */
+function readOptionTable(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
   const readme = new URL(`../src/${folder}/README.md`, import.meta.url);
   return readFileSync(readme, 'utf8')
     .split('\n')
     .flatMap((line) => {
-      const [, name = '', byDefault = '', range = ''] = line.split('|').map((cell) => cell.trim());
+      const [, name = '', defaultValue = '', range = ''] = line.split('|').map((cell) => cell.trim());
       const option = name.replaceAll('`', '');
-      return option in defaults ? [{ name: option, byDefault, range }] : [];
+      return option in defaults ? [{ name: option, defaultValue, range }] : [];
     });
 }

@@ -1,24 +1,24 @@
 #!/usr/bin/env node
 import { parseArgs } from 'node:util';
 import {
-  type Cell,
-  conditions,
-  measureCell,
-  plan,
-  type Row,
-  rowsOf,
+  type BenchmarkCaseResult,
+  type BenchmarkRow,
+  benchNetworkConditions,
+  benchSchedule,
+  runBenchmarkCase,
+  toBenchmarkRows,
 } from '../src/broadcast/gossip/bench/index.js';
 
 const usage = `npm run bench -- gossip [--nodes LIST] [--failing LIST] [--seeds N] [--json]
 
-Measures gossip broadcast in virtual time, without browsers: Plumtree over HyParView, flooding over the same overlay, and
-fan-out gossip, before and after a part of the nodes fails at once. Exits with 1 when a target is missed.
-  --nodes    how many nodes: 10,100,1000,10000 if not given
-  --failing  per cent that fail: 30,50,80 if not given
-  --seeds    seeds for each; 20 to 100 nodes, 5 for 1,000 and 2 for 10,000 if not given
-  --json     the rows as JSON on stdout`;
+Measures gossip broadcast in virtual time, before and after some of the nodes fail at once. Compares Plumtree over
+HyParView, flooding over the same overlay, and fan-out gossip. Exits with 1 if a target is missed.
+  --nodes    cluster sizes (default: 10,100,1000,10000)
+  --failing  percentages of nodes that fail (default: 30,50,80)
+  --seeds    seeds per case (default: 20 for up to 100 nodes, 5 for 1,000 and 2 for 10,000)
+  --json     print the rows as JSON`;
 
-/** What is aimed for, from the project's requirements. */
+/** Performance targets from the project's requirements. */
 const targets = {
   redundancyBelow: 0.1,
   redundancyAtNodes: 10_000,
@@ -61,7 +61,7 @@ function numbersOf(name: string, text: string, min: number, max: number): readon
   return text.split(',').map((word) => {
     const value = Number(word);
     if (!Number.isInteger(value) || value < min || value > max)
-      throw new UsageError(`${name} ${text}: give whole numbers from ${min} to ${max}`);
+      throw new UsageError(`${name} ${text}: expected integers from ${min} to ${max}`);
     return value;
   });
 }
@@ -71,17 +71,17 @@ function seedsFor(nodes: number): number {
   return nodes <= 1_000 ? 5 : 2;
 }
 
-function measureSize(nodes: number, options: BenchOptions): readonly Row[] {
+function measureSize(nodes: number, options: BenchOptions): readonly BenchmarkRow[] {
   const seeds = Array.from({ length: options.seeds ?? seedsFor(nodes) }, (_, i) => i + 1);
-  const cells: Cell[] = options.failing.map((percent) =>
-    measureCell(nodes, percent / 100, seeds, (seed) =>
+  const cells: BenchmarkCaseResult[] = options.failing.map((percent) =>
+    runBenchmarkCase(nodes, percent / 100, seeds, (seed) =>
       console.error(`${nodes} nodes, ${percent} % fail, seed ${seed}: done`),
     ),
   );
-  return rowsOf(cells);
+  return toBenchmarkRows(cells);
 }
 
-function missesOf(rows: readonly Row[]): readonly string[] {
+function missesOf(rows: readonly BenchmarkRow[]): readonly string[] {
   return rows.flatMap(({ nodes, when, how, reliability, reliabilityMin, redundancy }) => {
     if (how !== 'plumtree') return [];
     const misses: string[] = [];
@@ -109,7 +109,7 @@ const headings = [
   'control',
 ];
 
-function cellsOf({ nodes, when, how, ...row }: Row): readonly string[] {
+function cellsOf({ nodes, when, how, ...row }: BenchmarkRow): readonly string[] {
   return [
     nodes.toLocaleString('en-US'),
     when,
@@ -123,8 +123,8 @@ function cellsOf({ nodes, when, how, ...row }: Row): readonly string[] {
   ];
 }
 
-/** A table in Markdown, so that it can go into the docs as it is. */
-function tableOf(rows: readonly Row[]): string {
+/** Formats the rows as a Markdown table that can be pasted into the documentation. */
+function formatMarkdownTable(rows: readonly BenchmarkRow[]): string {
   const lines = [headings, headings.map(() => '---'), ...rows.map(cellsOf)];
   return lines.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
@@ -138,8 +138,15 @@ function main(args: readonly string[]): number {
   const startedMs = performance.now();
   const rows = options.nodes.flatMap((nodes) => measureSize(nodes, options));
   const misses = missesOf(rows);
-  if (options.json) console.log(JSON.stringify({ conditions, plan, targets, rows, misses }, null, 2));
-  else console.log(tableOf(rows));
+  if (options.json)
+    console.log(
+      JSON.stringify(
+        { conditions: benchNetworkConditions, plan: benchSchedule, targets, rows, misses },
+        null,
+        2,
+      ),
+    );
+  else console.log(formatMarkdownTable(rows));
   console.error(`in ${((performance.now() - startedMs) / 1_000).toFixed(0)} s`);
   for (const miss of misses) console.error(`MISSED: ${miss}`);
   return misses.length === 0 ? 0 : 1;

@@ -4,63 +4,69 @@ import path from 'node:path';
 import { Command } from 'commander';
 import { quorateVersion } from '../src/core/index.js';
 import {
-  describeDifference,
-  formatScript,
-  parseScript,
-  play,
-  rewriteScript,
+  describeTranscriptDifference,
+  formatScenarioFile,
+  parseScenarioFile,
+  runScenario,
   ScenarioError,
-  type ScriptStep,
+  type ScenarioFileStep,
+  updateExpectedOutput,
 } from '../src/scenario/index.js';
-import { VirtualStage } from '../src/sim/index.js';
+import { SimulatedScenarioDriver } from '../src/sim/index.js';
 
-const queryMax = 8_000;
+const maxQueryLength = 8_000;
 
 type Options = { readonly rewrite: boolean };
 
 function findScenarios(): readonly string[] {
-  // From shared/dist/cli, where this file is run.
+  // The path is relative to shared/dist/cli, where the compiled file runs.
   const sources = path.join(import.meta.dirname, '../../src');
   const files = readdirSync(sources, { recursive: true, encoding: 'utf8' }).sort();
   return files.filter((file) => file.endsWith('.scenario')).map((file) => path.join(sources, file));
 }
 
-/** Plays one file. Answers whether all came as it is written there, or was written there now. */
+/**
+ * Runs one scenario file. Returns true if the output matches the expected transcript, or if `rewrite` is set
+ * and the transcript was updated.
+ */
 async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
   const source = readFileSync(file, 'utf8');
-  const script = parseScript(source);
-  const played = await play(
+  const script = parseScenarioFile(source);
+  const played = await runScenario(
     script.map(({ step }) => step),
-    new VirtualStage(),
+    new SimulatedScenarioDriver(),
   );
-  // A scenario that fails is no transcript to keep.
+  // Do not save the transcript of a failed scenario.
   if (rewrite && played.failure === null) {
-    writeFileSync(file, rewriteScript(source, played));
+    writeFileSync(file, updateExpectedOutput(source, played));
     console.log(`${file}: written`);
     return true;
   }
-  const difference = describeDifference(script, played);
-  console.log(difference === null ? `${file}: as written` : `${file}:\n${difference}`);
-  if (difference !== null) console.log(`see it: npm start, then open ${addressOf(script)}`);
+  const difference = describeTranscriptDifference(script, played);
+  console.log(difference === null ? `${file}: ok` : `${file}:\n${difference}`);
+  if (difference !== null) console.log(`to view it: npm start, then open ${formatReplayUrl(script)}`);
   return difference === null;
 }
 
-/** A page that plays the same commands, or where the file can be opened: what is longer no server takes as an address. */
-function addressOf(script: readonly ScriptStep[]): string {
-  const scenario = formatScript(script.map(({ step }) => step));
+/**
+ * Returns the URL of a page that replays the script. If that would be too long for a server, returns
+ * instructions for opening the file instead.
+ */
+function formatReplayUrl(script: readonly ScenarioFileStep[]): string {
+  const scenario = formatScenarioFile(script.map(({ step }) => step));
   const query = new URLSearchParams({ scenario, version: quorateVersion }).toString();
-  const page = 'http://localhost:3000/alone/';
-  return query.length <= queryMax ? `${page}?${query}` : `${page}?recorded and drop the file there`;
+  const page = 'http://localhost:3000/playground/';
+  return query.length <= maxQueryLength ? `${page}?${query}` : `${page}?recording and drop the file there`;
 }
 
 async function main(): Promise<number> {
   const program = new Command('npm run scenario --')
     .description(
-      'Plays scenarios (docs/scenarios.md) in the simulator and compares what happens with the transcripts in the files.\n' +
-        'Exits with 1 when something differs, an expectation fails or a rule falls.',
+      'Runs scenarios (docs/scenarios.md) in the simulator and compares the results with the transcripts in the files.\n' +
+        'Exits with 1 if a transcript differs, an expectation fails or an invariant is violated.',
     )
-    .argument('[files...]', 'scenario files; all that there are without one')
-    .option('--rewrite', 'write the transcripts of this run into the files', false)
+    .argument('[files...]', 'scenario files (default: all)')
+    .option('--rewrite', 'update the transcripts in the files', false)
     .parse();
   let failed = 0;
   const files = program.args.length > 0 ? program.args : findScenarios();

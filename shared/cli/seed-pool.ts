@@ -1,17 +1,19 @@
-/** Runs one seed somewhere; asked for the next only when it has answered. */
+/** Runs one seed. A runner is not called again until its previous call has resolved. */
 export type SeedRunner<Report> = (seed: number) => Promise<Report>;
 
-/** Reports that may wait for an earlier seed's, for each of several runners. */
-const aheadMax = 16;
+/**
+ * Maximum number of finished results, per runner, that are buffered while an earlier seed is still running.
+ */
+const maxLookaheadPerRunner = 16;
 
-/** Runs seeds on all runners at once, and hands their reports on in the order of the seeds. */
-export async function* runInOrder<Report>(
+/** Runs seeds concurrently on all runners and yields the reports in seed order. */
+export async function* runSeedsInOrder<Report>(
   seeds: readonly number[],
   runners: readonly SeedRunner<Report>[],
 ): AsyncGenerator<Report> {
-  const pool = new Pool(runners);
+  const pool = new RunnerPool(runners);
   const started: Promise<Report>[] = [];
-  const startedMax = runners.length === 1 ? 1 : runners.length * aheadMax;
+  const startedMax = runners.length === 1 ? 1 : runners.length * maxLookaheadPerRunner;
   for (const seed of seeds) {
     started.push(pool.run(seed));
     if (started.length < startedMax) continue;
@@ -21,8 +23,8 @@ export async function* runInOrder<Report>(
   for (const report of started) yield await report;
 }
 
-/** Gives each seed the next runner that is free. */
-class Pool<Report> {
+/** Assigns each seed to the next idle runner. */
+class RunnerPool<Report> {
   readonly #free: SeedRunner<Report>[];
   readonly #waiting: ((runner: SeedRunner<Report>) => void)[] = [];
 

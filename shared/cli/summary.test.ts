@@ -1,77 +1,77 @@
 import { describe, expect, test } from 'vitest';
-import type { SeedReport, SeedVerdict } from '../src/sim/index.js';
-import { Summary } from './summary.js';
+import type { SeedSimulationReport, SeedVerdict } from '../src/sim/index.js';
+import { SimulationBatchSummary } from './summary.js';
 
-function report(verdict: SeedVerdict): SeedReport {
+function report(verdict: SeedVerdict): SeedSimulationReport {
   return {
     seed: 1,
     verdict,
-    rule: null,
-    fall: null,
-    fallen: [],
-    why: '',
+    invariant: null,
+    violation: null,
+    violatedInvariants: [],
+    reason: '',
     steps: 4_000,
     virtualMs: 10_000,
     faultyMs: 9_000,
     operations: 80,
     acknowledged: 30,
     schedule: [],
-    liars: {},
-    proven: [],
+    byzantineNodes: {},
+    provenByzantine: [],
     changes: 0,
-    images: 0,
+    checkpoints: 0,
     hash: '',
   };
 }
 
-function summaryOf(...verdicts: SeedVerdict[]): Summary {
-  const summary = new Summary();
+function summaryOf(...verdicts: SeedVerdict[]): SimulationBatchSummary {
+  const summary = new SimulationBatchSummary();
   for (const verdict of verdicts) summary.add(report(verdict));
   return summary;
 }
 
 describe('the summary of a batch of seeds', () => {
-  test('adds up what all of them came to', () => {
-    expect(summaryOf('clean', 'clean').text(2, 1)).toBe(
-      '2 seeds: 2 clean, 0 violated, 0 undecided; 8000 steps, 4000 a second, 60 writes acknowledged, ' +
+  test('sums the results of all seeds', () => {
+    expect(summaryOf('clean', 'clean').format(2, 1)).toBe(
+      '2 seeds: 2 clean, 0 violated, 0 undecided; 8000 steps, 4000 per second, 60 writes acknowledged, ' +
         '20 s of virtual time in 2.0 s',
     );
   });
 
-  test('tells steps for each thread', () => {
-    expect(summaryOf('clean', 'clean').text(2, 2)).toContain('2000 a second on each of 2 threads');
+  test('reports the steps per second for each thread', () => {
+    expect(summaryOf('clean', 'clean').format(2, 2)).toContain('2000 per second on each of 2 threads');
   });
 
-  test('counts runs of too few nodes by themselves: neither clean nor bad', () => {
+  test('has a separate count for runs that had too few nodes to make progress', () => {
     const summary = summaryOf('clean', 'too-few-nodes');
-    expect(summary.text(1, 1)).toContain(
+    expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 1 safe with too few nodes for progress;',
     );
-    expect(summary.isGood).toBe(true);
+    expect(summary.passed).toBe(true);
   });
 
-  test('counts runs of clocks beyond the bound by themselves, and those of them that read what was stale', () => {
+  test('has a separate count for runs whose clock drift exceeded the assumed bound', () => {
     const summary = summaryOf('clean', 'beyond-clock-bound');
-    summary.add({ ...report('beyond-clock-bound'), rule: 'linearizability' });
-    expect(summary.text(1, 1)).toContain(
+    summary.add({ ...report('beyond-clock-bound'), invariant: 'linearizability' });
+    expect(summary.format(1, 1)).toContain(
       '1 clean, 0 violated, 0 undecided, 2 with clocks beyond the bound, 1 of them with stale reads;',
     );
-    expect(summary.isGood).toBe(true);
+    expect(summary.passed).toBe(true);
   });
 
-  test('counts runs with too many liars by themselves, and those of them in which a rule fell', () => {
-    const summary = summaryOf('clean', 'too-many-liars');
-    const fell = { ...report('too-many-liars'), rule: 'one-prepared' };
-    summary.add({ ...fell, fallen: ['one-prepared'] });
-    summary.add({ ...fell, fallen: ['one-prepared', 'agreement'] });
-    expect(summary.text(1, 1)).toContain(
-      '1 clean, 0 violated, 0 undecided, 3 with too many liars, 2 of them with a rule that fell (one-prepared 2, agreement 1);',
+  test('has a separate count for runs with more Byzantine nodes than the protocol tolerates', () => {
+    const summary = summaryOf('clean', 'too-many-byzantine');
+    const violated = { ...report('too-many-byzantine'), invariant: 'one-prepared' };
+    summary.add({ ...violated, violatedInvariants: ['one-prepared'] });
+    summary.add({ ...violated, violatedInvariants: ['one-prepared', 'agreement'] });
+    expect(summary.format(1, 1)).toContain(
+      '1 clean, 0 violated, 0 undecided, 3 with too many Byzantine nodes, 2 of them with a violation (one-prepared 2, agreement 1);',
     );
-    expect(summary.isGood).toBe(true);
+    expect(summary.passed).toBe(true);
   });
 
-  test('is bad with a rule that fell, and with a history that nobody could decide', () => {
-    expect(summaryOf('clean', 'violated').isGood).toBe(false);
-    expect(summaryOf('clean', 'undecided').isGood).toBe(false);
+  test('fails if an invariant was violated or a linearizability check was inconclusive', () => {
+    expect(summaryOf('clean', 'violated').passed).toBe(false);
+    expect(summaryOf('clean', 'undecided').passed).toBe(false);
   });
 });

@@ -1,45 +1,57 @@
-import type { SeedReport, SeedVerdict } from '../src/sim/index.js';
+import type { SeedSimulationReport, SeedVerdict } from '../src/sim/index.js';
 
-/** Adds up what the seeds of one call came to. */
-export class Summary {
+/** Accumulates the results of a batch of simulated seeds. */
+export class SimulationBatchSummary {
   readonly #verdicts = new Map<SeedVerdict, number>();
   #stale = 0;
-  #misled = 0;
-  /** In how many runs with too many liars each rule fell. */
-  readonly #fallen = new Map<string, number>();
+  #violatedBeyondBound = 0;
+  /**
+   * Number of violations of each invariant, counted over the runs that had more Byzantine nodes than the
+   * protocol tolerates.
+   */
+  readonly #violationCounts = new Map<string, number>();
   #seeds = 0;
   #steps = 0;
   #acknowledged = 0;
   #virtualMs = 0;
   #changes = 0;
-  #images = 0;
+  #checkpoints = 0;
 
   get seeds(): number {
     return this.#seeds;
   }
 
-  /** No rule fell, and every history was decided. */
-  get isGood(): boolean {
+  /** Whether no invariant was violated and every history could be checked. */
+  get passed(): boolean {
     return this.#count('violated') + this.#count('undecided') === 0;
   }
 
-  add({ verdict, rule, fallen, steps, acknowledged, virtualMs, changes, images }: SeedReport): void {
+  add({
+    verdict,
+    invariant,
+    violatedInvariants,
+    steps,
+    acknowledged,
+    virtualMs,
+    changes,
+    checkpoints,
+  }: SeedSimulationReport): void {
     this.#verdicts.set(verdict, this.#count(verdict) + 1);
-    if (verdict === 'beyond-clock-bound' && rule !== null) this.#stale += 1;
-    if (verdict === 'too-many-liars' && rule !== null) this.#noteMisled(fallen);
+    if (verdict === 'beyond-clock-bound' && invariant !== null) this.#stale += 1;
+    if (verdict === 'too-many-byzantine' && invariant !== null) this.#countViolations(violatedInvariants);
     this.#seeds += 1;
     this.#steps += steps;
     this.#acknowledged += acknowledged;
     this.#virtualMs += virtualMs;
     this.#changes += changes;
-    this.#images += images;
+    this.#checkpoints += checkpoints;
   }
 
-  /** In words, for a call that took so many seconds on so many threads. */
-  text(seconds: number, threads: number): string {
+  /** Formats the totals as one line, given the elapsed seconds and the number of threads. */
+  format(seconds: number, threads: number): string {
     const tooFew = this.#count('too-few-nodes');
     const beyond = this.#count('beyond-clock-bound');
-    const liars = this.#count('too-many-liars');
+    const beyondFaultBound = this.#count('too-many-byzantine');
     const perSecond = Math.round(this.#steps / seconds / threads);
     return (
       `${this.#seeds} seeds: ${this.#count('clean')} clean, ${this.#count('violated')} violated, ` +
@@ -48,24 +60,27 @@ export class Summary {
       (beyond === 0
         ? ''
         : `, ${beyond} with clocks beyond the bound, ${this.#stale} of them with stale reads`) +
-      (liars === 0
+      (beyondFaultBound === 0
         ? ''
-        : `, ${liars} with too many liars, ${this.#misled} of them with a rule that fell${this.#fallenText()}`) +
-      `; ${this.#steps} steps, ${perSecond} a second${threads === 1 ? '' : ` on each of ${threads} threads`}, ` +
+        : `, ${beyondFaultBound} with too many Byzantine nodes, ${this.#violatedBeyondBound} of them with a violation${this.#formatViolations()}`) +
+      `; ${this.#steps} steps, ${perSecond} per second${threads === 1 ? '' : ` on each of ${threads} threads`}, ` +
       `${this.#acknowledged} writes acknowledged, ` +
       (this.#changes === 0 ? '' : `${this.#changes} changes of voters or leader, `) +
-      (this.#images === 0 ? '' : `${this.#images} hosts went on from images, `) +
+      (this.#checkpoints === 0 ? '' : `${this.#checkpoints} runtimes restored from checkpoints, `) +
       `${(this.#virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s`
     );
   }
 
-  #noteMisled(rules: readonly string[]): void {
-    this.#misled += 1;
-    for (const rule of rules) this.#fallen.set(rule, (this.#fallen.get(rule) ?? 0) + 1);
+  #countViolations(invariants: readonly string[]): void {
+    this.#violatedBeyondBound += 1;
+    for (const invariant of invariants)
+      this.#violationCounts.set(invariant, (this.#violationCounts.get(invariant) ?? 0) + 1);
   }
 
-  #fallenText(): string {
-    const counts = [...this.#fallen].sort(([, a], [, b]) => b - a).map(([rule, count]) => `${rule} ${count}`);
+  #formatViolations(): string {
+    const counts = [...this.#violationCounts]
+      .sort(([, a], [, b]) => b - a)
+      .map(([invariant, count]) => `${invariant} ${count}`);
     return counts.length === 0 ? '' : ` (${counts.join(', ')})`;
   }
 

@@ -2,17 +2,19 @@
 import { spawnSync } from 'node:child_process';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
-import { planSwarm } from './swarm-plan.js';
+import { planSwarmSimulations } from './swarm-plan.js';
 
 const fraction = Number(process.argv[2] ?? 1);
 if (!(fraction > 0 && fraction <= 1)) {
-  console.error('error: give the fraction of the seeds to run, above 0 and up to 1.');
+  console.error(
+    'error: the argument is the fraction of seeds to run, and must be greater than 0 and at most 1.',
+  );
   process.exit(1);
 }
 
 const simulator = fileURLToPath(new URL('sim.js', import.meta.url));
 let failed = 0;
-for (const { protocol, nodes, seeds } of planSwarm(fraction)) {
+for (const { protocol, nodes, seeds } of planSwarmSimulations(fraction)) {
   console.error(`${protocol} with ${nodes} nodes, ${seeds} seeds`);
   const args = ['--protocol', protocol, '--nodes', String(nodes), '--seeds', String(seeds)];
   const { status, error } = spawnSync(process.execPath, [simulator, ...args], { stdio: 'inherit' });

@@ -1,21 +1,28 @@
 import { Worker } from 'node:worker_threads';
-import { runSeed, type SeedOptions, type SeedReport, type SeedTask } from '../src/sim/index.js';
+import {
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  type SeedSimulationReport,
+  type SimulationTask,
+} from '../src/sim/index.js';
 import type { SeedRunner } from './seed-pool.js';
 
-/** A runner on the thread that asks. */
-export function runHere(options: (seed: number) => SeedOptions): SeedRunner<SeedReport> {
-  return async (seed) => runSeed(options(seed));
+/** Returns a seed runner that runs on the calling thread. */
+export function createSameThreadSeedRunner(
+  options: (seed: number) => SeedSimulationOptions,
+): SeedRunner<SeedSimulationReport> {
+  return async (seed) => runSeedSimulation(options(seed));
 }
 
-/** Several threads, each a runner of its own, until `close`. */
-export class Workers {
-  readonly runners: readonly SeedRunner<SeedReport>[];
+/** A pool of worker threads, each of which provides one seed runner until `close` is called. */
+export class SeedWorkerPool {
+  readonly runners: readonly SeedRunner<SeedSimulationReport>[];
   readonly #workers: readonly Worker[];
 
-  constructor(task: SeedTask, count: number) {
+  constructor(task: SimulationTask, count: number) {
     const script = new URL('./sim-worker.js', import.meta.url);
     this.#workers = Array.from({ length: count }, () => new Worker(script, { workerData: task }));
-    this.runners = this.#workers.map((worker) => (seed) => ask(worker, seed));
+    this.runners = this.#workers.map((worker) => (seed) => runOnWorker(worker, seed));
   }
 
   async close(): Promise<void> {
@@ -23,9 +30,9 @@ export class Workers {
   }
 }
 
-function ask(worker: Worker, seed: number): Promise<SeedReport> {
+function runOnWorker(worker: Worker, seed: number): Promise<SeedSimulationReport> {
   return new Promise((resolve, reject) => {
-    const answered = (report: SeedReport): void => {
+    const answered = (report: SeedSimulationReport): void => {
       worker.off('error', reject);
       resolve(report);
     };

@@ -1,8 +1,8 @@
 import { seedRandom } from '../src/core/index.js';
-import { fuzzBytes, isRefusal } from '../src/fuzz/index.js';
+import { generateMalformedBytes, isValidationError } from '../src/fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';
-import { HeapGrowth } from './heap.js';
-import { Faults, type Outcome } from './outcome.js';
+import { HeapGrowthMeter } from './heap.js';
+import { FuzzFailures, type FuzzResult } from './outcome.js';
 
 const message = {
   kind: 'message',
@@ -10,7 +10,7 @@ const message = {
   from: 'server',
   to: 'server',
   message: 7,
-  life: 1,
+  incarnation: 1,
   clock: 9,
 } as const;
 const transfer = { run: 'run1', to: 'server', transfer: 3 } as const;
@@ -28,28 +28,30 @@ const valid: readonly Uint8Array[] = [
   encodeFrame({ kind: 'snapshotAck', ...transfer, received: 3, ok: true }),
 ];
 
-/** Bytes at the codec and at the frames: what is read must be the same once written and read again. */
-export function fuzzCodec(seed: number, count: number): Outcome {
+/**
+ * Fuzzes the codec and the frame decoder. Any frame that decodes must survive another round of encoding and
+ * decoding unchanged.
+ */
+export function fuzzCodec(seed: number, count: number): FuzzResult {
   const random = seedRandom(seed, 'fuzz codec');
-  const faults = new Faults();
-  const heap = new HeapGrowth();
+  const faults = new FuzzFailures();
+  const heap = new HeapGrowthMeter();
   let accepted = 0;
   for (let input = 0; input < count; input++) {
-    if (input === Math.floor(count / 2)) heap.isHalfway();
-    const bytes = fuzzBytes(random, valid, 1);
+    if (input === Math.floor(count / 2)) heap.markHalfway();
+    const bytes = generateMalformedBytes(random, valid, 1);
     try {
       const frame = decodeFrame(bytes);
       accepted += 1;
       const again = encodeFrame(frame);
       if (!Buffer.from(encodeFrame(decodeFrame(again))).equals(again))
-        faults.add(`input ${input} reads otherwise`);
+        faults.add(`input ${input} changes in a round trip`);
       encodeValue(decodeValue(encodeValue(frame)));
     } catch (error) {
-      if (!isRefusal(error)) faults.add(`input ${input}: ${error}`);
+      if (!isValidationError(error)) faults.add(`input ${input}: ${error}`);
     }
   }
-  if (({} as { polluted?: unknown }).polluted !== undefined)
-    faults.add('the prototype of all objects was changed');
+  if (({} as { polluted?: unknown }).polluted !== undefined) faults.add('Object.prototype was polluted');
   const heapGrownBytes = heap.measure(faults);
   return {
     target: 'codec',
@@ -57,8 +59,8 @@ export function fuzzCodec(seed: number, count: number): Outcome {
     accepted,
     refused: count - accepted,
     faults: faults.found,
-    heldMax: 0,
+    maxRetained: 0,
     heapGrownBytes,
-    ends: 0,
+    haltedNodes: 0,
   };
 }

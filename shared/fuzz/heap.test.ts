@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { growthMaxBytes, HeapGrowth } from './heap.js';
-import { Faults } from './outcome.js';
+import { HeapGrowthMeter, maxHeapGrowthBytes } from './heap.js';
+import { FuzzFailures } from './outcome.js';
 
-test('what is kept since halfway is a fault where it is much, and garbage is none', () => {
-  const heap = new HeapGrowth();
-  const faults = new Faults();
-  heap.isHalfway();
+test('HeapGrowthMeter reports excessive heap growth from live objects, but not from objects that can be garbage-collected', () => {
+  const heap = new HeapGrowthMeter();
+  const faults = new FuzzFailures();
+  heap.markHalfway();
   const make = (): number[][] => Array.from({ length: 500_000 }, (_, i) => [i, i, i, i]);
   expect(make()).toHaveLength(500_000);
-  expect(heap.measure(faults)).toBeLessThan(growthMaxBytes);
+  expect(heap.measure(faults)).toBeLessThan(maxHeapGrowthBytes);
   expect(faults.found).toEqual([]);
   const kept = make();
-  expect(heap.measure(faults)).toBeGreaterThan(growthMaxBytes);
+  expect(heap.measure(faults)).toBeGreaterThan(maxHeapGrowthBytes);
   expect(faults.found).toHaveLength(1);
   expect(kept).toHaveLength(500_000);
 });

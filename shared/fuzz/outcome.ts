@@ -1,22 +1,28 @@
-/** What came of the inputs of one target. */
-export type Outcome = {
+/** The result of fuzzing one target. */
+export type FuzzResult = {
   readonly target: string;
   readonly inputs: number;
   readonly accepted: number;
-  /** Reported as their sender's fault. */
+  /** Number of inputs that were rejected and attributed to their sender. */
   readonly refused: number;
-  /** What broke, each with the input or the node; empty when all held. */
+  /** Descriptions of the failures, each naming the input or node. Empty if all checks passed. */
   readonly faults: readonly string[];
-  /** The most values that any part of a host held; 0 where there is none. */
-  readonly heldMax: number;
-  /** What the heap gained in the second half of the run, without garbage. */
+  /**
+   * The largest number of values held in memory by any one component of a node's runtime, or 0 if the fuzz
+   * target has no runtime.
+   */
+  readonly maxRetained: number;
+  /** Heap growth in the second half of the run, after garbage collection. */
   readonly heapGrownBytes: number;
-  /** Nodes that ended by a rule of their own, which a protocol that bears no lies may do at one. */
-  readonly ends: number;
+  /**
+   * Number of times that a node halted on an assertion. A protocol without Byzantine fault tolerance may do
+   * so on a forged message.
+   */
+  readonly haltedNodes: number;
 };
 
-/** Collects the first faults of a run: a thousand of one kind say no more. */
-export class Faults {
+/** Collects the first ten failures of a fuzzing run. Further ones are usually repeats. */
+export class FuzzFailures {
   readonly found: string[] = [];
 
   add(fault: string): void {

@@ -1,28 +1,38 @@
-import { findFacts, runnableProtocols } from '../src/facts.js';
+import { findManifest, listProtocolNames } from '../src/manifest.js';
 import { fuzzCodec } from './codec.js';
-import { type Flood, FloodedGroup } from './group.js';
-import type { Outcome } from './outcome.js';
+import { FloodedCluster, type FloodTrafficKind } from './flooded-cluster.js';
+import type { FuzzResult } from './outcome.js';
 
-type Target = readonly [name: string, target: readonly [protocol: string, flood: Flood]];
+type Target = readonly [name: string, target: readonly [protocol: string, flood: FloodTrafficKind]];
 
-/** A protocol that tolerates Byzantine nodes has one target; any other has one for malformed and one for forged messages. */
-function targetsOf(protocol: string): readonly Target[] {
-  if (findFacts(protocol)?.bears.liars !== undefined) return [[protocol, [protocol, 'lies-borne']]];
+/**
+ * Returns the fuzz targets for a protocol. A protocol that tolerates Byzantine nodes has one target. Any
+ * other has two: one for malformed messages and one for forged messages.
+ */
+function getProtocolTargets(protocol: string): readonly Target[] {
+  if (findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined)
+    return [[protocol, [protocol, 'forged-tolerated']]];
   return [
     [protocol, [protocol, 'bytes']],
-    [`${protocol}-lies`, [protocol, 'lies']],
+    [`${protocol}-forged`, [protocol, 'forged']],
   ];
 }
 
-const floods = new Map(runnableProtocols().flatMap(targetsOf));
+const floods = new Map(listProtocolNames().flatMap(getProtocolTargets));
 
-/** The codec with its frames, and groups of four voters whose fourth floods the others. */
-export const targets: readonly string[] = ['codec', ...floods.keys()];
+/**
+ * Names of all fuzz targets: the codec, and for each protocol a cluster in which one of four voters floods
+ * the others.
+ */
+export const fuzzTargetNames: readonly string[] = ['codec', ...floods.keys()];
 
-/** Gives a target so many hostile inputs; equal seeds, equal inputs. Throws `RangeError` where there is no such target. */
-export function fuzzTarget(target: string, seed: number, count: number): Outcome {
+/**
+ * Feeds `count` hostile inputs to a target. The same seed gives the same inputs. Throws `RangeError` for an
+ * unknown target.
+ */
+export function runFuzzTarget(target: string, seed: number, count: number): FuzzResult {
   if (target === 'codec') return fuzzCodec(seed, count);
   const flood = floods.get(target);
-  if (flood === undefined) throw new RangeError(`there is no target ${target}`);
-  return new FloodedGroup(flood[0], flood[1], seed).flood(count);
+  if (flood === undefined) throw new RangeError(`Unknown fuzz target ${target}.`);
+  return new FloodedCluster(flood[0], flood[1], seed).flood(count);
 }

@@ -1,23 +1,29 @@
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { applyEdit } from './edits.js';
-import type { Edit } from './mutant.js';
+import { applySourceEdit } from './edits.js';
+import type { SourceEdit } from './mutant.js';
 
-/** A copy of all compiled code with some edits made: its modules know nothing of the real ones, nor the real ones of them. */
-export type EditedCopy = {
-  /** Where a module is imported from: `sim/index`. */
+/** A copy of all compiled code with a mutant's edits applied. Its modules are isolated from the real ones. */
+export type MutatedCodeCopy = {
+  /** Returns the URL from which to import a module of the copy, such as `sim/index`. */
   readonly moduleUrl: (name: string) => string;
   readonly remove: () => void;
 };
 
-// From shared/dist/mutants, where this file is run.
+// Relative to shared/dist/mutants, where this file runs.
 const compiled = path.join(import.meta.dirname, '../src');
-/** Inside the repository, so that the copy finds the same packages. */
+/**
+ * Folder for the mutated copies of the compiled code. It is inside the repository, so that the copies resolve
+ * the same npm packages.
+ */
 const copies = path.join(import.meta.dirname, '../../../.cache/mutants');
 
-/** Throws `EditError` when an edit does not fit. */
-export function copyEdited(name: string, edits: readonly Edit[]): EditedCopy {
+/**
+ * Copies the compiled code and applies the edits to it. Throws an `SourceEditError` if an edit does not match
+ * exactly once.
+ */
+export function createMutatedCodeCopy(name: string, edits: readonly SourceEdit[]): MutatedCodeCopy {
   mkdirSync(copies, { recursive: true });
   const folder = mkdtempSync(path.join(copies, `${name}-`));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
@@ -26,7 +32,7 @@ export function copyEdited(name: string, edits: readonly Edit[]): EditedCopy {
     cpSync(compiled, folder, { recursive: true, filter: isCode });
     for (const edit of edits) {
       const file = path.join(folder, `${edit.file}.js`);
-      writeFileSync(file, applyEdit(readFileSync(file, 'utf8'), edit));
+      writeFileSync(file, applySourceEdit(readFileSync(file, 'utf8'), edit));
     }
   } catch (error) {
     remove();

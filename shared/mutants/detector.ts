@@ -1,70 +1,70 @@
 import type { MutantList } from './mutant.js';
 
-/** The failure detector's rules, each broken once. */
-export const detector: MutantList = {
+/** The mutants of the failure detector, each of which breaks one of its rules. */
+export const detectorMutants: MutantList = {
   protocol: 'detector',
   mutants: [
     {
       name: 'forget-incarnation-on-restart',
-      breaks: 'A life begins with an incarnation above all of earlier lives.',
+      description: 'After a restart, a node uses an incarnation number above all its earlier ones.',
       edits: [
         {
           file: 'detector/incarnation',
-          find: 'reserve(step, nextCounter(limit));',
+          find: 'reserve(step, nextCounterValue(limit));',
           replace: 'reserve(step, 1);',
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['incarnation-rises'],
     },
     {
-      name: 'speak-before-durable',
-      breaks: 'A node says no incarnation before its disk has reserved it.',
+      name: 'use-incarnation-before-durable',
+      description: 'A node uses an incarnation number only after reserving it on disk.',
       edits: [
         {
           file: 'detector/detector',
           find: "if (event.type === 'start') recoverIncarnation(current, event.disk);",
           replace:
-            "if (event.type === 'start') { recoverIncarnation(current, event.disk); state.incarnation.current = state.incarnation.writing.wanted; begin(current); }",
+            "if (event.type === 'start') { recoverIncarnation(current, event.disk); state.incarnation.current = state.incarnation.writing.wanted; startProbing(current); }",
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['incarnation-needs-disk'],
     },
     {
       name: 'older-suspicion-overrides',
-      breaks: 'A suspicion of an older incarnation never overrides (SWIM 4.2).',
+      description: 'A suspicion at an older incarnation number never overrides a newer status (SWIM 4.2).',
       edits: [
         {
           file: 'detector/members',
-          find: 'if (news.incarnation !== known.incarnation) return news.incarnation > known.incarnation;',
+          find: 'if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;',
           replace:
-            "if (news.incarnation !== known.incarnation && news.status === 'alive') return news.incarnation > known.incarnation;",
+            "if (update.incarnation !== known.incarnation && update.status === 'alive') return update.incarnation > known.incarnation;",
         },
       ],
       nodes: 5,
-      seedsMax: 20,
-      foundBy: ['newest-verdict-wins'],
+      maxSeeds: 20,
+      foundBy: ['status-monotonic'],
     },
     {
-      name: 'confirmed-for-good',
-      breaks: 'Who was confirmed comes back with a higher incarnation.',
+      name: 'never-recover-confirmed-node',
+      description: 'A node that is confirmed as failed can return with a higher incarnation number.',
       edits: [
         {
           file: 'detector/members',
-          find: 'return news.incarnation > known.incarnation;',
-          replace: "return known.status !== 'confirmed' && news.incarnation > known.incarnation;",
+          find: 'return update.incarnation > known.incarnation;',
+          replace: "return known.status !== 'confirmed' && update.incarnation > known.incarnation;",
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['accuracy'],
     },
     {
       name: 'accused-does-not-refute',
-      breaks: 'An accused live node refutes with a higher incarnation (SWIM 4.2).',
+      description: 'A running node refutes a suspicion with a higher incarnation number (SWIM 4.2).',
       edits: [
         {
           file: 'detector/incarnation',
@@ -73,90 +73,92 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['accuracy'],
     },
     {
       name: 'raise-the-incarnation-of-others',
-      breaks: 'Only a node itself raises its incarnation (SWIM 4.2).',
+      description: 'Only a node itself raises its incarnation number (SWIM 4.2).',
       edits: [
         {
-          file: 'detector/judging',
-          find: "learn(step, { node, status: 'suspect', incarnation }, true)",
-          replace: "learn(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
+          file: 'detector/suspicion',
+          find: "applyMemberUpdate(step, { node, status: 'suspect', incarnation }, true)",
+          replace: "applyMemberUpdate(step, { node, status: 'suspect', incarnation: incarnation + 1 }, true)",
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['incarnation-is-own'],
     },
     {
       name: 'suspect-without-helpers',
-      breaks: 'Helpers are asked, and have their time, before a node is suspected (SWIM 3.1).',
+      description: 'A node is probed indirectly before it is suspected (SWIM 3.1).',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: 'return isRefused || now >= probe.startedAt + state.options.indirectTimeoutMs;',
           replace: 'return true;',
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['helpers-before-suspicion'],
     },
     {
-      name: 'believe-the-first-refusal',
-      breaks: 'Only when all helpers refuse need their time not be waited for.',
+      name: 'suspect-after-first-helper-failure',
+      description: 'An indirect probe ends early only if all helpers report failure.',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: 'const isRefused = probe.asked.every((helper) => probe.refused.includes(helper));',
           replace: 'const isRefused = probe.asked.length === 0 || probe.refused.length > 0;',
         },
       ],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['helpers-before-suspicion'],
     },
     {
       name: 'count-slept-time',
-      breaks: 'What a node slept counts for no silence of others.',
-      edits: [{ file: 'detector/awake', find: 'if (now <= latest) return now;', replace: 'return now;' }],
+      description: 'Time for which a node was paused does not count as its peers’ silence.',
+      edits: [
+        { file: 'detector/awake-time', find: 'if (now <= latest) return now;', replace: 'return now;' },
+      ],
       nodes: 3,
-      seedsMax: 30,
+      maxSeeds: 30,
       foundBy: ['silence-before-suspicion'],
     },
     {
       name: 'suspect-at-the-lower-threshold',
-      breaks: 'A node is suspected at the phi that is set for it (Hayashibara 4).',
+      description: 'A node is suspected only when phi reaches the suspect threshold (Hayashibara 4).',
       edits: [
         {
           file: 'detector/state',
-          find: 'suspectDeviations: deviationsAt(options.suspectPhiTenths)',
-          replace: 'suspectDeviations: deviationsAt(options.probePhiTenths)',
+          find: 'suspectDeviations: deviationsForPhi(options.suspectPhiTenths)',
+          replace: 'suspectDeviations: deviationsForPhi(options.probePhiTenths)',
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['silence-before-suspicion'],
     },
     {
       name: 'confirm-at-once',
-      breaks: 'A suspicion is confirmed when there was time to refute it (SWIM 4.2).',
+      description: 'A suspicion is confirmed only after the time allowed for refuting it (SWIM 4.2).',
       edits: [
         {
-          file: 'detector/judging',
+          file: 'detector/suspicion',
           find: 'const isOver = step.now >= confirmAt(state, member);',
           replace: 'const isOver = true;',
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['refutation-has-time'],
     },
     {
-      name: 'believe-hearsay',
-      breaks: 'Nobody is suspected on the word of others before the node has looked for itself.',
+      name: 'trust-reported-suspicion',
+      description: 'Another node’s suspicion is indicated only if the suspect is also silent locally.',
       edits: [
         {
           file: 'detector/members',
@@ -165,30 +167,34 @@ export const detector: MutantList = {
         },
       ],
       nodes: 5,
-      seedsMax: 20,
-      foundBy: ['hearsay-needs-silence'],
+      maxSeeds: 20,
+      foundBy: ['reported-suspicion-needs-silence'],
     },
     {
       name: 'spread-for-ever',
-      breaks: 'An update is piggybacked on at most its share of messages (SWIM 4.1).',
+      description: 'An update is piggybacked on a limited number of messages (SWIM 4.1).',
       edits: [{ file: 'detector/step', find: 'member.toSend -= 1;', replace: '' }],
       nodes: 5,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['bounded-dissemination'],
     },
     {
-      name: 'accuse-behind-the-back',
-      breaks: 'Who is suspected is told so with every message, until it refutes.',
+      name: 'omit-suspicion-from-messages',
+      description: 'Every message to a suspected node carries the suspicion until the node refutes it.',
       edits: [
-        { file: 'detector/step', find: 'accuses: accusation(state.members[to]),', replace: 'accuses: null,' },
+        {
+          file: 'detector/step',
+          find: 'suspectedIncarnation: suspectedIncarnation(state.members[to]),',
+          replace: 'suspectedIncarnation: null,',
+        },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['accuracy'],
     },
     {
-      name: 'watch-everybody',
-      breaks: 'No more nodes are watched than may be.',
+      name: 'watch-all-nodes',
+      description: 'The number of watched nodes stays within its limit.',
       edits: [
         {
           file: 'detector/watching',
@@ -197,12 +203,12 @@ export const detector: MutantList = {
         },
       ],
       nodes: 5,
-      seedsMax: 20,
-      foundBy: ['caps'],
+      maxSeeds: 20,
+      foundBy: ['within-limits'],
     },
     {
       name: 'keep-all-intervals',
-      breaks: 'The window keeps the newest intervals alone (Hayashibara 5.1).',
+      description: 'The sampling window keeps only the newest intervals (Hayashibara 5.1).',
       edits: [
         {
           file: 'detector/phi',
@@ -211,12 +217,12 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
-      foundBy: ['caps'],
+      maxSeeds: 20,
+      foundBy: ['within-limits'],
     },
     {
-      name: 'indicate-again-and-again',
-      breaks: 'A suspicion is indicated once.',
+      name: 'repeat-suspect-indication',
+      description: 'A suspicion is indicated once.',
       edits: [
         {
           file: 'detector/members',
@@ -225,22 +231,22 @@ export const detector: MutantList = {
         },
       ],
       nodes: 3,
-      seedsMax: 20,
+      maxSeeds: 20,
       foundBy: ['indications-alternate'],
     },
     {
-      name: 'suspect-the-confirmed-anew',
-      breaks: 'A confirmed suspicion stands until the node refutes it: another accuser says nothing new.',
+      name: 'reset-confirmed-to-suspect',
+      description: 'A confirmed failure remains until the node refutes it. Another report does not reset it.',
       edits: [
         {
           file: 'detector/members',
-          find: "return news.status === 'suspect' && known.status === 'alive';",
-          replace: "return news.status === 'suspect' && known.status !== 'suspect';",
+          find: "return update.status === 'suspect' && known.status === 'alive';",
+          replace: "return update.status === 'suspect' && known.status !== 'suspect';",
         },
       ],
       nodes: 5,
-      seedsMax: 20,
-      foundBy: ['newest-verdict-wins'],
+      maxSeeds: 20,
+      foundBy: ['status-monotonic'],
     },
   ],
 };

@@ -1,25 +1,34 @@
-import type { Edit } from './mutant.js';
+import type { SourceEdit } from './mutant.js';
 
-/** A text that is to be changed is not there, or there more than once: the source has moved on, and the edit must follow. */
-export class EditError extends Error {
-  override readonly name = 'EditError';
+/**
+ * Thrown when an edit's search text occurs in the file either not at all or more than once. The source has
+ * changed, and the edit must be updated.
+ */
+export class SourceEditError extends Error {
+  override readonly name = 'SourceEditError';
 }
 
-/** The text with one edit made. Throws `EditError` unless what is to be replaced stands there exactly once. */
-export function applyEdit(text: string, { file, find, replace }: Edit): string {
-  const found = [...text.matchAll(patternOf(find))];
+/**
+ * Returns the text with one edit applied. Throws an `SourceEditError` unless the search text occurs exactly
+ * once.
+ */
+export function applySourceEdit(text: string, { file, find, replace }: SourceEdit): string {
+  const found = [...text.matchAll(buildSearchPattern(find))];
   const [match] = found;
   if (match === undefined || found.length > 1) {
     const count = found.length === 0 ? 'not' : `${found.length} times`;
-    throw new EditError(
-      `${file}: "${find}" is ${count} there: the edit must name a text that stands there once`,
+    throw new SourceEditError(
+      `${file}: "${find}" is ${count} there. Update the edit so that its text occurs exactly once.`,
     );
   }
   return text.slice(0, match.index) + replace + text.slice(match.index + match[0].length);
 }
 
-/** The compiler breaks lines elsewhere than the source does. */
-function patternOf(find: string): RegExp {
+/**
+ * Builds a pattern that ignores differences in whitespace, because the compiler breaks lines differently from
+ * the source.
+ */
+function buildSearchPattern(find: string): RegExp {
   const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(words.join('\\s+'), 'g');
 }

@@ -1,25 +1,28 @@
 import type { Mutant } from './mutant.js';
 
 const file = 'consensus/log/lease';
-const search = { nodes: 3, seedsMax: 3000, foundBy: ['leads-alone', 'fresh-reads', 'linearizability'] };
+const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'] };
 
-/** Mutants of the lease code that Raft and Multi-Paxos share. Only the `controls` faults expose them. */
-export const leaseControls: readonly Mutant[] = [
+/**
+ * Mutants (deliberate bugs) in the lease code that Raft and Multi-Paxos share.
+ * Only simulations that pause the cluster or change its speed (the `controls` fault kind) can detect them.
+ */
+export const leaseTimingMutants: readonly Mutant[] = [
   {
     name: 'grant-ignores-leader-speed',
-    breaks: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
+    description: "A grant lasts an election timeout at the leader's speed, even on a faster clock.",
     edits: [{ file, find: 'Math.max(1, speed.factor / leaderSpeed.factor)', replace: '1' }],
     ...search,
   },
   {
     name: 'restart-forgets-leader-speed',
-    breaks: "A restarted granter waits out a lease at the leader's speed.",
+    description: 'A restarted follower waits for any lease that it granted to expire at the leader’s speed.',
     edits: [{ file, find: 'if (stored !== undefined)', replace: 'if (false)' }],
     ...search,
   },
   {
     name: 'lease-read-while-paused',
-    breaks: 'A paused leader serves no read from its lease.',
+    description: 'A paused leader serves no read from its lease.',
     edits: [{ file, find: '!isPaused && holdsLease(lease, now)', replace: 'holdsLease(lease, now)' }],
     ...search,
   },

@@ -1,4 +1,4 @@
-import { leaseControls } from './lease-controls.js';
+import { leaseTimingMutants } from './lease-controls.js';
 import type { Mutant, MutantList } from './mutant.js';
 
 const acceptor = 'consensus/multi-paxos/acceptor';
@@ -9,47 +9,49 @@ const proposer = 'consensus/multi-paxos/proposer';
 const recovery = 'consensus/multi-paxos/recovery';
 const server = 'consensus/multi-paxos/multi-paxos';
 
-/** Phase 1: what a new leader learns of every open slot. */
+/** Mutants of phase 1, in which a new leader learns the state of every open slot. */
 const preparing: readonly Mutant[] = [
   {
     name: 'leave-out-chosen-slots',
-    breaks: 'A leader that lacks something chosen learns it, and proposes nothing there.',
+    description: 'A leader that is missing chosen values fetches them and does not propose in their slots.',
     edits: [
       {
         file: proposer,
-        find: 'if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, informed);',
+        find: 'if (lastIndex(state.log) < chosenIndex) return fetchMissingChosenValues(step, mostAdvanced);',
         replace: '',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement', 'fresh-reads'],
   },
   {
     name: 'no-op-over-what-was-accepted',
-    breaks: 'A no-op fills a slot of which no promise tells anything, and no other.',
-    edits: [{ file: proposer, find: 'return bound.get(slot)?.value ?? null;', replace: 'return null;' }],
+    description: 'A no-op fills a slot only if no promise reports an accepted value for it.',
+    edits: [
+      { file: proposer, find: 'return highestProposals.get(slot)?.value ?? null;', replace: 'return null;' },
+    ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
     name: 'bound-by-the-lowest-ballot',
-    breaks: 'Of several accepted values the one of the highest ballot is proposed again.',
+    description: 'The leader re-proposes the accepted value with the highest ballot.',
     edits: [
       {
         file: proposer,
-        find: 'if (ballot > (bound.get(slot)?.ballot ?? 0))',
-        replace: 'if (ballot < (bound.get(slot)?.ballot ?? Infinity))',
+        find: 'if (ballot > (highestProposals.get(slot)?.ballot ?? 0))',
+        replace: 'if (ballot < (highestProposals.get(slot)?.ballot ?? Infinity))',
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
     name: 'lead-by-half',
-    breaks: 'Phase 2 takes the promises of a majority.',
+    description: 'Phase 2 requires promises from a majority.',
     edits: [
       {
         file: proposer,
@@ -58,70 +60,70 @@ const preparing: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['one-value-chosen', 'agreement', 'leads-alone', 'fresh-reads'],
+    maxSeeds: 2000,
+    foundBy: ['one-value-chosen', 'agreement', 'lease-exclusivity', 'fresh-reads'],
   },
   {
-    name: 'count-half-a-promise',
-    breaks: 'A promise counts once it has told all that was accepted.',
+    name: 'count-incomplete-promise',
+    description: 'A promise counts only once all its accepted values have been received.',
     edits: [{ file: proposer, find: 'filter(([, { isWhole }]) => isWhole)', replace: 'filter(() => true)' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
     name: 'promise-leaves-out-a-slot',
-    breaks: 'A promise tells of every slot in which something was accepted.',
+    description: 'A promise reports every slot that has an accepted value.',
     edits: [
       { file: acceptor, find: 'if (slot <= after) continue;', replace: 'if (slot <= after + 1) continue;' },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
   {
     name: 'promise-forgotten-at-once',
-    breaks: 'Who has promised a ballot accepts nothing below it.',
+    description: 'An acceptor that has promised a ballot accepts no lower ballot.',
     edits: [
       {
         file: acceptor,
-        find: "raisePromise(step, ballot); note(step, 'promised'",
-        replace: "note(step, 'promised'",
+        find: "raisePromisedBallot(step, ballot); addTraceNote(step, 'promised'",
+        replace: "addTraceNote(step, 'promised'",
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
-    foundBy: ['promise-needs-disk', 'promise-kept', 'one-value-chosen'],
+    maxSeeds: 2000,
+    foundBy: ['durable-before-send', 'promise-kept', 'one-value-chosen'],
   },
   {
     name: 'ballot-not-on-disk',
-    breaks: 'A ballot that has been begun is on disk before anybody hears of it.',
+    description: 'A proposer persists a new ballot before sending it.',
     edits: [
       {
         file: proposer,
-        find: 'raisePromise(step, ballot);',
+        find: 'raisePromisedBallot(step, ballot);',
         replace: 'state.promised = ballot;',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
-    foundBy: ['promise-needs-disk', 'new-ballot'],
+    maxSeeds: 2000,
+    foundBy: ['durable-before-send', 'new-ballot'],
   },
 ];
 
-/** Phase 2: what is accepted, counted and learnt. */
+/** Mutants of phase 2, in which values are accepted, counted and learnt. */
 const accepting: readonly Mutant[] = [
   {
     name: 'accept-below-the-promise',
-    breaks: 'An acceptor takes nothing of a ballot below the one that it has promised.',
+    description: 'An acceptor rejects proposals with a ballot below its promise.',
     edits: [{ file: acceptor, find: 'if (ballot < state.promised) {', replace: 'if (false) {' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-kept', 'one-value-chosen'],
   },
   {
     name: 'accepted-before-it-is-written',
-    breaks: 'A value is on disk before its acceptor says that it has accepted it.',
+    description: 'An acceptor persists a value before it acknowledges it.',
     edits: [
       {
         file: acceptor,
@@ -130,12 +132,12 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 2000,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'keep-the-first-value',
-    breaks: 'What a higher ballot proposes takes the place of what was accepted before.',
+    description: 'A proposal with a higher ballot replaces the previously accepted value.',
     edits: [
       {
         file: acceptor,
@@ -144,12 +146,12 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
-    foundBy: ['promise-needs-disk', 'agreement', 'chosen-needs-majority'],
+    maxSeeds: 2000,
+    foundBy: ['durable-before-send', 'agreement', 'chosen-needs-majority'],
   },
   {
     name: 'accept-beyond-the-window',
-    breaks: 'A slot takes the place of another on disk only once the log holds that one.',
+    description: 'A slot’s place on disk is reused only after its value is in the log.',
     edits: [
       {
         file: acceptor,
@@ -158,13 +160,14 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
-    // Of what was overwritten nobody may have a copy after a restart: then nothing behind it is applied.
-    foundBy: ['promise-needs-disk', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
+    maxSeeds: 2000,
+    // After a restart, no node may have a copy of the overwritten value, and later slots are then never
+    // applied.
+    foundBy: ['durable-before-send', 'one-value-chosen', 'agreement', 'fresh-reads', 'progress'],
   },
   {
     name: 'chosen-by-half',
-    breaks: 'A value is chosen once a majority has accepted it.',
+    description: 'A value is chosen once a majority has accepted it.',
     edits: [
       {
         file: leader,
@@ -173,34 +176,36 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['chosen-needs-majority'],
   },
   {
     name: 'count-an-acceptor-twice',
-    breaks: 'Each acceptor counts once, however often it says the same.',
+    description: 'Each acceptor counts once, however often it repeats its acknowledgement.',
     edits: [{ file: leader, find: 'open.votes.includes(from)', replace: 'false' }],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['chosen-needs-majority'],
   },
   {
-    name: 'count-what-an-earlier-ballot-heard',
-    breaks: 'What was accepted at another ballot of the same leader says nothing about this one.',
+    name: 'count-accepts-from-earlier-ballot',
+    description:
+      'An acknowledgement for another ballot of the same leader does not count for the current ballot.',
     edits: [
       {
         file: leader,
-        find: 'if (ballot !== role.ballot) return; hear(step, role, from, 0);',
-        replace: 'hear(step, role, from, 0);',
+        find: 'if (ballot !== role.ballot) return; recordResponse(step, role, from, 0);',
+        replace: 'recordResponse(step, role, from, 0);',
       },
     ],
     nodes: 5,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['chosen-needs-majority', 'agreement'],
   },
   {
     name: 'learn-from-another-ballot',
-    breaks: 'What a follower holds is chosen if it has it from the ballot whose leader says so.',
+    description:
+      'A follower learns its accepted value as chosen only if the value is from the announcing leader’s ballot.',
     edits: [
       {
         file: learner,
@@ -209,12 +214,12 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['chosen-needs-majority', 'agreement'],
   },
   {
     name: 'learn-over-a-gap',
-    breaks: 'Slots are applied in their order, and none is left out.',
+    description: 'Slots are applied in order, without gaps.',
     edits: [
       {
         file: learner,
@@ -223,30 +228,30 @@ const accepting: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['agreement', 'chosen-needs-majority'],
   },
 ];
 
-/** What survives a crash. */
+/** Mutants of crash recovery. */
 const restarts: readonly Mutant[] = [
   {
     name: 'restart-without-the-promise',
-    breaks: 'A promise outlasts a crash.',
+    description: 'A promise survives a crash.',
     edits: [
       {
         file: recovery,
-        find: 'state.promised = v.parse(CounterSchema, disk.values[promisedKey] ?? 0);',
+        find: 'state.promised = v.parse(CounterSchema, disk.values[promisedBallotStorageKey] ?? 0);',
         replace: 'state.promised = 0;',
       },
     ],
     nodes: 3,
-    seedsMax: 500,
-    foundBy: ['promise-kept', 'new-ballot', 'promise-needs-disk'],
+    maxSeeds: 500,
+    foundBy: ['promise-kept', 'new-ballot', 'durable-before-send'],
   },
   {
     name: 'restart-without-what-was-accepted',
-    breaks: 'What was accepted outlasts a crash.',
+    description: 'An accepted value survives a crash.',
     edits: [
       {
         file: recovery,
@@ -255,67 +260,70 @@ const restarts: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['one-value-chosen', 'agreement'],
   },
 ];
 
-/** Reads and leases. */
+/** Mutants of reads and leases. */
 const reads: readonly Mutant[] = [
   {
-    name: 'read-from-limbo',
-    breaks:
-      'No read is answered while a slot is open in which phase 1 has found something: it may be chosen.',
-    edits: [{ file: leader, find: 'return lastIndex(state.log) >= limboIndex;', replace: 'return true;' }],
+    name: 'read-before-recovered-slots-are-chosen',
+    description:
+      'No read is answered while a slot with a value found in phase 1 is still open, because that value may be chosen.',
+    edits: [
+      { file: leader, find: 'return lastIndex(state.log) >= lastRecoveredSlot;', replace: 'return true;' },
+    ],
     nodes: 3,
-    seedsMax: 3000,
+    maxSeeds: 3000,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
     name: 'read-without-a-round',
-    breaks: 'Without a lease a read waits until a majority has answered a round that began after it came.',
+    description:
+      'Without a lease, a read waits until a majority has answered a heartbeat round that started after the read arrived.',
     edits: [{ file: leader, find: '|| confirmed < role.readRound) return;', replace: ') return;' }],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
     name: 'restarted-granter-forgets',
-    breaks: 'Who has restarted waits a whole lease before it helps anybody to lead.',
-    edits: [{ file: server, find: 'waitOutLease(state, event.now, null);', replace: '' }],
+    description: 'A restarted node waits for a full lease period before it supports any leader.',
+    edits: [{ file: server, find: 'blockElectionsForLeaseDuration(state, event.now, null);', replace: '' }],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'grant-two-leases',
-    breaks: 'Who has granted a lease helps nobody else to lead until it has run out.',
-    edits: [{ file: lease, find: 'isGuardedFrom(candidate, guard, now)', replace: 'false' }],
+    description: 'A node that has granted a lease supports no other leader until the lease expires.',
+    edits: [{ file: lease, find: 'isCandidateBlockedByLease(candidate, grant, now)', replace: 'false' }],
     nodes: 3,
-    seedsMax: 2000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 2000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lost-link-ends-the-lease',
-    breaks: 'A lease does not end with the link to its holder.',
+    description: 'A lease does not end when the link to its holder closes.',
     edits: [
-      { file: lease, find: 'if (!state.options.leaseReads && state.guard', replace: 'if (state.guard' },
+      { file: lease, find: 'if (!state.options.leaseReads && state.grant', replace: 'if (state.grant' },
     ],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-without-a-majority',
-    breaks: 'A lease begins once a majority has answered its heartbeat.',
+    description: 'A lease starts only once a majority has answered the leader’s heartbeat.',
     edits: [{ file: leader, find: '[majority(voters.length) - 1] ?? 0;', replace: '[0] ?? 0;' }],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 2000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-longer-than-granted',
-    breaks: 'A lease is shorter than what was promised, by as much as clocks may drift.',
+    description: 'A lease is shorter than the granted period by the maximum clock drift.',
     edits: [
       {
         file: 'consensus/log/lease',
@@ -324,35 +332,35 @@ const reads: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'grant-not-renewed',
-    breaks: 'Every reply to the leader extends a running grant.',
+    description: 'Every reply to the leader extends a running grant.',
     edits: [
       {
         file: 'consensus/multi-paxos/acceptor',
         find: 'grantLease(state, step.now, from);',
-        replace: 'if (step.now >= state.guard.until) grantLease(state, step.now, from);',
+        replace: 'if (step.now >= state.grant.until) grantLease(state, step.now, from);',
       },
     ],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
-  ...leaseControls,
+  ...leaseTimingMutants,
   {
-    name: 'lease-kept-asleep',
-    breaks: 'A holder whose clock stood still has no lease any more.',
+    name: 'keep-lease-after-clock-stop',
+    description: 'A leader whose clock has stopped gives up its lease.',
     edits: [{ file: server, find: 'endLease(role.lease);', replace: ';' }],
     nodes: 3,
-    seedsMax: 3000,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 3000,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
 ];
 
-export const multiPaxos: MutantList = {
+export const multiPaxosMutants: MutantList = {
   protocol: 'multi-paxos',
   mutants: [...preparing, ...accepting, ...restarts, ...reads],
 };

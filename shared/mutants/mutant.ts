@@ -1,48 +1,54 @@
-import type { Strategy } from '../src/faults/index.js';
+import type { ByzantineStrategy } from '../src/faults/index.js';
 
-/** One exact change of one module's text, as its source reads; any white space there stands for any other. */
-export type Edit = {
-  /** Below `shared/src`, without its ending: `consensus/raft/election`. */
+/** A find-and-replace edit of one module. Any whitespace in the search text matches any other whitespace. */
+export type SourceEdit = {
+  /** The module's path under `shared/src`, without an extension, such as `consensus/raft/election`. */
   readonly file: string;
-  /** Must be found exactly once. */
+  /** The text to replace. It must occur exactly once. */
   readonly find: string;
-  /** JavaScript: it takes its place in the compiled module. */
+  /** The replacement. It must be JavaScript, because the edit is applied to the compiled module. */
   readonly replace: string;
 };
 
-/** A protocol, or the host below it, with one rule broken on purpose: the simulator must find it. */
+/** A deliberate bug in a protocol or in the runtime, which the simulator must detect. */
 export type Mutant = {
   readonly name: string;
-  /** The rule that it breaks, in a sentence, and where that is written. */
-  readonly breaks: string;
-  readonly edits: readonly Edit[];
+  /** One sentence that states which protocol rule this mutant breaks, and where the rule is specified. */
+  readonly description: string;
+  readonly edits: readonly SourceEdit[];
   readonly nodes: number;
-  /** Where one kind of lie alone can tell the mutant from the rule: in every seed one node lies so, and nobody else. */
-  readonly lie?: Strategy;
-  /** Within so many seeds, from 1 on, it must be found. */
-  readonly seedsMax: number;
-  /** The rules whose fall is the right one: those that say what is broken here, the most telling first. */
+  /**
+   * The Byzantine strategy needed to expose this bug, if any. When it is set, exactly one node uses the
+   * strategy in every simulation.
+   */
+  readonly byzantineStrategy?: ByzantineStrategy;
+  /** The simulator must detect the mutant within this many seeds, starting from seed 1. */
+  readonly maxSeeds: number;
+  /** The invariants whose violation counts as detecting this mutant, most specific first. */
   readonly foundBy: readonly string[];
 };
 
-/** What is broken of one protocol, or of what protocols stand on: by the name under which it is simulated. */
+/** The mutants of one protocol or component, with the name under which the simulator runs it. */
 export type MutantList = { readonly protocol: string; readonly mutants: readonly Mutant[] };
 
-/** Rules that are the simulator's own and not a protocol's checker's. */
-export const simulatorRules: readonly string[] = [
-  'own-code',
-  'durable-stays',
+/**
+ * The names of the invariants that the simulator checks for every protocol. Each protocol's own checker adds
+ * more.
+ */
+export const simulatorInvariantNames: readonly string[] = [
+  'node-assertion',
+  'durability',
   'administrators',
   'equal-stores',
   'progress',
-  'rest',
+  'quiescence',
   'no-quorum',
   'linearizability',
-  'client-order',
+  'sequential-consistency',
   'fresh-reads',
-  'leads-alone',
-  'event-first',
-  'event-once',
-  'owned-stays',
-  'session-lives',
+  'lease-exclusivity',
+  'watch-before-read',
+  'watch-once',
+  'ephemeral-retention',
+  'session-liveness',
 ];

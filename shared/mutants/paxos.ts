@@ -5,11 +5,11 @@ const acceptor = `${folder}/acceptor`;
 const proposer = `${folder}/proposer`;
 const learner = `${folder}/learner`;
 
-/** What an acceptor promises, accepts and tells. */
+/** Mutants of the acceptor. */
 const acceptors: readonly Mutant[] = [
   {
     name: 'accept-below-promise',
-    breaks: 'Who has promised a ballot accepts nothing below it (P1a).',
+    description: 'An acceptor that has promised a ballot accepts no lower ballot (P1a).',
     edits: [
       {
         file: acceptor,
@@ -18,47 +18,47 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['promise-kept'],
   },
   {
     name: 'promise-goes-back',
-    breaks: 'A lower ballot is promised nothing once a higher one has been (phase 1b).',
+    description: 'An acceptor does not promise a lower ballot after a higher one (phase 1b).',
     edits: [
       {
         file: acceptor,
-        find: 'if (ballot < acceptor.promised) return refuse(step, from, ballot); // The same promise is given again where it was lost; the disk has it already. if (ballot > acceptor.promised) {',
+        find: 'if (ballot < acceptor.promised) return refuse(step, from, ballot); // A repeated Prepare gets the same promise again, without another disk write. if (ballot > acceptor.promised) {',
         replace: 'if (ballot !== acceptor.promised) {',
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['promise-kept'],
   },
   {
     name: 'accepting-promises-nothing',
-    breaks: 'Who has accepted a ballot has promised it, too: what it accepts never goes back.',
+    description: 'Accepting a ballot also promises it, so the accepted ballot never decreases.',
     edits: [
       { file: acceptor, find: 'acceptor.promised = ballot; acceptor.accepted', replace: 'acceptor.accepted' },
     ],
     nodes: 5,
-    seedsMax: 4000,
+    maxSeeds: 4000,
     foundBy: ['promise-kept', 'highest-reported'],
   },
   {
-    name: 'promise-tells-nothing',
-    breaks: 'A promise tells what was accepted (phase 1b).',
+    name: 'promise-omits-accepted',
+    description: 'A promise reports the accepted proposal (phase 1b).',
     edits: [
       { file: acceptor, find: 'ballot, accepted: acceptor.accepted }', replace: 'ballot, accepted: null }' },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['highest-reported'],
   },
   {
-    name: 'promise-tells-the-first',
-    breaks:
-      'A promise tells the highest proposal that was accepted, not the one that an earlier promise told.',
+    name: 'promise-reports-first-accepted',
+    description:
+      'A promise reports the highest accepted proposal, not the one that an earlier promise reported.',
     edits: [
       {
         file: acceptor,
@@ -67,12 +67,12 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['highest-reported'],
   },
   {
     name: 'promise-before-durable',
-    breaks: 'A promise is on disk before the proposer hears of it.',
+    description: 'An acceptor persists a promise before sending it.',
     edits: [
       {
         file: acceptor,
@@ -81,12 +81,12 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['promise-kept', 'highest-reported'],
   },
   {
     name: 'accept-before-durable',
-    breaks: 'What is accepted is on disk before any learner hears of it.',
+    description: 'An acceptor persists an accepted proposal before notifying any learner.',
     edits: [
       {
         file: acceptor,
@@ -95,44 +95,44 @@ const acceptors: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['highest-reported'],
   },
   {
     name: 'forget-promise-on-restart',
-    breaks: 'A restarted acceptor keeps its promises.',
+    description: 'A restarted acceptor keeps its promises.',
     edits: [
       {
         file: `${folder}/recovery`,
-        find: 'acceptor.promised = held.acceptor.promised;',
-        replace: 'acceptor.promised = held.acceptor.accepted?.ballot ?? 0;',
+        find: 'acceptor.promised = stored.acceptor.promised;',
+        replace: 'acceptor.promised = stored.acceptor.accepted?.ballot ?? 0;',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['promise-kept'],
   },
   {
     name: 'forget-accepted-on-restart',
-    breaks: 'A restarted acceptor knows what it has accepted.',
+    description: 'A restarted acceptor remembers its accepted proposal.',
     edits: [
       {
         file: `${folder}/recovery`,
-        find: 'acceptor.accepted = held.acceptor.accepted;',
+        find: 'acceptor.accepted = stored.acceptor.accepted;',
         replace: 'acceptor.accepted = null;',
       },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['highest-reported'],
   },
 ];
 
-/** How a ballot comes to its value, and to its number. */
+/** Mutants of the proposer, which chooses a ballot's number and value. */
 const proposers: readonly Mutant[] = [
   {
     name: 'propose-own-value',
-    breaks: 'Where something was accepted, its value is proposed again (P2c).',
+    description: 'If any promise reports an accepted value, the proposer proposes that value (P2c).',
     edits: [
       {
         file: proposer,
@@ -141,12 +141,12 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['safe-proposal'],
   },
   {
     name: 'adopt-the-lowest',
-    breaks: 'Of several accepted proposals the highest binds (P2c).',
+    description: 'The proposer adopts the accepted proposal with the highest ballot (P2c).',
     edits: [
       {
         file: proposer,
@@ -155,12 +155,12 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['safe-proposal'],
   },
   {
     name: 'propose-at-half',
-    breaks: 'A value is proposed once a majority has promised, and no sooner.',
+    description: 'A value is proposed only after a majority has promised.',
     edits: [
       {
         file: proposer,
@@ -169,12 +169,12 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['safe-proposal'],
   },
   {
     name: 'count-stale-promises',
-    breaks: 'A promise counts for the ballot that it was given to alone.',
+    description: 'A promise counts only for the ballot for which it was made.',
     edits: [
       {
         file: proposer,
@@ -183,12 +183,12 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['safe-proposal'],
   },
   {
     name: 'count-promises-twice',
-    breaks: 'An acceptor that promises twice counts once.',
+    description: 'An acceptor that promises twice counts once.',
     edits: [
       {
         file: proposer,
@@ -197,58 +197,58 @@ const proposers: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['safe-proposal'],
   },
   {
     name: 'reuse-ballot-after-restart',
-    breaks: "A ballot's number is never used again, not even after a crash.",
+    description: 'A ballot number is never reused, even after a crash.',
     edits: [
       {
         file: `${folder}/recovery`,
-        find: 'proposer.begun = held.proposer;',
-        replace: 'proposer.begun = 0;',
+        find: 'proposer.lastBallot = stored.proposer;',
+        replace: 'proposer.lastBallot = 0;',
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['new-ballot'],
   },
   {
     name: 'ballot-before-durable',
-    breaks: "A ballot's number is on disk before anybody hears of it.",
+    description: 'A proposer persists a ballot number before sending it.',
     edits: [
       {
         file: proposer,
-        find: 'send(step, acceptor, message, step.state.proposerWrite)',
-        replace: 'send(step, acceptor, message)',
+        find: 'sendMessage(step, acceptor, message, step.state.proposerWrite)',
+        replace: 'sendMessage(step, acceptor, message)',
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['new-ballot'],
   },
   {
     name: 'ask-once',
-    breaks: 'Who has not answered a ballot is asked again.',
+    description: 'A proposer retransmits to the acceptors that have not answered.',
     edits: [
       {
         file: proposer,
-        find: "else if (phase !== 'idle') askAcceptors(step);",
+        find: "else if (phase !== 'idle') sendToAcceptors(step);",
         replace: '',
       },
     ],
     nodes: 5,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['progress', 'all-learn'],
   },
 ];
 
-/** Who may say what was chosen, and who must hear it. */
+/** Mutants of how the chosen value is learnt and announced. */
 const learners: readonly Mutant[] = [
   {
     name: 'learn-at-half',
-    breaks: 'A value is chosen once a majority has accepted it, and no sooner.',
+    description: 'A value is chosen only after a majority has accepted it.',
     edits: [
       {
         file: learner,
@@ -257,92 +257,100 @@ const learners: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['learned-is-chosen'],
   },
   {
     name: 'learn-across-ballots',
-    breaks: 'What a majority has accepted is chosen under one ballot, not under several.',
+    description: 'A value is chosen only if a majority has accepted it in the same ballot.',
     edits: [
       {
         file: learner,
-        find: 'other.ballot === ballot && valueName',
-        replace: 'valueName',
+        find: 'other.ballot === ballot && computeValueId',
+        replace: 'valueId',
       },
     ],
     nodes: 5,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['learned-is-chosen'],
   },
   {
-    name: 'tell-accepted-as-chosen',
-    breaks: 'Who is asked for the decision tells of none before it knows of one.',
+    name: 'report-accepted-as-chosen',
+    description: 'A node reports a value as chosen only once it has learnt that it is chosen.',
     edits: [
       {
         file: learner,
-        find: 'if (step.state.learner.chosen === null) tellAccepted(step, from);',
+        find: 'if (step.state.learner.chosen === null) sendAccepted(step, from);',
         replace:
-          "if (step.state.acceptor.accepted !== null) send(step, from, { type: 'chosen', ...step.state.acceptor.accepted });",
+          "if (step.state.acceptor.accepted !== null) sendMessage(step, from, { type: 'chosen', ...step.state.acceptor.accepted });",
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['learned-is-chosen'],
   },
   {
     name: 'never-catch-up',
-    breaks: 'Who has missed the decision asks for it.',
+    description: 'A node that has missed the chosen value asks for it.',
     edits: [
-      { file: learner, find: "send(step, pick(random, known), { type: 'ask' })", replace: 'void known' },
+      {
+        file: learner,
+        find: "sendMessage(step, pickRandom(random, known), { type: 'ask' })",
+        replace: 'void known',
+      },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['all-learn', 'progress'],
   },
   {
     name: 'leave-it-unfinished',
-    breaks: 'What was accepted is finished by another proposer where its own has crashed.',
+    description: 'Another proposer completes an accepted proposal whose proposer has crashed.',
     edits: [
       {
         file: learner,
-        find: 'if (isUnfinished && learner.wasUnfinished && mayFinish) prepare(step);',
+        find: 'if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);',
         replace: '',
       },
     ],
     nodes: 5,
-    seedsMax: 4000,
+    maxSeeds: 4000,
     foundBy: ['all-learn'],
   },
   {
-    name: 'answer-with-the-wish',
-    breaks: 'A user is told what was chosen, which may be what another has proposed.',
+    name: 'reply-with-own-value',
+    description: 'The user receives the chosen value, which may be another node’s proposal.',
     edits: [
       {
         file: learner,
-        find: 'state.proposer.value = null; endBallot(step); answerAll(step, value);',
+        find: 'state.proposer.value = null; endBallot(step); replyToPendingRequests(step, value);',
         replace:
-          'answerAll(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
+          'replyToPendingRequests(step, state.proposer.value ?? value); state.proposer.value = null; endBallot(step);',
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['one-value-chosen', 'learned-is-chosen'],
   },
   {
-    name: 'hand-over-once',
-    breaks: 'What another shall propose is handed over again: that one may have crashed.',
+    name: 'forward-only-once',
+    description:
+      'A value forwarded to another proposer is sent again, because that proposer may have crashed.',
     edits: [
       {
         file: `${folder}/requests`,
-        find: "effects.push({ type: 'setTimer', timer: forwardTimer, afterMs: options.retryMs });",
+        find: "effects.push({ type: 'setTimer', timer: valueForwardingTimerName, afterMs: options.retryMs });",
         replace: '',
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
+    maxSeeds: 5000,
     foundBy: ['progress', 'all-learn'],
   },
 ];
 
-/** Single-decree Paxos, a rule broken in each; the rules are those of "Paxos Made Simple". */
-export const paxos: MutantList = { protocol: 'paxos', mutants: [...acceptors, ...proposers, ...learners] };
+/** The mutants of single-decree Paxos, each of which breaks one rule from "Paxos Made Simple". */
+export const paxosMutants: MutantList = {
+  protocol: 'paxos',
+  mutants: [...acceptors, ...proposers, ...learners],
+};

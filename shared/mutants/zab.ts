@@ -13,27 +13,30 @@ const reads = 'consensus/zab/reads';
 const replication = 'consensus/zab/replication';
 const requests = 'consensus/zab/requests';
 
-/** By the paper's phases: discovery, synchronization, broadcast; then what an implementation adds. */
+/**
+ * ZAB's mutants, in the order of the paper's phases (discovery, synchronization, broadcast), followed by
+ * implementation-specific ones.
+ */
 const mutants: readonly Mutant[] = [
   {
     name: 'promise-an-epoch-twice',
-    breaks: 'A server promises an epoch to one leader (phase 1: e > f.p).',
+    description: 'A server promises an epoch to at most one leader (phase 1: e > f.p).',
     edits: [{ file: follower, find: 'if (epoch > acceptedEpoch)', replace: 'if (epoch >= acceptedEpoch)' }],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['one-promise-an-epoch'],
+    maxSeeds: 2000,
+    foundBy: ['one-promise-per-epoch'],
   },
   {
     name: 'follow-into-an-earlier-epoch',
-    breaks: 'Who has promised a later epoch follows nobody in an earlier one (phase 1).',
+    description: 'A server that has promised an epoch follows no leader of an earlier epoch (phase 1).',
     edits: [{ file: follower, find: 'if (epoch < acceptedEpoch) {', replace: 'if (false) {' }],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['epoch-never-back'],
+    maxSeeds: 2000,
+    foundBy: ['epochs-monotonic'],
   },
   {
     name: 'count-a-promise-to-another',
-    breaks: 'A promise that another leader has counts for nobody else (phase 1).',
+    description: 'A promise made to one leader does not count for another (phase 1).',
     edits: [
       {
         file: follower,
@@ -42,12 +45,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 5000,
-    foundBy: ['one-promise-an-epoch'],
+    maxSeeds: 5000,
+    foundBy: ['one-promise-per-epoch'],
   },
   {
     name: 'lead-by-half',
-    breaks: 'An epoch takes the promises of a quorum (phase 1).',
+    description: 'An epoch requires promises from a quorum (phase 1).',
     edits: [
       {
         file: leader,
@@ -56,12 +59,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['epoch-needs-quorum'],
   },
   {
     name: 'newest-by-transaction-alone',
-    breaks: 'Of two histories that of the later epoch is the newer, whatever they end with (phase 1).',
+    description: 'The history with the later epoch is the newer one, whatever its last zxid (phase 1).',
     edits: [
       {
         file: history,
@@ -70,12 +73,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 9000,
-    foundBy: ['primary-integrity', 'own-code'],
+    maxSeeds: 9000,
+    foundBy: ['primary-integrity', 'node-assertion'],
   },
   {
     name: 'newest-by-epoch-alone',
-    breaks: 'Of two histories of one epoch the longer one is the newer (phase 1).',
+    description: 'Of two histories with the same epoch, the longer one is the newer (phase 1).',
     edits: [
       {
         file: history,
@@ -84,45 +87,51 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['primary-integrity', 'own-code'],
+    maxSeeds: 2000,
+    foundBy: ['primary-integrity', 'node-assertion'],
   },
   {
     name: 'take-an-epoch-too-soon',
-    breaks: 'Whoever takes an epoch has all that it begins with (phase 2).',
+    description: 'A follower adopts an epoch only once it has the epoch’s whole initial history (phase 2).',
     edits: [{ file: follower, find: 'lastIndex(history) >= index &&', replace: '' }],
     nodes: 5,
-    seedsMax: 3000,
-    foundBy: ['epoch-needs-quorum', 'primary-integrity', 'own-code'],
+    maxSeeds: 3000,
+    foundBy: ['epoch-needs-quorum', 'primary-integrity', 'node-assertion'],
   },
   {
     name: 'establish-too-soon',
-    breaks: 'A leader proposes once a quorum has taken its epoch (phase 2).',
+    description: 'A leader proposes only after a quorum has adopted its epoch (phase 2).',
     edits: [{ file: broadcast, find: 'if (index < role.initialIndex) return;', replace: '' }],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['epoch-needs-quorum'],
   },
   {
-    name: 'count-who-has-not-taken-the-epoch',
-    breaks:
-      'What a follower holds counts once it has taken the epoch, or the next leader may be chosen without it (phase 3).',
+    name: 'count-follower-before-epoch-adopted',
+    description:
+      'A follower’s copies count only after it has adopted the epoch. Otherwise the next leader could be elected without them (phase 3).',
     edits: [{ file: broadcast, find: 'follower?.follows === true', replace: 'follower !== undefined' }],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['epoch-needs-quorum', 'commit-needs-quorum'],
   },
   {
     name: 'keep-what-the-leader-lacks',
-    breaks: 'A follower drops what its leader does not have (phase 2, TRUNC).',
-    edits: [{ file: follower, find: 'cutFrom(step, history, index + 1);', replace: '' }],
+    description: 'A follower discards the transactions that its leader does not have (phase 2, TRUNC).',
+    edits: [{ file: follower, find: 'truncateAndPersist(step, history, index + 1);', replace: '' }],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['prefix-consistency', 'agreement', 'epoch-needs-quorum', 'commit-needs-quorum', 'own-code'],
+    maxSeeds: 2000,
+    foundBy: [
+      'prefix-consistency',
+      'agreement',
+      'epoch-needs-quorum',
+      'commit-needs-quorum',
+      'node-assertion',
+    ],
   },
   {
     name: 'truncate-one-too-few',
-    breaks: 'What a follower keeps is what the leader has too (phase 2, TRUNC).',
+    description: 'A follower keeps only transactions that the leader also has (phase 2, TRUNC).',
     edits: [
       {
         file: history,
@@ -131,13 +140,13 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
-    foundBy: ['own-code'],
+    maxSeeds: 200,
+    foundBy: ['node-assertion'],
   },
   {
-    name: 'truncate-by-an-old-word',
-    breaks:
-      'What a leader said of a history holds as long as it ends the same: a late message must not cut what has come since.',
+    name: 'truncate-on-stale-message',
+    description:
+      'A truncation applies only if the history is unchanged, so that a late message cannot remove newer transactions.',
     edits: [
       {
         file: follower,
@@ -146,26 +155,26 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 2000,
-    foundBy: ['agreement', 'commit-needs-quorum', 'promise-needs-disk', 'own-code'],
+    maxSeeds: 2000,
+    foundBy: ['agreement', 'commit-needs-quorum', 'durable-before-send', 'node-assertion'],
   },
   {
     name: 'commit-one-copy-short',
-    breaks: 'A transaction is committed once a quorum has it on disk (phase 3).',
+    description: 'A transaction is committed once a quorum has it on disk (phase 3).',
     edits: [
       {
         file: broadcast,
-        find: 'reachedBy(state.voters.map(held), majority(state.voters.length))',
-        replace: 'reachedBy(state.voters.map(held), majority(state.voters.length) - 1)',
+        find: 'kthLargest(state.voters.map(ackedBy), majority(state.voters.length))',
+        replace: 'kthLargest(state.voters.map(ackedBy), majority(state.voters.length) - 1)',
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['epoch-needs-quorum', 'commit-needs-quorum'],
   },
   {
     name: 'count-own-unwritten-transactions',
-    breaks: 'The leader’s own copy counts once it is on its own disk.',
+    description: 'The leader’s own copy counts once it is on its own disk.',
     edits: [
       {
         file: broadcast,
@@ -174,28 +183,28 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['commit-needs-quorum', 'own-code'],
+    maxSeeds: 200,
+    foundBy: ['commit-needs-quorum', 'node-assertion'],
   },
   {
     name: 'acknowledge-before-durable',
-    breaks: 'A follower acknowledges a transaction once it is on disk (phase 3).',
+    description: 'A follower acknowledges a transaction once it is on disk (phase 3).',
     edits: [{ file: durability, find: 'Math.max(write, hardStateWrite)', replace: 'hardStateWrite' }],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 200,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'promise-before-durable',
-    breaks: 'An epoch is on disk, promised or taken, before anybody hears of it.',
+    description: 'A server persists a promised or adopted epoch before announcing it.',
     edits: [{ file: durability, find: 'Math.max(write, hardStateWrite)', replace: 'write' }],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 200,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'forget-the-promise-on-restart',
-    breaks: 'A restarted server has promised what it had promised (f.p is on stable storage).',
+    description: 'A restarted server remembers its promised epoch (f.p is on stable storage).',
     edits: [
       {
         file: 'consensus/zab/recovery',
@@ -205,12 +214,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['epoch-never-back'],
+    maxSeeds: 200,
+    foundBy: ['epochs-monotonic'],
   },
   {
     name: 'forget-the-epoch-on-restart',
-    breaks: 'A restarted server knows which epoch it has taken (f.a is on stable storage).',
+    description: 'A restarted server remembers its adopted epoch (f.a is on stable storage).',
     edits: [
       {
         file: 'consensus/zab/recovery',
@@ -220,20 +229,20 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['epoch-never-back'],
+    maxSeeds: 200,
+    foundBy: ['epochs-monotonic'],
   },
   {
     name: 'accept-out-of-order',
-    breaks: 'A follower accepts transactions in the order of their zxids (phase 3).',
+    description: 'A follower accepts transactions in the order of their zxids (phase 3).',
     edits: [{ file: follower, find: '|| index > next) return;', replace: ') return;' }],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['primary-order', 'integrity', 'own-code'],
+    maxSeeds: 200,
+    foundBy: ['primary-order', 'integrity', 'node-assertion'],
   },
   {
     name: 'count-on-across-epochs',
-    breaks: 'Each epoch’s transactions are counted from 1 on.',
+    description: 'Each epoch numbers its transactions from 1.',
     edits: [
       {
         file: requests,
@@ -242,12 +251,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['primary-order'],
   },
   {
     name: 'never-send-again',
-    breaks: 'What was lost on its way is sent again.',
+    description: 'Lost messages are retransmitted.',
     edits: [
       {
         file: replication,
@@ -256,64 +265,64 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 500,
+    maxSeeds: 500,
     foundBy: ['progress'],
   },
   {
     name: 'vote-for-the-highest-id',
-    breaks: 'A server votes for nobody who knows less, since that one can’t lead (phase 0).',
+    description:
+      'A server does not vote for a candidate with an older history, because that candidate cannot lead (phase 0).',
     edits: [
       { file: election, find: 'compareHistories(history, own) <= 0', replace: 'true' },
       { file: election, find: 'compareHistories(vote, own) >= 0 &&', replace: '' },
       { file: election, find: 'compareHistories(a, b) ||', replace: '' },
     ],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['progress'],
   },
   {
-    name: 'follow-the-silent',
-    breaks: 'A follower that hears nothing from its leader looks for another.',
-    edits: [{ file: follower, find: 'now - heardAt > ticks * tickMs', replace: 'false' }],
+    name: 'keep-following-silent-leader',
+    description: 'A follower that receives nothing from its leader starts a new election.',
+    edits: [{ file: follower, find: 'now - lastMessageAt > ticks * tickMs', replace: 'false' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['progress'],
   },
   {
     name: 'read-without-a-round',
-    breaks: 'A read waits until a quorum has shown that it still follows.',
+    description: 'A read waits until a quorum has confirmed that it still follows the leader.',
     edits: [{ file: reads, find: 'follows && round >= role.readRound', replace: 'follows' }],
     nodes: 3,
-    seedsMax: 2000,
+    maxSeeds: 2000,
     foundBy: ['linearizability', 'fresh-reads'],
   },
   {
     name: 'keep-history-before-a-snapshot',
-    breaks: 'A follower that installs a snapshot goes on from there (SNAP).',
+    description: 'A follower that installs a snapshot continues its history from the snapshot (SNAP).',
     edits: [
       {
         file: follower,
-        find: 'resetTo(history, index, { zxid: meta.zxid });',
+        find: 'resetLog(history, index, { zxid: meta.zxid });',
         replace: '',
       },
     ],
     nodes: 3,
-    seedsMax: 500,
-    foundBy: ['index-order', 'primary-order', 'own-code'],
+    maxSeeds: 500,
+    foundBy: ['index-order', 'primary-order', 'node-assertion'],
   },
   {
-    name: 'stand-unheard',
-    breaks:
-      'A server stands for election once a majority hears it, too: a link may carry one way alone (phase 0).',
-    edits: [{ file: election, find: '.filter(([, { hears }]) => hears)', replace: '' }],
+    name: 'campaign-over-one-way-links',
+    description:
+      'A server becomes a candidate only if a majority also receives its messages, because links can fail in one direction (phase 0).',
+    edits: [{ file: election, find: '.filter(([, { acked }]) => acked)', replace: '' }],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['progress'],
   },
   {
     name: 'count-an-observer',
-    breaks:
-      'An observer counts for nothing: reads wait until a quorum of voters has shown that it still follows.',
+    description: 'An observer does not count towards the quorum of voters that confirms a read.',
     edits: [
       {
         file: observers,
@@ -322,20 +331,20 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 1000,
-    foundBy: ['client-order', 'progress', 'own-code'],
+    maxSeeds: 1000,
+    foundBy: ['sequential-consistency', 'progress', 'node-assertion'],
   },
   {
     name: 'answer-from-an-older-state',
-    breaks: 'No server answers a local read from an older state than its client has seen.',
+    description: 'A server never answers a local read from an older state than the client has seen.',
     edits: [{ file: reads, find: 'if (appliedIndex < seen)', replace: 'if (false)' }],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['client-order'],
+    maxSeeds: 200,
+    foundBy: ['sequential-consistency'],
   },
   {
     name: 'forget-own-writes',
-    breaks: 'What a client has written counts for what it has seen.',
+    description: 'A client’s own writes count as state that it has seen.',
     edits: [
       {
         file: client,
@@ -344,25 +353,27 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['client-order'],
+    maxSeeds: 200,
+    foundBy: ['sequential-consistency'],
   },
   {
     name: 'begin-with-a-local-read',
-    breaks: 'The first read of a client’s life is linearizable: it has seen things in earlier ones.',
+    description:
+      'A client’s first read after a restart is linearizable, because it may have seen newer state before.',
     edits: [{ file: localReads, find: 'seen > 0 &&', replace: '' }],
     nodes: 3,
-    seedsMax: 600,
-    foundBy: ['client-order'],
+    maxSeeds: 600,
+    foundBy: ['sequential-consistency'],
   },
   {
     name: 'sync-with-the-nearest',
-    breaks: 'A `sync` asks the leader: after it a local read shows all that was committed.',
-    edits: [{ file: localReads, find: "readOperation(operation)?.op !== 'sync'", replace: 'true' }],
+    description:
+      'A `sync` goes to the leader, so that a later local read reflects everything committed before it.',
+    edits: [{ file: localReads, find: "tryDecodeOperation(operation)?.op !== 'sync'", replace: 'true' }],
     nodes: 3,
-    seedsMax: 200,
-    foundBy: ['client-order'],
+    maxSeeds: 200,
+    foundBy: ['sequential-consistency'],
   },
 ];
 
-export const zab: MutantList = { protocol: 'zab', mutants };
+export const zabMutants: MutantList = { protocol: 'zab', mutants };

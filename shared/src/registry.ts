@@ -1,4 +1,4 @@
-import { bestEffort, gossip, reliable } from './broadcast/index.js';
+import { bestEffortProtocol, gossipProtocol, reliableBroadcastProtocol } from './broadcast/index.js';
 import { multiPaxos } from './consensus/multi-paxos/index.js';
 import { paxos } from './consensus/paxos/index.js';
 import { pbft } from './consensus/pbft/index.js';
@@ -6,10 +6,19 @@ import { raft } from './consensus/raft/index.js';
 import { zab } from './consensus/zab/index.js';
 import type { AnyProtocol } from './core/index.js';
 
-/** The protocols there are. CONTRIBUTING.md says how to add one. */
-const protocols: readonly AnyProtocol[] = [paxos, multiPaxos, raft, zab, pbft, bestEffort, reliable, gossip];
+/** All registered protocols. CONTRIBUTING.md explains how to add one. */
+const protocols: readonly AnyProtocol[] = [
+  paxos,
+  multiPaxos,
+  raft,
+  zab,
+  pbft,
+  bestEffortProtocol,
+  reliableBroadcastProtocol,
+  gossipProtocol,
+];
 
-/** The protocol of that name, or null. */
+/** Returns the named protocol, or null if there is none. */
 export function findProtocol(name: string): AnyProtocol | null {
   return protocols.find((protocol) => protocol.name === name) ?? null;
 }

@@ -2,11 +2,16 @@ import { get } from 'node:http';
 import type { NetworkInterfaceInfo } from 'node:os';
 import { json } from 'node:stream/consumers';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { isLocalRequest, lanAddresses, type Place } from './addresses.js';
-import { type Interfaces, type Network, NetworkMonitor, sourceAddressFor } from './network.js';
-import { eventually, openRoom, startServer } from './testing/tabs.js';
+import { isLocalRequest, type ListenAddress, listLanUrls } from './addresses.js';
+import {
+  findSourceAddress,
+  type NetworkInterfaceMap,
+  NetworkMonitor,
+  type NetworkSnapshot,
+} from './network.js';
+import { openRoom, retryUntilPasses, startServer } from './testing/tabs.js';
 
-const place: Place = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
+const listenAddress: ListenAddress = { scheme: 'http', host: '0.0.0.0', port: 3000, names: [] };
 const noMac = '00:00:00:00:00:00';
 
 function nic(address: string, mac = 'a4:83:e7:01:02:03', internal = false): NetworkInterfaceInfo[] {
@@ -14,11 +19,11 @@ function nic(address: string, mac = 'a4:83:e7:01:02:03', internal = false): Netw
   return [address.includes(':') ? { ...common, family: 'IPv6', scopeid: 0 } : { ...common, family: 'IPv4' }];
 }
 
-describe('lanAddresses', () => {
+describe('listLanUrls', () => {
   const wifi = '203.0.113.9';
 
-  it.each<[string, Interfaces, string[]]>([
-    ['an adapter with an unknown name', { lab0: nic('10.5.0.2'), wlan0: nic(wifi) }, [wifi]],
+  it.each<[string, NetworkInterfaceMap, string[]]>([
+    ['an adapter with an unknown name', { misc0: nic('10.5.0.2'), wlan0: nic(wifi) }, [wifi]],
     ['a second physical adapter', { eth0: nic('192.168.7.2'), wlan0: nic(wifi) }, [wifi]],
     [
       'a cable, although the default route is on a Hyper-V switch',
@@ -37,51 +42,61 @@ describe('lanAddresses', () => {
     ['a VPN with the default route', { utun4: nic('10.8.0.2'), en0: nic(wifi) }, ['10.8.0.2']],
     ['a VPN with an unknown name', { NordLynx: nic('10.8.0.2', noMac), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
     ['Cisco’s VPN', { 'Ethernet 3': nic('10.8.0.2', '00:05:9a:3c:7a:00'), 'Wi-Fi': nic(wifi) }, ['10.8.0.2']],
-  ])('prefers the Wi-Fi to %s, and lists both', (_, interfaces, routed) => {
-    expect(lanAddresses(place, interfaces, routed)).toEqual([`http://${wifi}:3000`, expect.any(String)]);
+  ])('ranks the Wi-Fi address above %s, and lists both', (_, interfaces, routed) => {
+    expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([
+      `http://${wifi}:3000`,
+      expect.any(String),
+    ]);
   });
 
   it('prefers the machine’s own hotspot to a container bridge', () => {
-    expect(lanAddresses(place, { docker0: nic('172.17.0.1'), wlan0: nic('10.42.0.1') })[0]).toBe(
+    expect(listLanUrls(listenAddress, { docker0: nic('172.17.0.1'), wlan0: nic('10.42.0.1') })[0]).toBe(
       'http://10.42.0.1:3000',
     );
   });
 
-  it('omits unreachable addresses, and lists IPv6 only if the server listens on it', () => {
+  it('omits addresses that other machines cannot reach', () => {
     const interfaces = {
       lo: nic('127.0.0.1', noMac, true),
       en1: nic('169.254.7.7'),
       en0: [...nic('192.0.0.2'), ...nic('fe80::1'), ...nic('2001:db8::7')],
     };
     const routed = ['192.0.0.2', '2001:db8::7'];
-    expect(lanAddresses(place, interfaces, routed)).toEqual([]);
-    expect(lanAddresses({ ...place, host: '::' }, interfaces, routed)).toEqual(['http://[2001:db8::7]:3000']);
+    expect(listLanUrls(listenAddress, interfaces, routed)).toEqual([]);
+    expect(listLanUrls({ ...listenAddress, host: '::' }, interfaces, routed)).toEqual([
+      'http://[2001:db8::7]:3000',
+    ]);
   });
 
-  it('uses the address of --host, or the names in the certificate', () => {
+  it('advertises the configured host or certificate name instead of the interface addresses', () => {
     const interfaces = { wlan0: nic(wifi) };
-    expect(lanAddresses({ ...place, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
-    expect(lanAddresses({ ...place, host: '127.0.0.1' }, interfaces)).toEqual([]);
-    const certified: Place = { ...place, scheme: 'https', port: 443, names: ['localhost', 'school.example'] };
-    expect(lanAddresses(certified, interfaces)).toEqual(['https://school.example']);
+    expect(listLanUrls({ ...listenAddress, host: '10.1.2.3' }, interfaces)).toEqual(['http://10.1.2.3:3000']);
+    expect(listLanUrls({ ...listenAddress, host: '127.0.0.1' }, interfaces)).toEqual([]);
+    const certified: ListenAddress = {
+      ...listenAddress,
+      scheme: 'https',
+      port: 443,
+      names: ['localhost', 'school.example'],
+    };
+    expect(listLanUrls(certified, interfaces)).toEqual(['https://school.example']);
   });
 });
 
-it('asks the routing table for a source address', async () => {
-  expect(await sourceAddressFor('127.0.0.1')).toBe('127.0.0.1');
+it('finds the source address that the operating system would use to reach a destination', async () => {
+  expect(await findSourceAddress('127.0.0.1')).toBe('127.0.0.1');
 });
 
-it('does not treat a port that is forwarded into a container as local', () => {
+it("does not treat a request for localhost as local if it arrives through a container's port forwarding", () => {
   expect(isLocalRequest('172.17.0.1', 'localhost:3000')).toBe(false);
   expect(isLocalRequest('::ffff:127.0.0.1', 'localhost:3000')).toBe(true);
 });
 
-it('keeps the last snapshot while the interfaces cannot be listed, and reports that once', async () => {
+it('keeps the last known addresses when listing the network interfaces fails', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
-  const network: Network = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
+  const network: NetworkSnapshot = { interfaces: { wlan0: nic('10.20.0.7') }, routed: [] };
   const read = vi
-    .fn<() => Promise<Network>>()
+    .fn<() => Promise<NetworkSnapshot>>()
     .mockResolvedValueOnce(network)
     .mockRejectedValue(new Error('EACCES'));
   const [onChange, onError] = [vi.fn(), vi.fn()];
@@ -92,8 +107,8 @@ it('keeps the last snapshot while the interfaces cannot be listed, and reports t
   expect([monitor.current, onChange.mock.calls.length, onError.mock.calls.length]).toEqual([network, 0, 1]);
 });
 
-describe('a running server', () => {
-  const networkAt = (address: string): Network => ({
+describe('LAN addresses of a running server', () => {
+  const networkAt = (address: string): NetworkSnapshot => ({
     interfaces: { wlan0: nic(address) },
     routed: [address],
   });
@@ -102,21 +117,21 @@ describe('a running server', () => {
       get(`${url}/config.json`, { headers }, (response) => resolve(json(response))).on('error', reject),
     );
 
-  it('updates config.json, the terminal and its members’ STUN address after a change of Wi-Fi', async () => {
+  it('are updated everywhere they are advertised after the Wi-Fi network changes', async () => {
     let network = networkAt('10.20.0.7');
     const onAddressChange = vi.fn();
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => network, onAddressChange });
     const onIceServers = vi.fn();
     (await openRoom(server, 'ann')).tabs[0]?.socket.on('iceServers', onIceServers);
     network = networkAt('172.20.10.2');
-    await eventually(() =>
+    await retryUntilPasses(() =>
       expect(onIceServers).toHaveBeenCalledWith([{ urls: expect.stringContaining('stun:172.20.10.2:') }]),
     );
     expect(onAddressChange).toHaveBeenCalledOnce();
     expect(await configAt(server.url)).toMatchObject({ lanAddresses: [`http://172.20.10.2:${server.port}`] });
   });
 
-  it('does not reveal its addresses to a page that has a name of its own', async () => {
+  it('are not revealed to a request for a hostname other than localhost', async () => {
     const server = await startServer({ host: '0.0.0.0', readNetwork: async () => networkAt('10.20.0.7') });
     expect(await configAt(server.url, { host: 'classroom.test:4813' })).toMatchObject({ lanAddresses: [] });
   });

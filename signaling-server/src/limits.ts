@@ -1,73 +1,99 @@
-/** The server's bounds; every one can be given to `createSignalingServer`. */
-export type Limits = {
-  /** Rooms with members, at all servers together. All else is of one server. */
-  readonly roomsMax: number;
-  /** Members of one room, watchers included. */
-  readonly membersMax: number;
-  readonly connectionsMax: number;
-  /** An empty room keeps its code for this long, so that a reload does not lose it. */
+/** The server's resource limits. Each one can be overridden in the options of `createSignalingServer`. */
+export type ServerLimits = {
+  /** Maximum number of non-empty rooms in the whole server cluster. */
+  readonly maxRooms: number;
+  /** Maximum number of members in one room, including spectators. */
+  readonly maxMembers: number;
+  readonly maxConnections: number;
+  /**
+   * How long an empty room is kept, so that its last member can reload the page without losing the room code.
+   */
   readonly emptyRoomGraceMs: number;
-  /** Messages of one connection in each window; a refused one counts for eleven. */
-  readonly messagePointsMax: number;
+  /** Rate limit of one connection, in points per window. A message costs 1 point, or 11 if it is refused. */
+  readonly maxMessagePoints: number;
   readonly messageWindowMs: number;
-  /** Rooms opened and codes missed in each window, beyond which a connection is refused, and an IP address is slowed down. */
-  readonly connectionAttemptsMax: number;
-  readonly addressAttemptsMax: number;
+  /**
+   * Maximum number of attempts by one connection per rate-limit window. Opening a room and trying a wrong
+   * room code each count as one attempt.
+   */
+  readonly maxAttemptsPerConnection: number;
+  readonly maxAttemptsPerAddress: number;
   readonly attemptsWindowMs: number;
-  /** How long each attempt of such an address waits. A tab waits 8 seconds for its answer. */
-  readonly slowAttemptMs: number;
-  /** Refusals of one IP address that are logged as warnings in each window. */
-  readonly refusalLinesMax: number;
-  readonly refusalLinesWindowMs: number;
-  /** Bytes a second into the relay from one tab, one room and all rooms. Each packet counts for 2 KiB more than it has. */
-  readonly relayTabRateMax: number;
-  readonly relayRoomRateMax: number;
-  readonly relayRateMax: number;
-  /** What may wait for a member whose network stalls, and for all such, before signals are refused and packets dropped. */
-  readonly waitingBytesMax: number;
-  readonly waitingBytesInAllMax: number;
-  /** One sender's share of what waits for a member: some windows of the relay. Without it one classmate could shut all others out. */
-  readonly waitingBytesOfOneMax: number;
-  /** TURN credentials make new links for so long; members get the next after a third of it. */
-  readonly turnCredentialsLifeMs: number;
+  /**
+   * How long the server delays a request to open or join a room from an IP address that is over its limit. It
+   * must stay below the client's request timeout of 8 seconds.
+   */
+  readonly attemptDelayMs: number;
+  /** Maximum number of refusals per IP address and window that are logged as warnings. */
+  readonly maxRefusalWarnings: number;
+  readonly refusalWarningWindowMs: number;
+  /**
+   * Maximum rate at which the server relays one tab's packets, in bytes per second. Each packet counts as its
+   * size plus 2 KiB, here and in the limits per room and per server.
+   */
+  readonly maxRelayRatePerTab: number;
+  readonly maxRelayRatePerRoom: number;
+  readonly maxRelayRate: number;
+  /**
+   * Maximum number of bytes queued for one slow connection, and for all connections together. Beyond these
+   * limits, signals are refused and relay packets are dropped.
+   */
+  readonly maxQueuedBytes: number;
+  readonly maxTotalQueuedBytes: number;
+  /**
+   * Maximum number of bytes from one sender that may be queued for one member. It prevents one sender from
+   * filling the member's whole queue.
+   */
+  readonly maxQueuedBytesPerSender: number;
+  /**
+   * How long TURN credentials are valid for new links. Members receive fresh credentials after a third of
+   * this time.
+   */
+  readonly turnCredentialsTtlMs: number;
 };
 
 const mebibyte = 1024 * 1024;
 
 /**
- * A voter whom all others of a room ask for a link at once answers each with a description and about ten candidates: 2,800
- * messages in the largest room that the wire can list (256). The defaults leave room for twice that.
+ * The default limits. The message rate limit is sized for a tab that sets up WebRTC links to 255 others at
+ * once. That takes about 2,800 messages, and the limit allows twice as many.
  */
-export const defaultLimits: Limits = {
-  roomsMax: 5000,
-  membersMax: 128,
-  connectionsMax: 10_000,
+export const defaultServerLimits: ServerLimits = {
+  maxRooms: 5000,
+  maxMembers: 128,
+  maxConnections: 10_000,
   emptyRoomGraceMs: 60_000,
-  messagePointsMax: 6000,
+  maxMessagePoints: 6000,
   messageWindowMs: 10_000,
-  connectionAttemptsMax: 20,
-  addressAttemptsMax: 600,
+  maxAttemptsPerConnection: 20,
+  maxAttemptsPerAddress: 600,
   attemptsWindowMs: 60_000,
-  slowAttemptMs: 3000,
-  refusalLinesMax: 60,
-  refusalLinesWindowMs: 60_000,
-  relayTabRateMax: 12 * mebibyte,
-  relayRoomRateMax: 32 * mebibyte,
-  relayRateMax: 64 * mebibyte,
-  waitingBytesMax: 2 * mebibyte,
-  waitingBytesInAllMax: 128 * mebibyte,
-  waitingBytesOfOneMax: mebibyte / 4,
-  turnCredentialsLifeMs: 3_600_000,
+  attemptDelayMs: 3000,
+  maxRefusalWarnings: 60,
+  refusalWarningWindowMs: 60_000,
+  maxRelayRatePerTab: 12 * mebibyte,
+  maxRelayRatePerRoom: 32 * mebibyte,
+  maxRelayRate: 64 * mebibyte,
+  maxQueuedBytes: 2 * mebibyte,
+  maxTotalQueuedBytes: 128 * mebibyte,
+  maxQueuedBytesPerSender: mebibyte / 4,
+  turnCredentialsTtlMs: 3_600_000,
 };
 
-/** A connection that goes on at this many times its limit is dropped. */
-export const floodFactor = 5;
+/** A connection is closed when it exceeds its message rate limit by this factor. */
+export const rateLimitDisconnectFactor = 5;
 
-/** The price of a refused message beyond its own point: it takes a tenth as many to be slowed down. */
-export const refusalCost = 10;
+/**
+ * Extra rate-limit points charged for a refused message, so that a client that sends invalid messages is
+ * throttled about ten times sooner.
+ */
+export const refusalPenaltyPoints = 10;
 
-/** Messages that a connection without a seat may send before the first of them is answered. */
-export const waitingMessagesMax = 32;
+/** Maximum number of unanswered messages on a connection that has not joined a room. */
+export const maxPendingMessages = 32;
 
-/** Maximum total length of the signal data in those messages. */
-export const waitingSignalsLengthMax = 128 * 1024;
+/**
+ * Maximum total length of the signal data in the unanswered messages of a connection that has not joined a
+ * room.
+ */
+export const maxPendingSignalLength = 128 * 1024;

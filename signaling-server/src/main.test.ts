@@ -11,13 +11,19 @@ import { promisify } from 'node:util';
 import { signalingVersion } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { beforeAll, expect, it, onTestFinished, vi } from 'vitest';
-import { createCommand } from './options.js';
-import { connected, createSocket, eventually, iceServersAt, startServer } from './testing/tabs.js';
+import { createCommandLineParser } from './options.js';
+import {
+  createSocket,
+  fetchIceServers,
+  retryUntilPasses,
+  startServer,
+  waitForConnection,
+} from './testing/tabs.js';
 
 const workspace = fileURLToPath(new URL('..', import.meta.url));
 const main = path.join(workspace, 'dist/src/main.js');
 
-/** The command as a process of its own, with all that it has printed so far. */
+/** Starts the server CLI as a child process and collects its output. */
 function run(...args: string[]) {
   const child = spawn(process.execPath, [main, ...args], {
     env: { ...process.env, npm_lifecycle_event: 'start' },
@@ -41,7 +47,7 @@ function run(...args: string[]) {
 
 async function start(...args: string[]) {
   const running = run('--port', '0', '--host', '127.0.0.1', ...args);
-  await eventually(() => expect(running.printed.stdout).toContain('Ctrl-C'));
+  await retryUntilPasses(() => expect(running.printed.stdout).toContain('Ctrl-C'));
   const url = /http:\/\/127\.0\.0\.1:\d+/.exec(running.printed.stdout)?.[0];
   if (url === undefined) throw new Error(`No address in: ${running.printed.stdout}`);
   return { ...running, url };
@@ -56,24 +62,24 @@ beforeAll(async () => {
 }, 120_000);
 
 it.each(['SIGINT', 'SIGTERM'] as const)(
-  '%s ends it with exit code 0, though a tab is connected',
+  'exits with code 0 on %s while a client is connected',
   async (signal) => {
     const { child, printed, ended, url } = await start();
     const socket = createSocket(url);
-    await connected(socket);
+    await waitForConnection(socket);
     child.kill(signal);
     expect(await ended).toEqual({ code: 0, signal: null });
     expect(printed.stderr).toBe('');
   },
 );
 
-it('stopped with --drain, it is not ready, and all else goes on until a second signal', async () => {
+it('with --drain, fails /readyz after SIGTERM but keeps serving until a second signal', async () => {
   const { child, ended, url } = await start('--drain', '3600');
   expect((await fetch(`${url}/readyz`)).status).toBe(200);
   const socket = createSocket(url);
-  await connected(socket);
+  await waitForConnection(socket);
   child.kill('SIGTERM');
-  await eventually(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
+  await retryUntilPasses(async () => expect((await fetch(`${url}/readyz`)).status).toBe(503));
   expect((await fetch(`${url}/healthz`)).status).toBe(200);
   expect(await socket.emitWithAck('open', { name: 'ann', nodeId: 'a'.repeat(26) })).toMatchObject({
     ok: true,
@@ -100,39 +106,41 @@ it('keeps running while clients hold all of its file descriptors', async () => {
   });
   for (const target of ['/config.json', '/metrics', '/', '/healthz'])
     first.write(`GET ${target} HTTP/1.1\r\nHost: localhost\r\n\r\n`);
-  await eventually(() => expect(received).toContain('\nok\n'));
+  await retryUntilPasses(() => expect(received).toContain('\nok\n'));
   for (const socket of [first, ...others]) socket.destroy();
-  await eventually(async () => expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200));
+  await retryUntilPasses(async () =>
+    expect((await fetch(`http://127.0.0.1:${port}/metrics`)).status).toBe(200),
+  );
 });
 
 it('prints the LAN address and its QR code', async () => {
   const running = run('--port', '0');
-  await eventually(() => expect(running.printed.stdout).toContain('Ctrl-C'));
+  await retryUntilPasses(() => expect(running.printed.stdout).toContain('Ctrl-C'));
   expect(running.printed.stdout).toMatch(/On this machine: {2}http:\/\/localhost:\d+/);
   if (/In this network: {2}http/.test(running.printed.stdout))
     expect(running.printed.stdout).toMatch(/[█▀▄]{8}/);
 });
 
-it('with --https the banner has https:// addresses, and says what to do about the warning', async () => {
+it('with --https, prints https:// addresses and explains the certificate warning', async () => {
   const home = await mkdtemp(path.join(tmpdir(), 'quorate-home-'));
   onTestFinished(() => rm(home, { recursive: true }));
   vi.stubEnv('HOME', home).stubEnv('USERPROFILE', home);
   const { printed } = run('--port', '0', '--https');
   vi.unstubAllEnvs();
-  await eventually(() => expect(printed.stdout).toContain('Ctrl-C'));
+  await retryUntilPasses(() => expect(printed.stdout).toContain('Ctrl-C'));
   expect(printed.stdout).toMatch(/On this machine: {2}https:\/\/localhost:\d+/);
   expect(printed.stdout).toContain('keep their screens on');
   expect(printed.stdout).toContain('Press Advanced');
   expect(printed.stdout).not.toContain('http://');
 });
 
-it('a certificate that is not there is one line that names its option', async () => {
+it('reports a missing certificate file in one line that names the option', async () => {
   const { printed, ended } = run('--port', '0', '--cert', '/nowhere.pem', '--key', '/nowhere.key');
   expect(await ended).toEqual({ code: 1, signal: null });
-  expect(printed.stderr).toMatch(/^The server could not start: --cert \/nowhere.pem can't be read.*\n$/);
+  expect(printed.stderr).toMatch(/^The server could not start: --cert \/nowhere.pem cannot be read.*\n$/);
 });
 
-it('a taken port is one line that names another', async () => {
+it('suggests another port when the port is in use', async () => {
   const { port } = await startServer();
   const { printed, ended } = run('--port', String(port), '--host', '127.0.0.1');
   expect(await ended).toEqual({ code: 1, signal: null });
@@ -142,15 +150,15 @@ it('a taken port is one line that names another', async () => {
   });
 });
 
-it('what is refused is logged as it is started, with why and not with who', async () => {
+it('logs refusal codes by default, without addresses, names, room codes or node ids', async () => {
   const { url, printed } = await start();
   const socket = createSocket(url);
-  await connected(socket);
+  await waitForConnection(socket);
   const nodeId = 'a'.repeat(26);
   await socket.emitWithAck('join', { code: 'maple-otter-42', name: 'ada', nodeId });
   await socket.emitWithAck('open', { name: '', nodeId });
-  await expect(connected(createSocket(url, { version: 0 }))).rejects.toThrow();
-  await eventually(() => {
+  await expect(waitForConnection(createSocket(url, { version: 0 }))).rejects.toThrow();
+  await retryUntilPasses(() => {
     for (const code of ['unknown-room', 'bad-name', 'version-mismatch'])
       expect(printed.stderr).toContain(`"code":"${code}"`);
   });
@@ -159,7 +167,7 @@ it('what is refused is logged as it is started, with why and not with who', asyn
 });
 
 it.each(['websocket', 'polling'])(
-  'a packet that is too large is logged as it is started, by %s too',
+  'logs a packet that exceeds the size limit at the default log level, over the %s transport',
   async (transport) => {
     const { url, printed } = await start();
     const socket: Socket = io(url, {
@@ -175,7 +183,7 @@ it.each(['websocket', 'polling'])(
     const ended = new Promise((resolve) => socket.once('disconnect', resolve));
     socket.emit('signal', 'x'.repeat(70 * 1024));
     await ended;
-    await eventually(() => expect(printed.stderr).toContain('"code":"oversized"'));
+    await retryUntilPasses(() => expect(printed.stderr).toContain('"code":"oversized"'));
   },
 );
 
@@ -193,31 +201,31 @@ it.each([
   [['--log-level', 'loud'], 'Allowed choices'],
   [['--prot', '3000'], "unknown option '--prot'"],
   [['serve'], 'too many arguments'],
-])('%j is refused in one clear line', (args, hint) => {
+])('rejects the arguments %j with a one-line error', (args, hint) => {
   let printed = '';
   const writeErr = (text: string): void => {
     printed += text;
   };
-  const command = createCommand('').exitOverride().configureOutput({ writeErr });
+  const command = createCommandLineParser('').exitOverride().configureOutput({ writeErr });
   expect(() => command.parse([...args], { from: 'user' })).toThrow(expect.objectContaining({ exitCode: 1 }));
   expect(printed).toContain(hint);
   expect(printed).toMatch(/^[^\n]+\n$/);
 });
 
-it('a command line that is refused starts nothing', async () => {
+it('does not start the server if an argument is invalid', async () => {
   const { printed, ended } = run('--port', 'x');
   expect((await ended).code).toBe(1);
   expect(printed.stdout).toBe('');
   expect(printed.stderr).toContain('A port is a whole number');
 });
 
-it('ICE servers come as JSON, as a list, or as repeated addresses', async () => {
+it('accepts repeated --ice options as URLs or JSON', async () => {
   const turn = { urls: 'turn:10.0.0.2', username: 'u', credential: 'c' };
   const { url } = await start('--ice', 'stun:10.0.0.1', '--ice', JSON.stringify([turn]));
-  expect(await iceServersAt(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
+  expect(await fetchIceServers(url)).toEqual([{ urls: 'stun:10.0.0.1' }, turn]);
 });
 
-it('--turn takes its secret from the environment, and says so where there is none', async () => {
+it('reads the --turn secret from the environment, and fails if it is missing', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv('QUORATE_TURN_SECRET', undefined);
   const { printed, ended } = run('--port', '0', '--turn', 'turn.school.example');
@@ -225,10 +233,12 @@ it('--turn takes its secret from the environment, and says so where there is non
   expect(printed.stderr).toMatch(/^[^\n]+ QUORATE_TURN_SECRET[^\n]+\n$/);
   vi.stubEnv('QUORATE_TURN_SECRET', 's'.repeat(32));
   const { url } = await start('--turn', 'turn:10.0.0.2');
-  expect(await iceServersAt(url)).toMatchObject([{ urls: ['turn:10.0.0.2'], username: expect.any(String) }]);
+  expect(await fetchIceServers(url)).toMatchObject([
+    { urls: ['turn:10.0.0.2'], username: expect.any(String) },
+  ]);
 });
 
-it('--help names every option', async () => {
+it('--help lists every option', async () => {
   const { printed, ended } = run('--help');
   expect((await ended).code).toBe(0);
   expect(printed.stdout).toContain('Usage: npm start -- [options]');

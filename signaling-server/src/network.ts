@@ -3,20 +3,21 @@ import { once } from 'node:events';
 import { type NetworkInterfaceInfo, networkInterfaces } from 'node:os';
 import { isDeepStrictEqual } from 'node:util';
 
-export type Interfaces = Readonly<Record<string, NetworkInterfaceInfo[] | undefined>>;
+export type NetworkInterfaceMap = Readonly<Record<string, NetworkInterfaceInfo[] | undefined>>;
 
 /** A snapshot of this machine's network configuration. */
-export type Network = {
-  readonly interfaces: Interfaces;
+export type NetworkSnapshot = {
+  readonly interfaces: NetworkInterfaceMap;
   /** Source addresses of the default routes: at most one for IPv4 and one for IPv6. */
   readonly routed: readonly string[];
 };
 
 /**
- * Returns the source address that the operating system selects for `destination`, or null if it has no route. Connecting a
- * UDP socket only consults the routing table and sends nothing, on Linux, macOS and Windows alike.
+ * Returns the source address that the operating system selects for `destination`, or null if it has no route.
+ * Connecting a UDP socket only consults the routing table and sends nothing, on Linux, macOS and Windows
+ * alike.
  */
-export async function sourceAddressFor(destination: string): Promise<string | null> {
+export async function findSourceAddress(destination: string): Promise<string | null> {
   const socket = createSocket(destination.includes(':') ? 'udp6' : 'udp4');
   try {
     socket.connect(9, destination);
@@ -31,31 +32,34 @@ export async function sourceAddressFor(destination: string): Promise<string | nu
 }
 
 /** Reads the current configuration. Rejects if the system does not allow listing its interfaces. */
-export async function readNetwork(): Promise<Network> {
+export async function readNetworkSnapshot(): Promise<NetworkSnapshot> {
   // Addresses reserved for documentation (RFC 5737, RFC 3849) normally match only the default route.
-  const sources = await Promise.all(['198.51.100.1', '2001:db8::1'].map(sourceAddressFor));
+  const sources = await Promise.all(['198.51.100.1', '2001:db8::1'].map(findSourceAddress));
   return { interfaces: networkInterfaces(), routed: sources.filter((source) => source !== null) };
 }
 
 const pollMs = 1_000;
 
 type MonitorOptions = {
-  readonly read: () => Promise<Network>;
-  /** Called after each change, but not for the first snapshot. */
-  readonly onChange: (previous: Network) => void;
-  /** Called once per series of failed reads. The last snapshot stays in use. */
+  readonly read: () => Promise<NetworkSnapshot>;
+  /** Called after each change of the network configuration, but not when it is first read. */
+  readonly onChange: (previous: NetworkSnapshot) => void;
+  /**
+   * Called when reading the network configuration fails, once per series of consecutive failures. The last
+   * known configuration stays in use.
+   */
   readonly onError: (error: unknown) => void;
 };
 
 /** Keeps a snapshot of the network up to date by polling, because Node has no event for a change of Wi-Fi. */
 export class NetworkMonitor {
-  #current: Network = { interfaces: {}, routed: [] };
+  #current: NetworkSnapshot = { interfaces: {}, routed: [] };
   #timer: NodeJS.Timeout | undefined;
   #isFailing = false;
 
   constructor(private readonly options: MonitorOptions) {}
 
-  get current(): Network {
+  get current(): NetworkSnapshot {
     return this.#current;
   }
 

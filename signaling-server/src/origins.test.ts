@@ -2,19 +2,19 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { refuseOrigin } from './gate.js';
-import { connected, createSocket, startServer } from './testing/tabs.js';
+import { checkOrigin } from './handshake-checks.js';
+import { createSocket, startServer, waitForConnection } from './testing/tabs.js';
 
 const polling = '/socket.io/?EIO=4&transport=polling';
-/** Any folder with an index.html serves as a client here. */
+/** The directory served as the built client. Any folder with an index.html will do for these tests. */
 const clientDir = fileURLToPath(new URL('../../client/check', import.meta.url));
 const allowOrigin = 'access-control-allow-origin';
 
 it.each(['http://192.168.1.20:3000', 'http://localhost:1', 'http://[fd00::1]', 'http://adas-mac.local'])(
-  'rejects a page from %s, although it is in the local network',
+  'rejects a page from %s, although the origin is on the local network',
   async (origin) => {
     const { url } = await startServer();
-    await expect(connected(createSocket(url, undefined, origin))).rejects.toThrow();
+    await expect(waitForConnection(createSocket(url, undefined, origin))).rejects.toThrow();
     const handshake = await fetch(url + polling, { headers: { origin } });
     expect([handshake.status, handshake.headers.get(allowOrigin)]).toEqual([403, null]);
     const config = await fetch(`${url}/config.json`, { headers: { origin } });
@@ -23,14 +23,17 @@ it.each(['http://192.168.1.20:3000', 'http://localhost:1', 'http://[fd00::1]', '
   },
 );
 
-it.each(['/config.json', polling])('shares %s with an origin that --origin names', async (path) => {
-  const origin = 'https://school.example';
-  const { url } = await startServer({ origins: [origin] });
-  const response = await fetch(url + path, { headers: { origin } });
-  expect([response.status, response.headers.get(allowOrigin)]).toEqual([200, origin]);
-});
+it.each(['/config.json', polling])(
+  'allows cross-origin requests for %s from an origin given with --origin',
+  async (path) => {
+    const origin = 'https://school.example';
+    const { url } = await startServer({ origins: [origin] });
+    const response = await fetch(url + path, { headers: { origin } });
+    expect([response.status, response.headers.get(allowOrigin)]).toEqual([200, origin]);
+  },
+);
 
-it('allows its pages to connect only to their own origin', async () => {
+it('sends a Content-Security-Policy that restricts connections to its own origin', async () => {
   const { headers } = await fetch((await startServer()).url);
   expect(headers.get('content-security-policy')?.split('; ')).toContain("connect-src 'self'");
 });
@@ -45,15 +48,15 @@ it('allows the inline script of the client’s page by its hash', async () => {
 });
 
 it('accepts its own origin when a proxy adds the default port to Host', () => {
-  expect(refuseOrigin('https://school.example', 'School.example:443', [])).toBeUndefined();
-  expect(refuseOrigin('https://school.example', 'school.example:8443', [])).toMatchObject({
+  expect(checkOrigin('https://school.example', 'School.example:443', [])).toBeUndefined();
+  expect(checkOrigin('https://school.example', 'school.example:8443', [])).toMatchObject({
     code: 'foreign-origin',
   });
 });
 
 it.each([
   ['check?host=1', 'check/?host=1'],
-  ['alone', 'alone/'],
+  ['playground', 'playground/'],
   ['some/page/?room=a', '?room=a'],
 ])('keeps a proxy’s path prefix when it redirects /%s', async (path, expected) => {
   const { headers } = await fetch(`${(await startServer({ staticDir: clientDir })).url}/${path}`, {

@@ -2,36 +2,42 @@ import type { IncomingMessage } from 'node:http';
 import { isIPv6 } from 'node:net';
 import proxyAddr from 'proxy-addr';
 
-/** Who asks, and by which name they know this server. */
-export type Caller = {
-  /** What limits count by. */
+/** The client's IP address and the host name that it requested, taking trusted proxies into account. */
+export type RequestSource = {
+  /** The key for per-address rate limits: an IPv4 address or an IPv6 /64 prefix. */
   readonly address: string;
   readonly host: string | undefined;
   readonly isProxied: boolean;
 };
 
-/** One machine can take any address of its /64 network. */
-function networkOf(address: string): string {
+/**
+ * Returns the /64 prefix of an IPv6 address, because one machine can use any address in its /64. Returns
+ * other addresses unchanged.
+ */
+function rateLimitKey(address: string): string {
   if (!isIPv6(address) || address.includes('.')) return address;
-  // A zone may hold colons of its own.
+  // A zone id can contain colons.
   const [bare = ''] = address.split('%');
   const [head = [], tail = []] = bare.split('::').map((part) => (part === '' ? [] : part.split(':')));
   return [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail].slice(0, 4).join(':');
 }
 
 /**
- * Reads requests, believing X-Forwarded-For and X-Forwarded-Host of these proxies alone: addresses, networks like 10.0.0.0/8,
- * `loopback` or `uniquelocal`. Throws a TypeError for what is none of those.
+ * Returns a function that determines a request's client address and host name. X-Forwarded-* headers are
+ * trusted only from `proxies`. Each proxy is an address, a network such as 10.0.0.0/8, `loopback` or
+ * `uniquelocal`; anything else throws a `TypeError`.
  */
-export function trustProxies(proxies: readonly string[]): (request: IncomingMessage) => Caller {
+export function createRequestSourceResolver(
+  proxies: readonly string[],
+): (request: IncomingMessage) => RequestSource {
   const isTrusted = proxyAddr.compile([...proxies]);
   return (request) => {
     const { socket, headers } = request;
-    // A connection that has ended has no address any more.
+    // `remoteAddress` is undefined once the connection has closed.
     const peer = socket.remoteAddress ?? '';
     if (!isTrusted(peer, 0) || headers['x-forwarded-for'] === undefined)
-      return { address: networkOf(peer), host: headers.host, isProxied: false };
+      return { address: rateLimitKey(peer), host: headers.host, isProxied: false };
     const host = headers['x-forwarded-host']?.toString().split(',', 1)[0]?.trim() ?? headers.host;
-    return { address: networkOf(proxyAddr(request, isTrusted)), host, isProxied: true };
+    return { address: rateLimitKey(proxyAddr(request, isTrusted)), host, isProxied: true };
   };
 }

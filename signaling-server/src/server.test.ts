@@ -2,16 +2,17 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
+import { signalingVersion } from '@quorate/shared/wire';
 import { pino } from 'pino';
 import { expect, it, onTestFinished } from 'vitest';
 import {
-  connected,
   createSocket,
-  eventually,
-  nodeIdOf,
   openRoom,
   openTab,
+  retryUntilPasses,
   startServer,
+  testNodeId,
+  waitForConnection,
 } from './testing/tabs.js';
 
 async function builtClient(): Promise<string> {
@@ -24,7 +25,7 @@ async function builtClient(): Promise<string> {
   return folder;
 }
 
-it('after drain it is not ready, while it still brings tabs together', async () => {
+it('fails /readyz after drain() but still lets clients join rooms', async () => {
   const server = await startServer();
   expect((await fetch(`${server.url}/readyz`)).status).toBe(200);
   server.drain();
@@ -34,15 +35,17 @@ it('after drain it is not ready, while it still brings tabs together', async () 
   await openRoom(server, 'ann', 'ben');
 });
 
-it('metrics count rooms, members, signals and refusals, in the text format of Prometheus', async () => {
+it('reports rooms, members, signals and refusals in the Prometheus text format', async () => {
   const server = await startServer();
   const { tabs } = await openRoom(server, 'ann', 'ben');
   const [ann, ben] = tabs;
-  await ann?.say('signal', { to: ben?.nodeId, generation: 1, data: {} });
-  await ann?.say('signal', { to: nodeIdOf('nobody'), generation: 1, data: {} });
-  await ann?.say('leave', 'nonsense');
-  await ann?.say('nonsense');
-  await expect(connected(createSocket(server.url, undefined, 'https://evil.example'))).rejects.toThrow();
+  await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: {} });
+  await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: {} });
+  await ann?.request('leave', 'nonsense');
+  await ann?.request('nonsense');
+  await expect(
+    waitForConnection(createSocket(server.url, undefined, 'https://evil.example')),
+  ).rejects.toThrow();
   const response = await fetch(`${server.url}/metrics`);
   expect(response.headers.get('content-type')).toMatch(/^text\/plain/);
   const text = await response.text();
@@ -56,31 +59,31 @@ it('metrics count rooms, members, signals and refusals, in the text format of Pr
     'quorate_refusals_total{reason="unknown-member"} 1',
     'quorate_refusals_total{reason="bad-message"} 2',
     'quorate_refusals_total{reason="foreign-origin"} 1',
-    'quorate_attempts_slowed_total 0',
+    'quorate_attempts_delayed_total 0',
     'quorate_relay_packets_total 0',
     'quorate_relay_bytes_total 0',
-    'quorate_waiting_bytes 0',
+    'quorate_queued_bytes 0',
   ]);
   expect(text).toMatch(/^process_resident_memory_bytes [1-9]\d+\n$/m);
 });
 
-it('config.json has the addresses for the QR code, and no ICE server: anybody can fetch it', async () => {
+it('includes the LAN addresses but no ICE servers in the public config.json', async () => {
   const iceServers = [{ urls: 'stun:10.0.0.1' }];
   const everywhere = await startServer({ host: '0.0.0.0', iceServers, stunPort: 'off' });
   expect(await (await fetch(`${everywhere.url}/config.json`)).json()).toEqual({
-    version: 1,
+    version: signalingVersion,
     relay: true,
     lanAddresses: everywhere.lanAddresses(),
   });
   const here = await startServer();
   expect(await (await fetch(`${here.url}/config.json`)).json()).toEqual({
-    version: 1,
+    version: signalingVersion,
     relay: true,
     lanAddresses: [],
   });
 });
 
-it('the built client is served: pages are revalidated, hashed assets are kept and come compressed, unknown paths lead to the page', async () => {
+it('serves pages with no-cache and hashed assets as immutable and compressed, and redirects unknown paths', async () => {
   const server = await startServer({ staticDir: await builtClient() });
   const page = await fetch(`${server.url}/?room=maple-otter-42`);
   expect(await page.text()).toContain('Quorate');
@@ -100,14 +103,14 @@ it('the built client is served: pages are revalidated, hashed assets are kept an
   expect((await fetch(`${server.url}/`, { method: 'POST' })).status).toBe(405);
 });
 
-it('without a built client the page says how to get one', async () => {
+it('explains how to build the client if it is missing', async () => {
   const server = await startServer({ staticDir: '/nowhere' });
   const response = await fetch(server.url);
   expect(response.status).toBe(404);
   expect(await response.text()).toContain('npm start');
 });
 
-it('every answer carries the security headers, and none that would isolate the page', async () => {
+it('sends the security headers, but not COOP or COEP, with every response', async () => {
   const server = await startServer({ staticDir: await builtClient() });
   for (const where of ['/', '/healthz', '/assets/app-1a2b.js', '/assets/gone.js']) {
     const { headers } = await fetch(`${server.url}${where}`);
@@ -119,9 +122,9 @@ it('every answer carries the security headers, and none that would isolate the p
   }
 });
 
-it('pages of the own host and of allowed origins may connect, others may not', async () => {
+it('accepts connections from its own origin and allowed origins, and rejects others', async () => {
   const server = await startServer({ origins: ['https://school.example'] });
-  const attempt = (origin?: string) => connected(createSocket(server.url, undefined, origin));
+  const attempt = (origin?: string) => waitForConnection(createSocket(server.url, undefined, origin));
   await attempt();
   await attempt(server.url);
   await attempt('https://school.example');
@@ -135,19 +138,19 @@ it('pages of the own host and of allowed origins may connect, others may not', a
   expect(await polled.text()).toContain('--origin');
 });
 
-it('refusals are logged, but no session description, name, address or room code', async () => {
+it('logs refusals without session descriptions, names, addresses or room codes', async () => {
   const lines: string[] = [];
   const logger = pino({ level: 'debug' }, { write: (line: string) => lines.push(line) });
   const server = await startServer({ logger });
   const { code, tabs } = await openRoom(server, 'annabelle', 'ben');
   const [ann, ben] = tabs;
-  await ann?.say('signal', { to: ben?.nodeId, generation: 1, data: { sdp: 'v=0 secret-sdp' } });
-  await ann?.say('signal', {
+  await ann?.request('signal', { to: ben?.nodeId, generation: 1, data: { sdp: 'v=0 secret-sdp' } });
+  await ann?.request('signal', {
     to: 'v=0 secret-sdp',
     generation: 'v=0 secret-sdp',
     data: { sdp: 'v=0 secret-sdp' },
   });
-  await ann?.say('signal', { to: nodeIdOf('nobody'), generation: 1, data: { sdp: 'v=0 secret-sdp' } });
+  await ann?.request('signal', { to: testNodeId('nobody'), generation: 1, data: { sdp: 'v=0 secret-sdp' } });
   const refused = lines
     .map((line): unknown => JSON.parse(line))
     .filter((line) => (line as { msg: string }).msg === 'refused');
@@ -157,12 +160,12 @@ it('refusals are logged, but no session description, name, address or room code'
     expect(lines.join('')).not.toContain(secret);
 });
 
-it('refusals fill no log: beyond so many of one address they are for debugging', async () => {
+it('logs refusals at debug level once an address exceeds the warning limit', async () => {
   const lines: string[] = [];
   const logger = pino({ level: 'debug' }, { write: (line: string) => lines.push(line) });
-  const server = await startServer({ logger, limits: { refusalLinesMax: 3 } });
+  const server = await startServer({ logger, limits: { maxRefusalWarnings: 3 } });
   const tab = await openTab(server, 'ann');
-  for (let i = 0; i < 5; i += 1) await tab.say('leave', 'nonsense');
+  for (let i = 0; i < 5; i += 1) await tab.request('leave', 'nonsense');
   const levels = lines
     .map((line) => JSON.parse(line) as { readonly msg: string; readonly level: number })
     .filter(({ msg }) => msg === 'refused')
@@ -171,17 +174,17 @@ it('refusals fill no log: beyond so many of one address they are for debugging',
   expect(levels).toEqual([warn, warn, warn, debug, debug]);
 });
 
-it('closing tells nobody that the others have left, and frees the port for the next server', async () => {
+it('sends no `memberLeft` events on shutdown, and releases the port', async () => {
   const server = await startServer();
   const { tabs } = await openRoom(server, 'ann', 'ben');
   await server.close();
-  for (const tab of tabs) await eventually(() => expect(tab.socket.connected).toBe(false));
+  for (const tab of tabs) await retryUntilPasses(() => expect(tab.socket.connected).toBe(false));
   for (const tab of tabs) expect(tab.left).toEqual([]);
   const again = await startServer({ port: server.port });
   await openTab(again, 'ann');
 });
 
-it('a second server on the same port is refused with the code of the system', async () => {
+it('rejects with EADDRINUSE if the port is in use', async () => {
   const server = await startServer();
   await expect(startServer({ port: server.port })).rejects.toMatchObject({ code: 'EADDRINUSE' });
 });

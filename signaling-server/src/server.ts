@@ -1,107 +1,146 @@
-import { createServer, type Server as HttpServer } from 'node:http';
+import { createServer, type Server as HttpServer, type RequestListener } from 'node:http';
 import { createServer as createHttpsServer } from 'node:https';
 import type { AddressInfo, Socket as NetSocket } from 'node:net';
 import type { IceServer } from '@quorate/shared/wire';
 import { type Logger, pino } from 'pino';
-import { LanAddresses, localAddress, type Place, reachableHost } from './addresses.js';
-import { Backlog } from './bounds/backlog.js';
-import { throttledErrorLog } from './bounds/error-log.js';
+import { findReachableHost, getLocalUrl, LanAddressMonitor, type ListenAddress } from './addresses.js';
+import { SendBacklog } from './bounds/backlog.js';
+import { createThrottledErrorLog } from './bounds/error-log.js';
 import { limitHttpConnections } from './bounds/http-connections.js';
-import { Refusals } from './bounds/refusals.js';
-import { Relay } from './bounds/relay.js';
-import { alone, type Campus } from './campus/notes.js';
-import { connectRedis } from './campus/redis.js';
-import { Servers } from './campus/servers.js';
-import { Desk } from './connection.js';
-import { refuseOrigin } from './gate.js';
+import { RefusalLog } from './bounds/refusal-log.js';
+import { RelayLimiter } from './bounds/relay.js';
+import { checkOrigin } from './handshake-checks.js';
 import { createHttpHandler } from './http.js';
-import { type Certificate, namesOf } from './https/certificate.js';
-import { Ice } from './ice/ice.js';
+import { type Certificate, getCertificateDnsNames } from './https/certificate.js';
+import { IceServerProvider } from './ice/ice.js';
 import { createStunServer, type StunServer } from './ice/stun.js';
-import type { Turn } from './ice/turn.js';
-import { createIo, type IoServer } from './io.js';
-import { defaultLimits, type Limits } from './limits.js';
-import { Lobby } from './lobby.js';
-import { metricsOf } from './metrics.js';
-import { type Network, readNetwork } from './network.js';
-import { Post } from './post.js';
-import { trustProxies } from './proxy.js';
-import { Rooms } from './rooms/rooms.js';
+import type { TurnConfig } from './ice/turn.js';
+import { createSocketServer, type SocketServer } from './io.js';
+import { defaultServerLimits, type ServerLimits } from './limits.js';
+import { MessageDispatcher } from './message-dispatcher.js';
+import { MessageRouter } from './message-router.js';
+import { formatMetrics } from './metrics.js';
+import { type NetworkSnapshot, readNetworkSnapshot } from './network.js';
+import { createRequestSourceResolver } from './proxy.js';
+import { RoomService } from './room-service.js';
+import { RoomRegistry } from './rooms/rooms.js';
+import { type ServerCluster, singleServerCluster } from './server-cluster/cluster-messages.js';
+import { connectRedis } from './server-cluster/redis.js';
+import { RedisServerCluster } from './server-cluster/redis-cluster.js';
 
 export type SignalingServerOptions = {
-  /** 0 takes any free port. Default 3000. */
+  /** TCP port to listen on, or 0 for any free port. Defaults to 3000. */
   readonly port?: number;
-  /** Default 0.0.0.0: every IPv4 address of this machine. */
+  /** Address to listen on. Defaults to 0.0.0.0, which is every IPv4 address of this machine. */
   readonly host?: string;
   readonly iceServers?: readonly IceServer[];
-  /** Members get credentials for it. */
-  readonly turn?: Turn | undefined;
-  /** The UDP port at which this server answers STUN. Default: the number of `port`, or any free one, which is logged, where that is taken. */
+  /** The TURN server for which room members receive credentials. */
+  readonly turn?: TurnConfig | undefined;
+  /**
+   * UDP port of the built-in STUN server. Defaults to the same number as `port`. If that is in use, the
+   * server picks a free port and logs it.
+   */
   readonly stunPort?: number | 'off' | undefined;
-  /** Whether it passes on the packets of tabs that can't reach each other. Default true. */
+  /** Whether to relay packets between tabs that cannot connect directly. Defaults to true. */
   readonly relay?: boolean;
-  /** The URL of a Redis: all servers that have it share their rooms. */
+  /** Redis URL. All servers that use the same Redis share their rooms. */
   readonly redis?: string | undefined;
-  /** Addresses or networks of proxies whose X-Forwarded-For and X-Forwarded-Host are believed. */
+  /** Addresses or networks of the proxies whose X-Forwarded-For and X-Forwarded-Host headers are trusted. */
   readonly trustedProxies?: readonly string[];
-  /** Origins of pages that may connect although another server has sent them, as `https://host[:port]`. */
+  /** Additional origins whose pages may connect, as `https://host[:port]`. */
   readonly origins?: readonly string[];
-  /** Makes it speak HTTPS. */
+  /** If set, the server uses HTTPS with this certificate. */
   readonly certificate?: Certificate | undefined;
-  /** The built client. */
+  /** Directory of the built client. */
   readonly staticDir?: string;
-  readonly limits?: Partial<Limits>;
-  /** Called when the best of `lanAddresses()` has changed, as after a change of Wi-Fi. */
+  readonly limits?: Partial<ServerLimits>;
+  /** Called when the first entry of `lanAddresses()` changes, for example after switching Wi-Fi networks. */
   readonly onAddressChange?: () => void;
   /** Replaces the system's network configuration in tests. */
-  readonly readNetwork?: () => Promise<Network>;
-  /** Default: silent. */
+  readonly readNetwork?: () => Promise<NetworkSnapshot>;
+  /** The logger for the server's messages. By default nothing is logged. */
   readonly logger?: Logger;
 };
 
 export type SignalingServer = {
   readonly port: number;
-  /** For this machine's own browser: http://localhost:PORT unless bound to one address, or certified by a name. */
+  /**
+   * URL for a browser on this machine. It is http://localhost:PORT unless the server is bound to one address
+   * or has a certificate with a DNS name.
+   */
   readonly url: string;
-  /** For other machines, likeliest first. */
+  /** Returns the URLs at which other machines can reach the server, best first. */
   readonly lanAddresses: () => string[];
-  /** From now on /readyz fails, so that a load balancer sends newcomers elsewhere; all else goes on. */
+  /**
+   * Makes /readyz fail so that a load balancer sends new clients elsewhere. The server otherwise keeps
+   * working.
+   */
   readonly drain: () => void;
-  /** Ends every connection and frees the port. */
+  /** Closes all connections and releases the port. */
   readonly close: () => Promise<void>;
 };
 
-/** Peers that do not answer a close are cut off after this long. */
+/** How long shutdown waits for clients to complete the closing handshake before it destroys their sockets. */
 const closeGraceMs = 250;
-/** A request that neither sends nor reads for so long is ended. A long poll is answered by a ping well before. */
+/** Timeout for idle HTTP connections. Long-polling requests receive a ping well before it expires. */
 const idleMs = 60_000;
+
+function createHttpServer(certificate: Certificate | undefined, handler: RequestListener): HttpServer {
+  const http = certificate ? createHttpsServer(certificate, handler) : createServer(handler);
+  http.timeout = idleMs;
+  return http;
+}
 
 function listen(http: HttpServer, port: number, host: string): Promise<number> {
   return new Promise((resolve, reject) => {
     http.once('error', reject);
-    // When another server dies, thousands knock at once; Node's own queue holds 511.
+    // When another server fails, thousands of clients reconnect at once. Node's default backlog is only 511.
     http.listen({ port, host, backlog: 4096 }, () => {
       http.off('error', reject);
-      // Listening on TCP, address() is neither null nor the name of a pipe.
+      // For a listening TCP server, `address()` is never null or a pipe name.
       resolve((http.address() as AddressInfo).port);
     });
   });
 }
 
-/** Rejects where the port was asked for and is taken; pages are told the port, so that any other does as well. */
+/**
+ * Starts the STUN server, or resolves to null if it is disabled. If the default port is in use, it picks a
+ * free one. If an explicitly configured port is in use, it rejects.
+ */
 async function listenForStun(
   { stunPort, port = 3000 }: SignalingServerOptions,
   host: string,
   log: Logger,
 ): Promise<StunServer | null> {
   if (stunPort === 'off') return null;
-  const onError = throttledErrorLog(log, 'could not answer a STUN request');
+  const onError = createThrottledErrorLog(log, 'could not answer a STUN request');
   if (stunPort !== undefined) return createStunServer(stunPort, host, onError);
   return createStunServer(port, host, onError).catch(() => createStunServer(0, host, onError));
 }
 
-/** io.close() waits for every peer's closing handshake; one that has frozen would hold it for half a minute. */
-function createClose(io: IoServer, http: HttpServer, first: () => void): () => Promise<void> {
+/** Returns the URL at which a page can reach the built-in STUN server, or null if there is none. */
+function stunUrl(stun: StunServer | null, pageHost: string | undefined, lanUrls: string[]): string | null {
+  const stunHost = findReachableHost(pageHost, lanUrls);
+  return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
+}
+
+/** Logs a warning if the STUN server fell back to a port that the operator has probably not opened. */
+function warnIfStunPortDiffers(
+  options: SignalingServerOptions,
+  stun: StunServer | null,
+  port: number,
+  log: Logger,
+): void {
+  // With port 0 the operator has not opened a specific firewall port, so no warning is needed.
+  if (stun !== null && options.stunPort === undefined && options.port !== 0 && stun.port !== port)
+    log.warn(`STUN is listening on UDP port ${stun.port}, not ${port}: allow this port in the firewall`);
+}
+
+/**
+ * Returns an idempotent function that shuts the server down. It destroys the remaining sockets after a grace
+ * period, because `io.close()` would wait 30 seconds for a frozen client's closing handshake.
+ */
+function createClose(io: SocketServer, http: HttpServer, beforeClose: () => void): () => Promise<void> {
   const sockets = new Set<NetSocket>();
   http.on('connection', (socket) => {
     sockets.add(socket);
@@ -109,14 +148,14 @@ function createClose(io: IoServer, http: HttpServer, first: () => void): () => P
   });
   let closing: Promise<void> | undefined;
   const close = async () => {
-    first();
-    const cutOff = setTimeout(() => {
+    beforeClose();
+    const forceClose = setTimeout(() => {
       for (const socket of sockets) socket.destroy();
     }, closeGraceMs);
     const closed = io.close();
     http.closeIdleConnections();
     await closed;
-    clearTimeout(cutOff);
+    clearTimeout(forceClose);
   };
   return () => {
     closing ??= close();
@@ -125,57 +164,55 @@ function createClose(io: IoServer, http: HttpServer, first: () => void): () => P
 }
 
 /**
- * Starts the rendezvous: rooms, relay of signals, the built client, health. Rejects with the system's error (`code`
- * EADDRINUSE, EACCES, EADDRNOTAVAIL...) if it can't listen.
+ * Starts the signaling server, which manages rooms, forwards signals, and serves the built client and the
+ * health endpoints. Rejects with the system error (such as EADDRINUSE, EACCES or EADDRNOTAVAIL) if it cannot
+ * listen.
  */
 export async function createSignalingServer(options: SignalingServerOptions = {}): Promise<SignalingServer> {
-  const {
-    host = '0.0.0.0',
-    iceServers = [],
-    relay = true,
-    origins = [],
-    staticDir,
-    certificate,
-    redis,
-  } = options;
+  const { host = '0.0.0.0', iceServers = [], relay = true, origins = [] } = options;
+  const { staticDir, certificate, redis } = options;
   const log = options.logger ?? pino({ level: 'silent' });
-  const limits: Limits = { ...defaultLimits, ...options.limits };
+  const limits: ServerLimits = { ...defaultServerLimits, ...options.limits };
   let isStopping = false;
   let port = options.port ?? 3000;
   const stun = await listenForStun(options, host, log);
-  const names = certificate ? namesOf(certificate) : [];
-  const place = (): Place => ({ scheme: certificate ? 'https' : 'http', host, port, names });
-  const addresses = new LanAddresses(place, options.readNetwork ?? readNetwork, log, () => {
-    ice.refreshAll();
-    options.onAddressChange?.();
-  });
-  const stunUrlFor = (pageHost: string | undefined): string | null => {
-    const stunHost = reachableHost(pageHost, addresses.list());
-    return stun === null || stunHost === null ? null : `stun:${stunHost}:${stun.port}`;
-  };
-  const ice = new Ice(iceServers, stunUrlFor, options.turn, limits.turnCredentialsLifeMs);
-  const callerOf = trustProxies(options.trustedProxies ?? []);
-  const refusals = new Refusals(limits, log);
-  const rooms = new Rooms(limits);
-  let campus: Campus = alone;
+  const names = certificate ? getCertificateDnsNames(certificate) : [];
+  const listenAddress = (): ListenAddress => ({ scheme: certificate ? 'https' : 'http', host, port, names });
+  const addresses = new LanAddressMonitor(
+    listenAddress,
+    options.readNetwork ?? readNetworkSnapshot,
+    log,
+    () => {
+      ice.refreshAll();
+      options.onAddressChange?.();
+    },
+  );
+  const stunUrlFor = (pageHost: string | undefined) => stunUrl(stun, pageHost, addresses.list());
+  const ice = new IceServerProvider(iceServers, stunUrlFor, options.turn, limits.turnCredentialsTtlMs);
+  const identifyCaller = createRequestSourceResolver(options.trustedProxies ?? []);
+  const refusals = new RefusalLog(limits, log);
+  const rooms = new RoomRegistry(limits);
+  let cluster: ServerCluster = singleServerCluster;
 
-  const answer = createHttpHandler({
+  const requestHandler = createHttpHandler({
     staticDir,
     relay,
-    lanAddresses: (request) => (callerOf(request).isProxied ? [] : addresses.visibleTo(request)),
-    refusePage: (request) => refuseOrigin(request.headers.origin, callerOf(request).host, origins)?.message,
-    readiness: () => (isStopping ? 'stopping' : campus.isCutOff ? 'no Redis' : 'ready'),
-    metrics: () => metricsOf({ io, rooms, campus, lobby, post, backlog, refusals }),
-    onError: throttledErrorLog(log, 'could not answer an HTTP request'),
+    lanAddresses: (request) => (identifyCaller(request).isProxied ? [] : addresses.visibleTo(request)),
+    checkPageOrigin: (request) =>
+      checkOrigin(request.headers.origin, identifyCaller(request).host, origins)?.message,
+    readiness: () => (isStopping ? 'stopping' : cluster.isDisconnected ? 'no Redis' : 'ready'),
+    metrics: () => formatMetrics({ io, rooms, cluster, roomService, router, backlog, refusals }),
+    onError: createThrottledErrorLog(log, 'could not answer an HTTP request'),
   });
-  const http = certificate ? createHttpsServer(certificate, answer) : createServer(answer);
-  http.timeout = idleMs;
-  const io = createIo(http, { limits, origins, refusals, callerOf, isBalanced: redis !== undefined });
+  const http = createHttpServer(certificate, requestHandler);
+  const isLoadBalanced = redis !== undefined;
+  const io = createSocketServer(http, { limits, origins, refusals, identifyCaller, isLoadBalanced });
   limitHttpConnections(http, io.path(), limits);
   const close = createClose(io, http, () => {
-    // Nobody is told on the way out that this server's tabs have left: they are about to come back.
+    // Clear the rooms first, so that the shutdown sends no `memberLeft` events for clients that are about to
+    // reconnect.
     rooms.clear();
-    campus.close();
+    cluster.close();
     stun?.close();
     addresses.stop();
   });
@@ -185,25 +222,25 @@ export async function createSignalingServer(options: SignalingServerOptions = {}
   };
   if (redis !== undefined) {
     const link = await connectRedis(io, redis, log).catch(closeAndThrow);
-    campus = new Servers(io, link, rooms, (mail, server) => post.receive(mail, server), log);
+    cluster = new RedisServerCluster(io, link, rooms, (routed, from) => router.receive(routed, from), log);
   }
-  const lobby = new Lobby(rooms, campus, limits, ice, relay, log);
-  const post = new Post(rooms, campus, new Relay(limits, relay));
-  const backlog = new Backlog(limits);
-  const desk = new Desk(lobby, post, limits, backlog, refusals, log);
-  io.on('connection', (socket) => ice.keepFresh(desk.accept(socket, callerOf(socket.request))));
+  const roomService = new RoomService(rooms, cluster, limits, ice, relay, log);
+  const router = new MessageRouter(rooms, cluster, new RelayLimiter(limits, relay));
+  const backlog = new SendBacklog(limits);
+  const dispatcher = new MessageDispatcher(roomService, router, limits, backlog, refusals, log);
+  io.on('connection', (socket) =>
+    ice.startRefreshing(dispatcher.accept(socket, identifyCaller(socket.request))),
+  );
 
-  await campus.catchUp();
+  await cluster.sync();
   await addresses.start();
   port = await listen(http, port, host).catch(closeAndThrow);
-  http.on('error', throttledErrorLog(log, 'could not accept a connection'));
+  http.on('error', createThrottledErrorLog(log, 'could not accept a connection'));
   log.info({ port }, 'listening');
-  // Port 0 asks for any free one, so no firewall was opened for it.
-  if (stun !== null && options.stunPort === undefined && options.port !== 0 && stun.port !== port)
-    log.warn(`STUN answers at UDP port ${stun.port}, not ${port}: a firewall has to let it through`);
+  warnIfStunPortDiffers(options, stun, port, log);
   return {
     port,
-    url: localAddress(place()),
+    url: getLocalUrl(listenAddress()),
     lanAddresses: () => addresses.list(),
     drain: () => {
       isStopping = true;

@@ -1,12 +1,15 @@
 import { majority } from '@quorate/shared/core';
-import type { Status } from './types.js';
+import type { ClusterStatus } from './types.js';
 
-/** The voters of whom no majority is here, null where each set has one: while they change there are two, and nothing is decided without both. */
-export function lackingMajority(
-  { voters, incoming }: Pick<Status, 'voters' | 'incoming'>,
-  isHere: (node: string) => boolean,
+/**
+ * Returns the voter set that lacks a majority of present nodes, or null if there is none. During a membership
+ * change there are two voter sets, and a decision needs a majority of both.
+ */
+export function findVoterSetWithoutMajority(
+  { voters, incoming }: Pick<ClusterStatus, 'voters' | 'incoming'>,
+  isPresent: (node: string) => boolean,
 ): readonly string[] | null {
-  const lacks = (set: readonly string[]): boolean =>
-    set.length > 0 && set.filter(isHere).length < majority(set.length);
-  return [voters, incoming].find(lacks) ?? null;
+  const lacksMajority = (set: readonly string[]): boolean =>
+    set.length > 0 && set.filter(isPresent).length < majority(set.length);
+  return [voters, incoming].find(lacksMajority) ?? null;
 }

@@ -1,10 +1,16 @@
 export {
-  channelOf,
-  FRAME_BYTES_MAX,
   FrameReader,
-  MESSAGE_BYTES_MAX,
+  getChannelForPriorityClass,
+  MAX_FRAME_BYTES,
+  MAX_MESSAGE_BYTES,
   MessageWriter,
-  type WireLane,
+  type WirePriorityClass,
 } from './framing.js';
-export { type ChannelName, type Lane, MeshViolation, type ViolationCode, violationCodes } from './lanes.js';
+export {
+  type ChannelName,
+  type FrameLane,
+  type LinkViolationCode,
+  linkViolationCodes,
+  PeerProtocolViolation,
+} from './lanes.js';
 export { QUEUE_LIMITS, SendQueue } from './send-queue.js';

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { FrameReader, MESSAGE_BYTES_MAX, MessageWriter } from './framing.js';
+import { FrameReader, MAX_MESSAGE_BYTES, MessageWriter } from './framing.js';
 import { SendQueue } from './send-queue.js';
 
 const limits = {
-  link: { bytesMax: 100, framesMax: 4 },
-  control: { bytesMax: 1_000, framesMax: 4 },
-  protocol: { bytesMax: 100_000, framesMax: 5_000 },
-  bulk: { bytesMax: 100, framesMax: 4 },
+  link: { maxBytes: 100, maxFrames: 4 },
+  control: { maxBytes: 1_000, maxFrames: 4 },
+  protocol: { maxBytes: 100_000, maxFrames: 5_000 },
+  bulk: { maxBytes: 100, maxFrames: 4 },
 };
 
 const queueOf = () => new SendQueue('main', new MessageWriter(), limits);
 
-/** The lanes and first bytes of what comes out at the other end. */
+/** Drains the queue and returns the lane and first byte of each frame that a receiver would get. */
 function drain(queue: SendQueue): string[] {
   const reader = new FrameReader('main');
   const out: string[] = [];
@@ -21,8 +21,8 @@ function drain(queue: SendQueue): string[] {
   return out;
 }
 
-describe('the send queue of a channel', () => {
-  it('empties link before control before protocol, each in order', () => {
+describe('SendQueue', () => {
+  it('sends higher-priority frames first, and frames of equal priority in order', () => {
     const queue = queueOf();
     queue.push('protocol', Uint8Array.of(1));
     queue.push('protocol', Uint8Array.of(2));
@@ -32,20 +32,20 @@ describe('the send queue of a channel', () => {
     expect(queue.isEmpty).toBe(true);
   });
 
-  it('lets control overtake a protocol frame that is half sent', () => {
+  it('sends a `control` frame ahead of the rest of a partly sent, lower-priority `protocol` frame', () => {
     const queue = queueOf();
     const reader = new FrameReader('main');
     const out: string[] = [];
     const step = () => reader.read(queue.next(), (lane, frame) => out.push(`${lane} ${frame.length}`));
-    queue.push('protocol', new Uint8Array(2 * MESSAGE_BYTES_MAX));
+    queue.push('protocol', new Uint8Array(2 * MAX_MESSAGE_BYTES));
     step();
     queue.push('control', new Uint8Array(10));
     step();
     step();
-    expect(out).toEqual(['control 10', `protocol ${2 * MESSAGE_BYTES_MAX}`]);
+    expect(out).toEqual(['control 10', `protocol ${2 * MAX_MESSAGE_BYTES}`]);
   });
 
-  it('refuses what exceeds the frames or bytes of a lane, and leaves the other lanes alone', () => {
+  it('rejects frames of a priority whose queue is full, but still accepts other priorities', () => {
     const queue = queueOf();
     expect([1, 2, 3, 4, 5].map((byte) => queue.push('link', Uint8Array.of(byte)))).toEqual([
       true,
@@ -60,7 +60,7 @@ describe('the send queue of a channel', () => {
     expect(queue.push('bulk', new Uint8Array(1))).toBe(false);
   });
 
-  it('counts the bytes that still wait, and has room again once they are out', () => {
+  it('counts queued bytes and frees capacity as they are sent', () => {
     const queue = queueOf();
     queue.push('protocol', new Uint8Array(100_000));
     expect(queue.bytes).toBe(100_000);
@@ -68,7 +68,7 @@ describe('the send queue of a channel', () => {
     const arrived: number[] = [];
     const step = () => reader.read(queue.next(), (_lane, frame) => arrived.push(frame.length));
     step();
-    expect(queue.bytes).toBeGreaterThan(100_000 - MESSAGE_BYTES_MAX);
+    expect(queue.bytes).toBeGreaterThan(100_000 - MAX_MESSAGE_BYTES);
     expect(queue.bytes).toBeLessThan(100_000);
     while (!queue.isEmpty) step();
     expect(arrived).toEqual([100_000]);
@@ -76,7 +76,7 @@ describe('the send queue of a channel', () => {
     expect(queue.push('protocol', new Uint8Array(100_000))).toBe(true);
   });
 
-  it('keeps the order over thousands of frames that come and go', () => {
+  it('preserves the order of thousands of queued frames', () => {
     const queue = queueOf();
     const expected: string[] = [];
     for (let index = 0; index < 4_000; index += 1) {

@@ -1,29 +1,40 @@
-import { CHANNEL_LANES, FRAME_BYTES_MAX, type MessageWriter, type WireLane } from './framing.js';
+import {
+  MAX_FRAME_BYTES,
+  type MessageWriter,
+  PRIORITY_CLASSES_BY_CHANNEL,
+  type WirePriorityClass,
+} from './framing.js';
 import type { ChannelName } from './lanes.js';
 
-export type QueueLimits = { readonly bytesMax: number; readonly framesMax: number };
+export type QueueLimits = { readonly maxBytes: number; readonly maxFrames: number };
 
-/** Every lane but the mesh's own holds at least two frames of the largest size. */
-export const QUEUE_LIMITS: Readonly<Record<WireLane, QueueLimits>> = {
-  link: { bytesMax: 64 * 1024, framesMax: 256 },
-  control: { bytesMax: 2 * FRAME_BYTES_MAX, framesMax: 4_096 },
-  protocol: { bytesMax: 2 * FRAME_BYTES_MAX, framesMax: 16_384 },
-  bulk: { bytesMax: 4 * FRAME_BYTES_MAX, framesMax: 16_384 },
+/**
+ * Send queue limits for each priority class (lane). Every class that carries application data can hold at
+ * least two frames of the maximum size.
+ */
+export const QUEUE_LIMITS: Readonly<Record<WirePriorityClass, QueueLimits>> = {
+  link: { maxBytes: 64 * 1024, maxFrames: 256 },
+  control: { maxBytes: 2 * MAX_FRAME_BYTES, maxFrames: 4_096 },
+  protocol: { maxBytes: 2 * MAX_FRAME_BYTES, maxFrames: 16_384 },
+  bulk: { maxBytes: 4 * MAX_FRAME_BYTES, maxFrames: 16_384 },
 };
 
-/** Taken messages are cut off the front only now and then, since cutting moves all that is left. */
-const TAKEN_MAX = 1_024;
+/**
+ * The number of sent frames after which the queue's array is compacted. Compaction is batched because it
+ * copies all remaining frames.
+ */
+const COMPACTION_THRESHOLD = 1_024;
 
 class LaneQueue {
-  readonly lane: WireLane;
+  readonly lane: WirePriorityClass;
   readonly #limits: QueueLimits;
   #frames: Uint8Array[] = [];
   #head = 0;
-  /** How much of the frame at the head is in messages already. */
+  /** The number of bytes of the first queued frame that have already been written to messages. */
   #offset = 0;
   bytes = 0;
 
-  constructor(lane: WireLane, limits: QueueLimits) {
+  constructor(lane: WirePriorityClass, limits: QueueLimits) {
     this.lane = lane;
     this.#limits = limits;
   }
@@ -33,14 +44,17 @@ class LaneQueue {
   }
 
   push(frame: Uint8Array): boolean {
-    if (this.count >= this.#limits.framesMax || this.bytes + frame.length > this.#limits.bytesMax)
+    if (this.count >= this.#limits.maxFrames || this.bytes + frame.length > this.#limits.maxBytes)
       return false;
     this.#frames.push(frame);
     this.bytes += frame.length;
     return true;
   }
 
-  /** Moves frames into the message until it is full (false) or the lane is empty (true). */
+  /**
+   * Writes queued frames into the outgoing message. Returns true if all of them fitted, or false if the
+   * message is full.
+   */
   fill(writer: MessageWriter): boolean {
     for (;;) {
       const frame = this.#frames[this.#head];
@@ -57,20 +71,23 @@ class LaneQueue {
   #shift(): void {
     this.#offset = 0;
     this.#head += 1;
-    if (this.#head === this.#frames.length || this.#head >= TAKEN_MAX) {
+    if (this.#head === this.#frames.length || this.#head >= COMPACTION_THRESHOLD) {
       this.#frames = this.#frames.slice(this.#head);
       this.#head = 0;
     }
   }
 }
 
-/** The frames that wait for one channel of one link: bounded lanes, emptied in the order of their urgency. */
+/**
+ * Queues outgoing frames for one data channel and sends higher priorities first. Each priority class (lane)
+ * has its own size limit.
+ */
 export class SendQueue {
   readonly #lanes: readonly LaneQueue[];
   readonly #writer: MessageWriter;
 
   constructor(channel: ChannelName, writer: MessageWriter, limits = QUEUE_LIMITS) {
-    this.#lanes = CHANNEL_LANES[channel].map((lane) => new LaneQueue(lane, limits[lane]));
+    this.#lanes = PRIORITY_CLASSES_BY_CHANNEL[channel].map((lane) => new LaneQueue(lane, limits[lane]));
     this.#writer = writer;
   }
 
@@ -82,12 +99,16 @@ export class SendQueue {
     return this.#lanes.every((lane) => lane.count === 0);
   }
 
-  /** Whether the frame has found room; a frame that has not is lost, and the caller has to count it. */
-  push(lane: WireLane, frame: Uint8Array): boolean {
+  /**
+   * Queues a frame. If the queue for its priority class (`lane`) is full, drops the frame and returns false.
+   */
+  push(lane: WirePriorityClass, frame: Uint8Array): boolean {
     return this.#lanes.find((queue) => queue.lane === lane)?.push(frame) ?? false;
   }
 
-  /** The next message, to be sent before the next call; `null` if nothing waits. */
+  /**
+   * Returns the next message, or `null` if the queue is empty. The message must be sent before the next call.
+   */
   next(): Uint8Array<ArrayBuffer> | null {
     for (const lane of this.#lanes) {
       if (!lane.fill(this.#writer)) break;

@@ -1,14 +1,14 @@
 /**
- * The page that the address bar asks for: `/?host=1&name=NAME`, `/?room=CODE&name=NAME`, `/?room=CODE&watch=1`, or the front page. A link
- * to a room also carries `key`, the beginning of the host's id; null where it does not.
+ * The page that a URL requests: hosting a room, joining one, watching one, or the home page. `key` comes from
+ * an invitation link and identifies the room's host; it is null if the link has none.
  */
-export type Address =
-  | { readonly page: 'front'; readonly room: string | null; readonly key: string | null }
+export type PageRoute =
+  | { readonly page: 'home'; readonly room: string | null; readonly key: string | null }
   | { readonly page: 'host'; readonly name: string; readonly room: null }
   | { readonly page: 'join'; readonly room: string; readonly name: string; readonly key: string | null }
   | { readonly page: 'watch'; readonly room: string; readonly key: string | null };
 
-export function parseAddress(search: string): Address {
+export function parseRoute(search: string): PageRoute {
   const params = new URLSearchParams(search);
   const name = params.get('name');
   const room = params.get('room');
@@ -16,21 +16,24 @@ export function parseAddress(search: string): Address {
   if (params.get('host') === '1' && name !== null) return { page: 'host', name, room: null };
   if (room !== null && params.get('watch') === '1') return { page: 'watch', room, key };
   if (room !== null && name !== null) return { page: 'join', room, name, key };
-  return { page: 'front', room, key: room === null ? null : key };
+  return { page: 'home', room, key: room === null ? null : key };
 }
 
 /**
- * `mesh=N`: the largest room in which this tab is linked to all others. For tests of large rooms with few tabs, and to look at
- * the overlay in a small one. Undefined where the address says nothing that makes sense.
+ * Parses the `mesh=N` URL parameter: the largest room in which every tab links to every other. Tests set it
+ * low to get a partial mesh in a small room. Returns undefined if it is missing or invalid.
  */
-export function fullMeshOf(search: string): number | undefined {
+export function parseFullMeshLimit(search: string): number | undefined {
   const given = Number(new URLSearchParams(search).get('mesh') ?? Number.NaN);
   return Number.isSafeInteger(given) && given > 0 ? given : undefined;
 }
 
-/** The search that brings this very node back. */
-export function searchOf(
-  address: Exclude<Address, { page: 'front' } | { page: 'host' }>,
+/**
+ * Builds the query string of a room's page, so that reloading the page rejoins the room as the same node or
+ * spectator.
+ */
+export function formatRoomQuery(
+  address: Exclude<PageRoute, { page: 'home' } | { page: 'host' }>,
   fullMesh?: number,
 ): string {
   const params = new URLSearchParams({ room: address.room });

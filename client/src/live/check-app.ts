@@ -1,53 +1,64 @@
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { normaliseRoomCode } from '@quorate/shared/wire';
-import { type Findings, HostCheck, PhoneCheck, type Places, placesOf } from '../check/index.js';
-import { recall, remember } from '../choices.js';
-import { Signaling } from '../mesh/index.js';
-import { createVisitor } from '../node/index.js';
-import { type CheckPage, keepAwake, staysOn } from '../views/index.js';
-import { browserName } from './browser-name.js';
-import { PageServer } from './server/page-server.js';
-import { seatProver } from './signatures.js';
+import { SignalingClient } from '../mesh/index.js';
+import {
+  HostNetworkCheck,
+  type NetworkCheckAddresses,
+  type NetworkCheckResults,
+  PhoneNetworkCheck,
+  resolveNetworkCheckAddresses,
+} from '../network-check/index.js';
+import { createObserverIdentity } from '../node/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
+import { canKeepScreenOn, keepScreenAwake, type NetworkCheckPage } from '../views/index.js';
+import { describeBrowser } from './browser-name.js';
+import { ServerLocator } from './server/page-server.js';
+import { createNodeIdOwnershipProver } from './signatures.js';
 
 const deviceKey = 'quorate.check-device';
 
-/** Begins what the address asks for: `?host=1` opens a check, `?room=CODE` takes part in one. Any other address asks which. */
-export async function openCheck(search: string): Promise<CheckPage> {
+/**
+ * Opens the page that tests whether a classroom's devices can connect to each other. `?host=1` starts a test
+ * and `?room=CODE` joins one. Any other URL offers both.
+ */
+export async function openNetworkCheck(search: string): Promise<NetworkCheckPage> {
   const params = new URLSearchParams(search);
   const code = params.get('room');
-  if (code === null && params.get('host') !== '1') return { page: 'doors' };
-  const visitor = await createVisitor();
-  const signaling = new Signaling();
-  signaling.proveBy(seatProver(visitor));
+  if (code === null && params.get('host') !== '1') return { page: 'start' };
+  const visitor = await createObserverIdentity();
+  const signaling = new SignalingClient();
+  signaling.setProver(createNodeIdOwnershipProver(visitor));
   const screen = keepScreenOn();
   if (code === null)
-    return { page: 'host', check: new HostCheck(signaling, visitor.nodeId, findPlaces(signaling)) };
-  const device = recall(deviceKey) ?? (await createVisitor()).nodeId;
-  remember(deviceKey, device);
-  const phone = { nodeId: visitor.nodeId, device, browser: browserName(navigator.userAgent), screen };
+    return { page: 'host', check: new HostNetworkCheck(signaling, visitor.nodeId, findAddresses(signaling)) };
+  const device = loadPreference(deviceKey) ?? (await createObserverIdentity()).nodeId;
+  savePreference(deviceKey, device);
+  const phone = { nodeId: visitor.nodeId, device, browser: describeBrowser(navigator.userAgent), screen };
   return {
     page: 'phone',
-    check: new PhoneCheck(signaling, normaliseRoomCode(code), phone, findPlaces(signaling)),
+    check: new PhoneNetworkCheck(signaling, normaliseRoomCode(code), phone, findAddresses(signaling)),
   };
 }
 
-/** Asks for the wake lock as a room does, and tells what has come of it. */
+/** Requests a wake lock to keep the screen on, and returns a reactive signal with the result. */
 function keepScreenOn() {
   const isAnswered = signal(false);
-  void keepAwake().then(() => {
+  void keepScreenAwake().then(() => {
     isAnswered.value = true;
   });
-  return computed((): Findings['screen'] | undefined => {
+  return computed((): NetworkCheckResults['screen'] | undefined => {
     if (!isSecureContext) return 'needs-https';
     if (!('wakeLock' in navigator)) return 'missing';
     if (!isAnswered.value) return undefined;
-    return staysOn.value ? 'ok' : 'refused';
+    return canKeepScreenOn.value ? 'ok' : 'refused';
   });
 }
 
-/** Resolves once the connection knows where to go. */
-async function findPlaces(signaling: Signaling): Promise<ReadonlySignal<Places>> {
-  const server = new PageServer(signaling, new URL('..', window.location.href));
+/**
+ * Resolves to the URLs that phones use to join the network check, once the signaling server has been located.
+ */
+async function findAddresses(signaling: SignalingClient): Promise<ReadonlySignal<NetworkCheckAddresses>> {
+  const server = new ServerLocator(signaling, new URL('..', window.location.href));
   const url = await server.found;
-  return computed(() => placesOf(window.location.href, url, server.lanAddresses.value));
+  return computed(() => resolveNetworkCheckAddresses(window.location.href, url, server.lanAddresses.value));
 }

@@ -1,18 +1,24 @@
 import type { App } from '../views/index.js';
-import { parseAddress } from './address.js';
+import { parseRoute } from './address.js';
 
-/** Back and Forward between the front page and a room: the page is loaded anew where the address says something else. */
-export function followAddress(app: App): void {
+/**
+ * Reloads the page when the Back or Forward button moves between the home page and a room, or between two
+ * rooms.
+ */
+export function reloadOnHistoryNavigation(app: App): void {
   addEventListener('popstate', () => {
-    if (isElsewhere(app)) window.location.reload();
+    if (isDifferentPage(app)) window.location.reload();
   });
 }
 
-/** A change of the hash alone, which says the screen within a room, is no other place. */
-function isElsewhere(app: App): boolean {
-  const address = parseAddress(window.location.search);
-  const isAtFront = app.page.peek() === 'front';
-  if (isAtFront !== (address.page === 'front')) return true;
+/**
+ * Whether the URL refers to a different page or room than the app shows. The fragment is ignored, because it
+ * only selects a screen.
+ */
+function isDifferentPage(app: App): boolean {
+  const address = parseRoute(window.location.search);
+  const isAtFront = app.page.peek() === 'home';
+  if (isAtFront !== (address.page === 'home')) return true;
   const room = app.room.peek();
-  return room !== null && address.page !== 'front' && address.page !== 'host' && address.room !== room.code;
+  return room !== null && address.page !== 'home' && address.page !== 'host' && address.room !== room.code;
 }

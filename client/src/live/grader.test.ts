@@ -1,40 +1,48 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { Attempt, beginningOf, exercises, writeAnswer } from '../exercises/index.js';
-import { solutions } from '../exercises/testing/tries.js';
-import { Grader } from './grader.js';
+import {
+  ChallengeAttempt,
+  challenges,
+  createChallengeSetup,
+  formatStudentAnswer,
+} from '../challenges/index.js';
+import { referenceSolutions } from '../challenges/testing/solutions.js';
+import { ChallengeGrader } from './grader.js';
 
 afterEach(() => vi.restoreAllMocks());
 
-const exercise = 'nobodyWins';
+const challenge = 'splitVote';
 
-/** Returns the line of a student who solved the exercise and then made `extra` further moves. */
+/**
+ * Returns the line of text that a student would submit after solving the challenge and making `extra` further
+ * moves.
+ */
 function lineOf(name: string, extra = 0): string {
-  const all: readonly string[] = beginningOf(exercises[exercise], name).exercise.moves.map(
+  const all: readonly string[] = createChallengeSetup(challenges[challenge], name).challenge.moves.map(
     (move) => move.name,
   );
-  const moves = [...solutions[exercise], ...Array<string>(extra).fill('crossed')].map((move) =>
-    all.indexOf(move),
+  const moves = [...referenceSolutions[challenge], ...Array<string>(extra).fill('delayCrosswise')].map(
+    (move) => all.indexOf(move),
   );
-  return writeAnswer({ exercise, moves, name, why: 'two of four' });
+  return formatStudentAnswer({ challenge, moves, name, why: 'two of four' });
 }
 
-const gradesOf = ({ table }: Grader) =>
+const gradesOf = ({ table }: ChallengeGrader) =>
   table.value.rows.map((row) => ('problem' in row ? row.problem : row.grade));
 
-test('a line that throws is marked, and the others are graded', async () => {
+test("flags a student's answer if replaying its moves throws, and still grades the other answers", async () => {
   const warn = vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-  vi.spyOn(Attempt.prototype, 'press').mockRejectedValueOnce(new Error('broken'));
-  const grader = new Grader();
-  const changed = writeAnswer({ exercise, moves: [1], name: 'Tom', why: 'so' });
+  vi.spyOn(ChallengeAttempt.prototype, 'makeMove').mockRejectedValueOnce(new Error('broken'));
+  const grader = new ChallengeGrader();
+  const changed = formatStudentAnswer({ challenge, moves: [1], name: 'Tom', why: 'so' });
   await grader.grade([changed.replace('Tom', 'Ann'), 'quorate-1 7', lineOf('Zoe'), changed].join('\n'));
   expect(gradesOf(grader)).toEqual(['error', 'damaged', 'solved', 'mismatch']);
   expect(warn).toHaveBeenCalledOnce();
 });
 
-test('a long line does not delay a short one, and a new paste cancels it', async () => {
-  const grader = new Grader();
-  const press = vi.spyOn(Attempt.prototype, 'press');
+test('grades the student answers with the fewest moves first', async () => {
+  const grader = new ChallengeGrader();
+  const press = vi.spyOn(ChallengeAttempt.prototype, 'makeMove');
   const grading = grader.grade(`${lineOf('Ann', 40)}\n${lineOf('Zoe')}`);
   const first = await new Promise((resolve) =>
     effect(() => {
@@ -44,11 +52,11 @@ test('a long line does not delay a short one, and a new paste cancels it', async
   expect(first).toEqual(['pending', 'solved']);
   await Promise.all([grading, grader.grade(lineOf('Zoe'))]);
   expect(gradesOf(grader)).toEqual(['solved']);
-  expect(press).toHaveBeenCalledTimes(solutions[exercise].length);
+  expect(press).toHaveBeenCalledTimes(referenceSolutions[challenge].length);
 });
 
-test('a name that was wrapped and normalised in transit still solves the exercise', async () => {
-  const grader = new Grader();
+test("accepts an answer in which a mail program has line-wrapped and Unicode-normalised the student's name", async () => {
+  const grader = new ChallengeGrader();
   await grader.grade(lineOf("김민지 O'Neil").replace('민', '\n> 민').replace("'", '’').normalize('NFD'));
   expect(gradesOf(grader)).toEqual(['solved']);
 });

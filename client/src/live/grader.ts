@@ -1,21 +1,36 @@
 import { type Signal, signal } from '@preact/signals';
-import { type Answer, Attempt, beginningOf, exercises, readAnswers } from '../exercises/index.js';
-import type { AnswerTable, Grade } from '../views/index.js';
-import { exerciseSearch } from './alone-address.js';
-import { nextTurn } from './next-turn.js';
+import {
+  type ChallengeAnswer,
+  ChallengeAttempt,
+  challenges,
+  createChallengeSetup,
+  parseStudentAnswers,
+} from '../challenges/index.js';
+import type { GradedSubmissions, SubmissionGrade } from '../views/index.js';
+import { yieldToEventLoop } from './next-turn.js';
+import { formatChallengeQuery } from './playground-url.js';
 
-type Parsed = ReturnType<typeof readAnswers>;
+type Parsed = ReturnType<typeof parseStudentAnswers>;
 
-/** Grades pasted answer lines by replaying their moves. A line that throws or takes long does not affect the others. */
-export class Grader {
-  readonly table: Signal<AnswerTable> = signal({ rows: [], omitted: 0 });
-  /** Grades of the current lines by link, so that editing the pasted text replays only what changed. */
-  #grades = new Map<string, Grade>();
+/**
+ * Grades students' pasted challenge answers, one per line, by replaying their moves. An answer whose replay
+ * throws or takes long does not affect the others.
+ */
+export class ChallengeGrader {
+  readonly table: Signal<GradedSubmissions> = signal({ rows: [], omitted: 0 });
+  /**
+   * Cached grades of the pasted answers, keyed by the URL that replays each answer. After an edit, only
+   * changed answers are replayed.
+   */
+  #grades = new Map<string, SubmissionGrade>();
   #parsed: Parsed | null = null;
 
-  /** Replaces the table. Resolves when every line has a grade or other text has been pasted. */
+  /**
+   * Grades the pasted text and replaces the table. Resolves when every line has a grade, or when a later call
+   * supersedes this one.
+   */
   async grade(pasted: string): Promise<void> {
-    const parsed = readAnswers(pasted);
+    const parsed = parseStudentAnswers(pasted);
     const answers = parsed.lines.flatMap((line) => ('problem' in line ? [] : [line]));
     const links = new Set(answers.map(linkTo));
     this.#parsed = parsed;
@@ -31,16 +46,17 @@ export class Grader {
     }
   }
 
-  async #replay({ exercise, name, moves }: Answer, parsed: Parsed): Promise<Grade> {
+  async #replay({ challenge, name, moves }: ChallengeAnswer, parsed: Parsed): Promise<SubmissionGrade> {
     try {
-      const attempt = await Attempt.begin(beginningOf(exercises[exercise], name));
+      const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[challenge], name));
       for (const move of moves) {
-        await nextTurn();
+        await yieldToEventLoop();
         if (this.#parsed !== parsed) return 'pending';
         await attempt.replay([move]);
       }
-      // A line is only offered for a solved exercise, so any other result means that it is not the original line.
-      return attempt.verdict.is === 'solved' ? 'solved' : 'mismatch';
+      // The page produces an answer line only for a solved challenge, so any other result means that the line
+      // was altered.
+      return attempt.verdict.state === 'solved' ? 'solved' : 'mismatch';
     } catch (cause) {
       console.warn('An answer could not be replayed:', cause);
       return 'error';
@@ -57,6 +73,6 @@ export class Grader {
   }
 }
 
-function linkTo(answer: Answer): string {
-  return exerciseSearch({ ...answer, tries: 1 });
+function linkTo(answer: ChallengeAnswer): string {
+  return formatChallengeQuery({ ...answer, attempts: 1 });
 }

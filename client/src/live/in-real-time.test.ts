@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../mesh/virtual-network.js';
-import { inRealTime } from './in-real-time.js';
+import { runInRealTime } from './in-real-time.js';
 
-test('a class goes on as real time does, and is not hurried after a sleep', () => {
+test('advances virtual time in step with real time, and catches up by at most 100 ms after the machine has slept', () => {
   const real = new VirtualClock();
-  const lesson = new VirtualClock();
-  const stop = inRealTime(real, (ms) => lesson.advance(ms));
+  const sim = new VirtualClock();
+  const stop = runInRealTime(real, (ms) => sim.advance(ms));
   real.advance(1_000);
-  expect(lesson.now()).toBe(1_000);
+  expect(sim.now()).toBe(1_000);
   real.advance(60_000, true);
-  expect(lesson.now()).toBe(1_100);
+  expect(sim.now()).toBe(1_100);
   stop();
   real.advance(1_000);
-  expect(lesson.now()).toBe(1_100);
+  expect(sim.now()).toBe(1_100);
 });
 
-test('a machine that is too slow for it slows the class, and not the page', () => {
+test('slows the simulation instead of blocking the page on a slow machine', () => {
   let nowMs = 0;
   let due = (): void => undefined;
   const real = {
@@ -25,9 +25,9 @@ test('a machine that is too slow for it slows the class, and not the page', () =
       return () => undefined;
     },
   };
-  let lessonMs = 0;
-  inRealTime(real, (ms) => {
-    lessonMs += ms;
+  let simulatedMs = 0;
+  runInRealTime(real, (ms) => {
+    simulatedMs += ms;
     nowMs += 4 * ms;
   });
   for (let tick = 0; tick < 10; tick += 1) {
@@ -36,5 +36,5 @@ test('a machine that is too slow for it slows the class, and not the page', () =
     due();
     expect(nowMs - beganMs).toBe(20);
   }
-  expect(lessonMs).toBe(50);
+  expect(simulatedMs).toBe(50);
 });

@@ -2,13 +2,19 @@ import type { Scheduler } from '../mesh/index.js';
 
 const tickMs = 20;
 const stepMs = 5;
-/** A bound on the time that a tab makes up for after it was hidden or its machine slept. */
-const behindMaxMs = 100;
-/** So long a tick may work: the rest is the page's. A class that needs more goes slower than real time. */
-const workMaxMs = 12;
+/** Maximum time that the simulation catches up on after the tab was hidden or the machine slept. */
+const maxCatchUpMs = 100;
+/**
+ * CPU budget per tick, which keeps the page responsive. A simulation that needs more runs slower than real
+ * time.
+ */
+const maxWorkPerTickMs = 12;
 
-/** Has virtual time pass as real time does, never faster: `advance` may take a few turns of promises for it. Answers with a function that ends it. */
-export function inRealTime(
+/**
+ * Calls `advance` periodically so that virtual time follows real time and never runs ahead of it. `advance`
+ * may be asynchronous. Returns a function that stops the calls.
+ */
+export function runInRealTime(
   real: Pick<Scheduler, 'now' | 'after'>,
   advance: (ms: number) => void | Promise<void>,
 ): () => void {
@@ -17,9 +23,9 @@ export function inRealTime(
   const tick = async (): Promise<void> => {
     stop = real.after(tickMs, tick);
     const nowMs = real.now();
-    let dueMs = Math.min(nowMs - lastMs, behindMaxMs);
+    let dueMs = Math.min(nowMs - lastMs, maxCatchUpMs);
     lastMs = nowMs;
-    for (; dueMs > 0 && real.now() - nowMs < workMaxMs; dueMs -= stepMs) {
+    for (; dueMs > 0 && real.now() - nowMs < maxWorkPerTickMs; dueMs -= stepMs) {
       const passing = advance(Math.min(stepMs, dueMs));
       if (passing !== undefined) await passing;
     }

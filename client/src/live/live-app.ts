@@ -1,96 +1,105 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../api/error.js';
-import { inTime } from '../browser/index.js';
-import { isCheck } from '../check/index.js';
-import { browserPorts, createPageMesh, passing, Signaling, SignalingError } from '../mesh/index.js';
+import { withTimeout } from '../browser/index.js';
 import {
-  type Claim,
+  createBrowserMeshDependencies,
+  createWebRtcMeshWithRelayFallback,
+  SignalingClient,
+  SignalingError,
+  transientErrorCodes,
+} from '../mesh/index.js';
+import { isNetworkCheckRoom } from '../network-check/index.js';
+import {
   claimIdentity,
   createIdentity,
-  createVisitor,
-  type FreshIdentity,
+  createObserverIdentity,
   forgetIdentity,
-  keptIdentities,
-  Lab,
-  type LabListener,
+  type IdentityClaim,
+  listStoredIdentities,
   type NodeFailure,
+  NodeHandle,
+  type NodeListener,
+  type UnclaimedIdentity,
 } from '../node/index.js';
 import { reloadIfOutdated } from '../outdated.js';
 import {
-  checkName,
-  createDocument,
-  foundRoom,
-  hostKeyOf,
+  checkDisplayName,
+  createRoomDocument,
+  getHostFingerprint,
   Quorate,
   Room,
-  type RoomVersion,
+  type RoomDocumentVersion,
+  signFirstDocumentVersion,
 } from '../room/index.js';
 import { strings } from '../strings/index.js';
-import type { App, KeptName, Notice, Problem } from '../views/index.js';
-import { fullMeshOf, parseAddress, searchOf } from './address.js';
-import { browserName } from './browser-name.js';
-import { asQuorateError, checkCode, checkHostKey } from './checks.js';
-import { browserPage } from './page.js';
-import { RoomSignals } from './room-signals.js';
-import { type KeptRoom, nothingKept, RoomStorage } from './room-storage.js';
-import { PageServer } from './server/page-server.js';
-import { linkIdentity, seatProver, signerOf } from './signatures.js';
-import { isWorkerMissing, keepWorker, startWorker } from './start-worker.js';
+import type { App, AppError, AppNotice, StoredIdentity } from '../views/index.js';
+import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
+import { describeBrowser } from './browser-name.js';
+import { browserPageEnvironment } from './page.js';
+import { ReactiveRoomState } from './room-signals.js';
+import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
+import { ServerLocator } from './server/page-server.js';
+import { createMeshIdentityProvider, createNodeIdOwnershipProver, createSigner } from './signatures.js';
+import { cacheWorkerScripts, hasWorkerDownloadFailed, startWorker } from './start-worker.js';
+import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
 
-/** This page's place in its room. A watching page has an id for its links, and no identity to come back as. */
-type Seat = {
+/**
+ * This page's identity in its room. A spectator's page has only a temporary node id, which it needs to
+ * connect to other tabs.
+ */
+type LocalMember = {
   readonly nodeId: NodeId;
-  /** The key that proves its id. */
-  readonly proves: FreshIdentity;
+  /** The key pair that proves ownership of the node id. */
+  readonly identity: UnclaimedIdentity;
   readonly code: string;
   readonly name: string;
-  readonly claim: Claim | null;
+  readonly claim: IdentityClaim | null;
 };
 
-/** The name of a page that only watches, for the server and the other tabs. */
+/** The member name of a watch-only page, as the server and other tabs see it. */
 const watcherName = 'Watching';
-/** Start-up reports that it is slow after this time, and keeps waiting. */
+/** Time after which the page reports that start-up is slow. Start-up continues regardless. */
 const slowStartMs = 5_000;
 /** A save that takes longer than this is reported on the screen. */
 const slowSaveMs = 10_000;
 const serverRetryMs = 1_000;
 
-function seatOf(claim: Claim, code: string): Seat {
+function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
   const { nodeId, name } = claim.identity;
-  return { nodeId, proves: claim.identity, code, name, claim };
+  return { nodeId, identity: claim.identity, code, name, claim };
 }
 
-/** The first version of a new room, signed by its host. */
-function found({ identity }: Claim, code: string): Promise<RoomVersion> {
-  const document = createDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
+/** Creates the first version of a new room's shared settings, signed by its host. */
+function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
+  const document = createRoomDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
   return new Promise((resolve, reject) =>
-    foundRoom(signerOf(identity), document, (version) => {
+    signFirstDocumentVersion(createSigner(identity), document, (version) => {
       if (version === null)
-        reject(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
+        reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
       else resolve(version);
     }),
   );
 }
 
-function createLab({ identity, origin }: Claim, listener: LabListener): Lab {
+function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
   const { nodeId, room, keys, generation } = identity;
-  return new Lab({
+  return new NodeHandle({
     self: nodeId,
     room,
     keys,
     fence: { generation },
-    returning: origin === 'returning',
+    isReturning: origin === 'returning',
     listener,
     createWorker: startWorker,
-    ...browserPage,
+    ...browserPageEnvironment,
   });
 }
 
-/** The live application: a room on real links, with a lab in a worker. */
-export class LiveApp extends RoomSignals implements App {
-  readonly page: Signal<'front' | 'joining' | 'room' | 'error'> = signal('front');
-  readonly problem: Signal<Problem | null> = signal(null);
+/** The application for a real room, with WebRTC links and a node running in a Web Worker. */
+export class LiveApp extends ReactiveRoomState implements App {
+  readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
+  readonly problem: Signal<AppError | null> = signal(null);
   /** What start-up is waiting for, if that is known. */
   readonly #waitingFor: Signal<string | null> = signal(null);
   readonly #isSlow = signal(false);
@@ -99,31 +108,37 @@ export class LiveApp extends RoomSignals implements App {
   );
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly #isPacketRefused = signal(false);
-  /** The browser has refused to keep the room as it is now. */
-  readonly #isUnkept = signal(false);
+  /** Whether the latest room state has not been saved, because the save failed or is slow. */
+  readonly #isUnsaved = signal(false);
+  /** Whether the stored room was unreadable and no new room state has been saved since. */
+  readonly #isRoomDiscarded = signal(false);
   readonly #isChunkMissing = signal(false);
-  /** The server rejects this page's version of the signaling protocol. */
+  /** Whether the server has rejected this page's version of the signaling protocol. */
   readonly #isIncompatible = signal(false);
-  readonly notice = computed<Notice | null>(() => {
+  readonly notice = computed<AppNotice | null>(() => {
     if (this.#isIncompatible.value) return 'server-upgraded';
-    if (this.room.value !== null && (this.#isChunkMissing.value || isWorkerMissing.value))
+    if (this.room.value !== null && (this.#isChunkMissing.value || hasWorkerDownloadFailed.value))
       return 'load-failed';
     if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
-    if (this.#isUnkept.value) return 'not-kept';
+    if (this.#isUnsaved.value) return 'not-persisted';
+    if (this.#isRoomDiscarded.value) return 'room-discarded';
     if (this.isMixed.value) return 'mixed-versions';
     return this.#isPacketRefused.value ? 'packet-too-large' : null;
   });
-  readonly lab = null;
+  readonly playground = null;
   readonly invitedTo = invitation();
   readonly reopened: Signal<number | null> = signal(null);
   readonly #storage = new RoomStorage();
-  readonly #signaling = new Signaling();
-  readonly #server = new PageServer(this.#signaling);
+  readonly #signaling = new SignalingClient();
+  readonly #server = new ServerLocator(this.#signaling);
   readonly addresses = this.#server.pages;
-  /** The front page may stay open across an upgrade. Any other address enters a room right after loading. */
-  readonly #mayBeOutdated = parseAddress(window.location.search).page === 'front';
+  /**
+   * Whether to check for a newer build before entering a room. The home page may have been open since before
+   * a server upgrade.
+   */
+  readonly #mayBeOutdated = parseRoute(window.location.search).page === 'home';
   #watching = false;
-  #claimed: Claim | null = null;
+  #claimed: IdentityClaim | null = null;
   #room: Room | null = null;
 
   constructor() {
@@ -133,7 +148,7 @@ export class LiveApp extends RoomSignals implements App {
       if (!payload.message.includes('/fonts-')) this.#isChunkMissing.value = true;
     });
     effect(() => {
-      // Somebody else has come: the room goes on.
+      // Another member has joined, so stop asking whether to continue the reopened room.
       if (this.room.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
         this.reopened.value = null;
     });
@@ -143,46 +158,48 @@ export class LiveApp extends RoomSignals implements App {
     return this.#watching;
   }
 
-  async kept(): Promise<readonly KeptName[]> {
-    return keptIdentities();
+  async storedIdentities(): Promise<readonly StoredIdentity[]> {
+    return listStoredIdentities();
   }
 
   host(typed: string): Promise<void> {
     return this.#enter(async () => {
-      const name = checkName(typed);
+      const name = checkDisplayName(typed);
       const fresh = await createIdentity();
-      this.#signaling.proveBy(seatProver(fresh));
+      this.#signaling.setProver(createNodeIdOwnershipProver(fresh));
       const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
       const claim = await this.#claim(code, name, fresh);
-      const seat = seatOf(claim, code);
-      const version = await found(claim, code);
-      // At once: a host that closes its tab before the next save would come back to a room without a host.
-      await this.#storage.save({ ...nothingKept, node: seat.nodeId, version, byLink: true });
-      await this.#sit(seat, { ...nothingKept, version, byLink: true }, true);
+      const member = memberFromClaim(claim, code);
+      const version = await createFirstVersion(claim, code);
+      // Save immediately. If the host closed the tab before the next save, the room would be left without a
+      // host.
+      await this.#storage.save({ ...emptyStoredRoom, node: member.nodeId, version, byLink: true });
+      await this.#enterRoom(member, { ...emptyStoredRoom, version, byLink: true }, true);
     });
   }
 
   join(code: string, name: string, key: string | null): Promise<void> {
     return this.#enter(async () => {
-      const room = checkCode(code);
-      const hostKey = checkHostKey(key);
-      const claim = await this.#claim(room, checkName(name));
-      const seat = seatOf(claim, room);
-      const kept = await this.#load(seat, hostKey);
-      // Who was removed may have been let in again: others must be there to tell.
-      const isMember = kept.version?.document.removed.includes(seat.nodeId) === false;
-      await this.#sit(seat, kept, await this.#joinServer(seat, isMember), hostKey);
+      const room = parseRoomCode(code);
+      const hostKey = validateHostKey(key);
+      const claim = await this.#claim(room, checkDisplayName(name));
+      const member = memberFromClaim(claim, room);
+      const stored = await this.#load(member, hostKey);
+      // A removed tab may have been readmitted. It joins as a newcomer, so that it needs other members to be
+      // present.
+      const isMember = stored.version?.document.removed.includes(member.nodeId) === false;
+      await this.#enterRoom(member, stored, await this.#joinServer(member, isMember), hostKey);
     });
   }
 
   watch(code: string, key: string | null): Promise<void> {
     return this.#enter(async () => {
-      const room = checkCode(code);
-      const hostKey = checkHostKey(key);
-      const fresh = await createVisitor();
+      const room = parseRoomCode(code);
+      const hostKey = validateHostKey(key);
+      const fresh = await createObserverIdentity();
       this.#watching = true;
-      const seat = { nodeId: fresh.nodeId, proves: fresh, code: room, name: watcherName, claim: null };
-      await this.#sit(seat, nothingKept, await this.#joinServer(seat, false), hostKey);
+      const member = { nodeId: fresh.nodeId, identity: fresh, code: room, name: watcherName, claim: null };
+      await this.#enterRoom(member, emptyStoredRoom, await this.#joinServer(member, false), hostKey);
     });
   }
 
@@ -220,8 +237,10 @@ export class LiveApp extends RoomSignals implements App {
     await this.#signaling.leave();
   }
 
-  /** Runs one way into a room; what goes wrong is shown, and thrown for scripts. */
-  async #enter(way: () => Promise<void>): Promise<void> {
+  /**
+   * Runs `join`, which creates or joins a room. An error is shown on screen and also rethrown to the caller.
+   */
+  async #enter(join: () => Promise<void>): Promise<void> {
     this.problem.value = null;
     this.page.value = 'joining';
     const slowTimer = setTimeout(() => {
@@ -231,15 +250,17 @@ export class LiveApp extends RoomSignals implements App {
       // The address already names the room, so the reloaded page enters it.
       if (this.#mayBeOutdated) await reloadIfOutdated();
       await this.#server.found;
-      await way();
-      // It may be over before it has begun: the first tab met tells that the room has ended.
+      await join();
+      // The first peer may already have reported that the room has ended.
       this.page.value = this.problem.value === null ? 'room' : 'error';
     } catch (cause) {
-      const error = asQuorateError(cause);
+      const error = toQuorateError(cause);
       this.problem.value = { code: error.code, message: error.message };
       this.page.value = 'error';
-      // What has failed on the way in may fail on the way out.
-      await this.#giveUpClaim().catch((left: unknown) => console.warn('Something was left behind:', left));
+      // The clean-up can fail for the same reason as the join.
+      await this.#releaseClaim().catch((left: unknown) =>
+        console.warn('Could not clean up after a failed join:', left),
+      );
       throw error;
     } finally {
       clearTimeout(slowTimer);
@@ -248,7 +269,10 @@ export class LiveApp extends RoomSignals implements App {
     }
   }
 
-  /** Repeats a request for as long as the server is unreachable. A timeout may only mean that this device or the network is slow. */
+  /**
+   * Repeats a request until the signaling server responds. A timeout is not treated as final, because this
+   * device or the network may just be slow.
+   */
   async #untilServerResponds<Response>(request: () => Promise<Response>): Promise<Response> {
     for (;;) {
       try {
@@ -264,7 +288,7 @@ export class LiveApp extends RoomSignals implements App {
     }
   }
 
-  async #claim(room: string, name: string, fresh?: FreshIdentity): Promise<Claim> {
+  async #claim(room: string, name: string, fresh?: UnclaimedIdentity): Promise<IdentityClaim> {
     this.#claimed = await claimIdentity({
       room,
       name,
@@ -272,14 +296,17 @@ export class LiveApp extends RoomSignals implements App {
       onWaiting: ({ name: waitingFor, remainingMs }) => {
         this.#waitingFor.value = strings.value.joining.waiting(waitingFor, Math.ceil(remainingMs / 1000));
       },
-      onSucceeded: () => this.#end(strings.value.joining.succeeded),
+      onSuperseded: () => this.#stopAsSuperseded(strings.value.joining.takenOver),
     });
     this.#waitingFor.value = null;
     return this.#claimed;
   }
 
-  /** The way into the room failed: the name is free again, and a node that never was in the room is not kept. */
-  async #giveUpClaim(): Promise<void> {
+  /**
+   * After a failed join, releases the node identity that this tab had reserved. Deletes it if the node has
+   * never been in the room.
+   */
+  async #releaseClaim(): Promise<void> {
     const claim = this.#claimed;
     if (claim === null || this.#room !== null) return;
     this.#claimed = null;
@@ -288,78 +315,95 @@ export class LiveApp extends RoomSignals implements App {
     if (claim.origin !== 'returning') await forgetIdentity(room, name);
   }
 
-  /** Another tab is this node now: two must not be the same one, so this one says nothing more. */
-  #end(message: string): void {
+  /** Stops this tab because another tab has taken over its node. Two tabs must never act as the same node. */
+  #stopAsSuperseded(message: string): void {
     this.#room?.halt();
     this.#signaling.close();
-    this.problem.value = { code: 'succeeded', message };
+    this.problem.value = { code: 'superseded', message };
     this.page.value = 'error';
   }
 
   /**
-   * Loads what this node kept of the room. To one that has ended it comes back to tell so: somebody who was away then may be
-   * going on with it.
+   * Loads this node's stored room state. It does so even if the room has ended, so that it can tell members
+   * that were offline at the time.
    */
-  async #load({ code, nodeId }: Seat, hostKey: string | null): Promise<KeptRoom> {
+  async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
     const kept = await this.#storage.load(code, nodeId);
     const { version } = kept;
-    // The link knows better: it is another host's room under the same code.
-    if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return nothingKept;
+    this.#isRoomDiscarded.value = kept.wasDiscarded;
+    // The stored room has a different host than the link names, so it is another room with the same code.
+    if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return emptyStoredRoom;
     return kept;
   }
 
-  /** The room goes on without this tab, or not at all. Who ended stays to tell those that come back later. */
-  async #over(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
-    // The user may reload the page as soon as they read it, and would find the room going on.
-    await inTime(this.#storage.settled()).catch((cause: unknown) =>
-      console.warn('The room is not saved yet:', cause),
+  /**
+   * Handles the end of the room or this tab's removal from it. If the room ended, the tab stays connected to
+   * tell members that return later.
+   */
+  async #onRoomOver(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
+    // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
+    await withTimeout(this.#storage.settled()).catch((cause: unknown) =>
+      console.warn('The room has not been saved yet:', cause),
     );
     this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
     this.page.value = 'error';
     if (why === 'removed') await this.#leaveRoom();
   }
 
-  /** Asks the server for the seat, and says whether it gave it. Members of old come in without a server too: they meet as soon as it is back. */
-  async #joinServer({ nodeId, code, name, claim, proves }: Seat, known: boolean): Promise<boolean> {
-    this.#signaling.proveBy(seatProver(proves));
+  /**
+   * Joins the room on the signaling server and resolves to whether that succeeded. A tab that has been in the
+   * room before may continue without the server, and connects to its peers later.
+   */
+  async #joinServer({ nodeId, code, name, claim, identity }: LocalMember, known: boolean): Promise<boolean> {
+    this.#signaling.setProver(createNodeIdOwnershipProver(identity));
     try {
       const request = { code, name, nodeId, watch: claim === null, known };
       const join = () => this.#signaling.join(request);
       const { members } = await (known ? join() : this.#untilServerResponds(join));
-      if (known || !isCheck(members, nodeId)) return true;
+      if (known || !isNetworkCheckRoom(members, nodeId)) return true;
       await this.#signaling.leave();
-      throw new QuorateError('is-check', strings.value.errors['is-check']);
+      throw new QuorateError('network-check-room', strings.value.errors['network-check-room']);
     } catch (error) {
-      if (known && error instanceof SignalingError && passing.has(error.code)) return false;
+      if (known && error instanceof SignalingError && transientErrorCodes.has(error.code)) return false;
       throw error;
     }
   }
 
-  async #sit(seat: Seat, kept: KeptRoom, isSeated: boolean, linkKey: string | null = null): Promise<void> {
-    const { nodeId: self, proves, code, name, claim } = seat;
+  async #enterRoom(
+    member: LocalMember,
+    kept: StoredRoom,
+    hasJoinedServer: boolean,
+    linkKey: string | null = null,
+  ): Promise<void> {
+    const { nodeId: self, identity, code, name, claim } = member;
     const watching = claim === null;
-    const keptKey = kept.version === null || !kept.byLink ? null : hostKeyOf(kept.version.document.host);
+    const keptKey =
+      kept.version === null || !kept.byLink ? null : getHostFingerprint(kept.version.document.host);
     const hostKey = linkKey ?? keptKey;
-    const signer = signerOf(proves);
-    const ports = browserPorts(() => this.#signaling.iceServers);
-    const mesh = createPageMesh(this.#signaling, linkIdentity(code, signer), ports);
-    const fullMeshMax = fullMeshOf(window.location.search);
+    const signer = createSigner(identity);
+    const ports = createBrowserMeshDependencies(() => this.#signaling.iceServers);
+    const mesh = createWebRtcMeshWithRelayFallback(
+      this.#signaling,
+      createMeshIdentityProvider(code, signer),
+      ports,
+    );
+    const maxFullMeshSize = parseFullMeshLimit(window.location.search);
     const room = new Room({
       self,
       name,
       code,
-      browser: browserName(navigator.userAgent),
-      page: browserPage,
+      browser: describeBrowser(navigator.userAgent),
+      page: browserPageEnvironment,
       mesh,
-      fullMeshMax,
+      maxFullMeshSize,
       version: kept.version,
       hostKey,
       tabs: kept.tabs,
       signer: watching ? null : signer,
-      lies: kept.lies,
+      byzantine: kept.byzantine,
       answers: kept.answers,
-      createLab: claim === null ? null : (listener) => createLab(claim, listener),
-      introduce: (wanted) => {
+      createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
+      setSignalingEnabled: (wanted) => {
         if (wanted) this.#signaling.resume();
         else this.#signaling.pause();
       },
@@ -367,53 +411,58 @@ export class LiveApp extends RoomSignals implements App {
         if (watching) return done(null);
         // A slow save shows a notice until it completes. It has not failed, so the caller keeps waiting.
         const slowTimer = setTimeout(() => {
-          this.#isUnkept.value = true;
+          this.#isUnsaved.value = true;
         }, slowSaveMs);
         const settle: typeof done = (error) => {
           clearTimeout(slowTimer);
-          this.#isUnkept.value = error !== null;
+          this.#isUnsaved.value = error !== null;
+          this.#isRoomDiscarded.value = false;
           done(error);
         };
         this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
           () => settle(null),
-          (cause: unknown) => settle(asQuorateError(cause)),
+          (cause: unknown) => settle(toQuorateError(cause)),
         );
       },
       onOver: (why, changedAtMs) => {
-        this.#over(why, changedAtMs).catch((cause: unknown) =>
-          console.error('The server was not told of the end:', cause),
+        this.#onRoomOver(why, changedAtMs).catch((cause: unknown) =>
+          console.error('Could not leave the room on the server:', cause),
         );
       },
     });
     this.#room = room;
-    await this.#opened(room, claim?.origin === 'returning');
+    await this.#waitForDisk(room, claim?.origin === 'returning');
     this.quorate.attach(room);
     this.#connect(room);
-    // People came and went while the disk was opened. The newest list has them all.
+    // Members may have joined or left while the disk was being opened.
     const { members } = this.#signaling;
     room.setMembers(members);
-    const isAlone = isSeated && members.every((member) => member.nodeId === self);
+    const isAlone = hasJoinedServer && members.every((member) => member.nodeId === self);
     if (kept.savedAtMs !== null && kept.version !== null && isAlone) this.reopened.value = kept.savedAtMs;
-    const search = searchOf(
+    const search = formatRoomQuery(
       { page: watching ? 'watch' : 'join', room: code, name, key: hostKey },
-      fullMeshMax,
+      maxFullMeshSize,
     );
     history.replaceState(null, '', `${search}${window.location.hash}`);
   }
 
-  /** A node that has been seen in the room must be able to come back, and without a disk it would be a new one. */
-  async #opened(room: Room, isReturning: boolean): Promise<void> {
-    const { lab } = room;
-    if (lab === null) return;
-    await new Promise<void>((done) => lab.opened(done));
-    const { failure } = lab;
+  /**
+   * Waits until the node's persistent storage is open. If that fails for a new member, the join is aborted,
+   * because the node could not recover its state after a crash.
+   */
+  async #waitForDisk(room: Room, isReturning: boolean): Promise<void> {
+    const { nodeHandle } = room;
+    if (nodeHandle === null) return;
+    await new Promise<void>((done) => nodeHandle.whenOpened(done));
+    const { failure } = nodeHandle;
     // A returning tab enters with its node crashed: it can still run the room, restart the node or join as a new one.
     if (failure === null || isReturning) return;
     room.halt();
     this.#room = null;
     await this.#signaling.leave();
-    if (isWorkerMissing.value) throw new QuorateError('load-failed', strings.value.errors['load-failed']);
-    throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.why);
+    if (hasWorkerDownloadFailed.value)
+      throw new QuorateError('load-failed', strings.value.errors['load-failed']);
+    throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.reason);
   }
 
   #connect(room: Room): void {
@@ -422,29 +471,32 @@ export class LiveApp extends RoomSignals implements App {
       room.setServer(state);
       if (state !== 'online') return;
       this.#isIncompatible.value = false;
-      if (room.lab !== null) keepWorker();
+      if (room.nodeHandle !== null) cacheWorkerScripts();
     });
     this.#signaling.onError((error) => {
-      if (error.code === 'replaced') return this.#end(error.message);
+      if (error.code === 'replaced') return this.#stopAsSuperseded(error.message);
       if (error.code === 'version-mismatch') this.#isIncompatible.value = true;
       if (error.code === 'packet-too-large') this.#isPacketRefused.value = true;
-      console.warn(`The server: ${error.message}`);
+      console.warn(`Signaling server error: ${error.message}`);
     });
     room.setServer(this.#signaling.state);
     const showFailure = (): void => {
-      this.nodeFailure.value = room.lab?.failure ?? null;
+      this.nodeFailure.value = room.nodeHandle?.failure ?? null;
     };
     room.onChange(showFailure);
     showFailure();
     this.follow(room);
-    // The server may go at any time, and take the page's files along.
-    if (room.lab !== null) keepWorker();
+    // Cache the worker's scripts, because the server may become unavailable at any time.
+    if (room.nodeHandle !== null) cacheWorkerScripts();
   }
 }
 
-/** The room that this page's address invites to, and the host that it names. */
+/**
+ * Returns the room code and the host's key fingerprint from this page's URL, or null if the URL is not an
+ * invitation link.
+ */
 function invitation(): App['invitedTo'] {
-  const address = parseAddress(window.location.search);
+  const address = parseRoute(window.location.search);
   if (address.page === 'host' || address.room === null) return null;
   return { room: address.room, key: address.key };
 }

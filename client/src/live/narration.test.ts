@@ -1,126 +1,138 @@
 import { signal } from '@preact/signals';
 import { beforeEach, expect, test } from 'vitest';
-import { leadersOf, partition } from '../story/index.js';
-import { pieces } from '../strings/index.js';
-import { tellStory } from '../views/ask/stops.js';
-import { membersOf } from '../views/members.js';
+import { createPartitionFaults, findLeaders } from '../narration/index.js';
+import { parseSentenceMarkup } from '../strings/index.js';
+import { startByzantineScenario } from '../views/cluster/byzantine-scenarios.js';
+import { describeEquivocation } from '../views/cluster/describe-equivocation.js';
+import { chooseHeadline } from '../views/cluster/HeadlineBar.js';
+import { crashMidBroadcast } from '../views/cluster/mid-send-crashes.js';
+import { getClusterMembers } from '../views/members.js';
+import { pauseForScenarioPolls } from '../views/polls/scenario-pauses.js';
 import { reducers } from '../views/reducers.js';
 import { Screen } from '../views/screen.js';
-import { sayHeadline } from '../views/stage/Headline.js';
-import { halfWay } from '../views/stage/half-way.js';
-import { sayTwoStories } from '../views/stage/say-two-stories.js';
-import { drawLiars } from '../views/stage/secret-liars.js';
-import { SoloApp } from './solo-app.js';
-import { soon, virtualBrowser } from './testing/virtual-browser.js';
+import { SimulatedApp } from './simulated-app.js';
+import { advanceTimeUntilFound, stubBrowser } from './testing/virtual-browser.js';
 
-beforeEach(() => virtualBrowser());
+beforeEach(() => stubBrowser());
 
-const storyOf = (screen: Screen) => screen.store.now.value.story;
+const narrationOf = (screen: Screen) => screen.store.now.value.narration;
 
 /** Returns the headline and its explanation as plain text. */
 function headline(screen: Screen): string {
-  const { text = '', why = '' } = sayHeadline(screen, null, null) ?? {};
-  return pieces(`${text} ${why}`.trim())
+  const { text = '', why = '' } = chooseHeadline(screen, null, null) ?? {};
+  return parseSentenceMarkup(`${text} ${why}`.trim())
     .map((piece) => piece.text)
     .join('');
 }
 
 async function start(protocol: string, tabs: number) {
-  const app = new SoloApp(tabs);
+  const app = new SimulatedApp(tabs);
   await app.host('Ada');
   const screen = new Screen(app, signal(reducers));
-  await app.lesson.answer(app.quorate.start({ protocol }));
-  await soon('all nodes run', () => storyOf(screen).members.size === tabs);
-  if (screen.kind === 'log') await soon('a leader is elected', () => leadersOf(storyOf(screen)).length === 1);
-  const [leader = ''] = leadersOf(storyOf(screen));
-  return { app, screen, leader, others: app.lesson.tabs.filter(({ id }) => id !== leader) };
+  await app.sim.waitFor(app.quorate.start({ protocol }));
+  await advanceTimeUntilFound('all nodes run', () => narrationOf(screen).members.size === tabs);
+  if (screen.kind === 'log')
+    await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(screen)).length === 1);
+  const [leader = ''] = findLeaders(narrationOf(screen));
+  return { app, screen, leader, others: app.sim.tabs.filter(({ id }) => id !== leader) };
 }
 
-/** Collects every headline shown during the given number of turns, without repeats. */
+/** Advances time while sampling the on-screen headline `turns` times, and returns the distinct headlines. */
 async function headlinesDuring(screen: Screen, turns: number): Promise<readonly string[]> {
   const seen: string[] = [];
-  await soon('the turns have passed', () => seen.push(headline(screen)) >= turns);
+  await advanceTimeUntilFound('the turns have passed', () => seen.push(headline(screen)) >= turns);
   return [...new Set(seen)];
 }
 
-test('an agreement violation names the commands, marks the colluders and outlasts later commits', async () => {
+test('the on-screen headline keeps reporting an agreement violation after later commits', async () => {
   const { app, screen, leader, others } = await start('pbft', 4);
   const colluders = [leader, others.at(-1)?.id ?? ''];
-  for (const { id, quorate } of app.lesson.tabs)
-    if (colluders.includes(id)) await app.lesson.answer(quorate.lies.add(id, 'colluding'));
-  const marked = () => membersOf(screen).flatMap(({ id, lie }) => (lie === null ? [] : [id]));
+  for (const { id, quorate } of app.sim.tabs)
+    if (colluders.includes(id)) await app.sim.waitFor(quorate.byzantine.add(id, 'colluding'));
+  const marked = () =>
+    getClusterMembers(screen).flatMap(({ id, byzantineStrategies }) =>
+      byzantineStrategies === null ? [] : [id],
+    );
   expect(marked()).toEqual([]);
-  screen.say('pizza');
-  await soon('both are proven Byzantine', () => headline(screen).includes('(2 of 4;'));
+  screen.sendMessage('pizza');
+  await advanceTimeUntilFound('both are proven Byzantine', () => headline(screen).includes('(2 of 4).'));
   const shown = headline(screen);
   expect(shown).toMatch(
     /^Agreement violated\. At sequence number \d+, \S.* has “pizza” but .+ has a null request/,
   );
   expect(marked().sort()).toEqual(colluders.sort());
-  screen.say('kimbap');
+  screen.sendMessage('kimbap');
   expect(await headlinesDuring(screen, 60)).toEqual([shown]);
-  expect([...storyOf(screen).decided.values()].map(({ text }) => text)).toContain('kimbap');
+  expect([...narrationOf(screen).committed.values()].map(({ text }) => text)).toContain('kimbap');
 });
 
-test('a proven Byzantine primary is not identified while agreement holds', async () => {
+test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
   const { app, screen, leader } = await start('pbft', 4);
-  await app.lesson.answer(app.quorate.pace.set(1 / 20));
-  screen.act(() => drawLiars(screen, 'liar', leader));
-  const moment = await soon('the equivocation is seen', () =>
-    storyOf(screen).moments.find((each) => each.kind === 'two-stories'),
+  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  screen.act(() => startByzantineScenario(screen, 'equivocation', leader));
+  const event = await advanceTimeUntilFound('the equivocation is seen', () =>
+    narrationOf(screen).events.find((each) => each.kind === 'equivocation'),
   );
-  const { text, why } = sayTwoStories(screen, moment);
-  expect(text).toMatch(/^Somebody told/);
+  const { text, why } = describeEquivocation(screen, event);
+  expect(text).toMatch(/^A node sent/);
   expect(why).not.toMatch(/leader|primary/);
-  await soon('it is proven', () => screen.safety.value?.leftOut.includes(leader));
-  expect(membersOf(screen).filter(({ lie }) => lie !== null)).toEqual([]);
+  await advanceTimeUntilFound('it is proven', () => screen.safety.value?.excluded.includes(leader));
+  expect(getClusterMembers(screen).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
+    [],
+  );
 });
 
-test('a PBFT commit is explained by its quorum and its fault assumption', async () => {
+test('the headline for a PBFT commit states the quorum size and how many Byzantine nodes are tolerated', async () => {
   const { screen } = await start('pbft', 4);
-  screen.say('pizza');
-  await soon('it is committed', () => headline(screen).includes('is decided'));
-  expect(headline(screen)).toContain('A quorum (3 of 4) committed it. That is final if at most 1 replica');
+  screen.sendMessage('pizza');
+  await advanceTimeUntilFound('it is committed', () => headline(screen).includes('is committed'));
+  expect(headline(screen)).toContain(
+    'A quorum (3 of 4) committed it. 3f + 1 replicas tolerate f Byzantine nodes; here f = 1.',
+  );
 });
 
 test.each(['best-effort', 'reliable'])(
-  '%s broadcast: no headline predicts the outcome before the question',
+  '%s broadcast: the on-screen headline does not give away the outcome before students are asked to predict it',
   async (protocol) => {
     const { app, screen } = await start(protocol, 5);
-    await app.lesson.answer(app.quorate.pace.set(1 / 20));
-    tellStory(screen, 'half-way');
+    await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+    pauseForScenarioPolls(screen, 'mid-broadcast-crash');
     const others = screen.nodes.value.filter((node) => node !== screen.self?.id);
-    screen.act(() => halfWay(app.quorate, others, 'hello'));
+    screen.act(() => crashMidBroadcast(app.quorate, others, 'hello'));
     const seen = (await headlinesDuring(screen, 100)).join('\n');
     expect(seen).toMatch(/Ada (has )?crashed/);
-    expect(seen).not.toMatch(/never|nobody else|pass(es)? it on|go on|still comes/i);
+    expect(seen).not.toMatch(/never|relay|gossips|resume|can still arrive/i);
   },
 );
 
-test('a command whose entry was overwritten is reported as committed by a retry', async () => {
+test('a command that commits after its first log entry was overwritten is described on screen as a retry', async () => {
   const { app, screen, leader, others } = await start('raft', 3);
-  const { lesson, quorate } = app;
-  const old = lesson.tabs.find(({ id }) => id === leader) ?? lesson.host;
-  await lesson.answer(old.quorate.broadcast('tea'));
+  const { sim, quorate } = app;
+  const old = sim.tabs.find(({ id }) => id === leader) ?? sim.host;
+  await sim.waitFor(old.quorate.broadcast('tea'));
   const ids = others.map(({ id }) => id);
-  await lesson.answer(quorate.faults.set(partition([leader], ids, [])));
+  await sim.waitFor(quorate.faults.set(createPartitionFaults([leader], ids, [])));
   screen.act(() => old.quorate.broadcast('bulgogi'));
-  await soon('a new leader is elected', () => ids.includes(leadersOf(storyOf(screen))[0] ?? ''));
-  await lesson.answer(quorate.pace.set(1 / 20));
-  await lesson.answer(quorate.faults.clear());
-  await soon('the entry is overwritten', () => headline(screen).includes('struck'));
+  await advanceTimeUntilFound('a new leader is elected', () =>
+    ids.includes(findLeaders(narrationOf(screen))[0] ?? ''),
+  );
+  await sim.waitFor(quorate.pace.set(1 / 20));
+  await sim.waitFor(quorate.faults.clear());
+  await advanceTimeUntilFound('the entry is overwritten', () => headline(screen).includes('is overwritten'));
   expect(headline(screen)).not.toContain('never');
-  await soon('the retry is committed', () => headline(screen).includes('“bulgogi” is decided'));
+  await advanceTimeUntilFound('the retry is committed', () =>
+    headline(screen).includes('“bulgogi” is committed'),
+  );
   expect(headline(screen)).toContain('The client retried');
 });
 
-test('the outcome of the last command is hidden while an earlier moment is shown', async () => {
+test("hides the result of the user's last command while the user views an earlier point of the run", async () => {
   const { screen } = await start('raft', 3);
-  screen.say('pizza');
-  await soon('it is committed', () => screen.saidShown?.outcome.type === 'said');
-  await soon('there is a moment to go back to', () => screen.momentBefore());
+  screen.sendMessage('pizza');
+  await advanceTimeUntilFound('it is committed', () => screen.visibleLastMessage?.outcome.type === 'sent');
+  await advanceTimeUntilFound('there is an earlier timeline event', () => screen.previousEventIndex());
   screen.stepBack();
-  expect(screen.saidShown).toBeNull();
+  expect(screen.visibleLastMessage).toBeNull();
   screen.goToNow();
-  expect(screen.saidShown?.text).toBe('pizza');
+  expect(screen.visibleLastMessage?.text).toBe('pizza');
 });

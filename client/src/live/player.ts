@@ -1,16 +1,16 @@
-import { recall, remember } from '../choices.js';
-import { nameOf } from '../exercises/index.js';
+import { normaliseStudentName } from '../challenges/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
 
-/** Under this key the browser keeps the name of whoever plays alone here. */
-const nameKey = 'quorate.alone.name';
+/** The local storage key for the student's name in challenges. */
+const nameKey = 'quorate.playground.name';
 
-export function playerName(): string {
-  return recall(nameKey) ?? '';
+export function loadPlayerName(): string {
+  return loadPreference(nameKey) ?? '';
 }
 
-/** Answers with the name as answers and addresses have it; empty: of nobody. */
-export function rememberPlayer(typed: string): string {
-  const name = nameOf(typed);
-  remember(nameKey, name === '' ? null : name);
+/** Normalises and stores the student's name, and returns it. An empty name clears the stored value. */
+export function savePlayerName(typed: string): string {
+  const name = normaliseStudentName(typed);
+  savePreference(nameKey, name === '' ? null : name);
   return name;
 }

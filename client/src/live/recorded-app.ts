@@ -1,24 +1,24 @@
 import { signal } from '@preact/signals';
-import { isTold, type RecordedRun } from '../recordings/index.js';
-import { Quorate, RecordedQuorate } from '../room/index.js';
+import { isTraceEvent, type RecordedRun } from '../recordings/index.js';
+import { Quorate, RecordedRunApi } from '../room/index.js';
 import type { App } from '../views/index.js';
 
-/** Why nothing comes of what only a room can do. */
-async function noRoom(): Promise<void> {
-  throw new Error('This run is over.');
+/** Rejects an operation that needs a live room. */
+async function rejectFinished(): Promise<void> {
+  throw new Error('This run has finished.');
 }
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
-/** What the screens know of a run that is over: nobody is there, and nothing can be done but to look. Null: of none. */
-export function appOf(recorded: RecordedRun | null): App {
+/** Creates a read-only `App` that displays a recorded run, or an empty one if `recorded` is null. */
+export function createRecordedApp(recorded: RecordedRun | null): App {
   const quorate =
     recorded === null
       ? new Quorate()
-      : new RecordedQuorate({
+      : new RecordedRunApi({
           ...recorded,
           id: recorded.run,
-          salvaged: null,
-          events: recorded.heard.filter(isTold),
+          recoveredFrom: null,
+          events: recorded.events.filter(isTraceEvent),
         });
   const status = signal(quorate.status());
   return {
@@ -38,18 +38,18 @@ export function appOf(recorded: RecordedRun | null): App {
     evidence: signal([]),
     addresses: signal([]),
     flashed: signal(null),
-    lab: null,
-    look: nothing,
-    onTrace: () => nothing,
-    kept: async () => [],
-    host: noRoom,
-    join: noRoom,
-    watch: noRoom,
-    continueRoom: nothing,
-    openNew: noRoom,
-    leave: noRoom,
-    flash: nothing,
-    replay: nothing,
-    enlarge: nothing,
+    playground: null,
+    setObserved: noop,
+    onTrace: () => noop,
+    storedIdentities: async () => [],
+    host: rejectFinished,
+    join: rejectFinished,
+    watch: rejectFinished,
+    continueRoom: noop,
+    openNew: rejectFinished,
+    leave: rejectFinished,
+    flash: noop,
+    replay: noop,
+    enlarge: noop,
   };
 }

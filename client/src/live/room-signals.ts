@@ -1,33 +1,50 @@
 import { batch, type Signal, signal } from '@preact/signals';
-import { Coalesced } from '@quorate/shared/core';
+import { Throttle } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Enlarged, Evidence, GroupInfo, Replayed, RoomInfo, Shown, Status } from '../api/types.js';
+import type {
+  ClusterStatus,
+  EquivocationEvidence,
+  GroupInfo,
+  ProjectorOverlay,
+  ProjectorReplay,
+  RoomInfo,
+  TraceScope,
+} from '../api/types.js';
 import { Listeners } from '../mesh/index.js';
 import type { Quorate, Room } from '../room/index.js';
 import type { ActiveFault } from '../views/index.js';
 
-/** A new status redraws all that shows some of it, so it comes no more often than a person can read. */
+/**
+ * Minimum interval between status updates. Each one re-renders many components, and users cannot read faster
+ * than this.
+ */
 const statusEveryMs = (): number => 250;
-/** Forty tabs have something to tell of themselves some hundred times a second while they meet. Real ms. */
+/**
+ * Minimum interval, in real ms, between UI updates of the room's state. Without it, forty joining tabs would
+ * cause about a hundred updates per second.
+ */
 const refreshEveryMs = (): number => 200;
 
-/** Who asks where they are may open the Stage first. */
+/**
+ * How long a node stays highlighted after its user asks to locate it. It is long enough to switch to the
+ * screen that draws the nodes.
+ */
 const flashMs = 5_000;
 
-/** A room as signals for the screens, once there is one. The room's own scheduler says how often they change. */
-export class RoomSignals {
+/** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
+export class ReactiveRoomState {
   readonly room: Signal<RoomInfo | null> = signal(null);
-  readonly status: Signal<Status>;
+  readonly status: Signal<ClusterStatus>;
   readonly groups: Signal<readonly GroupInfo[]> = signal([]);
   readonly faults: Signal<readonly ActiveFault[]> = signal([]);
-  readonly evidence: Signal<readonly Evidence[]> = signal([]);
+  readonly evidence: Signal<readonly EquivocationEvidence[]> = signal([]);
   readonly flashed: Signal<{ readonly node: string; readonly serial: number } | null> = signal(null);
-  /** Some tab of the room runs another version of Quorate. */
+  /** Whether any tab in the room runs a different version of Quorate. */
   readonly isMixed = signal(false);
   readonly quorate: Quorate;
   readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
   #room: Room | null = null;
-  #shown: Shown = 'own';
+  #shown: TraceScope = 'own';
   #flashSerial = 0;
 
   constructor(quorate: Quorate) {
@@ -39,9 +56,9 @@ export class RoomSignals {
     return this.#traced.add(listener);
   }
 
-  look(shown: Shown): void {
+  setObserved(shown: TraceScope): void {
     this.#shown = shown;
-    this.#room?.trace.look(shown);
+    this.#room?.trace.setScope(shown);
   }
 
   flash(): void {
@@ -49,55 +66,56 @@ export class RoomSignals {
     this.#room?.flash(this.#flashSerial);
   }
 
-  replay(replayed: Replayed | null): void {
-    this.#room?.walls.replay(replayed);
+  replay(replayed: ProjectorReplay | null): void {
+    this.#room?.projector.setProjectorReplay(replayed);
   }
 
-  enlarge(enlarged: Enlarged | null): void {
-    this.#room?.walls.enlarge(enlarged);
+  enlarge(enlarged: ProjectorOverlay | null): void {
+    this.#room?.projector.setProjectorOverlay(enlarged);
   }
 
-  /** From now on the signals tell of this room, to which `quorate` is attached. */
+  /** Starts updating the signals from `room`. `quorate` must already be attached to the same room. */
   follow(room: Room): void {
     const { scheduler } = room.page;
-    const refreshing = new Coalesced(() => this.#refresh(room), refreshEveryMs, scheduler);
+    const refreshing = new Throttle(() => this.#refresh(room), refreshEveryMs, scheduler);
     const isNewRun = (): boolean => (room.runInView?.id ?? null) !== this.status.peek().run;
-    // A new run must come with the current tabs. Otherwise a node that Start has just restarted appears to crash in it.
+    // Refresh the tabs together with a new run. Otherwise a node that Start has just restarted appears to
+    // crash in that run.
     const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
-    const reading = new Coalesced(read, statusEveryMs, scheduler);
+    const reading = new Throttle(read, statusEveryMs, scheduler);
     const { telemetry, summaries } = room.trace;
-    // A page that nobody sees draws nothing. Whoever looks at it next finds all that has come meanwhile.
-    const ifSeen = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
-    room.onChange(ifSeen(() => refreshing.ask()));
-    summaries.on(ifSeen(() => reading.ask()));
-    room.page.onVisibility(ifSeen(() => refreshing.ask()));
-    // None comes while nobody sees the page.
+    // Skip updates while the page is hidden. It refreshes when it becomes visible again.
+    const ifVisible = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
+    room.onChange(ifVisible(() => refreshing.request()));
+    summaries.on(ifVisible(() => reading.request()));
+    room.page.onVisibility(ifVisible(() => refreshing.request()));
+    // No trace events arrive while the page is hidden.
     telemetry.on((events) => {
-      // What is told of a run is recorded as its past only once it is the one that is looked at.
+      // Switch to the new run first, because the views record events only for the current run.
       if (isNewRun()) this.#refresh(room);
-      else reading.ask();
+      else reading.request();
       this.#traced.emit(events);
     });
     room.onFlash((node, serial) => {
       const flashed = { node, serial };
       this.flashed.value = flashed;
-      // Else it would flash once more on each Stage that is opened.
+      // Clear the highlight, or it would repeat whenever a cluster view is opened.
       scheduler.after(flashMs, () => {
         if (this.flashed.value === flashed) this.flashed.value = null;
       });
     });
     this.#room = room;
-    room.trace.look(this.#shown);
+    room.trace.setScope(this.#shown);
     this.#refresh(room);
   }
 
   #refresh(room: Room): void {
     this.room.value = room.info();
-    this.isMixed.value = room.isMixed;
+    this.isMixed.value = room.hasMixedVersions;
     this.#readStatus(room);
   }
 
-  /** Together: nothing must be drawn of one run under the name of another. */
+  /** Updates the run's signals in one batch, so that the UI never mixes data from two runs. */
   #readStatus(room: Room): void {
     batch(() => {
       this.status.value = this.quorate.status();
@@ -109,7 +127,7 @@ export class RoomSignals {
         this.faults.value = faults.map(({ id, fault }) => ({
           id,
           fault,
-          touched: room.trace.faultCounts.of(id),
+          touched: room.trace.faultCounts.total(id),
         }));
     });
   }

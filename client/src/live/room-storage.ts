@@ -3,91 +3,101 @@ import type { DBSchema, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../browser/index.js';
 import {
-  compareVersions,
-  ForgedError,
-  KeptAnswersSchema,
-  KeptLiesSchema,
-  noAnswers,
-  noLies,
-  type RoomVersion,
-  readVersion,
+  ByzantineRecordsSchema,
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  emptyByzantineRecords,
+  emptyStoredAnswers,
+  InvalidDocumentVersionError,
+  type PersistedRoomState,
+  type RoomDocumentVersion,
   SignedDocumentSchema,
+  StoredPollAnswersSchema,
   TabRecordSchema,
-  type ToKeep,
-  verifyVersion,
+  verifyDocumentSignatures,
 } from '../room/index.js';
-import { verifyLater } from './signatures.js';
+import { verifySignatureWithCallback } from './signatures.js';
 
-type Kept = {
+type StoredRecord = {
   readonly room: string;
   readonly node: NodeId;
   readonly document: unknown;
   readonly tabs: unknown;
-  readonly lies: unknown;
+  readonly byzantine: unknown;
   readonly answers: unknown;
-  /** Whether the link named the host whose room this is. */
+  /**
+   * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
+   */
   readonly byLink: boolean;
-  /** Ms since 1970, of this machine. */
+  /** When the record was saved, as a Unix time in milliseconds on this machine's clock. */
   readonly savedAtMs: number;
 };
 
 interface Schema extends DBSchema {
-  rooms: { key: [string, string]; value: Kept };
+  rooms: { key: [string, string]; value: StoredRecord };
 }
 
-export type KeptRoom = Omit<ToKeep, 'version'> & {
-  /** Null where nothing was kept, or nothing that a signature holds for. */
-  readonly version: RoomVersion | null;
+export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
+  /** The room's stored settings, or null if there are none or their signature is invalid. */
+  readonly version: RoomDocumentVersion | null;
   readonly byLink: boolean;
   readonly savedAtMs: number | null;
+  /** Whether settings were stored but could not be decoded, as when an older version of Quorate wrote them. */
+  readonly wasDiscarded: boolean;
 };
 
-export const nothingKept: KeptRoom = {
+export const emptyStoredRoom: StoredRoom = {
   version: null,
   tabs: [],
-  lies: noLies,
-  answers: noAnswers,
+  byzantine: emptyByzantineRecords,
+  answers: emptyStoredAnswers,
   byLink: false,
   savedAtMs: null,
+  wasDiscarded: false,
 };
 
-export type RoomToKeep = ToKeep & Pick<KeptRoom, 'byLink'> & { readonly node: NodeId };
+export type RoomToStore = PersistedRoomState & Pick<StoredRoom, 'byLink'> & { readonly node: NodeId };
 
-/** Where each tab keeps the room document and the tabs it has heard of, so that both outlive the closing of all tabs. */
+/**
+ * Stores a room's settings and member list in IndexedDB, so that the room survives all of its tabs being
+ * closed.
+ */
 export class RoomStorage {
   readonly #database = new Database<Schema>('quorate-rooms', (database) => {
     database.createObjectStore('rooms', { keyPath: ['room', 'node'] });
   });
   #saving: Promise<void> | null = null;
-  #waiting: RoomToKeep | null = null;
+  #waiting: RoomToStore | null = null;
 
   /**
-   * Loads what this node kept of a room. A part that can't be read, or was not signed by whom it names, is as good as lost: it comes
-   * again from the others.
+   * Loads a node's stored room state. Parts that are unreadable or have an invalid signature are discarded,
+   * and peers send them again.
    */
-  async load(room: string, node: NodeId): Promise<KeptRoom> {
-    const kept = await this.#database.use((database) => database.get('rooms', [room, node]));
-    if (kept === undefined) return nothingKept;
-    const version = readKept(kept, room);
-    const tabs = v.safeParse(v.array(TabRecordSchema), kept.tabs);
-    const lies = v.safeParse(KeptLiesSchema, kept.lies);
-    const answers = v.safeParse(KeptAnswersSchema, kept.answers);
+  async load(room: string, node: NodeId): Promise<StoredRoom> {
+    const stored = await this.#database.use((database) => database.get('rooms', [room, node]));
+    if (stored === undefined) return emptyStoredRoom;
+    const version = parseStoredVersion(stored, room);
+    const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
+    const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
+    const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
     return {
       version: version !== null && (await isSigned(version)) ? version : null,
       tabs: tabs.success ? tabs.output : [],
-      // A node whose lies can't be read is honest, and the host can tell it anew.
-      lies: lies.success ? lies.output : noLies,
-      answers: answers.success ? answers.output : noAnswers,
-      byLink: kept.byLink,
-      savedAtMs: kept.savedAtMs,
+      // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
+      // again.
+      byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
+      answers: answers.success ? answers.output : emptyStoredAnswers,
+      byLink: stored.byLink,
+      savedAtMs: stored.savedAtMs,
+      wasDiscarded: version === null,
     };
   }
 
   /**
-   * Keeps the newest of what it is given: while one save is under way, only the last of those that follow is kept waiting.
-   * A version older than what is kept already is not written: another tab may have become this node.
+   * Saves the room state. If several calls are made during a write, only the latest is written next. Newer
+   * stored settings are never overwritten, because another tab may have taken over this node.
    */
-  save(room: RoomToKeep): Promise<void> {
+  save(room: RoomToStore): Promise<void> {
     this.#waiting = room;
     this.#saving ??= this.#saveWaiting().finally(() => {
       this.#saving = null;
@@ -95,7 +105,7 @@ export class RoomStorage {
     return this.#saving;
   }
 
-  /** Waits until nothing is being saved, whatever came of it: whoever saves hears that. */
+  /** Resolves when no save is in progress, even if the save failed. Errors go to the callers of `save`. */
   async settled(): Promise<void> {
     await Promise.allSettled([this.#saving]);
   }
@@ -113,28 +123,30 @@ export class RoomStorage {
 
 async function write(
   store: IDBPObjectStore<Schema, ['rooms'], 'rooms', 'readwrite'>,
-  { node, version, ...rest }: RoomToKeep,
+  { node, version, ...rest }: RoomToStore,
 ): Promise<void> {
   const room = version.document.code;
-  const kept = await store.get([room, node]);
-  const before = kept === undefined ? null : readKept(kept, room);
+  const stored = await store.get([room, node]);
+  const before = stored === undefined ? null : parseStoredVersion(stored, room);
   const isOlder =
-    before !== null && before.document.host === version.document.host && compareVersions(before, version) > 0;
+    before !== null &&
+    before.document.host === version.document.host &&
+    compareDocumentVersions(before, version) > 0;
   if (isOlder) return;
   await store.put({ room, node, document: version.signed, ...rest, savedAtMs: Date.now() });
 }
 
-function isSigned(version: RoomVersion): Promise<boolean> {
-  return new Promise((resolve) => verifyVersion(version, verifyLater, resolve));
+function isSigned(version: RoomDocumentVersion): Promise<boolean> {
+  return new Promise((resolve) => verifyDocumentSignatures(version, verifySignatureWithCallback, resolve));
 }
 
-function readKept(kept: Kept, room: string): RoomVersion | null {
-  const signed = v.safeParse(SignedDocumentSchema, kept.document);
+function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
+  const signed = v.safeParse(SignedDocumentSchema, stored.document);
   if (!signed.success) return null;
   try {
-    return readVersion(signed.output, room);
+    return decodeDocumentVersion(signed.output, room);
   } catch (error) {
-    if (error instanceof ForgedError) return null;
+    if (error instanceof InvalidDocumentVersionError) return null;
     throw error;
   }
 }

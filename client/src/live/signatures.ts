@@ -1,41 +1,56 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type SeatProof, seatStatement } from '@quorate/shared/wire';
-import type { IdentityPort } from '../mesh/index.js';
-import { type FreshIdentity, nodeIdOf, verify } from '../node/index.js';
-import type { Signer, Verify } from '../room/index.js';
+import { encodeMembershipChallenge, type MembershipProof } from '@quorate/shared/wire';
+import type { MeshIdentityProvider } from '../mesh/index.js';
+import { deriveNodeId, type UnclaimedIdentity, verifySignature } from '../node/index.js';
+import type { SignatureVerifier, Signer } from '../room/index.js';
 
-/** Checks by the browser's own means, as the room takes it. */
-export const verifyLater: Verify = (publicKey, bytes, signature, done) => {
-  verify(publicKey, bytes, signature).then(done, (cause: unknown) => {
-    console.error('A signature could not be checked:', cause);
+/**
+ * Adapts the browser's signature verification to the room's callback interface. An error counts as an invalid
+ * signature.
+ */
+export const verifySignatureWithCallback: SignatureVerifier = (publicKey, bytes, signature, done) => {
+  verifySignature(publicKey, bytes, signature).then(done, (cause: unknown) => {
+    console.error('Signature verification failed:', cause);
     done(false);
   });
 };
 
-/** Signs with a tab's own key, as the room takes it. */
-export function signerOf({ nodeId, publicKey, sign }: Omit<FreshIdentity, 'keys'>): Signer {
+/**
+ * Adapts a tab's identity to the room's callback-based `Signer` interface. The callback receives null if
+ * signing fails.
+ */
+export function createSigner({ nodeId, publicKey, sign }: Omit<UnclaimedIdentity, 'keys'>): Signer {
   return {
     node: nodeId,
     publicKey,
     sign: (bytes, done) => {
       sign(bytes).then(done, (cause: unknown) => {
-        console.error('Nothing could be signed:', cause);
+        console.error('Signing failed:', cause);
         done(null);
       });
     },
   };
 }
 
-/** The same as its links in one room take it. */
-export function linkIdentity(room: string, { publicKey, sign }: Signer): IdentityPort {
+/**
+ * Wraps this tab's signing key in the interface that peer-to-peer connections use to authenticate each other
+ * in one room.
+ */
+export function createMeshIdentityProvider(room: string, { publicKey, sign }: Signer): MeshIdentityProvider {
   const randomBytes = (length: number) => crypto.getRandomValues(new Uint8Array(length));
-  return { room, publicKey, nodeIdOf, randomBytes, sign, verify: verifyLater };
+  return { room, publicKey, nodeIdOf: deriveNodeId, randomBytes, sign, verify: verifySignatureWithCallback };
 }
 
-/** How this tab proves to the server, on each connection anew, that it is its node. */
-export function seatProver({ publicKey, sign }: FreshIdentity): (connection: string) => Promise<SeatProof> {
+/**
+ * Returns a function that signs a connection id, to prove to the signaling server that this tab owns its node
+ * id.
+ */
+export function createNodeIdOwnershipProver({
+  publicKey,
+  sign,
+}: UnclaimedIdentity): (connection: string) => Promise<MembershipProof> {
   return async (connection) => ({
     publicKey: bytesToHex(publicKey),
-    signature: bytesToHex(await sign(seatStatement(connection))),
+    signature: bytesToHex(await sign(encodeMembershipChallenge(connection))),
   });
 }

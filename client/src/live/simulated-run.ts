@@ -1,151 +1,180 @@
 import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import {
-  type ClusterSpec,
-  formatStep,
-  parseScript,
-  play,
+  formatScenarioStep,
+  parseScenarioFile,
+  runScenario,
+  type ScenarioClusterSpec,
   ScenarioError,
-  type Seen,
+  type TimedTraceEvent,
 } from '@quorate/shared/scenario';
 import {
-  readSeedQuery,
-  runSeed,
-  type SeedOptions,
-  seedOptions,
-  sentenceOf,
-  simulatedRun,
-  VirtualStage,
+  createSeedOptions,
+  describeInvariant,
+  parseSeedQuery,
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  SimulatedScenarioDriver,
+  simulatedRunId,
 } from '@quorate/shared/sim';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { type Broken, isTold, type Presence, type RecordedRun } from '../recordings/index.js';
+import {
+  isTraceEvent,
+  type PresenceEvent,
+  type RecordedFailure,
+  type RecordedRun,
+} from '../recordings/index.js';
 
-/** A run that was played here. `isOther`: the address tells of one that ended otherwise, so the code is another. */
-export type Played = { readonly recorded: RecordedRun; readonly isOther: boolean };
+/**
+ * The result of running the simulator with a given seed in the browser. A shared URL can include a hash of
+ * the expected run. `hashDiffers` is true if this run does not match it, which suggests that the code has
+ * changed.
+ */
+export type SeededSimulationResult = { readonly recorded: RecordedRun; readonly hashDiffers: boolean };
 
-type World = Parameters<NonNullable<SeedOptions['onTrace']>>[1];
+type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
 
-/** Hears what all nodes tell, and who is down. */
-class Hearing {
-  readonly #heard: (TraceEvent | Presence)[] = [];
+/** Collects the simulated nodes' trace events, and adds an event whenever a node crashes or restarts. */
+class TraceRecorder {
+  readonly #sortedEvents: (TraceEvent | PresenceEvent)[] = [];
   #down: readonly NodeId[] = [];
 
-  /** `down`: who is down now. */
-  take(events: readonly TraceEvent[], down: readonly NodeId[], nowMs: number): void {
-    const tell = (type: Presence['type'], nodes: readonly NodeId[], wallMs: number): void => {
-      for (const node of nodes) this.#heard.push({ type, node, wallMs });
+  /** Records a batch of events. `down` lists the nodes that are currently down. */
+  record(events: readonly TraceEvent[], down: readonly NodeId[], nowMs: number): void {
+    const addPresence = (type: PresenceEvent['type'], nodes: readonly NodeId[], wallMs: number): void => {
+      for (const node of nodes) this.#sortedEvents.push({ type, node, wallMs });
     };
-    // Who has gone had told all this before, and who is back comes before what it tells.
+    // A crash is timestamped after the node's events in this batch, and a restart before them.
     const gone = down.filter((node) => !this.#down.includes(node));
     const back = this.#down.filter((node) => !down.includes(node));
-    tell('gone', gone, nowMs);
-    tell('back', back, events[0]?.wallMs ?? nowMs);
+    addPresence('gone', gone, nowMs);
+    addPresence('back', back, events[0]?.wallMs ?? nowMs);
     this.#down = down;
-    for (const event of events) this.#heard.push(event);
+    for (const event of events) this.#sortedEvents.push(event);
   }
 
-  /** The run that is told of. */
+  /** The id of the recorded run. */
   get run(): RunId {
-    return this.#heard.find(isTold)?.run ?? '';
+    return this.#sortedEvents.find(isTraceEvent)?.run ?? '';
   }
 
-  /** In the order of time: nodes tell a little late. */
-  heard(): RecordedRun['heard'] {
-    return this.#heard.toSorted((a, b) => a.wallMs - b.wallMs);
+  /** Returns the events sorted by time, since nodes report them with a small delay. */
+  sortedEvents(): RecordedRun['events'] {
+    return this.#sortedEvents.toSorted((a, b) => a.wallMs - b.wallMs);
   }
 }
 
-/** Plays the seed that an address names, as the simulator does. Throws `RangeError` where it names none. */
-export function playSeed(params: URLSearchParams): Played {
-  const { task, seed, hash } = readSeedQuery((name) => params.get(name));
-  const options = seedOptions(task, seed);
-  const hearing = new Hearing();
+/**
+ * Runs the simulator with the seed and options in a URL's parameters, and returns the recording. Throws a
+ * `RangeError` if the parameters are invalid.
+ */
+export function runSimulationFromSeed(params: URLSearchParams): SeededSimulationResult {
+  const { task, seed, hash } = parseSeedQuery((name) => params.get(name));
+  const options = createSeedOptions(task, seed);
+  const recorder = new TraceRecorder();
   const worlds = new Set<World>();
   const onTrace = (events: readonly TraceEvent[], of: World): void => {
     worlds.add(of);
     const down = of.nodes.filter(({ up }) => !up).map(({ id }) => id);
-    hearing.take(events, down, of.scheduler.nowMs);
+    recorder.record(events, down, of.scheduler.nowMs);
   };
-  const report = runSeed({ ...options, onTrace });
+  const report = runSeedSimulation({ ...options, onTrace });
   const [world] = worlds;
   if (world === undefined)
-    throw new RangeError(`of ${task.protocol} nobody tells anything: there is nothing to see`);
-  const { voters, protocolOptions } = world.begun;
-  const { rules } = options.protocol.rules.createChecker(voters, protocolOptions);
-  const { fall, rule } = report;
-  const why = fall === null ? report.why : whyOf(fall);
+    throw new RangeError(`${task.protocol} produced no trace events, so there is nothing to show`);
+  const { voters, protocolOptions } = world.initialConfig;
+  const { invariants } = options.protocol.invariants.createChecker(voters, protocolOptions);
+  const { violation, invariant } = report;
+  const reason = violation === null ? report.reason : describeViolation(violation);
   return {
-    isOther: hash !== null && hash !== report.hash,
+    hashDiffers: hash !== null && hash !== report.hash,
     recorded: {
       version: quorateVersion,
-      run: simulatedRun,
+      run: simulatedRunId,
       protocol: task.protocol,
       options: protocolOptions,
       voters,
       names: namesOf(world.nodes.map(({ id }) => id)),
-      liars: Object.keys(report.liars),
+      byzantineNodes: Object.keys(report.byzantineNodes),
       hiddenWords: [],
-      broken:
-        rule === null ? null : { rule, sentence: sentenceOf(rules, rule), why, atMs: fall?.atMs ?? null },
-      heard: hearing.heard(),
+      failure:
+        invariant === null
+          ? null
+          : {
+              invariant,
+              description: describeInvariant(invariants, invariant),
+              reason,
+              atMs: violation?.atMs ?? null,
+            },
+      events: recorder.sortedEvents(),
     },
   };
 }
 
-/** Plays a scenario's file. Throws `ScenarioError` where it can't be read. */
-export async function playScenario(source: string): Promise<RecordedRun> {
-  const script = parseScript(source);
-  const hearing = new Hearing();
-  const stage = new HeardStage(hearing);
+/** Runs a scenario script and returns the recording. Throws a `ScenarioError` if the script is invalid. */
+export async function simulateScenario(source: string): Promise<RecordedRun> {
+  const script = parseScenarioFile(source);
+  const recorder = new TraceRecorder();
+  const driver = new RecordingDriver(recorder);
   const steps = script.map(({ step }) => step);
-  const { failure } = await play(steps, stage);
-  const { spec, nodes: voters, fall } = stage;
-  const protocol = findFacts(spec.protocol);
+  const { failure } = await runScenario(steps, driver);
+  const { spec, nodes: voters, violation } = driver;
+  const protocol = findManifest(spec.protocol);
   const [first] = script;
   if (protocol === null || voters.length === 0)
     throw new ScenarioError(first?.line ?? 1, 1, failure?.why ?? 'there is no cluster');
   const failed = failure === null ? null : (steps[failure.step] ?? null);
-  const broken: Broken | null =
-    fall !== null
-      ? { rule: fall.rule, sentence: fall.sentence, why: whyOf(fall), atMs: fall.atMs }
+  const recordedFailure: RecordedFailure | null =
+    violation !== null
+      ? {
+          invariant: violation.invariant,
+          description: violation.description,
+          reason: describeViolation(violation),
+          atMs: violation.atMs,
+        }
       : failure !== null && failed !== null
-        ? { rule: null, sentence: formatStep(failed), why: failure.why, atMs: stage.nowMs }
+        ? {
+            invariant: null,
+            description: formatScenarioStep(failed),
+            reason: failure.why,
+            atMs: driver.nowMs,
+          }
         : null;
   return {
     version: quorateVersion,
-    run: hearing.run,
+    run: recorder.run,
     protocol: protocol.name,
     options: protocol.parseOptions(spec.options),
     voters,
     names: namesOf(voters),
-    liars: [],
+    byzantineNodes: [],
     hiddenWords: [],
-    broken,
-    heard: hearing.heard(),
+    failure: recordedFailure,
+    events: recorder.sortedEvents(),
   };
 }
 
-/** The stage of a scenario, which passes on what it is told. */
-class HeardStage extends VirtualStage {
-  readonly #hearing: Hearing;
+/** A scenario driver that passes all trace events to a recorder. */
+class RecordingDriver extends SimulatedScenarioDriver {
+  readonly #recorder: TraceRecorder;
   nodes: readonly NodeId[] = [];
-  spec: ClusterSpec = { nodes: 0, protocol: '', seed: 0, options: {} };
+  spec: ScenarioClusterSpec = { nodes: 0, protocol: '', seed: 0, options: {} };
 
-  constructor(hearing: Hearing) {
+  constructor(recorder: TraceRecorder) {
     super();
-    this.#hearing = hearing;
+    this.#recorder = recorder;
   }
 
-  override async open(spec: ClusterSpec): Promise<readonly NodeId[]> {
+  override async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
     this.spec = spec;
     this.nodes = await super.open(spec);
     return this.nodes;
   }
 
-  override takeSeen(): readonly Seen[] {
-    const seen = super.takeSeen();
-    const down = this.nodes.filter((node) => !this.look(node).up);
-    this.#hearing.take(
+  override takeEvents(): readonly TimedTraceEvent[] {
+    const seen = super.takeEvents();
+    const down = this.nodes.filter((node) => !this.inspect(node).up);
+    this.#recorder.record(
       seen.map(({ event }) => event),
       down,
       this.nowMs,
@@ -154,11 +183,11 @@ class HeardStage extends VirtualStage {
   }
 }
 
-function whyOf({ node, why }: Violation): string {
-  return why.startsWith(node) ? why : `${node}: ${why}`;
+function describeViolation({ node, reason }: Violation): string {
+  return reason.startsWith(node) ? reason : `${node}: ${reason}`;
 }
 
-/** In a simulation nodes are called as its transcripts call them. */
+/** Uses each node's id as its display name, as simulator transcripts do. */
 function namesOf(nodes: readonly NodeId[]): RecordedRun['names'] {
   return Object.fromEntries(nodes.map((node) => [node, node]));
 }

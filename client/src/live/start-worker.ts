@@ -1,45 +1,54 @@
 import { signal } from '@preact/signals';
-import labWorker from 'lab-worker-url';
-import type { WorkerEvents, WorkerPort } from '../node/index.js';
-import { copyScript } from './worker-copy.js';
+import nodeWorkerUrl from 'node-worker-url';
+import type { NodeWorkerCallbacks, NodeWorkerConnection } from '../node/index.js';
+import { copyScriptToBlobUrl } from './worker-copy.js';
 
-/** The worker's scripts in this page's memory; null until they are there. */
+/** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
 let copy: string | null = null;
 
-/** Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded. */
-export const isWorkerMissing = signal(false);
+/**
+ * Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded.
+ */
+export const hasWorkerDownloadFailed = signal(false);
 
-/** Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does nothing if they are there. */
-export function keepWorker(): void {
-  // Sources that are served one by one can't be copied.
+/**
+ * Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does
+ * nothing if they are already copied.
+ */
+export function cacheWorkerScripts(): void {
+  // The development server serves unbundled modules, which cannot be copied.
   if (import.meta.env.DEV || copy !== null) return;
-  copyScript(labWorker).then(
+  copyScriptToBlobUrl(nodeWorkerUrl).then(
     (address) => {
       copy = address;
-      isWorkerMissing.value = false;
-      performance.mark('worker kept');
+      hasWorkerDownloadFailed.value = false;
+      performance.mark('worker cached');
     },
     (cause: unknown) => {
-      isWorkerMissing.value = true;
+      hasWorkerDownloadFailed.value = true;
       console.warn('Could not copy the worker’s scripts:', cause);
     },
   );
 }
 
-/** Starts the node's worker, from the copy in memory if there is one: even a running server may no longer have this build. */
-export function startWorker({ onMessage, onError }: WorkerEvents): WorkerPort {
-  const script = copy ?? labWorker;
+/**
+ * Starts the Web Worker that runs this tab's node. It prefers the in-memory copy of the scripts, because the
+ * server may be offline or upgraded.
+ */
+export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWorkerConnection {
+  const script = copy ?? nodeWorkerUrl;
   const worker = create(script);
   if (worker === null) {
-    setTimeout(() => onError('this browser starts no worker'));
+    setTimeout(() => onError('this browser could not start a worker'));
     return { post: () => undefined, terminate: () => undefined };
   }
-  worker.onmessage = ({ data }: MessageEvent<Parameters<WorkerEvents['onMessage']>[0]>) => onMessage(data);
+  worker.onmessage = ({ data }: MessageEvent<Parameters<NodeWorkerCallbacks['onMessage']>[0]>) =>
+    onMessage(data);
   worker.onerror = (event: Event) => {
     if (event instanceof ErrorEvent) return onError(event.message);
     // A plain Event means that the script did not load. A static host's CSP may forbid the copy, so the next start uses the network.
     if (script === copy) copy = null;
-    else isWorkerMissing.value = true;
+    else hasWorkerDownloadFailed.value = true;
     onError('the worker’s script could not be loaded');
   };
   return {
@@ -53,7 +62,7 @@ function create(script: string, triesLeft = 1): Worker | null {
     return new Worker(script, { type: 'module' });
   } catch (cause) {
     if (triesLeft > 0) return create(script, triesLeft - 1);
-    console.error('The lab has no thread of its own:', cause);
+    console.error('Could not start the node worker:', cause);
     return null;
   }
 }

@@ -1,26 +1,45 @@
 import type { Link } from './link.js';
-import type { ConnectionSignal, MeshSignal } from './signals.js';
-import type { SignalWay } from './types.js';
+import type { ConnectionSignal, MeshSignalingMessage } from './signals.js';
+import type { SignalRoute } from './types.js';
 
-/** One try to get a link up, and the link itself while it is up. */
-export type Attempt = {
+/** The state of one attempt to establish a link. It also represents the link while the link is up. */
+export type ConnectionAttempt = {
   readonly link: Link;
   readonly generation: number;
   readonly initiatorSession: string;
   readonly cancelDeadline: () => void;
-  /** The initiator's signals, to be repeated to a page that was not there yet. */
-  readonly sent: MeshSignal[];
-  /** The page at the other end, once it has answered (or made the offer). */
+  /**
+   * The signaling messages that the initiator has sent, kept so that they can be resent if the peer's page
+   * comes online later.
+   */
+  readonly sent: MeshSignalingMessage[];
+  /**
+   * A random id for the peer's current page load. It is known once the peer's SDP offer or answer has
+   * arrived.
+   */
   peerSession: string | null;
-  /** How the peer's description came, which says whom the connection leads to. */
-  way: SignalWay;
-  /** Its own signals go by linked tabs, where there are any. */
-  readonly byTabs: boolean;
+  /**
+   * Whether the peer's SDP offer or answer came through the signaling server or through another tab. If
+   * authentication fails, that forwarder is the suspect.
+   */
+  route: SignalRoute;
+  /**
+   * True if this attempt sends its signaling messages through already linked tabs, when there are any,
+   * instead of the server.
+   */
+  readonly viaPeers: boolean;
   upAtMs: number | null;
 };
 
-/** A connection's signal, as the page `session` says it to the peer. */
-export function meshSignal(signal: ConnectionSignal, session: string, initiatorSession: string): MeshSignal {
+/**
+ * Converts a connection's offer, answer or ICE candidate into the signaling message for the peer. `session`
+ * identifies the sending page load.
+ */
+export function toMeshSignal(
+  signal: ConnectionSignal,
+  session: string,
+  initiatorSession: string,
+): MeshSignalingMessage {
   switch (signal.type) {
     case 'candidate':
       return { kind: 'candidate', session, initiatorSession, candidate: signal.candidate };

@@ -1,24 +1,26 @@
-import type { MeshSignal } from './signals.js';
+import type { MeshSignalingMessage } from './signals.js';
 
-type Candidate = (MeshSignal & { readonly kind: 'candidate' })['candidate'];
+type Candidate = (MeshSignalingMessage & { readonly kind: 'candidate' })['candidate'];
 type Offer = { readonly session: string; readonly generation: number };
 
-const CANDIDATES_MAX = 32;
+const MAX_CANDIDATES = 32;
 
-/** Signals that take different ways overtake each other: candidates of one offer to come are kept until it is here. */
-export class EarlyCandidates {
+/**
+ * Buffers ICE candidates that arrive before their offer, which can happen when signals take different routes.
+ */
+export class EarlyCandidateBuffer {
   #offer: Offer | null = null;
   #candidates: Candidate[] = [];
 
-  keep({ session, generation }: Offer, candidate: Candidate): void {
+  add({ session, generation }: Offer, candidate: Candidate): void {
     if (this.#offer?.generation !== generation || this.#offer.session !== session) {
       this.#offer = { session, generation };
       this.#candidates = [];
     }
-    if (this.#candidates.length < CANDIDATES_MAX) this.#candidates.push(candidate);
+    if (this.#candidates.length < MAX_CANDIDATES) this.#candidates.push(candidate);
   }
 
-  /** Gives the candidates of this offer, and keeps none. */
+  /** Returns the buffered candidates that belong to this offer and clears the buffer. */
   takeCandidates({ session, generation }: Offer): readonly Candidate[] {
     const isTheirs = this.#offer?.generation === generation && this.#offer.session === session;
     const candidates = isTheirs ? this.#candidates : [];

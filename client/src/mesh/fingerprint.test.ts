@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { fingerprintOf } from './fingerprint.js';
+import { parseFingerprint } from './fingerprint.js';
 
 const hex = (bytes: Uint8Array): string =>
   [...bytes].map((byte) => byte.toString(16).padStart(2, '0').toUpperCase()).join(':');
@@ -12,40 +12,43 @@ const sdp = (...lines: readonly string[]): string =>
     '\r\n',
   );
 
-describe('the fingerprint of a session description', () => {
-  it('is that of its one line, in upper or lower case, for the session or for a section', () => {
-    expect(fingerprintOf(sdp(line()))).toEqual(bytes);
-    expect(fingerprintOf(sdp(line().toLowerCase()))).toEqual(bytes);
-    expect(fingerprintOf(sdp(line(bytes, 'SHA-256')))).toEqual(bytes);
-    expect(fingerprintOf(`${sdp()}${line()}\n`)).toEqual(bytes);
-    expect(fingerprintOf(sdp(line(), line().toLowerCase()))).toEqual(bytes);
+describe('parseFingerprint', () => {
+  it('reads the fingerprint regardless of its letter case and its position in the SDP', () => {
+    expect(parseFingerprint(sdp(line()))).toEqual(bytes);
+    expect(parseFingerprint(sdp(line().toLowerCase()))).toEqual(bytes);
+    expect(parseFingerprint(sdp(line(bytes, 'SHA-256')))).toEqual(bytes);
+    expect(parseFingerprint(`${sdp()}${line()}\n`)).toEqual(bytes);
+    expect(parseFingerprint(sdp(line(), line().toLowerCase()))).toEqual(bytes);
   });
 
   it.each([
     ['none', sdp()],
     ['no description', ''],
     ['two values', sdp(line(), line(other))],
-    ['the same value under another hash', sdp(line(), line(bytes, 'sha-1'))],
-    ['another hash alone', sdp(line(bytes, 'sha-512'))],
-    ['another hash before the right one', sdp(line(other, 'sha-1'), line())],
+    ['the same value under a second hash algorithm', sdp(line(), line(bytes, 'sha-1'))],
+    ['only an unsupported hash algorithm', sdp(line(bytes, 'sha-512'))],
+    ['an unsupported hash algorithm before the supported one', sdp(line(other, 'sha-1'), line())],
     ['a value that is too short', sdp(line(bytes.subarray(1)))],
     ['a value that is too long', sdp(line(new Uint8Array([...bytes, 1])))],
     ['no value', sdp('a=fingerprint:sha-256 ')],
-    ['something behind the value', sdp(`${line()} ${hex(other)}`)],
-    ['a second line that can not be read', sdp(line(), 'a=fingerprint:')],
-    ['a second line in another case', sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT'))],
-  ])('is none where the description has %s', (_, description) => {
-    expect(fingerprintOf(description)).toBeNull();
+    ['trailing text after the value', sdp(`${line()} ${hex(other)}`)],
+    ['an unparsable second line', sdp(line(), 'a=fingerprint:')],
+    [
+      'a second line in different letter case',
+      sdp(line(), line(other).replace('a=fingerprint', 'A=FINGERPRINT')),
+    ],
+  ])('returns null if the SDP description has %s', (_, description) => {
+    expect(parseFingerprint(description)).toBeNull();
   });
 
-  it('is never another one than a line names, whatever stands around it', () => {
+  it('never returns a value other than the one in the fingerprint line, whatever text surrounds it', () => {
     fc.assert(
       fc.property(
         fc.string(),
         fc.string(),
         fc.uint8Array({ minLength: 32, maxLength: 32 }),
         (a, b, value) => {
-          const found = fingerprintOf(`${a}\n${line(value)}\n${b}`);
+          const found = parseFingerprint(`${a}\n${line(value)}\n${b}`);
           if (found !== null) expect(found).toEqual(value);
         },
       ),

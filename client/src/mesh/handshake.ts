@@ -1,50 +1,60 @@
 import { equalBytes } from '@quorate/shared/core';
-import { MeshViolation } from '../framing/index.js';
-import type { Fingerprints } from './fingerprint.js';
-import type { IdentityPort } from './identity.js';
+import { PeerProtocolViolation } from '../framing/index.js';
+import type { CertificateFingerprints } from './fingerprint.js';
+import type { MeshIdentityProvider } from './identity.js';
 import type { LinkMessage } from './link-messages.js';
-import { encodeStatement, type LinkStatement, type Party, statementProblem } from './link-proof.js';
-import type { ProofProblem } from './types.js';
+import {
+  checkSignedHandshakeData,
+  encodeSignedHandshakeData,
+  type HandshakeParty,
+  type SignedHandshakeData,
+} from './link-proof.js';
+import type { AuthFailureReason } from './types.js';
 
 const NONCE_BYTES = 32;
 
-export type HandshakeMessage = Extract<LinkMessage, { type: 'identity' | 'proof' | 'unproven' }>;
+export type HandshakeMessage = Extract<LinkMessage, { type: 'identity' | 'proof' | 'proofRejected' }>;
 type Identity = Extract<LinkMessage, { type: 'identity' }>;
 type Proof = Extract<LinkMessage, { type: 'proof' }>;
 
 export type HandshakeOptions = {
   readonly self: string;
   readonly peer: string;
-  readonly identity: IdentityPort;
+  readonly identity: MeshIdentityProvider;
   readonly send: (message: HandshakeMessage) => void;
-  /** The peer is who it is taken for, and has been sent this side's proof. */
+  /** Called once the peer's identity is verified and the local proof has been sent. */
   readonly onProven: () => void;
-  /** `tell`: the peer does not know it yet. Nothing follows it. */
-  readonly onFailed: (problem: ProofProblem, tell: boolean) => void;
+  /**
+   * Called when authentication fails; no callback follows it. `notifyPeer` is true if the peer does not yet
+   * know about the failure.
+   */
+  readonly onFailed: (problem: AuthFailureReason, notifyPeer: boolean) => void;
 };
 
-type Stage =
+type HandshakeState =
   | { readonly kind: 'closed' }
-  | { readonly kind: 'begun'; readonly fingerprints: Fingerprints }
+  | { readonly kind: 'begun'; readonly fingerprints: CertificateFingerprints }
   | { readonly kind: 'proven' }
   | { readonly kind: 'ended' };
 
 /**
- * The mutual proof over one connection: identities, then proofs, crosswise. A side makes one signature and checks one, however
- * much the other sends, and is done once its own proof is out and the other's has been looked at: so whoever is refused has
- * what it takes to see the reason for itself.
+ * Mutual authentication over one connection: both sides exchange public keys and then signed proofs of
+ * identity. Each side signs once and verifies once, however many messages the peer sends. A side sends its
+ * own proof even if it rejects the peer's, so that the peer can diagnose the failure.
  */
 export class Handshake {
   readonly #options: HandshakeOptions;
   readonly #nonce: Uint8Array<ArrayBuffer>;
-  #stage: Stage = { kind: 'closed' };
+  #state: HandshakeState = { kind: 'closed' };
   #peerIdentity: Identity | null = null;
   #ownStatement: Uint8Array | null = null;
   #ownProofSent = false;
   #peerProof: Proof | null = null;
-  /** The verdict on the peer's proof; undefined as long as there is none. */
-  #verdict: ProofProblem | null | undefined = undefined;
-  /** The peer has said that it does not take this side for what it says. */
+  /**
+   * The problem found in the peer's proof: null if the proof is valid, undefined until it has been checked.
+   */
+  #verdict: AuthFailureReason | null | undefined = undefined;
+  /** True if the peer has rejected this side's proof. */
   isRefused = false;
 
   constructor(options: HandshakeOptions) {
@@ -53,120 +63,129 @@ export class Handshake {
   }
 
   get isProven(): boolean {
-    return this.#stage.kind === 'proven';
+    return this.#state.kind === 'proven';
   }
 
-  /** The channels are open. `fingerprints`: null where the descriptions do not name one for each side. */
-  begin(fingerprints: Fingerprints | null): void {
-    if (this.#stage.kind !== 'closed') return;
+  /**
+   * Starts the handshake once the channels are open. `fingerprints` is null unless each session description
+   * contains exactly one.
+   */
+  begin(fingerprints: CertificateFingerprints | null): void {
+    if (this.#state.kind !== 'closed') return;
     const { identity, send } = this.#options;
     send({ type: 'identity', publicKey: identity.publicKey, nonce: this.#nonce });
-    // No browser writes such a description: somebody on the way did.
+    // No browser writes such a description, so it must have been modified in transit.
     if (fingerprints === null) return this.#fail('fingerprint-swapped', true);
-    this.#stage = { kind: 'begun', fingerprints };
-    if (this.#peerIdentity !== null) this.#meet(this.#peerIdentity, fingerprints);
+    this.#state = { kind: 'begun', fingerprints };
+    if (this.#peerIdentity !== null) this.#sendProof(this.#peerIdentity, fingerprints);
   }
 
-  /** Takes what the peer says of it. Answers with what is wrong, where it was not its turn. */
-  takeMessage(message: HandshakeMessage): MeshViolation | null {
+  /** Handles a handshake message from the peer. Returns a violation if the message is out of sequence. */
+  handleMessage(message: HandshakeMessage): PeerProtocolViolation | null {
     switch (message.type) {
       case 'identity':
         return this.#onIdentity(message);
       case 'proof':
         return this.#onProof(message);
-      case 'unproven':
-        this.#onUnproven();
+      case 'proofRejected':
+        this.#onAuthFailed();
         return null;
     }
   }
 
-  /** Nothing is reported or sent any more. */
+  /** Stops the handshake. No further messages are sent and no callbacks are called. */
   end(): void {
-    this.#stage = { kind: 'ended' };
+    this.#state = { kind: 'ended' };
   }
 
-  #onIdentity(message: Identity): MeshViolation | null {
+  #onIdentity(message: Identity): PeerProtocolViolation | null {
     if (this.#peerIdentity !== null)
-      return new MeshViolation('out-of-sequence', 'a second identity on one link');
+      return new PeerProtocolViolation(
+        'out-of-sequence',
+        'received a second identity message on the same link',
+      );
     this.#peerIdentity = message;
-    // The peer's channels may be open before one's own are.
-    if (this.#stage.kind === 'begun') this.#meet(message, this.#stage.fingerprints);
+    // The peer's channels may open before the local ones do.
+    if (this.#state.kind === 'begun') this.#sendProof(message, this.#state.fingerprints);
     return null;
   }
 
-  #meet(peerIdentity: Identity, fingerprints: Fingerprints): void {
+  #sendProof(peerIdentity: Identity, fingerprints: CertificateFingerprints): void {
     const { identity, peer } = this.#options;
     if (identity.nodeIdOf(peerIdentity.publicKey) !== peer) return this.#fail('identity-mismatch', true);
-    const statement = encodeStatement({
+    const statement = encodeSignedHandshakeData({
       room: identity.room,
-      signer: this.#ownEnd(fingerprints),
-      verifier: this.#peerEnd(peerIdentity, fingerprints),
+      signer: this.#localParty(fingerprints),
+      verifier: this.#remoteParty(peerIdentity, fingerprints),
     });
     this.#ownStatement = statement;
     identity.sign(statement, (signature) => {
-      if (this.#stage.kind !== 'begun' || signature === null) return;
+      if (this.#state.kind !== 'begun' || signature === null) return;
       this.#options.send({ type: 'proof', signature, statement });
       this.#ownProofSent = true;
-      this.#settle();
+      this.#finishIfReady();
     });
   }
 
-  #onProof(proof: Proof): MeshViolation | null {
+  #onProof(proof: Proof): PeerProtocolViolation | null {
     const { identity } = this.#options;
     const peerIdentity = this.#peerIdentity;
-    if (this.#stage.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
-      return new MeshViolation('out-of-sequence', 'a proof before the identities, or a second one');
+    if (this.#state.kind !== 'begun' || peerIdentity === null || this.#peerProof !== null)
+      return new PeerProtocolViolation(
+        'out-of-sequence',
+        'received a proof before the identity exchange, or a second proof',
+      );
     this.#peerProof = proof;
-    const { fingerprints } = this.#stage;
-    const expected: LinkStatement = {
+    const { fingerprints } = this.#state;
+    const expected: SignedHandshakeData = {
       room: identity.room,
-      signer: this.#peerEnd(peerIdentity, fingerprints),
-      verifier: this.#ownEnd(fingerprints),
+      signer: this.#remoteParty(peerIdentity, fingerprints),
+      verifier: this.#localParty(fingerprints),
     };
     const { statement, signature } = proof;
     if (this.#ownStatement !== null && equalBytes(statement, this.#ownStatement)) {
-      // Its own words thrown back at it cost this tab no check.
-      this.#judge('proof-replayed');
+      // The peer reflected this side's own statement, so reject it without verifying the signature.
+      this.#setVerdict('proof-replayed');
       return null;
     }
-    identity.verify(peerIdentity.publicKey, statement, signature, (holds) =>
-      this.#judge(holds ? statementProblem(expected, statement) : 'proof-invalid'),
+    identity.verify(peerIdentity.publicKey, statement, signature, (isValid) =>
+      this.#setVerdict(isValid ? checkSignedHandshakeData(expected, statement) : 'proof-invalid'),
     );
     return null;
   }
 
-  #onUnproven(): void {
+  #onAuthFailed(): void {
     this.isRefused = true;
-    // The peer's proof goes before its refusal: without one there is nothing to find out here.
-    if (this.#peerProof === null || this.#stage.kind === 'proven') this.#fail('proof-refused', false);
-    else this.#settle();
+    // The peer sends its proof before its rejection. If no proof has arrived, there is nothing to diagnose.
+    if (this.#peerProof === null || this.#state.kind === 'proven') this.#fail('proof-refused', false);
+    else this.#finishIfReady();
   }
 
-  #judge(verdict: ProofProblem | null): void {
+  #setVerdict(verdict: AuthFailureReason | null): void {
     this.#verdict = verdict;
-    this.#settle();
+    this.#finishIfReady();
   }
 
-  #settle(): void {
-    if (this.#stage.kind !== 'begun' || this.#verdict === undefined || !this.#ownProofSent) return;
+  #finishIfReady(): void {
+    if (this.#state.kind !== 'begun' || this.#verdict === undefined || !this.#ownProofSent) return;
     if (this.#verdict !== null) return this.#fail(this.#verdict, !this.isRefused);
     if (this.isRefused) return this.#fail('proof-refused', false);
-    this.#stage = { kind: 'proven' };
+    this.#state = { kind: 'proven' };
     this.#options.onProven();
   }
 
-  #fail(problem: ProofProblem, tell: boolean): void {
-    if (this.#stage.kind === 'ended') return;
-    this.#stage = { kind: 'ended' };
-    this.#options.onFailed(problem, tell);
+  #fail(problem: AuthFailureReason, notifyPeer: boolean): void {
+    if (this.#state.kind === 'ended') return;
+    this.#state = { kind: 'ended' };
+    this.#options.onFailed(problem, notifyPeer);
   }
 
-  #ownEnd({ local }: Fingerprints): Party {
+  #localParty({ local }: CertificateFingerprints): HandshakeParty {
     const { self, identity } = this.#options;
     return { id: self, key: identity.publicKey, nonce: this.#nonce, fingerprint: local };
   }
 
-  #peerEnd({ publicKey, nonce }: Identity, { remote }: Fingerprints): Party {
+  #remoteParty({ publicKey, nonce }: Identity, { remote }: CertificateFingerprints): HandshakeParty {
     return { id: this.#options.peer, key: publicKey, nonce, fingerprint: remote };
   }
 }

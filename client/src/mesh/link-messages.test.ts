@@ -1,8 +1,13 @@
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MeshViolation } from '../framing/index.js';
-import { decodeLinkMessage, encodeLinkMessage, LINK_VERSION, type LinkMessage } from './link-messages.js';
+import { PeerProtocolViolation } from '../framing/index.js';
+import {
+  decodeLinkMessage,
+  encodeLinkMessage,
+  LINK_PROTOCOL_VERSION,
+  type LinkMessage,
+} from './link-messages.js';
 
 const bytes = (length: number): Uint8Array => new Uint8Array(length).map((_, index) => index);
 
@@ -10,8 +15,8 @@ const messages: readonly LinkMessage[] = [
   { type: 'identity', publicKey: bytes(32), nonce: bytes(32).reverse() },
   { type: 'proof', signature: bytes(64), statement: bytes(1) },
   { type: 'proof', signature: bytes(64), statement: bytes(512) },
-  { type: 'unproven', problem: 'identity-mismatch' },
-  { type: 'unproven', problem: 'proof-refused' },
+  { type: 'proofRejected', problem: 'identity-mismatch' },
+  { type: 'proofRejected', problem: 'proof-refused' },
   { type: 'hello', wanted: true },
   { type: 'hello', wanted: false },
   { type: 'wanted', wanted: true },
@@ -36,23 +41,25 @@ const malformed: readonly unknown[] = [
   { type: 'proof', signature: bytes(64), statement: bytes(513) },
 ];
 
-describe('the messages of a link', () => {
-  it.each(messages)('come back as they were: $type', (message) => {
+describe('link messages', () => {
+  it.each(messages)('round-trips a $type message', (message) => {
     expect(decodeLinkMessage(encodeLinkMessage(message))).toEqual(message);
   });
 
-  it('are a violation if they are anything else, and never throw', () => {
+  it('decodes malformed input as a protocol violation and never throws', () => {
     for (const message of malformed)
-      expect(decodeLinkMessage(encodeValue([LINK_VERSION, message]))).toMatchObject({ code: 'malformed' });
+      expect(decodeLinkMessage(encodeValue([LINK_PROTOCOL_VERSION, message]))).toMatchObject({
+        code: 'malformed',
+      });
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 600 }), (frame) => {
-        expect(decodeLinkMessage(frame)).toBeInstanceOf(MeshViolation);
+        expect(decodeLinkMessage(frame)).toBeInstanceOf(PeerProtocolViolation);
       }),
     );
   });
 
-  it('of a page of another version say so', () => {
-    for (const version of [LINK_VERSION - 1, LINK_VERSION + 1])
+  it('reports a `wrong-version` violation for a message from another version of the link protocol', () => {
+    for (const version of [LINK_PROTOCOL_VERSION - 1, LINK_PROTOCOL_VERSION + 1])
       expect(decodeLinkMessage(encodeValue([version, messages[0]]))).toMatchObject({ code: 'wrong-version' });
   });
 });

@@ -2,80 +2,87 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type ChannelName,
+  type FrameLane,
   FrameReader,
-  type Lane,
-  MESSAGE_BYTES_MAX,
-  MeshViolation,
+  MAX_MESSAGE_BYTES,
   MessageWriter,
+  PeerProtocolViolation,
 } from '../framing/index.js';
 import type { Connection, ConnectionEvents } from './connection.js';
 import { Handshake } from './handshake.js';
 import { Link } from './link.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import { virtualIdentity } from './virtual-identity.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
 import { VirtualClock } from './virtual-network.js';
 
-/** The main channel's high-water mark, and the message that may cross it. */
-const mainBufferedMax = 256 * 1024 + MESSAGE_BYTES_MAX;
+/** The main channel's high-water mark plus the one message that may exceed it. */
+const maxMainBuffered = 256 * 1024 + MAX_MESSAGE_BYTES;
 
 const ownFingerprint = new Uint8Array(32).fill(1);
 const peerFingerprint = new Uint8Array(32).fill(2);
 
-type Handed = { readonly channel: ChannelName; readonly bytes: number; readonly lanes: readonly string[] };
+type SentMessage = {
+  readonly channel: ChannelName;
+  readonly bytes: number;
+  readonly lanes: readonly string[];
+};
 
-/** A link that is up, on channels whose buffers empty only when a test says so. */
+/** Creates an established link whose channel buffers drain only when the test calls `drain`. */
 function setUp() {
   const clock = new VirtualClock();
   const buffers: Record<ChannelName, number[]> = { main: [], bulk: [] };
   const readers = { main: new FrameReader('main'), bulk: new FrameReader('bulk') };
-  /** Messages that the browser was given, in this order; `lanes` are the frames of callers that were complete with it. */
-  const handed: Handed[] = [];
+  /**
+   * The data channel messages sent so far, in order. `lanes` lists the priority class of each frame that the
+   * message completes.
+   */
+  const sentMessages: SentMessage[] = [];
   const arrived: string[] = [];
-  const onHanded: ((handed: Handed) => void)[] = [];
+  const onSent: ((sentMessages: SentMessage) => void)[] = [];
   let events: ConnectionEvents | null = null;
   const connection: Connection = {
     signal: () => undefined,
     send: (channel, message) => {
       const lanes: string[] = [];
       readers[channel].read(message.slice(), (lane, frame) => {
-        if (lane === 'link') return heardByPeer(frame);
+        if (lane === 'link') return deliverToPeer(frame);
         lanes.push(lane);
         arrived.push(`${lane} ${new DataView(frame.buffer).getUint32(0)}`);
       });
       const given = { channel, bytes: message.length, lanes };
-      handed.push(given);
-      for (const look of onHanded) look(given);
+      sentMessages.push(given);
+      for (const look of onSent) look(given);
       buffers[channel].push(message.length);
     },
     bufferedBytes: (channel) => buffers[channel].reduce((sum, bytes) => sum + bytes, 0),
     fingerprints: () => ({ local: ownFingerprint, remote: peerFingerprint }),
-    isByTurn: (done) => done(false),
+    usesTurn: (done) => done(false),
     destroy: () => undefined,
   };
-  /** The other end, which proves who it is. */
+  /** The remote end of the handshake. */
   const peer = new Handshake({
     self: 'b',
     peer: 'a',
-    identity: virtualIdentity('b', (run) => clock.soon(run)),
-    send: (message) => say(message),
-    onProven: () => say({ type: 'hello', wanted: true }),
+    identity: createFakeIdentityProvider('b', (run) => clock.soon(run)),
+    send: (message) => sendFromPeer(message),
+    onProven: () => sendFromPeer({ type: 'hello', wanted: true }),
     onFailed: (problem) => expect.fail(problem),
   });
-  const heardByPeer = (given: Uint8Array): void => {
+  const deliverToPeer = (given: Uint8Array): void => {
     const message = decodeLinkMessage(given);
-    if (message instanceof MeshViolation) expect.fail(message.message);
-    if (message.type === 'identity' || message.type === 'proof') peer.takeMessage(message);
+    if (message instanceof PeerProtocolViolation) expect.fail(message.message);
+    if (message.type === 'identity' || message.type === 'proof') peer.handleMessage(message);
   };
-  const say = (message: LinkMessage): void => {
+  const sendFromPeer = (message: LinkMessage): void => {
     const writer = new MessageWriter();
     writer.put('link', encodeLinkMessage(message), 0);
-    told().onMessage('main', writer.takeMessage().slice());
+    connectionEvents().onMessage('main', writer.takeMessage().slice());
   };
   const link = new Link(
     {
       self: 'a',
       peer: 'b',
-      identity: virtualIdentity('a', (run) => clock.soon(run)),
+      identity: createFakeIdentityProvider('a', (run) => clock.soon(run)),
       initiator: true,
       connect: (_options, given) => {
         events = given;
@@ -92,28 +99,31 @@ function setUp() {
       onChange: () => undefined,
       onPeerWants: () => undefined,
       onViolation: () => undefined,
-      onAccused: () => undefined,
+      onViolationReported: () => undefined,
       onTampered: () => undefined,
       onEnd: () => undefined,
     },
   );
-  const told = (): ConnectionEvents => {
-    if (events === null) throw new Error('the link has made its connection');
+  const connectionEvents = (): ConnectionEvents => {
+    if (events === null) throw new Error('the link has not created its connection');
     return events;
   };
-  told().onReady();
+  connectionEvents().onReady();
   peer.begin({ local: peerFingerprint, remote: ownFingerprint });
   clock.run();
-  /** The browser sends the oldest `count` messages of a channel, and says so once its buffer is as low as was asked for. */
+  /**
+   * Simulates the browser sending a channel's oldest `count` messages, and calls `onWritable` if the buffer
+   * falls to its low-water mark.
+   */
   const drain = (channel: ChannelName, count: number): void => {
     const low = channel === 'main' ? 128 * 1024 : 0;
     const before = connection.bufferedBytes(channel);
     buffers[channel].splice(0, count);
-    if (before > low && connection.bufferedBytes(channel) <= low) told().onWritable(channel);
+    if (before > low && connection.bufferedBytes(channel) <= low) connectionEvents().onWritable(channel);
   };
   drain('main', Number.POSITIVE_INFINITY);
-  handed.length = 0;
-  return { clock, link, connection, handed, arrived, onHanded, drain };
+  sentMessages.length = 0;
+  return { clock, link, connection, sentMessages, arrived, onSent, drain };
 }
 
 function frame(serial: number, bytes: number): Uint8Array {
@@ -123,7 +133,7 @@ function frame(serial: number, bytes: number): Uint8Array {
 }
 
 type Step =
-  | { readonly kind: 'send'; readonly lane: Lane; readonly bytes: number }
+  | { readonly kind: 'send'; readonly lane: FrameLane; readonly bytes: number }
   | { readonly kind: 'drain'; readonly channel: ChannelName; readonly count: number }
   | { readonly kind: 'turn' };
 
@@ -132,7 +142,7 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
     weight: 4,
     arbitrary: fc.record({
       kind: fc.constant('send' as const),
-      lane: fc.constantFrom<Lane>('control', 'protocol', 'bulk'),
+      lane: fc.constantFrom<FrameLane>('control', 'protocol', 'bulk'),
       bytes: fc.oneof(fc.integer({ min: 4, max: 2_000 }), fc.integer({ min: 4, max: 120_000 })),
     }),
   },
@@ -147,49 +157,50 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
   { weight: 2, arbitrary: fc.constant({ kind: 'turn' as const }) },
 );
 
-describe('the order in which a link hands frames to the browser', () => {
-  it('puts a protocol frame in front of a batch of telemetry that was sent before it in the same turn', () => {
-    const { clock, link, handed } = setUp();
+describe('Link send order', () => {
+  it('sends a consensus message ahead of telemetry that was queued earlier in the same event loop turn', () => {
+    const { clock, link, sentMessages } = setUp();
     link.send('bulk', frame(1, 40_000));
     link.send('protocol', frame(2, 100));
     clock.run();
-    expect(handed.map(({ channel }) => channel)).toEqual(['main', 'bulk']);
+    expect(sentMessages.map(({ channel }) => channel)).toEqual(['main', 'bulk']);
   });
 
-  it('lets at most one message of telemetry into the browser, so that a protocol frame finds 16 KiB in front of it', () => {
-    const { clock, link, connection, handed, drain } = setUp();
+  it('buffers at most one telemetry message, so that a consensus message waits behind at most 16 KiB', () => {
+    const { clock, link, connection, sentMessages, drain } = setUp();
     link.send('bulk', frame(1, 1_000_000));
     clock.run();
-    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
+    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
     link.send('protocol', frame(2, 100));
     clock.run();
     drain('bulk', 1);
     clock.run();
-    expect(handed.map(({ channel }) => channel)).toEqual(['bulk', 'main', 'bulk']);
-    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
+    expect(sentMessages.map(({ channel }) => channel)).toEqual(['bulk', 'main', 'bulk']);
+    expect(connection.bufferedBytes('bulk')).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
   });
 
-  it('holds telemetry back for as long as protocol frames wait, and goes on with it afterwards', () => {
-    const { clock, link, handed, arrived, drain } = setUp();
+  it('holds back telemetry until all queued consensus messages have been sent', () => {
+    const { clock, link, sentMessages, arrived, drain } = setUp();
     link.send('protocol', frame(1, 600_000));
     link.send('bulk', frame(2, 100));
     clock.run();
-    expect(handed.some(({ channel }) => channel === 'bulk')).toBe(false);
+    expect(sentMessages.some(({ channel }) => channel === 'bulk')).toBe(false);
     for (let i = 0; i < 10; i += 1) drain('main', 10);
     expect(arrived).toEqual(['protocol 1', 'bulk 2']);
   });
 
-  it('holds for any sends, turns and drains: each lane in order, nothing urgent behind bulk, one bulk message at a time', () => {
+  it('respects frame priorities for any sequence of sends and buffer drains', () => {
     fc.assert(
       fc.property(fc.array(anyStep, { maxLength: 80 }), (steps) => {
-        const { clock, link, connection, arrived, onHanded, drain } = setUp();
-        const sent: Record<Lane, string[]> = { control: [], protocol: [], bulk: [] };
+        const { clock, link, connection, arrived, onSent, drain } = setUp();
+        const sent: Record<FrameLane, string[]> = { control: [], protocol: [], bulk: [] };
         const urgentArrived = (): number => arrived.filter((name) => !name.startsWith('bulk')).length;
-        onHanded.push(({ channel, bytes }) => {
-          expect(bytes).toBeLessThanOrEqual(MESSAGE_BYTES_MAX);
+        onSent.push(({ channel, bytes }) => {
+          expect(bytes).toBeLessThanOrEqual(MAX_MESSAGE_BYTES);
           if (channel === 'main')
-            return expect(connection.bufferedBytes('main')).toBeLessThan(mainBufferedMax);
-          // All that is more urgent has been given to the browser whole, sent before this frame or after it.
+            return expect(connection.bufferedBytes('main')).toBeLessThan(maxMainBuffered);
+          // Every higher-priority frame has been passed to the browser in full, whether it was sent before or
+          // after this one.
           expect(urgentArrived()).toBe(sent.control.length + sent.protocol.length);
           expect(connection.bufferedBytes('bulk')).toBe(0);
         });
@@ -213,6 +224,6 @@ describe('the order in which a link hands frames to the browser', () => {
   });
 });
 
-function sumOf(sent: Readonly<Record<Lane, readonly string[]>>): number {
+function sumOf(sent: Readonly<Record<FrameLane, readonly string[]>>): number {
   return sent.control.length + sent.protocol.length + sent.bulk.length;
 }

@@ -1,32 +1,35 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { STATEMENT_BYTES_MAX } from './link-messages.js';
+import { MAX_SIGNED_HANDSHAKE_BYTES } from './link-messages.js';
 import {
-  encodeStatement,
-  type LinkStatement,
-  type Party,
-  readStatement,
-  statementProblem,
+  checkSignedHandshakeData,
+  decodeSignedHandshakeData,
+  encodeSignedHandshakeData,
+  type HandshakeParty,
+  type SignedHandshakeData,
 } from './link-proof.js';
 
 const bytes32 = fc.uint8Array({ minLength: 32, maxLength: 32 });
-const party = fc.record<Party>({
+const party = fc.record<HandshakeParty>({
   id: fc.string({ maxLength: 26 }),
   key: bytes32,
   nonce: bytes32,
   fingerprint: bytes32,
 });
-const statement = fc.record<LinkStatement>({
+const statement = fc.record<SignedHandshakeData>({
   room: fc.string({ maxLength: 20 }),
   signer: party,
   verifier: party,
 });
-/** Values that only differ by where one field ends and the next begins are the ones that a bad encoding confuses. */
+/**
+ * Strings that differ only in where one field ends and the next begins, which an ambiguous encoding would
+ * confuse.
+ */
 const text = fc.constantFrom('', 'a', 'aa', 'ab', 'b', 'a\u0000', '\u0000a');
-const close = fc.record<LinkStatement>({
+const similarStatements = fc.record<SignedHandshakeData>({
   room: text,
-  signer: fc.record<Party>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
-  verifier: fc.record<Party>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
+  signer: fc.record<HandshakeParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
+  verifier: fc.record<HandshakeParty>({ id: text, key: small(), nonce: small(), fingerprint: small() }),
 });
 
 function small(): fc.Arbitrary<Uint8Array> {
@@ -34,64 +37,67 @@ function small(): fc.Arbitrary<Uint8Array> {
 }
 
 const filled = (byte: number): Uint8Array => new Uint8Array(32).fill(byte);
-const expected: LinkStatement = {
+const expected: SignedHandshakeData = {
   room: 'maple-otter-42',
   signer: { id: 'b'.repeat(26), key: filled(1), nonce: filled(2), fingerprint: filled(3) },
   verifier: { id: 'a'.repeat(26), key: filled(4), nonce: filled(5), fingerprint: filled(6) },
 };
 
-describe('what is signed for a link', () => {
-  it('comes back as it was', () => {
+describe('encoding the statement that a tab signs in the link handshake', () => {
+  it('round-trips a statement', () => {
     fc.assert(
-      fc.property(statement, (said) => {
-        expect(readStatement(encodeStatement(said))).toEqual(said);
+      fc.property(statement, (message) => {
+        expect(decodeSignedHandshakeData(encodeSignedHandshakeData(message))).toEqual(message);
       }),
     );
   });
 
-  it('has other bytes wherever it says anything else', () => {
+  it('encodes different statements as different bytes', () => {
     fc.assert(
-      fc.property(close, close, (one, other) => {
+      fc.property(similarStatements, similarStatements, (one, other) => {
         const isSame = JSON.stringify(one) === JSON.stringify(other);
-        expect(encodeStatement(one).join() === encodeStatement(other).join()).toBe(isSame);
+        expect(encodeSignedHandshakeData(one).join() === encodeSignedHandshakeData(other).join()).toBe(
+          isSame,
+        );
       }),
       { numRuns: 2_000 },
     );
   });
 
-  it('fits where ids and code are as long as they get', () => {
-    const longest = encodeStatement({ ...expected, room: 'x'.repeat(64) });
-    expect(longest.length).toBeLessThanOrEqual(STATEMENT_BYTES_MAX);
+  it('fits the size limit with ids and a room code of maximum length', () => {
+    const longest = encodeSignedHandshakeData({ ...expected, room: 'x'.repeat(64) });
+    expect(longest.length).toBeLessThanOrEqual(MAX_SIGNED_HANDSHAKE_BYTES);
   });
 
-  it('is nothing that another part of Quorate signs: it begins with its tag', () => {
-    const encoded = encodeStatement(expected);
+  it('starts with a domain separation tag', () => {
+    const encoded = encodeSignedHandshakeData(expected);
     expect(new TextDecoder().decode(encoded.subarray(0, 21))).toBe('quorate link proof 1\n');
-    expect(readStatement(encoded.subarray(21))).toBeNull();
+    expect(decodeSignedHandshakeData(encoded.subarray(21))).toBeNull();
   });
 
-  it('that can not be read is none, and never throws', () => {
+  it('decodes invalid bytes as null and never throws', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 64 }), (bytes) => {
-        const tag = encodeStatement(expected).subarray(0, 21);
-        expect(readStatement(bytes)).toBeNull();
-        expect(readStatement(new Uint8Array([...tag, ...bytes]))).toBeNull();
+        const tag = encodeSignedHandshakeData(expected).subarray(0, 21);
+        expect(decodeSignedHandshakeData(bytes)).toBeNull();
+        expect(decodeSignedHandshakeData(new Uint8Array([...tag, ...bytes]))).toBeNull();
       }),
     );
   });
 });
 
-describe('a signed statement', () => {
-  const problem = (change: Partial<LinkStatement>) =>
-    statementProblem(expected, encodeStatement({ ...expected, ...change }));
-  const signer = (change: Partial<Party>) => problem({ signer: { ...expected.signer, ...change } });
-  const verifier = (change: Partial<Party>) => problem({ verifier: { ...expected.verifier, ...change } });
+describe('checking the statement that a peer signed in the link handshake', () => {
+  const problem = (change: Partial<SignedHandshakeData>) =>
+    checkSignedHandshakeData(expected, encodeSignedHandshakeData({ ...expected, ...change }));
+  const signer = (change: Partial<HandshakeParty>) => problem({ signer: { ...expected.signer, ...change } });
+  const verifier = (change: Partial<HandshakeParty>) =>
+    problem({ verifier: { ...expected.verifier, ...change } });
 
-  it('that says what it must is a proof', () => {
+  it('accepts a statement that matches the expected one', () => {
     expect(problem({})).toBeNull();
   });
 
-  it('of other certificates tells of somebody in between', () => {
+  it('reports a man-in-the-middle attack when only the certificate fingerprints differ', () => {
     expect(signer({ fingerprint: filled(9) })).toBe('fingerprint-swapped');
     expect(verifier({ fingerprint: filled(9) })).toBe('fingerprint-swapped');
     expect(
@@ -102,7 +108,7 @@ describe('a signed statement', () => {
     ).toBe('fingerprint-swapped');
   });
 
-  it('of another link, pair, direction or room is a replay', () => {
+  it('reports a replay attack for a statement made for another link, peer, direction or room', () => {
     for (const change of [{ id: 'c' }, { key: filled(9) }, { nonce: filled(9) }]) {
       expect(signer(change)).toBe('proof-replayed');
       expect(verifier(change)).toBe('proof-replayed');
@@ -114,10 +120,10 @@ describe('a signed statement', () => {
     );
   });
 
-  it('of no form, or with something behind it, proves nothing', () => {
-    expect(statementProblem(expected, new Uint8Array())).toBe('proof-invalid');
-    expect(statementProblem(expected, new Uint8Array([...encodeStatement(expected), 0]))).toBe(
-      'proof-invalid',
-    );
+  it('rejects a malformed statement or one with trailing bytes', () => {
+    expect(checkSignedHandshakeData(expected, new Uint8Array())).toBe('proof-invalid');
+    expect(
+      checkSignedHandshakeData(expected, new Uint8Array([...encodeSignedHandshakeData(expected), 0])),
+    ).toBe('proof-invalid');
   });
 });

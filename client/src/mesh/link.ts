@@ -1,68 +1,89 @@
 import {
   type ChannelName,
-  channelOf,
-  FRAME_BYTES_MAX,
+  type FrameLane,
   FrameReader,
-  type Lane,
-  MESSAGE_BYTES_MAX,
-  MeshViolation,
+  getChannelForPriorityClass,
+  type LinkViolationCode,
+  MAX_FRAME_BYTES,
+  MAX_MESSAGE_BYTES,
   type MessageWriter,
+  PeerProtocolViolation,
   SendQueue,
-  type ViolationCode,
-  type WireLane,
+  type WirePriorityClass,
 } from '../framing/index.js';
-import type { Connection, ConnectionEnd } from './connection.js';
+import type { Connection, ConnectionEndReason } from './connection.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
-import type { PairContext } from './pair-context.js';
+import type { PeerConnectorDependencies } from './peer-context.js';
 import type { ConnectionSignal } from './signals.js';
-import type { DownReason, LinkProblem, ProofProblem, SendOutcome, Tampering } from './types.js';
+import type {
+  AuthFailureReason,
+  LinkDownReason,
+  LinkFailureReason,
+  PacketTamperingKind,
+  SendOutcome,
+} from './types.js';
 
 /**
- * A channel is given no more while it holds this much. `main`: small, so that what is urgent does not queue behind it.
- * `bulk`: one message of at most `MESSAGE_BYTES_MAX` at a time; all channels of a connection share its congestion window,
- * so that one message is what a protocol frame may find in front of it.
+ * Sending on a data channel pauses while this many bytes are buffered. The limits are low so that urgent
+ * frames do not wait behind much data. The low-priority `bulk` channel buffers only one message, because it
+ * shares its congestion window with `main`.
  */
 const HIGH_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 256 * 1024, bulk: 1 };
 const LOW_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 128 * 1024, bulk: 0 };
 const SILENT_AFTER_MS = 4_000;
-/** A link on which nothing was heard for so long pings: whatever the peer says by itself shows as well that it is there. */
+/**
+ * A link sends a ping after receiving nothing for this long. Any incoming message also shows that the peer is
+ * alive.
+ */
 const PING_AFTER_MS = 1_000;
-const SPEAKS_WITHIN_MS = 3_000;
-/** The round trip is measured anew at least so often. */
+const RESPONSIVE_WITHIN_MS = 3_000;
+/** Maximum interval between round-trip time measurements. */
 const MEASURE_EVERY_MS = 10_000;
-/** A ping that was not answered for so long is given up, and another one sent. */
+/** How long to wait for a pong before sending another ping. */
 const PING_TIMEOUT_MS = 10_000;
 const STATS_EVERY_MS = 10_000;
-const VIOLATIONS_MAX = 10;
-const VIOLATIONS_WITHIN_MS = 10_000;
-/** From when the channels are open. Forty tabs of a room that meet at once sign and check without WebCrypto for some seconds. */
+const MAX_VIOLATIONS = 10;
+const VIOLATION_WINDOW_MS = 10_000;
+/**
+ * The handshake timeout, measured from when the channels open. Without WebCrypto, signing and verifying can
+ * take several seconds when forty tabs connect at once.
+ */
 const PROOF_TIMEOUT_MS = 10_000;
-/** The goodbye has to get out before the connection is closed; the peer closes at once when it hears it. */
+/**
+ * How long a connection stays open so that its `goodbye` message can be sent. The peer closes as soon as it
+ * receives that message.
+ */
 const GOODBYE_LINGER_MS = 1_000;
 const SMOOTHING = 0.5;
 
-export type LinkEnd = { readonly reason: DownReason; readonly problem: LinkProblem | null };
+export type LinkEndReason = { readonly reason: LinkDownReason; readonly problem: LinkFailureReason | null };
 
 export type LinkEvents = {
   onSignal(signal: ConnectionSignal): void;
-  /** Both sides are ready, and have proved who they are. */
+  /** Called once both sides are ready and authenticated. */
   onUp(): void;
-  onFrame(lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
+  onFrame(lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
   onChange(): void;
-  /** Whether an owner on the other side wants the link. */
+  /** Called when the peer announces whether it still needs this link. */
   onPeerWants(wanted: boolean): void;
-  onViolation(violation: MeshViolation): void;
-  onAccused(code: ViolationCode): void;
-  onTampered(tampering: Tampering): void;
-  /** Called once, unless this side ended the link. */
-  onEnd(end: LinkEnd): void;
+  onViolation(violation: PeerProtocolViolation): void;
+  onViolationReported(code: LinkViolationCode): void;
+  onTampered(tampering: PacketTamperingKind): void;
+  /** Called once when the link ends, unless this side ended it. */
+  onEnd(end: LinkEndReason): void;
 };
 
-export type LinkOptions = Pick<PairContext, 'self' | 'identity' | 'connect' | 'scheduler' | 'writer'> & {
+export type LinkOptions = Pick<
+  PeerConnectorDependencies,
+  'self' | 'identity' | 'connect' | 'scheduler' | 'writer'
+> & {
   readonly peer: string;
   readonly initiator: boolean;
-  /** Whether an owner on this side wants the link, asked when the link gets ready. */
+  /**
+   * Returns whether this tab still needs the link. The result is sent to the peer when the handshake
+   * succeeds.
+   */
   readonly wanted: () => boolean;
 };
 
@@ -71,8 +92,9 @@ type Phase = 'opening' | 'up' | 'ended';
 type ChannelState = { readonly reader: FrameReader; readonly queue: SendQueue };
 
 /**
- * One generation of the link to one peer: proofs of who both are, then frames, pings, silence, violations and goodbyes over a
- * connection. Before the peer is proven nothing that it sends is handed on or answered.
+ * A single connection to a peer; reconnecting creates a new `Link`. It authenticates both sides and then
+ * handles frames, pings, silence detection, protocol violations and shutdown. Until the peer is
+ * authenticated, its frames are not delivered and its pings are not answered.
  */
 export class Link {
   readonly #options: LinkOptions;
@@ -83,14 +105,17 @@ export class Link {
   #cancelDeadline = (): void => undefined;
   #phase: Phase = 'opening';
   #flushing = false;
-  /** Its channels are open, so that it has a deadline of its own. */
+  /** True once the data channels are open. From then on the link enforces its own handshake timeout. */
   isOpen = false;
   #isOtherVersion = false;
-  /** The peer's hello, which may be here before its proof has been checked. */
+  /**
+   * The peer's `hello` message, which accepts this side's identity proof. It is stored because it may arrive
+   * before the peer's own proof has been verified.
+   */
   #hello: { readonly wanted: boolean } | null = null;
-  #heardAtMs: number;
+  #lastReceivedAtMs: number;
   #silent = false;
-  #isByTurn = false;
+  #usesTurn = false;
   #statsAtMs = Number.NEGATIVE_INFINITY;
   #ping: { readonly token: number; readonly sentAtMs: number } | null = null;
   #pings = 0;
@@ -105,12 +130,12 @@ export class Link {
       main: channelState('main', options.writer),
       bulk: channelState('bulk', options.writer),
     };
-    this.#heardAtMs = options.scheduler.now();
+    this.#lastReceivedAtMs = options.scheduler.now();
     this.#handshake = new Handshake({
       ...options,
-      send: (message) => this.#tellPeer(message),
+      send: (message) => this.#queueLinkMessage(message),
       onProven: () => this.#onProven(),
-      onFailed: (problem, tell) => this.#onUnproven(problem, tell),
+      onFailed: (problem, notifyPeer) => this.#onAuthFailed(problem, notifyPeer),
     });
     this.#connection = options.connect(
       { peer: options.peer, initiator: options.initiator, lowWaterBytes: LOW_WATER_BYTES },
@@ -135,79 +160,89 @@ export class Link {
   get state(): 'connecting' | 'direct' | 'turn' | 'silent' {
     if (this.#phase !== 'up') return 'connecting';
     if (this.#silent) return 'silent';
-    return this.#isByTurn ? 'turn' : 'direct';
+    return this.#usesTurn ? 'turn' : 'direct';
   }
 
-  /** It is up, and the peer was heard on it a moment ago. */
-  get speaks(): boolean {
-    const heardMs = this.#options.scheduler.now() - this.#heardAtMs;
-    return this.#phase === 'up' && !this.#silent && heardMs <= SPEAKS_WITHIN_MS;
+  /** True if the link is up and has received something from the peer recently. */
+  get isResponsive(): boolean {
+    const idleMs = this.#options.scheduler.now() - this.#lastReceivedAtMs;
+    return this.#phase === 'up' && !this.#silent && idleMs <= RESPONSIVE_WITHIN_MS;
   }
 
   signal(signal: ConnectionSignal): void {
     if (this.#phase !== 'ended') this.#connection.signal(signal);
   }
 
-  send(lane: Lane, frame: Uint8Array): SendOutcome {
-    if (frame.length > FRAME_BYTES_MAX) return 'too-large';
+  send(lane: FrameLane, frame: Uint8Array): SendOutcome {
+    if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     if (this.#phase !== 'up') return 'no-link';
     if (!this.#push(lane, frame)) return 'overflow';
-    return this.#waits(channelOf(lane)) ? 'queued' : 'sent';
+    return this.#isBackedUp(getChannelForPriorityClass(lane)) ? 'queued' : 'sent';
   }
 
   openChannel(id: number): RTCDataChannel | null {
     return this.#phase === 'up' ? (this.#connection.openChannel?.(id) ?? null) : null;
   }
 
-  /** Tells the peer whether an owner on this side wants the link. */
-  tellWanted(wanted: boolean): void {
-    // Until then the hello is still to come, and will tell.
-    if (this.#handshake.isProven) this.#tellPeer({ type: 'wanted', wanted });
+  /** Tells the peer whether this tab still needs the link. A link that neither side needs is closed. */
+  sendWanted(wanted: boolean): void {
+    // Before authentication, the upcoming `hello` carries this flag instead.
+    if (this.#handshake.isProven) this.#queueLinkMessage({ type: 'wanted', wanted });
   }
 
-  /** Tells the peer that something it sent by another way than this link broke the rules. */
-  accuse(code: ViolationCode): void {
-    this.#tellPeer({ type: 'violation', code });
+  /**
+   * Tells the peer that it violated the protocol. Used for violations found outside this link, such as in a
+   * signaling message.
+   */
+  reportViolation(code: LinkViolationCode): void {
+    this.#queueLinkMessage({ type: 'violation', code });
   }
 
-  /** Once a second or so. `slept`: this page itself did not run, so silence proves nothing. */
-  tick(slept: boolean): void {
+  /**
+   * Runs periodic maintenance, about once a second. `wasSuspended` means that this page was not running, so
+   * the peer's silence is not counted.
+   */
+  tick(wasSuspended: boolean): void {
     if (this.#phase !== 'up') return;
     const now = this.#options.scheduler.now();
-    if (slept) this.#heardAtMs = now;
-    if (now - this.#heardAtMs > SILENT_AFTER_MS) this.#setSilent(true);
-    const isDue = now - this.#heardAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
+    if (wasSuspended) this.#lastReceivedAtMs = now;
+    if (now - this.#lastReceivedAtMs > SILENT_AFTER_MS) this.#setSilent(true);
+    const isDue =
+      now - this.#lastReceivedAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
     if (isDue && (this.#ping === null || now - this.#ping.sentAtMs > PING_TIMEOUT_MS)) {
       this.#pings = (this.#pings + 1) >>> 0;
       this.#ping = { token: this.#pings, sentAtMs: now };
-      this.#tellPeer({ type: 'ping', token: this.#pings });
+      this.#queueLinkMessage({ type: 'ping', token: this.#pings });
     }
     if (now - this.#statsAtMs > STATS_EVERY_MS) this.#readStats(now);
     this.#flush();
   }
 
-  /** Ends the link from this side; nothing is reported any more. A page that is about to die can't linger. */
-  end(reason: DownReason, linger = true): void {
+  /**
+   * Ends the link from this side without emitting further events. Pass `linger = false` if the page is
+   * unloading and cannot wait.
+   */
+  end(reason: LinkDownReason, linger = true): void {
     if (this.#phase === 'ended') return;
     this.#close();
-    if (this.isOpen) this.#say({ type: 'goodbye', reason });
-    this.#hangUp(linger);
+    if (this.isOpen) this.#sendImmediately({ type: 'goodbye', reason });
+    this.#closeConnection(linger);
   }
 
-  /** Past the queue: what ends the link may not wait for anything. */
-  #say(message: LinkMessage): void {
+  /** Sends a message directly, bypassing the queue, because the message that ends a link must not wait. */
+  #sendImmediately(message: LinkMessage): void {
     const { writer } = this.#options;
     writer.put('link', encodeLinkMessage(message), 0);
     this.#connection.send('main', writer.takeMessage());
   }
 
-  #hangUp(linger: boolean): void {
+  #closeConnection(linger: boolean): void {
     const { scheduler } = this.#options;
     if (linger && this.isOpen) scheduler.after(GOODBYE_LINGER_MS, () => this.#connection.destroy());
     else this.#connection.destroy();
   }
 
-  /** Ends it without a word. */
+  /** Ends the link without notifying the peer. */
   destroy(): void {
     this.#close();
     this.#connection.destroy();
@@ -222,7 +257,7 @@ export class Link {
   #onReady(): void {
     if (this.#phase === 'ended') return;
     this.isOpen = true;
-    // It was told so in the meantime, and now it can hear it.
+    // The version mismatch was detected before the channels opened, so the peer can only be notified now.
     if (this.#isOtherVersion) return this.#abort('other-version');
     const fail = (): void => this.#abort('proof-timeout');
     this.#cancelDeadline = this.#options.scheduler.after(PROOF_TIMEOUT_MS, fail);
@@ -230,7 +265,7 @@ export class Link {
   }
 
   #onProven(): void {
-    this.#tellPeer({ type: 'hello', wanted: this.#options.wanted() });
+    this.#queueLinkMessage({ type: 'hello', wanted: this.#options.wanted() });
     if (this.#hello !== null) this.#onHello(this.#hello.wanted);
   }
 
@@ -238,24 +273,30 @@ export class Link {
     this.#hello = { wanted };
     if (!this.#handshake.isProven) return;
     this.#events.onPeerWants(wanted);
-    this.#goUp();
+    this.#markUp();
   }
 
-  #onUnproven(problem: ProofProblem, tell: boolean): void {
-    this.#abort(problem, tell ? { type: 'unproven', problem } : { type: 'goodbye', reason: 'lost' });
+  #onAuthFailed(problem: AuthFailureReason, notifyPeer: boolean): void {
+    this.#abort(
+      problem,
+      notifyPeer ? { type: 'proofRejected', problem } : { type: 'goodbye', reason: 'lost' },
+    );
   }
 
-  /** Gives up what is not up yet. The peer gets what was told it so far, its proof above all, and then the last word. */
-  #abort(problem: LinkProblem, lastWord: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
+  /**
+   * Aborts a link during its handshake. Queued messages are sent before `finalMessage`, so that the peer
+   * still receives this side's identity proof.
+   */
+  #abort(problem: LinkFailureReason, finalMessage: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
     if (this.#phase !== 'opening') return;
     this.#flush();
     this.#close();
-    if (this.isOpen) this.#say(lastWord);
-    this.#hangUp(true);
+    if (this.isOpen) this.#sendImmediately(finalMessage);
+    this.#closeConnection(true);
     this.#events.onEnd({ reason: 'lost', problem });
   }
 
-  #goUp(): void {
+  #markUp(): void {
     if (this.#phase !== 'opening') return;
     this.#phase = 'up';
     this.#cancelDeadline();
@@ -265,28 +306,30 @@ export class Link {
 
   #onMessage(channel: ChannelName, message: unknown): void {
     if (this.#phase === 'ended') return;
-    this.#heardAtMs = this.#options.scheduler.now();
+    this.#lastReceivedAtMs = this.#options.scheduler.now();
     this.#setSilent(false);
     const violation = this.#channels[channel].reader.read(message, (lane, frame) =>
       this.#onFrame(lane, frame),
     );
-    if (violation !== null) this.violated(violation);
+    if (violation !== null) this.handleViolation(violation);
   }
 
-  #onFrame(lane: WireLane, frame: Uint8Array<ArrayBuffer>): void {
+  #onFrame(lane: WirePriorityClass, frame: Uint8Array<ArrayBuffer>): void {
     if (this.#phase === 'ended') return;
     if (lane === 'link') {
       const message = decodeLinkMessage(frame);
-      if (message instanceof MeshViolation) this.violated(message);
+      if (message instanceof PeerProtocolViolation) this.handleViolation(message);
       else this.#onLinkMessage(message);
       return;
     }
     if (!this.#handshake.isProven) {
-      this.violated(new MeshViolation('out-of-sequence', 'a frame before the hello of its receiver'));
+      this.handleViolation(
+        new PeerProtocolViolation('out-of-sequence', 'received a frame before sending hello'),
+      );
       return;
     }
-    // The bulk channel may overtake the hello, which the peer must have sent before.
-    this.#goUp();
+    // A frame on the bulk channel can overtake `hello`, which the peer must already have sent.
+    this.#markUp();
     this.#events.onFrame(lane, frame);
   }
 
@@ -294,24 +337,28 @@ export class Link {
     switch (message.type) {
       case 'identity':
       case 'proof':
-      case 'unproven':
+      case 'proofRejected':
         return this.#onHandshake(message);
       case 'hello':
         return this.#onHello(message.wanted);
       case 'goodbye':
         return this.#onGoodbye(message.reason);
       case 'violation':
-        return this.#events.onAccused(message.code);
+        return this.#events.onViolationReported(message.code);
       default:
         if (this.#handshake.isProven) return this.#onProvenMessage(message);
-        // It has proven this side, and thought better of its hello while its own proof is still being looked at here.
+        // The peer has authenticated this side and is updating its `hello` while its own proof is still being
+        // verified here.
         if (message.type === 'wanted' && this.#hello !== null) return this.#onHello(message.wanted);
-        this.violated(new MeshViolation('out-of-sequence', `a ${message.type} before the proof`));
+        this.handleViolation(
+          new PeerProtocolViolation('out-of-sequence', `received ${message.type} before the proof`),
+        );
     }
   }
 
-  #onGoodbye(reason: DownReason): void {
-    // It has given up what was open and not up: for want of a proof, as this side would have in a moment.
+  #onGoodbye(reason: LinkDownReason): void {
+    // The peer abandoned an open link that was not up yet, which means that its handshake timed out. This
+    // side's would have timed out shortly.
     const problem = reason === 'lost' && this.#phase === 'opening' && this.isOpen ? 'proof-timeout' : null;
     this.#finish({ reason, problem });
   }
@@ -319,9 +366,12 @@ export class Link {
   #onHandshake(message: HandshakeMessage): void {
     const violation =
       this.#phase === 'up'
-        ? new MeshViolation('out-of-sequence', `${message.type} on a link that is up`)
-        : this.#handshake.takeMessage(message);
-    if (violation !== null) this.violated(violation);
+        ? new PeerProtocolViolation(
+            'out-of-sequence',
+            `received ${message.type} on a link that is already up`,
+          )
+        : this.#handshake.handleMessage(message);
+    if (violation !== null) this.handleViolation(violation);
   }
 
   #onProvenMessage(message: Extract<LinkMessage, { type: 'wanted' | 'ping' | 'pong' }>): void {
@@ -330,7 +380,7 @@ export class Link {
         this.#events.onPeerWants(message.wanted);
         return;
       case 'ping':
-        this.#tellPeer({ type: 'pong', token: message.token });
+        this.#queueLinkMessage({ type: 'pong', token: message.token });
         return;
       case 'pong':
         this.#onPong(message.token);
@@ -348,7 +398,7 @@ export class Link {
   }
 
   #onIce(reachable: boolean): void {
-    // The next byte that is heard shows that it is reachable again.
+    // No action is needed when ICE recovers: the next incoming message clears the silent state.
     if (this.#phase === 'up' && !reachable) this.#setSilent(true);
   }
 
@@ -358,42 +408,46 @@ export class Link {
     if (this.#phase === 'up') this.#events.onChange();
   }
 
-  /** The peer broke a rule of what goes over this link: it is told, and the link ends where it goes on doing so. */
-  violated(violation: MeshViolation): void {
+  /**
+   * Handles a protocol violation by the peer: notifies the peer, and ends the link if violations are too
+   * frequent.
+   */
+  handleViolation(violation: PeerProtocolViolation): void {
     if (this.#phase === 'ended') return;
     const now = this.#options.scheduler.now();
-    this.#violationsAtMs = [...this.#violationsAtMs, now].filter((atMs) => now - atMs < VIOLATIONS_WITHIN_MS);
-    this.#tellPeer({ type: 'violation', code: violation.code });
+    this.#violationsAtMs = [...this.#violationsAtMs, now].filter((atMs) => now - atMs < VIOLATION_WINDOW_MS);
+    this.#queueLinkMessage({ type: 'violation', code: violation.code });
     this.#events.onViolation(violation);
-    // With a page of another version there is no link: neither could tell what the other proves.
+    // Pages with different link versions cannot verify each other's proofs, so they cannot be linked.
     if (violation.code === 'wrong-version' && !this.#handshake.isProven) this.#isOtherVersion = true;
     if (this.#isOtherVersion && this.isOpen) return this.#abort('other-version');
-    if (this.#violationsAtMs.length < VIOLATIONS_MAX) return;
+    if (this.#violationsAtMs.length < MAX_VIOLATIONS) return;
     this.end('lost');
     this.#events.onEnd({ reason: 'lost', problem: 'too-many-violations' });
   }
 
-  #onConnectionEnd(end: ConnectionEnd): void {
-    // Pages that close on purpose say goodbye first, so one that closes without a word is gone.
+  #onConnectionEnd(end: ConnectionEndReason): void {
+    // A page that closes a link deliberately sends `goodbye` first, so a close without one means that the
+    // page is gone.
     if (end.by === 'peer') this.#finish({ reason: 'crashed', problem: null });
     else this.#finish({ reason: 'lost', problem: end.problem });
   }
 
-  #finish({ reason, problem }: LinkEnd): void {
+  #finish({ reason, problem }: LinkEndReason): void {
     const ended = this.#phase === 'ended';
-    // It hung up after its refusal, before the reason was found here.
+    // The peer rejected the local proof and closed the connection before this side found the cause.
     const isRefused = this.#handshake.isRefused;
     this.destroy();
     if (!ended) this.#events.onEnd({ reason, problem: isRefused ? 'proof-refused' : problem });
   }
 
-  #tellPeer(message: LinkMessage): void {
-    // A peer that makes us say more than the lane holds goes without the answers.
+  #queueLinkMessage(message: LinkMessage): void {
+    // If a peer triggers more replies than the lane can hold, the excess replies are dropped.
     this.#push('link', encodeLinkMessage(message));
   }
 
-  #push(lane: WireLane, frame: Uint8Array): boolean {
-    if (!this.#channels[channelOf(lane)].queue.push(lane, frame)) return false;
+  #push(lane: WirePriorityClass, frame: Uint8Array): boolean {
+    if (!this.#channels[getChannelForPriorityClass(lane)].queue.push(lane, frame)) return false;
     if (!this.#flushing) {
       this.#flushing = true;
       this.#options.scheduler.soon(() => {
@@ -404,19 +458,22 @@ export class Link {
     return true;
   }
 
-  /** Whether what was just queued does not go out at the end of this turn. */
-  #waits(channel: ChannelName): boolean {
+  /**
+   * Returns true if the channel is so full that a newly queued frame will not be sent at the end of this
+   * event loop turn.
+   */
+  #isBackedUp(channel: ChannelName): boolean {
     const { main, bulk } = this.#channels;
     const mainBytes = main.queue.bytes + this.#connection.bufferedBytes('main');
     if (mainBytes > HIGH_WATER_BYTES.main) return true;
     return (
-      channel === 'bulk' && bulk.queue.bytes + this.#connection.bufferedBytes('bulk') > MESSAGE_BYTES_MAX
+      channel === 'bulk' && bulk.queue.bytes + this.#connection.bufferedBytes('bulk') > MAX_MESSAGE_BYTES
     );
   }
 
   /**
-   * Moves messages into the channels up to their high-water marks; `onWritable` goes on from there. Bulk goes only while
-   * nothing of the main channel's lanes waits here: it never leaves in front of what is more urgent.
+   * Writes queued messages to the data channels until their buffers are full. `onWritable` resumes the work
+   * later. Low-priority (`bulk`) data is written only when nothing more urgent is queued.
    */
   #flush(): void {
     if (this.#phase === 'ended' || !this.isOpen) return;
@@ -435,12 +492,12 @@ export class Link {
 
   #readStats(now: number): void {
     this.#statsAtMs = now;
-    const learn = (isByTurn: boolean | null): void => {
-      if (isByTurn === null || isByTurn === this.#isByTurn || this.#phase !== 'up') return;
-      this.#isByTurn = isByTurn;
+    const update = (usesTurn: boolean | null): void => {
+      if (usesTurn === null || usesTurn === this.#usesTurn || this.#phase !== 'up') return;
+      this.#usesTurn = usesTurn;
       this.#events.onChange();
     };
-    this.#connection.isByTurn(learn);
+    this.#connection.usesTurn(update);
   }
 }
 

@@ -2,22 +2,22 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { SendOutcome } from './types.js';
 import type { RelayedSignal } from './virtual-network.js';
-import { createPair, createWorld, infoOf, stateOf } from './virtual-pages.js';
+import { createLinkedPagePair, createMeshHarness, getLinkInfo, getLinkState } from './virtual-pages.js';
 
-describe('the mesh: wishes', () => {
-  it('links two tabs that want each other, once', () => {
-    const { a, b, network } = createPair();
+describe('the mesh: connection requests', () => {
+  it('creates a single link when two tabs each request a link to the other', () => {
+    const { a, b, network } = createLinkedPagePair();
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
     expect(network.connections.length).toBe(2);
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'direct', generation: 1 });
-    expect(infoOf(b, 'a')).toMatchObject({ state: 'direct', generation: 1 });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'direct', generation: 1 });
+    expect(getLinkInfo(b, 'a')).toMatchObject({ state: 'direct', generation: 1 });
   });
 
   it.each([
     ['a', 'b'],
     ['b', 'a'],
-  ])('links two tabs when only %s wants it', (wanting, wanted) => {
-    const { clock, open } = createWorld();
+  ])('links two tabs when only %s requests the link', (wanting, wanted) => {
+    const { clock, open } = createMeshHarness();
     const pages = { [wanting]: open(wanting), [wanted]: open(wanted) };
     pages[wanting]?.mesh.want(wanted, 'test');
     clock.run();
@@ -25,32 +25,32 @@ describe('the mesh: wishes', () => {
     expect(pages[wanted]?.log).toEqual([`up ${wanting}`]);
   });
 
-  it('keeps a link until its last owner on either side has released it', () => {
-    const { a, b, clock } = createPair();
+  it('keeps a link open until every requester on both sides has released it', () => {
+    const { a, b, clock } = createLinkedPagePair();
     a.mesh.want('b', 'second');
     a.mesh.release('b', 'test');
     b.mesh.release('a', 'test');
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
     a.mesh.release('b', 'second');
     clock.run();
     expect([a.log.at(-1), b.log.at(-1)]).toEqual(['down b released', 'down a released']);
     clock.advance(60_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['none', 'none']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['none', 'none']);
   });
 
-  it('ignores a release by somebody who is no owner', () => {
-    const { a, b, clock } = createPair();
+  it('ignores the release of a link by a caller that never requested it', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.release('a', 'test');
     a.mesh.release('b', 'stranger');
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 });
 
-describe('the mesh: generations and sessions', () => {
-  it('is not disturbed by signals that arrive three times, nor by old ones that arrive again', () => {
-    const { clock, relay, network, open } = createWorld();
+describe('the mesh: reconnections and page reloads', () => {
+  it('ignores duplicated and replayed signaling messages', () => {
+    const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 3;
     const a = open('a');
     const b = open('b');
@@ -65,21 +65,21 @@ describe('the mesh: generations and sessions', () => {
     ]);
     for (const signal of relay.sent.filter(({ generation }) => generation === 1)) relay.deliver(signal);
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a'), a.log.length]).toEqual(['direct', 'direct', 3]);
   });
 
-  it('replaces the link by a newer generation when one side has lost it unnoticed by the other', () => {
-    const { a, b, clock, network } = createPair();
+  it('replaces the link with a new connection when only one side notices a failure', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     clock.advance(20_000);
     network.connections[1]?.fail('ice-failed');
     clock.advance(2_000);
     expect(b.log).toEqual(['up a', 'down a lost', 'up a']);
     expect(a.log).toEqual(['up b', 'down b replaced', 'up b']);
-    expect(infoOf(a, 'b')?.generation).toBe(2);
+    expect(getLinkInfo(a, 'b')?.generation).toBe(2);
   });
 
-  it.each(['a', 'b'])('links a page that comes back as %s at once, and calls the old one crashed', (id) => {
-    const { clock, relay, open, a, b } = createPair();
+  it.each(['a', 'b'])('links immediately to the new page when tab %s reloads', (id) => {
+    const { clock, relay, open, a, b } = createLinkedPagePair();
     clock.advance(20_000);
     const other = id === 'a' ? b : a;
     const otherId = id === 'a' ? 'b' : 'a';
@@ -91,22 +91,22 @@ describe('the mesh: generations and sessions', () => {
     expect(again.log).toEqual([`up ${otherId}`]);
     for (const signal of old) relay.deliver(signal);
     clock.run();
-    expect(stateOf(again, otherId)).toBe('direct');
+    expect(getLinkState(again, otherId)).toBe('direct');
     expect(other.log.length).toBe(3);
   });
 
   it.each([
-    ['of an older generation', (old: RelayedSignal, _last: RelayedSignal) => old],
+    ['from an older generation', (old: RelayedSignal, _last: RelayedSignal) => old],
     [
-      'to another page of this name',
+      'addressed to another session of this tab',
       (old: RelayedSignal, last: RelayedSignal) => ({
         ...old,
         generation: last.generation,
         data: Object.assign(structuredClone(old.data) ?? {}, { initiatorSession: 'another page' }),
       }),
     ],
-  ])('ignores an answer %s', (_what, wrong) => {
-    const { clock, relay, open } = createWorld();
+  ])('ignores an SDP answer %s', (_what, wrong) => {
+    const { clock, relay, open } = createMeshHarness();
     const answers: RelayedSignal[] = [];
     relay.copies = (signal) => {
       const isAnswer = JSON.stringify(signal.data).includes('"answer"');
@@ -124,11 +124,11 @@ describe('the mesh: generations and sessions', () => {
     relay.deliver(wrong(old, last));
     relay.deliver(last);
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('keeps candidates that overtake their offer, those of an offer to come alone, and not without end', () => {
-    const { clock, relay, network, open } = createWorld();
+  it('applies ICE candidates that arrive before their SDP offer to that offer only', () => {
+    const { clock, relay, network, open } = createMeshHarness();
     relay.copies = () => 0;
     const a = open('a');
     open('b');
@@ -152,94 +152,94 @@ describe('the mesh: generations and sessions', () => {
     expect(taken).toEqual([...Array.from({ length: 32 }, (_, count) => `early ${count}`), 'late']);
   });
 
-  it('repeats an offer to a page that was not there when it was made', () => {
-    const { clock, network, open } = createWorld();
+  it('resends an SDP offer to a peer that was offline when it was first sent', () => {
+    const { clock, network, open } = createMeshHarness();
     const a = open('a');
     a.mesh.want('b', 'test');
     clock.advance(5_000);
     const b = open('b');
     b.mesh.want('a', 'test');
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
     expect(network.connections.length).toBe(2);
   });
 });
 
 describe('the mesh: failures', () => {
-  it('makes a lost link again', () => {
-    const { a, b, clock, network } = createPair();
+  it('re-establishes a lost link', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     network.failAll('ice-failed');
     clock.run();
-    expect([stateOf(a, 'b'), infoOf(a, 'b')?.problem]).toEqual(['backoff', 'ice-failed']);
+    expect([getLinkState(a, 'b'), getLinkInfo(a, 'b')?.problem]).toEqual(['backoff', 'ice-failed']);
     clock.advance(5_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('gives a set-up that is stuck up after 15 seconds, and tries again', () => {
-    const { clock, network, open } = createWorld();
+  it('abandons a stuck connection setup after 15 seconds and retries', () => {
+    const { clock, network, open } = createMeshHarness();
     network.stuck = true;
     const a = open('a');
     const b = open('b');
     a.mesh.want('b', 'test');
     b.mesh.want('a', 'test');
     clock.advance(14_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['connecting', 'connecting']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['connecting', 'connecting']);
     clock.advance(1_100);
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'set-up-timeout' });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'set-up-timeout' });
     network.stuck = false;
     clock.advance(30_000);
     expect([a.log, b.log]).toEqual([['up b'], ['up a']]);
   });
 
-  it('knocks at the door of an absent peer for ever, without a connection for each knock', () => {
-    const { clock, relay, network, open } = createWorld();
+  it('keeps checking whether an offline peer is back, without creating a connection for each check', () => {
+    const { clock, relay, network, open } = createMeshHarness();
     const a = open('a');
     a.mesh.want('b', 'test');
     clock.advance(3_600_000);
     expect(network.connections.length).toBe(1);
-    const knocks = relay.sent.length - 1;
-    expect(knocks).toBeGreaterThan(240);
-    expect(knocks).toBeLessThan(400);
+    const probes = relay.sent.length - 1;
+    expect(probes).toBeGreaterThan(240);
+    expect(probes).toBeLessThan(400);
     const b = open('b');
     clock.advance(16_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('makes a connection for whoever asks, but no more than one a second after failures', () => {
-    const { clock, relay, network, open } = createWorld();
+  it('creates at most one connection per second when connections fail and the peer keeps requesting offers', () => {
+    const { clock, relay, network, open } = createMeshHarness();
     network.exhausted = true;
     const a = open('a');
-    const please = { kind: 'please', session: 's', initiatorSession: null };
+    const offerRequest = { kind: 'request-offer', session: 's', initiatorSession: null };
     for (let count = 0; count < 100; count += 1) {
-      relay.deliver({ from: 'b', to: 'a', generation: 0, data: please });
+      relay.deliver({ from: 'b', to: 'a', generation: 0, data: offerRequest });
       clock.advance(100);
     }
     expect(network.connections.length).toBeGreaterThan(5);
     expect(network.connections.length).toBeLessThanOrEqual(11);
-    expect(stateOf(a, 'b')).not.toBe('direct');
+    expect(getLinkState(a, 'b')).not.toBe('direct');
   });
 
-  it('says when the browser has no connection left, and backs off', () => {
-    const { clock, network, open } = createWorld();
+  it("reports `too-many-connections` and backs off when the browser's connection limit is reached", () => {
+    const { clock, network, open } = createMeshHarness();
     network.exhausted = true;
     const a = open('a');
     const b = open('b');
     a.mesh.want('b', 'test');
     b.mesh.want('a', 'test');
     clock.run();
-    expect(infoOf(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
+    expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
     clock.advance(60_000);
     expect(network.connections.length).toBeLessThan(120);
     network.exhausted = false;
     clock.advance(30_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('meets a page whose predecessor spoke last', () => {
-    const { clock, relay, network, open } = createWorld();
+  it('links to a reloaded page even if signaling messages from before the reload arrive after newer ones', () => {
+    const { clock, relay, network, open } = createMeshHarness();
     const a = open('a');
     const before = open('b');
-    // The old page's words are on their way for long, the new one's are not.
+    // The old page's signals are delayed, and the new page's are not.
     relay.delayMs = ({ from }) => (from === 'b' ? 700 : 0);
     a.mesh.want('b', 'test');
     network.stuck = true;
@@ -250,10 +250,10 @@ describe('the mesh: failures', () => {
     b.mesh.want('a', 'test');
     network.stuck = false;
     clock.advance(60_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('goes on after any run of lost and repeated signals, failures, reloads, wishes and goodbyes', () => {
+  it('reconnects after any random sequence of network faults and page reloads', () => {
     const step = fc.tuple(
       fc.constantFrom('want', 'release', 'fail', 'reload', 'leave', 'close', 'stuck', 'gone', 'wait'),
       fc.constantFrom('a', 'b', 'c'),
@@ -266,11 +266,11 @@ describe('the mesh: failures', () => {
         fc.array(fc.nat(3), { minLength: 1 }),
         fc.array(fc.constantFrom(0, 0, 5, 700, 3_000), { minLength: 1 }),
         (steps, copies, delaysMs) => {
-          const { clock, relay, network, open } = createWorld();
+          const { clock, relay, network, open } = createMeshHarness();
           const pages = new Map(['a', 'b', 'c'].map((id) => [id, open(id)]));
           relay.copies = () => copies[relay.sent.length % copies.length] ?? 1;
-          let drawn = 0;
-          relay.delayMs = () => delaysMs[drawn++ % delaysMs.length] ?? 0;
+          let delayIndex = 0;
+          relay.delayMs = () => delaysMs[delayIndex++ % delaysMs.length] ?? 0;
           for (const [what, id, peer, ms] of steps) {
             const page = pages.get(id);
             if (what === 'want') page?.mesh.want(peer, 'test');
@@ -278,7 +278,7 @@ describe('the mesh: failures', () => {
             if (what === 'fail') network.live[ms % 7]?.fail('ice-failed');
             if (what === 'leave') page?.mesh.goodbye('leave');
             if (what === 'stuck') network.stuck = !network.stuck;
-            if (what === 'gone') relay.gone = !relay.gone;
+            if (what === 'gone') relay.isDown = !relay.isDown;
             if (what === 'close' || what === 'reload') {
               if (what === 'close') page?.mesh.close();
               else page?.events.dispatchEvent(new Event('pagehide'));
@@ -288,21 +288,21 @@ describe('the mesh: failures', () => {
           }
           relay.copies = () => 1;
           relay.delayMs = () => 0;
-          relay.gone = false;
+          relay.isDown = false;
           network.stuck = false;
           for (const page of pages.values()) for (const id of pages.keys()) page.mesh.want(id, 'test');
           clock.advance(120_000);
           for (const [id, page] of pages) {
             for (const peer of [...pages.keys()].filter((other) => other !== id)) {
-              expect(`${id} ${peer} ${stateOf(page, peer)}`).toBe(`${id} ${peer} direct`);
+              expect(`${id} ${peer} ${getLinkState(page, peer)}`).toBe(`${id} ${peer} direct`);
               expect(page.mesh.send(peer, 'control', new TextEncoder().encode(id))).toBe('sent');
             }
           }
           clock.run();
           for (const page of pages.values()) {
-            const heard = page.frames.map(({ peer, frame }) => [peer, new TextDecoder().decode(frame)]);
-            expect(heard.length).toBe(2);
-            expect(heard.every(([peer, text]) => peer === text)).toBe(true);
+            const received = page.frames.map(({ peer, frame }) => [peer, new TextDecoder().decode(frame)]);
+            expect(received.length).toBe(2);
+            expect(received.every(([peer, text]) => peer === text)).toBe(true);
           }
         },
       ),
@@ -311,9 +311,9 @@ describe('the mesh: failures', () => {
   });
 });
 
-describe('the mesh: goodbyes', () => {
-  it('tells peers that the tab has left, and stays away until it wants a link again', () => {
-    const { a, b, clock } = createPair();
+describe('the mesh: leaving and closing', () => {
+  it('a tab that leaves stays disconnected until it requests a link again', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.goodbye('leave');
     clock.advance(120_000);
     expect([a.log, b.log]).toEqual([
@@ -322,24 +322,24 @@ describe('the mesh: goodbyes', () => {
     ]);
     b.mesh.want('a', 'test');
     clock.advance(2_000);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('calls a page that is hidden for good crashed, and links it again when it is shown from the cache', () => {
-    const { a, b, clock } = createPair();
+  it('reconnects a page that returns from the back/forward cache', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
     expect(a.log).toEqual(['up b', 'down b crashed']);
     b.events.dispatchEvent(new Event('pageshow'));
     clock.advance(16_000);
-    expect(stateOf(a, 'b')).toBe('backoff');
+    expect(getLinkState(a, 'b')).toBe('backoff');
     b.events.dispatchEvent(Object.assign(new Event('pageshow'), { persisted: true }));
     clock.advance(2_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
   });
 
-  it('does not start anew because a listener wants a link that went down with the page', () => {
-    const { a, b, clock } = createPair();
+  it('opens no new links while the page is unloading, even if a listener requests one', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.on({ onDown: (peer) => b.mesh.want(peer, 'again') });
     b.events.dispatchEvent(new Event('pagehide'));
     clock.advance(60_000);
@@ -351,18 +351,18 @@ describe('the mesh: goodbyes', () => {
     clock.advance(2_000);
     b.mesh.release('a', 'test');
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('calls a page that closes its connection without a word crashed', () => {
-    const { a, network, clock } = createPair();
+  it('reports a peer as crashed when it closes its connection without sending a `goodbye` message', () => {
+    const { a, network, clock } = createLinkedPagePair();
     network.connections[1]?.destroy();
     clock.run();
     expect(a.log).toEqual(['up b', 'down b crashed']);
   });
 
-  it('reports nothing and keeps no timer after close', () => {
-    const { a, b, clock } = createPair();
+  it('emits no events and creates no links after `close` is called', () => {
+    const { a, b, clock } = createLinkedPagePair();
     b.mesh.close();
     clock.advance(60_000);
     expect(b.log).toEqual(['up a']);
@@ -373,55 +373,55 @@ describe('the mesh: goodbyes', () => {
   });
 });
 
-describe('the mesh: silence and round trips', () => {
-  it('measures the round trip by pings, and says that a link is silent when nothing is heard', () => {
-    const { a, b, clock, network } = createPair();
-    expect(infoOf(a, 'b')?.roundTripMs).toBe(0);
+describe('the mesh: unresponsive peers and round-trip times', () => {
+  it('marks a link as `silent` when nothing arrives from the peer', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
+    expect(getLinkInfo(a, 'b')?.roundTripMs).toBe(0);
     clock.advance(30_000);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
     network.held = true;
     clock.advance(4_000);
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
     clock.advance(2_000);
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['silent', 'silent']);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['silent', 'silent']);
     network.release();
     clock.run();
-    expect([stateOf(a, 'b'), stateOf(b, 'a')]).toEqual(['direct', 'direct']);
-    expect(infoOf(a, 'b')?.roundTripMs).toBeGreaterThan(2_000);
+    expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['direct', 'direct']);
+    expect(getLinkInfo(a, 'b')?.roundTripMs).toBeGreaterThan(2_000);
     expect(a.log).toEqual(['up b']);
   });
 
-  it('is silent at once when ICE has lost sight of the peer, until it is heard again', () => {
-    const { a, b, clock, network } = createPair();
+  it('marks a link as `silent` from the moment ICE disconnects until the next message arrives', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     clock.advance(10_000);
     network.connections[0]?.events.onIce(false);
-    expect(stateOf(a, 'b')).toBe('silent');
+    expect(getLinkState(a, 'b')).toBe('silent');
     b.mesh.send('a', 'protocol', Uint8Array.of(1));
     clock.run();
-    expect(stateOf(a, 'b')).toBe('direct');
+    expect(getLinkState(a, 'b')).toBe('direct');
   });
 
-  it('does not blame its peers for the time it was frozen itself', () => {
-    const { a, clock } = createPair();
+  it('does not treat peers as unresponsive because of time during which this page was suspended', () => {
+    const { a, clock } = createLinkedPagePair();
     clock.advance(10_000);
     const states: string[] = [];
-    a.mesh.on({ onChange: (peer) => states.push(stateOf(a, peer)) });
+    a.mesh.on({ onChange: (peer) => states.push(getLinkState(a, peer)) });
     clock.advance(60_000, true);
     expect(states).not.toContain('silent');
   });
 
-  it('says when a link goes by way of TURN', async () => {
-    const { a, clock, network } = createPair();
-    for (const connection of network.connections) connection.byTurn = true;
+  it('reports when a link goes through TURN', async () => {
+    const { a, clock, network } = createLinkedPagePair();
+    for (const connection of network.connections) connection.viaTurn = true;
     clock.advance(12_000);
     await Promise.resolve();
-    expect(stateOf(a, 'b')).toBe('turn');
+    expect(getLinkState(a, 'b')).toBe('turn');
   });
 });
 
 describe('the mesh: frames', () => {
-  it('sends the frames of one turn in one message', () => {
-    const { a, b, clock, network } = createPair();
+  it('batches the frames of one event loop turn into one message', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     const before = network.connections[0]?.messagesSent ?? 0;
     for (let byte = 0; byte < 50; byte += 1) a.mesh.send('b', 'protocol', Uint8Array.of(byte));
     clock.run();
@@ -429,8 +429,8 @@ describe('the mesh: frames', () => {
     expect(b.frames.map(({ frame }) => frame[0])).toEqual(Array.from({ length: 50 }, (_, byte) => byte));
   });
 
-  it('queues behind a full channel, then overflows, and delivers in order what it had taken', () => {
-    const { a, b, clock, network } = createPair();
+  it('delivers the frames that it queued while the data channel was full, in order', () => {
+    const { a, b, clock, network } = createLinkedPagePair();
     network.held = true;
     const outcomes: SendOutcome[] = [];
     for (let name = 0; name < 12; name += 1) {
@@ -450,22 +450,22 @@ describe('the mesh: frames', () => {
     expect(b.frames.filter(({ lane }) => lane === 'protocol').map(({ frame }) => frame[0])).toEqual(taken);
   });
 
-  it('gives the channel no more than its high-water mark', () => {
-    const { a, clock, network } = createPair();
+  it('does not fill a channel beyond its high-water mark', () => {
+    const { a, clock, network } = createLinkedPagePair();
     network.held = true;
     a.mesh.send('b', 'protocol', new Uint8Array(4 * 1024 * 1024));
     clock.run();
     expect(network.connections[0]?.bufferedBytes('main')).toBeLessThanOrEqual(256 * 1024 + 16 * 1024);
   });
 
-  it('answers a frame that is too large and a peer without a link with an outcome', () => {
-    const { a } = createPair();
+  it('returns `too-large` when sending an oversized frame, and `no-link` when sending to a peer without a link', () => {
+    const { a } = createLinkedPagePair();
     expect(a.mesh.send('b', 'bulk', new Uint8Array(4 * 1024 * 1024 + 1))).toBe('too-large');
     expect(a.mesh.send('c', 'bulk', Uint8Array.of(1))).toBe('no-link');
   });
 
-  it('reports a listener that throws, and goes on with the others', () => {
-    const { a, b, clock } = createPair();
+  it("rethrows a listener's error and still calls the other listeners", () => {
+    const { a, b, clock } = createLinkedPagePair();
     const later: number[] = [];
     b.mesh.on({
       onFrame: (_peer, _lane, frame) => {
@@ -478,6 +478,6 @@ describe('the mesh: frames', () => {
     expect(() => clock.run()).toThrow('a bug of the listener');
     clock.run();
     expect(later).toEqual([1, 2]);
-    expect(stateOf(b, 'a')).toBe('direct');
+    expect(getLinkState(b, 'a')).toBe('direct');
   });
 });

@@ -1,72 +1,92 @@
-import { type Lane, MeshViolation, MessageWriter } from '../framing/index.js';
+import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
 import type { ConnectionFactory } from './connection.js';
-import type { IdentityPort } from './identity.js';
-import { toAll } from './mesh-listeners.js';
-import { Pair } from './pair.js';
-import type { PairContext } from './pair-context.js';
-import { isPassingFrame } from './passing-messages.js';
-import { PeerBudgets } from './peer-budgets.js';
-import { SignalPassing } from './signal-passing.js';
-import { isSignalRefusal, type MeshSignal, parseSignal, signalRefusal } from './signals.js';
+import { isForwardingFrame } from './forwarding-messages.js';
+import type { MeshIdentityProvider } from './identity.js';
+import { combineListeners } from './mesh-listeners.js';
+import { PeerConnector } from './peer-connector.js';
+import type { PeerConnectorDependencies } from './peer-context.js';
+import { PeerRateLimiter } from './peer-rate-limiter.js';
+import { SignalForwarder } from './signal-forwarder.js';
+import {
+  invalidSignalReply,
+  isInvalidSignalReply,
+  type MeshSignalingMessage,
+  parseSignal,
+} from './signals.js';
 import type {
-  DownReason,
+  LinkDownReason,
   LinkInfo,
   LinkState,
   Mesh,
   MeshListener,
-  PathMesh,
   Scheduler,
-  SignalPort,
-  SignalWay,
+  SignalingTransport,
+  SignalRoute,
+  SingleTransportMesh,
 } from './types.js';
 
 const TICK_MS = 1_000;
-/** Longer than a hidden tab's timers are apart: the page was frozen, or its machine asleep. */
-const SLEPT_AFTER_MS = 3_000;
-/** Peers beyond this are not let in; those that this tab wants always are. */
-const PEERS_MAX = 256;
+/**
+ * A gap between ticks longer than this means that the page was frozen or the machine was asleep. Timer
+ * throttling in hidden tabs causes only shorter gaps.
+ */
+const SUSPENDED_AFTER_MS = 3_000;
+/**
+ * Maximum number of peers to track. Beyond it, signaling messages from new peers are rejected, unless this
+ * tab has requested a link to them.
+ */
+const MAX_PEERS = 256;
 const SESSION_BYTES = 12;
-/** Answers to bad signals are few, so that garbage brings no storm of them: the server counts them as our signals. */
-const REFUSALS_TO_ONE = { messagesMax: 1, messagesPerSecond: 1 } as const;
-const REFUSALS_TO_ALL = { messagesMax: 32, messagesPerSecond: 32 } as const;
-const callKinds: ReadonlySet<unknown> = new Set<MeshSignal['kind']>(['offer', 'please', 'knock']);
+/**
+ * Rate limits for error replies to invalid signaling messages. Without them, a peer that sends garbage could
+ * make this tab exhaust its own quota on the signaling server.
+ */
+const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
+const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
+const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignalingMessage['kind']>([
+  'offer',
+  'request-offer',
+  'probe',
+]);
 
-/** The page's life cycle; `window` in the browser. */
-export type PageEvents = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
+/** The source of page lifecycle events; `window` in a browser. */
+export type PageLifecycleEventTarget = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
 
-/** The ports that a page gives its mesh: `browserPorts` in a browser. */
-export type MeshPorts = {
+/** The environment that a mesh depends on. `createBrowserMeshDependencies` provides it in a browser. */
+export type MeshDependencies = {
   readonly connect: ConnectionFactory;
   readonly scheduler: Scheduler;
-  /** From 0 to 1. */
+  /** Returns a random number from 0 to 1. */
   readonly random: () => number;
-  readonly page: PageEvents;
+  readonly page: PageLifecycleEventTarget;
 };
 
-export type MeshOptions = MeshPorts & {
-  readonly signal: SignalPort;
-  /** Its key is the one that `signal.self` is made of. */
-  readonly identity: IdentityPort;
+export type MeshOptions = MeshDependencies & {
+  readonly signal: SignalingTransport;
+  /**
+   * This tab's public key and signing functions. The tab's id (`signal.self`) must be derived from that key.
+   */
+  readonly identity: MeshIdentityProvider;
 };
 
 /**
- * Creates the mesh of this tab. It listens to `pagehide` to say goodbye as a crash, since a closed tab is one,
- * and to `pageshow` to create its links again when the page comes back from the browser's cache.
+ * Creates the mesh, which manages this tab's links to other tabs. When the page is closed, it tells peers
+ * that this tab has crashed. If the page returns from the back/forward cache, it reconnects.
  */
-export function createMesh(options: MeshOptions): PathMesh {
-  return new PairMesh(options);
+export function createMesh(options: MeshOptions): SingleTransportMesh {
+  return new PeerMesh(options);
 }
 
-class PairMesh implements PathMesh {
-  readonly #pairs = new Map<string, Pair>();
+class PeerMesh implements SingleTransportMesh {
+  readonly #pairs = new Map<string, PeerConnector>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
-  readonly #context: PairContext;
-  readonly #refusals = new PeerBudgets(REFUSALS_TO_ONE);
-  readonly #allRefusals = new PeerBudgets(REFUSALS_TO_ALL);
+  readonly #context: PeerConnectorDependencies;
+  readonly #refusals = new PeerRateLimiter(REFUSAL_LIMIT_PER_PEER);
+  readonly #allRefusals = new PeerRateLimiter(REFUSAL_LIMIT_TOTAL);
   readonly #refuse: (to: string) => void;
-  readonly #passing: SignalPassing;
-  readonly #page: PageEvents;
+  readonly #forwarder: SignalForwarder;
+  readonly #page: PageLifecycleEventTarget;
   #generation = 0;
   #presence: 'awake' | 'crashed' | 'left' = 'awake';
   #closed = false;
@@ -76,7 +96,7 @@ class PairMesh implements PathMesh {
   constructor(options: MeshOptions) {
     const { signal, identity, page } = options;
     const session = newSession(identity);
-    this.#events = toAll(this.#listeners, options.scheduler);
+    this.#events = combineListeners(this.#listeners, options.scheduler);
     this.#context = {
       ...options,
       self: signal.self,
@@ -86,28 +106,29 @@ class PairMesh implements PathMesh {
         this.#generation += 1;
         return this.#generation;
       },
-      sendSignal: (to, generation, data: MeshSignal, byTabs) => {
-        if (byTabs && this.#neighbours().length > 0) this.#passing.send(to, generation, data, isCall(data));
+      sendSignal: (to, generation, data: MeshSignalingMessage, viaPeers) => {
+        if (viaPeers && this.#neighbours().length > 0)
+          this.#forwarder.send(to, generation, data, startsAttempt(data));
         else signal.send(to, generation, data);
       },
       writer: new MessageWriter(),
       events: {
         ...this.#events,
         onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
-        onUnproven: (peer, problem, way) => {
-          if (way.by === 'tab') this.#passing.avoid(peer, way.tab);
-          this.#events.onUnproven(peer, problem, way);
+        onAuthFailed: (peer, problem, route) => {
+          if (route.by === 'tab') this.#forwarder.avoid(peer, route.tab);
+          this.#events.onAuthFailed(peer, problem, route);
         },
       },
     };
-    this.#refuse = (to) => signal.send(to, 0, signalRefusal);
+    this.#refuse = (to) => signal.send(to, 0, invalidSignalReply);
     this.#page = page;
     this.#page.addEventListener('pagehide', this.#onPageHide);
     this.#page.addEventListener('pageshow', this.#onPageShow);
-    this.#passing = this.#createPassing(signal.self, session);
+    this.#forwarder = this.#createForwarder(signal.self, session);
     signal.onSignal((from, generation, data) => this.#onSignal(from, generation, data, { by: 'server' }));
     signal.onUndelivered?.((to, generation, data) => {
-      if (this.#presence === 'awake') this.#passing.send(to, generation, data, isCall(data));
+      if (this.#presence === 'awake') this.#forwarder.send(to, generation, data, startsAttempt(data));
     });
     this.#tickedAtMs = this.#context.scheduler.now();
     this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
@@ -115,7 +136,8 @@ class PairMesh implements PathMesh {
 
   want(peer: string, owner: string): void {
     if (this.#closed || peer === this.#context.self) return;
-    // A page on its way out must not start anew because somebody reacts to its links going down.
+    // Wake only after `leave`. An unloading page must not reconnect just because a listener reacts to its
+    // links going down.
     if (this.#presence === 'left') this.#wake();
     this.#pair(peer).want(owner);
   }
@@ -128,14 +150,14 @@ class PairMesh implements PathMesh {
     return this.#pairs.get(peer)?.info.state ?? 'closed';
   }
 
-  drop(peer: string, reason: DownReason): void {
+  drop(peer: string, reason: LinkDownReason): void {
     this.#pairs.get(peer)?.drop(reason);
   }
 
-  violated(peer: string, violation: MeshViolation): boolean {
+  handleViolation(peer: string, violation: PeerProtocolViolation): boolean {
     const pair = this.#pairs.get(peer);
     if (pair?.isUp !== true) return false;
-    pair.violated(violation);
+    pair.handleViolation(violation);
     return true;
   }
 
@@ -189,46 +211,50 @@ class PairMesh implements PathMesh {
     for (const pair of this.#pairs.values()) pair.start();
   }
 
-  #createPassing(self: string, session: string): SignalPassing {
-    return new SignalPassing({
+  #createForwarder(self: string, session: string): SignalForwarder {
+    return new SignalForwarder({
       self,
       session,
       now: () => this.#context.scheduler.now(),
       neighbours: () => this.#neighbours(),
       send: (neighbour, frame) => this.#pairs.get(neighbour)?.send('control', frame),
       onSignal: (from, generation, data, tab) => {
-        // Anybody on the way may have made it up: a link on which the peer itself speaks is not given up for it.
-        if (this.#pairs.get(from)?.speaks !== true)
+        // Any forwarding tab could have forged the signal, so ignore it while the direct link to the peer is
+        // responsive.
+        if (this.#pairs.get(from)?.isResponsive !== true)
           this.#onSignal(from, generation, data, { by: 'tab', tab });
       },
     });
   }
 
   #neighbours(): readonly string[] {
-    return [...this.#pairs].flatMap(([peer, pair]) => (pair.speaks ? [peer] : []));
+    return [...this.#pairs].flatMap(([peer, pair]) => (pair.isResponsive ? [peer] : []));
   }
 
-  #onFrame(peer: string, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
-    if (lane !== 'control' || !isPassingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
-    const violation = this.#passing.receive(peer, frame);
+  #onFrame(peer: string, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
+    if (lane !== 'control' || !isForwardingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
+    const violation = this.#forwarder.receive(peer, frame);
     if (violation === null) return;
-    // A neighbour that passes on many signals of others is slowed down, not cut off.
+    // A neighbour that forwards too many signals is throttled rather than disconnected.
     if (violation.code === 'too-often') this.#refuseSignal(peer, violation);
-    else this.violated(peer, violation);
+    else this.handleViolation(peer, violation);
   }
 
-  #pair(peer: string): Pair {
+  #pair(peer: string): PeerConnector {
     const known = this.#pairs.get(peer);
     if (known !== undefined) return known;
-    this.#forgetIdle();
-    const pair = new Pair(peer, this.#context);
+    this.#evictIdlePair();
+    const pair = new PeerConnector(peer, this.#context);
     this.#pairs.set(peer, pair);
     return pair;
   }
 
-  /** Pairs at rest are kept, since they know which pages were succeeded, but not for ever. */
-  #forgetIdle(): void {
-    if (this.#pairs.size < PEERS_MAX) return;
+  /**
+   * Evicts one idle peer if the peer table is full. Records of idle peers are normally kept, in order to
+   * recognise stale messages sent before the peer reloaded its page.
+   */
+  #evictIdlePair(): void {
+    if (this.#pairs.size < MAX_PEERS) return;
     for (const [peer, pair] of this.#pairs) {
       if (!pair.isIdle) continue;
       this.#pairs.delete(peer);
@@ -236,42 +262,49 @@ class PairMesh implements PathMesh {
     }
   }
 
-  #onSignal(from: string, generation: number, data: unknown, way: SignalWay): void {
+  #onSignal(from: string, generation: number, data: unknown, route: SignalRoute): void {
     if (this.#presence !== 'awake' || from === this.#context.self) return;
-    if (isSignalRefusal(data)) return this.#context.events.onAccused(from, signalRefusal.code);
+    if (isInvalidSignalReply(data))
+      return this.#context.events.onViolationReported(from, invalidSignalReply.code);
     const signal = parseSignal(generation, data);
-    if (signal instanceof MeshViolation) return this.#refuseSignal(from, signal);
-    this.#forgetIdle();
-    if (!this.#pairs.has(from) && this.#pairs.size >= PEERS_MAX)
-      return this.#refuseSignal(from, new MeshViolation('bad-signal', `more than ${PEERS_MAX} peers`));
-    if (this.#pair(from).onSignal(generation, signal, way)) return;
-    const text = `${signal.kind} came from the wrong side: the smaller node id makes the offers`;
-    this.#refuseSignal(from, new MeshViolation('bad-signal', text));
+    if (signal instanceof PeerProtocolViolation) return this.#refuseSignal(from, signal);
+    this.#evictIdlePair();
+    if (!this.#pairs.has(from) && this.#pairs.size >= MAX_PEERS)
+      return this.#refuseSignal(
+        from,
+        new PeerProtocolViolation('bad-signal', `more than ${MAX_PEERS} peers`),
+      );
+    if (this.#pair(from).onSignal(generation, signal, route)) return;
+    const text = `${signal.kind} came from the wrong side; the node with the smaller id sends the offers`;
+    this.#refuseSignal(from, new PeerProtocolViolation('bad-signal', text));
   }
 
-  /** Reports it, and tells the sender: over the link, or where there is none, the way that the signal came. */
-  #refuseSignal(from: string, violation: MeshViolation): void {
+  /**
+   * Reports an invalid signaling message to local listeners and notifies its sender, over the link if there
+   * is one and otherwise by signaling.
+   */
+  #refuseSignal(from: string, violation: PeerProtocolViolation): void {
     this.#context.events.onViolation(from, violation);
     const now = this.#context.scheduler.now();
-    if (!this.#refusals.spend(from, now) || !this.#allRefusals.spend('', now)) return;
-    if (this.#pairs.get(from)?.accuse(violation.code) !== true) this.#refuse(from);
+    if (!this.#refusals.tryConsume(from, now) || !this.#allRefusals.tryConsume('', now)) return;
+    if (this.#pairs.get(from)?.reportViolation(violation.code) !== true) this.#refuse(from);
   }
 
   #tick(): void {
     const now = this.#context.scheduler.now();
-    const slept = now - this.#tickedAtMs > SLEPT_AFTER_MS;
+    const wasSuspended = now - this.#tickedAtMs > SUSPENDED_AFTER_MS;
     this.#tickedAtMs = now;
     this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
-    for (const pair of this.#pairs.values()) pair.tick(slept);
+    for (const pair of this.#pairs.values()) pair.tick(wasSuspended);
   }
 }
 
-/** Whether a signal begins something new, rather than going on with it. */
-function isCall(data: unknown): boolean {
-  return typeof data === 'object' && data !== null && 'kind' in data && callKinds.has(data.kind);
+/** Returns true if the signaling message starts a new connection attempt rather than continuing one. */
+function startsAttempt(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'kind' in data && initiatingKinds.has(data.kind);
 }
 
-/** Names this page, unlike all others of this tab. */
-function newSession({ randomBytes }: IdentityPort): string {
+/** Generates a random session id that distinguishes this page load from all others of the same tab. */
+function newSession({ randomBytes }: MeshIdentityProvider): string {
   return [...randomBytes(SESSION_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

@@ -1,73 +1,86 @@
 import { CounterSchema } from '@quorate/shared/core';
 import * as v from 'valibot';
-import { MeshViolation } from '../framing/index.js';
+import { PeerProtocolViolation } from '../framing/index.js';
 
 /*
- * The signals that two tabs send each other by the SignalPort. `session` names the page that speaks: it is drawn
- * anew whenever a page loads, so a tab that comes back under its node id is known at once. A connection is
- * named by its initiator's session and the generation that stands on the signal.
+ * The signaling messages that two tabs exchange through a `SignalingTransport`. `session` identifies the sending
+ * page. It is random for each page load, so a tab that returns with the same node id is recognised as
+ * restarted. A connection is identified by its initiator's session and the signal's generation.
  */
-const SESSION_LENGTH_MAX = 64;
-const SDP_LENGTH_MAX = 32 * 1024;
-const CANDIDATE_LENGTH_MAX = 1_024;
+const MAX_SESSION_LENGTH = 64;
+const MAX_SDP_LENGTH = 32 * 1024;
+const MAX_CANDIDATE_LENGTH = 1_024;
 
-const session = v.pipe(v.string(), v.minLength(1), v.maxLength(SESSION_LENGTH_MAX));
-const sdp = v.pipe(v.string(), v.maxLength(SDP_LENGTH_MAX));
+const session = v.pipe(v.string(), v.minLength(1), v.maxLength(MAX_SESSION_LENGTH));
+const sdp = v.pipe(v.string(), v.maxLength(MAX_SDP_LENGTH));
 const candidate = v.object({
-  candidate: v.pipe(v.string(), v.maxLength(CANDIDATE_LENGTH_MAX)),
+  candidate: v.pipe(v.string(), v.maxLength(MAX_CANDIDATE_LENGTH)),
   sdpMLineIndex: v.nullish(v.pipe(v.number(), v.integer(), v.minValue(0), v.maxValue(255)), null),
-  sdpMid: v.nullish(v.pipe(v.string(), v.maxLength(SESSION_LENGTH_MAX)), null),
+  sdpMid: v.nullish(v.pipe(v.string(), v.maxLength(MAX_SESSION_LENGTH)), null),
 });
 
 const schema = v.variant('kind', [
-  /** From the initiator: a new connection. */
+  /** Sent by the initiator to start a new connection. */
   v.object({ kind: v.literal('offer'), session, sdp }),
-  /** From the other side, to the page `initiatorSession`. */
+  /** The SDP answer to an offer. `initiatorSession` identifies the page load that sent the offer. */
   v.object({ kind: v.literal('answer'), session, initiatorSession: session, sdp }),
-  /** From either side. */
+  /** An ICE candidate, sent by either side. */
   v.object({ kind: v.literal('candidate'), session, initiatorSession: session, candidate }),
   /**
-   * From the side that is not the initiator: make an offer. The generation is that of the last offer it has
-   * seen, of the page `initiatorSession`; none: zero and null.
+   * Asks the peer to send an SDP offer. `initiatorSession` identifies the page load that sent the last offer
+   * seen, or is null if there was none. The accompanying `generation` is that offer's attempt number, or
+   * zero.
    */
-  v.object({ kind: v.literal('please'), session, initiatorSession: v.nullable(session) }),
-  /** From the initiator, whose last attempt failed: say please when you are there. Spares a connection in vain. */
-  v.object({ kind: v.literal('knock'), session }),
+  v.object({ kind: v.literal('request-offer'), session, initiatorSession: v.nullable(session) }),
+  /**
+   * Checks that the peer is still there after a failed attempt, before a new connection is created for it.
+   * The peer replies with `request-offer`.
+   */
+  v.object({ kind: v.literal('probe'), session }),
 ]);
 
 /**
- * In the place of a signal: what the receiver last sent was refused. Not part of the union above, since tabs of every
- * version must take it for what it is, and answer it with nothing.
+ * The error reply to an invalid signaling message. Its shape must be the same in every version, or two
+ * incompatible tabs would keep answering each other's errors.
  */
-export const signalRefusal = { kind: 'refused', code: 'bad-signal' } as const;
+export const invalidSignalReply = { kind: 'refused', code: 'bad-signal' } as const;
 
-/** Whether it is a refusal, whatever else it says: it must not be refused in turn. */
-export function isSignalRefusal(data: unknown): boolean {
-  return typeof data === 'object' && data !== null && 'kind' in data && data.kind === signalRefusal.kind;
+/**
+ * Returns true if the data is the error reply to an invalid signaling message, ignoring its other fields.
+ * Such a reply must never be answered with another one.
+ */
+export function isInvalidSignalReply(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'kind' in data && data.kind === invalidSignalReply.kind;
 }
 
-export type MeshSignal = v.InferOutput<typeof schema>;
+export type MeshSignalingMessage = v.InferOutput<typeof schema>;
 
-/** The part of a signal that simple-peer makes and takes. */
+/** The part of a signal that simple-peer produces and consumes. */
 export type ConnectionSignal =
   | { readonly type: 'offer' | 'answer'; readonly sdp: string }
   | { readonly type: 'candidate'; readonly candidate: v.InferOutput<typeof candidate> };
 
-/** Checks what came by way of the SignalPort. */
-export function parseSignal(generation: unknown, data: unknown): MeshSignal | MeshViolation {
+/** Validates a signal received from a `SignalingTransport`. */
+export function parseSignal(
+  generation: unknown,
+  data: unknown,
+): MeshSignalingMessage | PeerProtocolViolation {
   if (!v.is(CounterSchema, generation)) {
-    return new MeshViolation('bad-signal', 'the generation of a signal is a whole number from 0 on');
+    return new PeerProtocolViolation('bad-signal', "a signal's generation must be a non-negative integer");
   }
   const result = v.safeParse(schema, data, { abortEarly: true });
   if (result.success) return result.output;
   const issue = result.issues[0];
-  return new MeshViolation(
+  return new PeerProtocolViolation(
     'bad-signal',
-    `a signal that is no mesh signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
+    `invalid mesh signal: ${v.getDotPath(issue) ?? ''} ${issue.message}`,
   );
 }
 
-/** Checks what simple-peer wants to have signaled; it also asks for renegotiation, which a link never needs. */
+/**
+ * Validates a signal emitted by simple-peer. Returns null for anything else, such as renegotiation requests,
+ * which links never need.
+ */
 export function parseConnectionSignal(data: unknown): ConnectionSignal | null {
   const description = v.safeParse(v.object({ type: v.picklist(['offer', 'answer']), sdp }), data);
   if (description.success) return description.output;

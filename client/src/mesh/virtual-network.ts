@@ -1,18 +1,24 @@
 import { TimerQueue } from '@quorate/shared/core';
 import type { ChannelName } from '../framing/index.js';
 import type { Connection, ConnectionEvents, ConnectionFactory } from './connection.js';
-import type { Fingerprints } from './fingerprint.js';
+import type { CertificateFingerprints } from './fingerprint.js';
 import type { ConnectionSignal } from './signals.js';
-import type { LinkProblem, Scheduler, SignalPort } from './types.js';
+import type { LinkFailureReason, Scheduler, SignalingTransport } from './types.js';
 
-/* Virtual time, signals and connections for the tests of the mesh: nothing happens unless `run` or `advance` is called. */
+/*
+ * Virtual time, signaling and connections for the mesh tests. Nothing happens until `run` or `advance` is
+ * called.
+ */
 
-/** A browser that hears nothing of the other side any more says so after some seconds, and gives it up after a quarter of a minute. */
+/**
+ * Time after which a simulated connection reports an unresponsive peer as unreachable. Real browsers do so
+ * after a few seconds, and fail the connection after about 15 seconds.
+ */
 const unreachableAfterMs = 5_000;
-const givenUpAfterMs = 16_000;
+const iceFailedAfterMs = 16_000;
 
-/** The date on which virtual time begins: 1 September 2026, 9 o'clock UTC. */
-const firstDateMs = 1_788_253_200_000;
+/** The date at which virtual time starts: 1 September 2026, 09:00 UTC. */
+const startDateMs = 1_788_253_200_000;
 
 export class VirtualClock implements Scheduler {
   readonly #timers = new TimerQueue();
@@ -24,7 +30,7 @@ export class VirtualClock implements Scheduler {
   }
 
   dateMs(): number {
-    return firstDateMs + Math.floor(this.#nowMs);
+    return startDateMs + Math.floor(this.#nowMs);
   }
 
   after(delayMs: number, run: () => void): () => void {
@@ -35,17 +41,17 @@ export class VirtualClock implements Scheduler {
     this.#turns.push(run);
   }
 
-  /** Runs whatever needs no time. */
+  /** Runs all pending callbacks without advancing time. */
   run(): void {
     while (this.#turns.length > 0) for (const turn of this.#turns.splice(0)) turn();
   }
 
-  /** Lets time pass; with `asleep` no timer runs before all of it has. */
+  /** Advances time by `ms`. With `asleep`, timers fire only at the end, as they would in a suspended page. */
   advance(ms: number, asleep = false): void {
     this.advanceTo(this.#nowMs + ms, asleep);
   }
 
-  /** The same until this very moment: pieces of time don't add up to the last digit. */
+  /** Advances to an absolute time, which avoids the rounding errors of adding up intervals. */
   advanceTo(untilMs: number, asleep = false): void {
     if (asleep) this.#nowMs = untilMs;
     this.run();
@@ -69,31 +75,34 @@ export type RelayedSignal = {
   readonly data: unknown;
 };
 
-type Handler = Parameters<SignalPort['onSignal']>[0];
-type Undelivered = Parameters<NonNullable<SignalPort['onUndelivered']>>[0];
+type Handler = Parameters<SignalingTransport['onSignal']>[0];
+type Undelivered = Parameters<NonNullable<SignalingTransport['onUndelivered']>>[0];
 
-/** Stands for the signaling server: passes signals to whoever is present under a name. */
-export class VirtualRelay {
+/**
+ * A fake signaling server that delivers each signal to the page currently registered under the recipient's
+ * id.
+ */
+export class VirtualSignalingServer {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, Handler>();
-  /** The server has gone: it carries nothing. */
-  gone = false;
-  /** Members that have lost their connection to it. */
-  readonly cutOff = new Set<string>();
-  /** All that was ever sent, and all that was handed back as undelivered. */
+  /** When true, the server is down and delivers nothing. */
+  isDown = false;
+  /** Members that have lost their connection to the server. */
+  readonly disconnected = new Set<string>();
+  /** Every signal sent so far. `undelivered` lists those that were returned to their sender. */
   readonly sent: RelayedSignal[] = [];
   readonly undelivered: RelayedSignal[] = [];
-  /** How long a signal is on its way: those of different delays overtake each other. */
+  /** Returns a signal's delay. Different delays reorder signals. */
   delayMs: (signal: RelayedSignal) => number = () => 0;
-  /** How often each signal arrives: 0 loses it. */
+  /** Returns how many times a signal is delivered; 0 drops it. */
   copies: (signal: RelayedSignal) => number = () => 1;
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
   }
 
-  /** A page joins under the name; whichever page had it before gets nothing any more. */
-  join(self: string): SignalPort {
+  /** Registers a page under this id, replacing any page that had it before. */
+  join(self: string): SignalingTransport {
     let onUndelivered: Undelivered = () => undefined;
     return {
       self,
@@ -102,7 +111,7 @@ export class VirtualRelay {
       },
       send: (to, generation, data) => {
         const signal = { from: self, to, generation, data: structuredClone(data) };
-        if (this.gone || this.cutOff.has(self) || this.cutOff.has(to)) {
+        if (this.isDown || this.disconnected.has(self) || this.disconnected.has(to)) {
           this.undelivered.push(signal);
           this.#clock.soon(() => onUndelivered(to, generation, data));
           return;
@@ -129,21 +138,24 @@ export class VirtualRelay {
   }
 }
 
-/** Connections that find each other by their session descriptions, as real ones do. */
+/**
+ * A fake WebRTC network. As with real connections, the two ends find each other through their session
+ * descriptions.
+ */
 export class VirtualNetwork {
   readonly clock: VirtualClock;
   readonly connections: VirtualConnection[] = [];
-  /** Connections stay in their set-up for ever. */
+  /** When true, connections never finish setting up. */
   stuck = false;
-  /** Bytes stay in the channels' buffers. */
+  /** When true, sent bytes stay in the channels' buffers. */
   held = false;
-  /** How long a message is on its way, drawn for each; a connection delivers in order all the same. */
+  /** Returns the latency of each message. A connection still delivers messages in order. */
   latencyMs: () => number = () => 0;
-  /** The browser has no connection left. */
+  /** When true, new connections fail as if the browser's connection limit had been reached. */
   exhausted = false;
-  /** Descriptions name no certificate, or two. */
+  /** When true, simulates SDP with a missing or ambiguous certificate fingerprint. */
   ambiguous = false;
-  /** Whether packets find no way from one page to the other, for now or for good. */
+  /** Returns true if packets cannot travel between the two pages. */
   isCut: (one: string, other: string) => boolean = () => false;
 
   constructor(clock: VirtualClock) {
@@ -152,7 +164,7 @@ export class VirtualNetwork {
 
   readonly connect: ConnectionFactory = ({ initiator }, events) => this.open(initiator, events);
 
-  /** `owner`: whose end it is, where that matters. */
+  /** Creates one end of a connection. `owner` is the page that it belongs to, which `isCut` needs. */
   open(initiator: boolean, events: ConnectionEvents, owner = ''): VirtualConnection {
     const connection = new VirtualConnection(this, this.connections.length, events, owner);
     this.connections.push(connection);
@@ -165,31 +177,31 @@ export class VirtualNetwork {
     return this.connections.filter(({ isLive }) => isLive);
   }
 
-  /** Sends all that the channels hold. */
+  /** Stops holding messages and sends everything that is buffered. */
   release(): void {
     this.held = false;
     for (const connection of this.live) connection.drain();
   }
 
-  failAll(problem: LinkProblem): void {
+  failAll(problem: LinkFailureReason): void {
     for (const connection of this.live) connection.fail(problem);
   }
 }
 
-/** One end of a connection; both ends once they have found each other. */
+/** One end of a fake WebRTC connection. */
 export class VirtualConnection implements Connection {
   readonly #network: VirtualNetwork;
   readonly #index: number;
   readonly events: ConnectionEvents;
   readonly owner: string;
   readonly #buffers: Record<ChannelName, Uint8Array<ArrayBuffer>[]> = { main: [], bulk: [] };
-  #far: VirtualConnection | null = null;
+  #remote: VirtualConnection | null = null;
   #phase: 'live' | 'ended' | 'destroyed' = 'live';
-  byTurn = false;
+  viaTurn = false;
   messagesSent = 0;
-  /** Candidates that were signaled to it. */
+  /** The ICE candidates that were signaled to this end. */
   readonly candidates: unknown[] = [];
-  /** When what was sent last arrives: a channel keeps the order. */
+  /** The arrival time of the last message sent, used to keep delivery in order. */
   #lastDueMs = 0;
 
   constructor(network: VirtualNetwork, index: number, events: ConnectionEvents, owner: string) {
@@ -199,9 +211,9 @@ export class VirtualConnection implements Connection {
     this.owner = owner;
   }
 
-  /** The other end, once they have found each other. */
-  get far(): VirtualConnection | null {
-    return this.#far;
+  /** The other end, or null until the two ends have found each other. */
+  get remote(): VirtualConnection | null {
+    return this.#remote;
   }
 
   get isLive(): boolean {
@@ -214,17 +226,17 @@ export class VirtualConnection implements Connection {
 
   signal(signal: ConnectionSignal): void {
     if (signal.type === 'candidate') this.candidates.push(signal.candidate);
-    if (signal.type === 'candidate' || this.#far !== null) return;
-    const far = this.#network.connections[Number(signal.sdp)];
-    if (far === undefined) return;
-    this.#far = far;
+    if (signal.type === 'candidate' || this.#remote !== null) return;
+    const remote = this.#network.connections[Number(signal.sdp)];
+    if (remote === undefined) return;
+    this.#remote = remote;
     if (signal.type === 'offer') {
       this.#later(() => this.events.onSignal({ type: 'answer', sdp: `${this.#index}` }));
       return;
     }
-    if (this.#network.stuck || this.#network.isCut(this.owner, far.owner)) return;
+    if (this.#network.stuck || this.#network.isCut(this.owner, remote.owner)) return;
     this.#later(() => this.events.onReady());
-    far.#later(() => far.events.onReady());
+    remote.#later(() => remote.events.onReady());
   }
 
   send(channel: ChannelName, message: Uint8Array<ArrayBuffer>): void {
@@ -250,53 +262,56 @@ export class VirtualConnection implements Connection {
     const { clock, latencyMs } = this.#network;
     this.#lastDueMs = Math.max(this.#lastDueMs, clock.now() + latencyMs());
     const waitMs = this.#lastDueMs - clock.now();
-    if (waitMs <= 0) this.#far?.receive(channel, message);
-    else clock.after(waitMs, () => this.#far?.receive(channel, message));
+    if (waitMs <= 0) this.#remote?.receive(channel, message);
+    else clock.after(waitMs, () => this.#remote?.receive(channel, message));
   }
 
-  /** As if the other side had sent it. */
+  /** Delivers a message as if the other end had sent it. */
   receive(channel: ChannelName, message: unknown): void {
     this.#later(() => this.events.onMessage(channel, message));
   }
 
-  /** DTLS lets nobody else take the place of whom the description named. */
-  fingerprints(): Fingerprints | null {
-    if (this.#far === null || this.#network.ambiguous) return null;
-    return { local: this.#fingerprint(), remote: this.#far.#fingerprint() };
+  /**
+   * Returns the certificate fingerprints of this end and of the end that it is really connected to. As with
+   * DTLS, a man in the middle cannot fake them.
+   */
+  fingerprints(): CertificateFingerprints | null {
+    if (this.#remote === null || this.#network.ambiguous) return null;
+    return { local: this.#fingerprint(), remote: this.#remote.#fingerprint() };
   }
 
   #fingerprint(): Uint8Array {
     return new Uint8Array(32).fill(this.#index);
   }
 
-  isByTurn(done: (isByTurn: boolean | null) => void): void {
-    this.#network.clock.soon(() => done(this.byTurn));
+  usesTurn(done: (usesTurn: boolean | null) => void): void {
+    this.#network.clock.soon(() => done(this.viaTurn));
   }
 
-  fail(problem: LinkProblem): void {
-    if (this.#phase === 'live') this.#leaveFar();
+  fail(problem: LinkFailureReason): void {
+    if (this.#phase === 'live') this.#timeOutRemote();
     this.#end(() => this.events.onEnd({ by: 'failure', problem }));
   }
 
   destroy(): void {
-    const far = this.#far;
-    if (this.#phase === 'live' && far !== null && !this.#network.isCut(this.owner, far.owner)) {
-      far.#later(() => far.#end(() => far.events.onEnd({ by: 'peer' })));
+    const remote = this.#remote;
+    if (this.#phase === 'live' && remote !== null && !this.#network.isCut(this.owner, remote.owner)) {
+      remote.#later(() => remote.#end(() => remote.events.onEnd({ by: 'peer' })));
     }
     this.#phase = 'destroyed';
   }
 
-  /** Its machine is gone without a word. The browser at the other side gives it up by itself. */
+  /** Simulates this end's machine disappearing without notice. The other end eventually times out. */
   vanish(): void {
     this.#phase = 'destroyed';
-    this.#leaveFar();
+    this.#timeOutRemote();
   }
 
-  #leaveFar(): void {
-    const far = this.#far;
-    if (far === null) return;
-    this.#network.clock.after(unreachableAfterMs, () => far.#later(() => far.events.onIce(false)));
-    this.#network.clock.after(givenUpAfterMs, () => far.fail('ice-failed'));
+  #timeOutRemote(): void {
+    const remote = this.#remote;
+    if (remote === null) return;
+    this.#network.clock.after(unreachableAfterMs, () => remote.#later(() => remote.events.onIce(false)));
+    this.#network.clock.after(iceFailedAfterMs, () => remote.fail('ice-failed'));
   }
 
   #end(report: () => void): void {

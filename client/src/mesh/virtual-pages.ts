@@ -1,25 +1,28 @@
-import type { Lane, ViolationCode } from '../framing/index.js';
-import type { IdentityPort } from './identity.js';
+import type { FrameLane, LinkViolationCode } from '../framing/index.js';
+import type { MeshIdentityProvider } from './identity.js';
 import { createMesh } from './mesh.js';
-import type { DownReason, Mesh } from './types.js';
-import { virtualIdentity } from './virtual-identity.js';
-import { Puppet } from './virtual-liars.js';
-import { VirtualClock, VirtualNetwork, VirtualRelay } from './virtual-network.js';
+import type { LinkDownReason, Mesh } from './types.js';
+import { ScriptedPeer } from './virtual-attackers.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
 
-/** One page with its mesh, and what the mesh reported. */
-export type Page = {
+/** A simulated page: its mesh and a record of the events that the mesh emitted. */
+export type VirtualPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
-  readonly frames: { readonly peer: string; readonly lane: Lane; readonly frame: Uint8Array }[];
+  readonly frames: { readonly peer: string; readonly lane: FrameLane; readonly frame: Uint8Array }[];
 };
 
-/** Pages on a virtual network, in virtual time. */
-export function createWorld() {
+/** Creates a virtual clock, signaling server and network on which tests can open pages. */
+export function createMeshHarness() {
   const clock = new VirtualClock();
-  const relay = new VirtualRelay(clock);
+  const relay = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
-  const open = (id: string, identity = virtualIdentity(id, (run) => clock.soon(run))): Page => {
+  const open = (
+    id: string,
+    identity = createFakeIdentityProvider(id, (run) => clock.soon(run)),
+  ): VirtualPage => {
     const events = new EventTarget();
     const mesh = createMesh({
       signal: relay.join(id),
@@ -29,14 +32,14 @@ export function createWorld() {
       random: () => 0.5,
       page: events,
     });
-    const page: Page = { mesh, events, log: [], frames: [] };
+    const page: VirtualPage = { mesh, events, log: [], frames: [] };
     mesh.on({
       onUp: (peer) => page.log.push(`up ${peer}`),
-      onDown: (peer, reason: DownReason) => page.log.push(`down ${peer} ${reason}`),
+      onDown: (peer, reason: LinkDownReason) => page.log.push(`down ${peer} ${reason}`),
       onViolation: (peer, { code }) => page.log.push(`violation ${peer} ${code}`),
-      onAccused: (peer, code: ViolationCode) => page.log.push(`accused ${peer} ${code}`),
-      onUnproven: (peer, problem, way) =>
-        page.log.push(`unproven ${peer} ${problem} by ${way.by === 'tab' ? way.tab : way.by}`),
+      onViolationReported: (peer, code: LinkViolationCode) => page.log.push(`reported-by ${peer} ${code}`),
+      onAuthFailed: (peer, problem, route) =>
+        page.log.push(`auth-failed ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
       onFrame: (peer, lane, frame) => page.frames.push({ peer, lane, frame }),
     });
     return page;
@@ -44,9 +47,9 @@ export function createWorld() {
   return { clock, relay, network, open };
 }
 
-/** Two pages with a link, `a` its initiator. */
-export function createPair() {
-  const world = createWorld();
+/** Creates two linked pages, with `a` as the initiator. */
+export function createLinkedPagePair() {
+  const world = createMeshHarness();
   const a = world.open('a');
   const b = world.open('b');
   a.mesh.want('b', 'test');
@@ -55,29 +58,32 @@ export function createPair() {
   return { ...world, a, b };
 }
 
-/** Page a, and a puppet that answers as b; `checked` and `signed` count what a has had to work out. */
-export function createPuppet(onReady?: (puppet: Puppet) => void) {
-  const world = createWorld();
-  const honest = virtualIdentity('a', (run) => world.clock.soon(run));
-  const worked = { checked: 0, signed: 0 };
-  const counting: IdentityPort = {
-    ...honest,
+/**
+ * Creates page `a` and a scripted peer that answers as `b`. `cryptoOps` counts the signatures that `a`
+ * creates and verifies.
+ */
+export function createPageWithScriptedPeer(onReady?: (puppet: ScriptedPeer) => void) {
+  const world = createMeshHarness();
+  const identity = createFakeIdentityProvider('a', (run) => world.clock.soon(run));
+  const cryptoOps = { verified: 0, signed: 0 };
+  const counting: MeshIdentityProvider = {
+    ...identity,
     sign: (...given) => {
-      worked.signed += 1;
-      honest.sign(...given);
+      cryptoOps.signed += 1;
+      identity.sign(...given);
     },
     verify: (...given) => {
-      worked.checked += 1;
-      honest.verify(...given);
+      cryptoOps.verified += 1;
+      identity.verify(...given);
     },
   };
   const a = world.open('a', counting);
-  const puppet = new Puppet(world.network, 'b', onReady);
+  const puppet = new ScriptedPeer(world.network, 'b', onReady);
   puppet.join(world.relay);
   a.mesh.want('b', 'test');
   world.clock.run();
-  return { ...world, a, puppet, worked };
+  return { ...world, a, puppet, cryptoOps };
 }
 
-export const stateOf = ({ mesh }: Page, peer: string) => mesh.links().get(peer)?.state ?? 'none';
-export const infoOf = ({ mesh }: Page, peer: string) => mesh.links().get(peer);
+export const getLinkState = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer)?.state ?? 'none';
+export const getLinkInfo = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer);

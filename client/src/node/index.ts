@@ -1,19 +1,19 @@
 export {
-  type Claim,
   claimIdentity,
   createIdentity,
-  createVisitor,
-  type FreshIdentity,
+  createObserverIdentity,
+  type IdentityClaim,
+  type UnclaimedIdentity,
 } from './identity/claim.js';
-export { forgetIdentity, keptIdentities } from './identity/kept.js';
-export { nodeIdOf, verify } from './keys/index.js';
+export { forgetIdentity, listStoredIdentities } from './identity/stored-identities.js';
+export { deriveNodeId, verifySignature } from './keys/index.js';
 export {
-  type InputsOutcome,
-  Lab,
-  type LabListener,
-  type LabOutcome,
-  type WorkerEvents,
-  type WorkerPort,
-} from './lab.js';
+  type FetchInputsOutcome,
+  NodeHandle,
+  type NodeListener,
+  type NodeWorkerCallbacks,
+  type NodeWorkerConnection,
+  type RequestOutcome,
+} from './node-handle.js';
 export type { NodeFailure } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

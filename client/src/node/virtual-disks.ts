@@ -1,24 +1,27 @@
 import type { NodeId } from '@quorate/shared/core';
-import { DiskError } from '@quorate/shared/host';
-import { createMemoryDisk, type MemoryDiskOptions, type Platter } from '@quorate/shared/sim';
+import { DiskError } from '@quorate/shared/runtime';
+import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from '@quorate/shared/sim';
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
-/** One opening of a disk; the newest holds it. */
-type Opening = { readonly platter: Platter; readonly generation: number };
+/** A worker's handle on an open simulated disk. Only the handle with the highest `generation` may write. */
+type DiskLease = { readonly platter: DurableDiskAreas; readonly generation: number };
 
-/** The disks that browsers keep of their nodes: they outlive the workers, and are fenced as those in IndexedDB are. */
+/**
+ * Simulates the browser storage that serves as each node's disk. A disk survives its worker, and opening it
+ * again blocks writes from the previous worker.
+ */
 export class VirtualDisks {
   readonly #flushMs: () => number;
-  readonly #newest = new Map<NodeId, Opening>();
+  readonly #newest = new Map<NodeId, DiskLease>();
 
-  /** `flushMs`: how long the next flush takes, in ms. */
+  /** `flushMs` returns the duration of the next flush, in ms. */
   constructor(flushMs: () => number = () => 0) {
     this.#flushMs = flushMs;
   }
 
   /**
-   * Opens a node's disk, or makes it; whoever had it open writes no more. `schedule` is the time of the worker that opens it: what is under
-   * way when that ends is lost.
+   * Opens or creates a node's simulated disk, and blocks writes from the worker that opened it before. Writes
+   * complete through `schedule`, so those still pending are lost when the calling worker stops.
    */
   open(
     node: NodeId,
@@ -28,14 +31,14 @@ export class VirtualDisks {
     const found = this.#newest.get(node);
     if (found === undefined && mustExist) return new DiskError('lost', `the disk of node ${node} is gone`);
     const generation = fence?.generation ?? found?.generation ?? 0;
-    if (found !== undefined && found.generation > generation) return succeeded();
-    const opening: Opening = { platter: found?.platter ?? new Map(), generation };
+    if (found !== undefined && found.generation > generation) return supersededError();
+    const opening: DiskLease = { platter: found?.platter ?? new Map(), generation };
     this.#newest.set(node, opening);
     const disk = createMemoryDisk({
       schedule,
       flushMs: this.#flushMs,
-      platter: opening.platter,
-      refusal: () => this.#refusal(node, opening),
+      durableAreas: opening.platter,
+      refusal: () => this.#writeError(node, opening),
     });
     return { disk, kind: 'indexeddb', created: found === undefined };
   }
@@ -44,18 +47,18 @@ export class VirtualDisks {
     return this.#newest.has(node);
   }
 
-  /** Somebody clears the browser's storage. */
-  lose(node: NodeId): void {
+  /** Simulates the user clearing the browser's storage. */
+  erase(node: NodeId): void {
     this.#newest.delete(node);
   }
 
-  #refusal(node: NodeId, opening: Opening): DiskError | null {
+  #writeError(node: NodeId, opening: DiskLease): DiskError | null {
     const newest = this.#newest.get(node);
     if (newest === opening) return null;
-    return newest === undefined ? new DiskError('lost', 'the disk was removed') : succeeded();
+    return newest === undefined ? new DiskError('lost', 'the disk was removed') : supersededError();
   }
 }
 
-function succeeded(): DiskError {
-  return new DiskError('succeeded', 'another tab has become this node: this one has to stop');
+function supersededError(): DiskError {
+  return new DiskError('superseded', 'another tab has taken over this node, so this tab must stop');
 }

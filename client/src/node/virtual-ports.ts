@@ -1,13 +1,13 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { equalBytes } from '@quorate/shared/core';
 import type { Scheduler } from '../mesh/index.js';
-import { virtualSignature } from '../mesh/virtual-identity.js';
+import { createFakeSignature } from '../mesh/virtual-identity.js';
 import type { StoredKeys } from './keys/index.js';
-import type { Signatures, WorkerClock } from './worker/ports.js';
+import type { AsyncSignatureScheme, WorkerClock } from './worker/ports.js';
 
-/* Time and signatures of a lab's worker in virtual time. */
+/* A clock and signatures for a node worker that runs in virtual time. */
 
-export function virtualWorkerClock(scheduler: Scheduler): WorkerClock {
+export function createVirtualWorkerClock(scheduler: Scheduler): WorkerClock {
   return {
     nowMs: () => scheduler.now(),
     dateMs: () => scheduler.dateMs(),
@@ -16,17 +16,23 @@ export function virtualWorkerClock(scheduler: Scheduler): WorkerClock {
   };
 }
 
-/** The keys of a name. The node's id is derived from them as from real ones. */
-export function virtualKeys(name: string): StoredKeys {
+/**
+ * Derives a deterministic fake key pair from a name. The node id is derived from it in the same way as from a
+ * real key.
+ */
+export function createFakeKeyPair(name: string): StoredKeys {
   const key = sha256(new TextEncoder().encode(name)).slice();
   return { publicKey: key, privateKey: key };
 }
 
-/** An oracle, the same as that of the mesh. */
-export function virtualSignatures(scheduler: Pick<Scheduler, 'soon'>): Signatures {
+/**
+ * Returns fake `sign` and `verify` functions for simulations. They use the same fake signatures as the
+ * simulated network.
+ */
+export function createFakeSignatureScheme(scheduler: Pick<Scheduler, 'soon'>): AsyncSignatureScheme {
   return {
-    sign: ({ publicKey }, bytes, done) => scheduler.soon(() => done(virtualSignature(publicKey, bytes))),
+    sign: ({ publicKey }, bytes, done) => scheduler.soon(() => done(createFakeSignature(publicKey, bytes))),
     verify: (publicKey, bytes, signature, done) =>
-      scheduler.soon(() => done(equalBytes(virtualSignature(publicKey, bytes), signature))),
+      scheduler.soon(() => done(equalBytes(createFakeSignature(publicKey, bytes), signature))),
   };
 }

@@ -1,43 +1,46 @@
-import { DiskError } from '@quorate/shared/host';
-import { encodeEvents } from '@quorate/shared/wire';
+import { DiskError } from '@quorate/shared/runtime';
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import type { Scheduler } from '../mesh/index.js';
-import type { WorkerEvents, WorkerPort } from './lab.js';
+import type { NodeWorkerCallbacks, NodeWorkerConnection } from './node-handle.js';
 import type { VirtualDisks } from './virtual-disks.js';
-import { virtualSignatures, virtualWorkerClock } from './virtual-ports.js';
-import { LabWorker } from './worker/lab-worker.js';
-import type { FromLab, ToLab } from './worker/messages.js';
+import { createFakeSignatureScheme, createVirtualWorkerClock } from './virtual-ports.js';
+import type { FromWorkerMessage, ToWorkerMessage } from './worker/messages.js';
+import { NodeWorker } from './worker/node-worker.js';
 import * as registry from './worker/registry.js';
 
-/** Frames and trace are nearly all that is said, and nobody changes them: to copy them would take a tenth of the time. */
-function isCopied({ type }: FromLab | ToLab): boolean {
+/**
+ * Returns whether a message between page and worker must be cloned, as `postMessage` would do. Network frames
+ * and traces are not cloned: they are never modified, and cloning them would take a tenth of the simulation's
+ * time.
+ */
+function needsCopy({ type }: FromWorkerMessage | ToWorkerMessage): boolean {
   return type !== 'frame' && type !== 'frames' && type !== 'trace';
 }
 
 /**
- * Starts a lab's worker in this process and in virtual time. Messages are copied, since threads share nothing, and arrive in turns of
- * their own. Once it is terminated nothing more comes of it; what was durable stays on its disk.
- * `encode`: how its trace is told.
+ * Starts a simulated Web Worker that runs a node on the current thread, with a simulated clock. As with a
+ * real worker, its messages are copied and delivered asynchronously. `encode` serializes its trace events.
  */
 export function startVirtualWorker(
   scheduler: Scheduler,
   disks: VirtualDisks,
-  { onMessage, onError }: WorkerEvents,
-  encode = encodeEvents,
-): WorkerPort {
+  { onMessage, onError }: NodeWorkerCallbacks,
+  encode = encodeTraceEvents,
+): NodeWorkerConnection {
   let isAlive = true;
   const whileAlive = (run: () => void) => () => {
     if (isAlive) run();
   };
-  const tellPage = (run: () => void): unknown => scheduler.after(0, whileAlive(run));
+  const postToPage = (run: () => void): unknown => scheduler.after(0, whileAlive(run));
   const turn = (run: () => void): (() => void) =>
     whileAlive(() => {
       try {
         run();
       } catch (cause) {
-        tellPage(() => onError(cause instanceof Error ? cause.message : String(cause)));
+        postToPage(() => onError(cause instanceof Error ? cause.message : String(cause)));
       }
     });
-  /** The worker's own time, which ends with it. */
+  /** The worker's scheduler. Its callbacks stop running when the worker is terminated. */
   const time: Scheduler = {
     now: () => scheduler.now(),
     dateMs: () => scheduler.dateMs(),
@@ -45,10 +48,10 @@ export function startVirtualWorker(
     soon: (run) => scheduler.soon(turn(run)),
   };
   const startedAtMs = scheduler.dateMs() - scheduler.now();
-  const worker = new LabWorker({
+  const worker = new NodeWorker({
     post: (message) => {
-      const copy = isCopied(message) ? structuredClone(message) : message;
-      tellPage(() => onMessage(copy));
+      const copy = needsCopy(message) ? structuredClone(message) : message;
+      postToPage(() => onMessage(copy));
     },
     openDisk: (node, options, done) =>
       time.after(0, () => {
@@ -56,15 +59,15 @@ export function startVirtualWorker(
         if (opened instanceof DiskError) worker.fail(opened);
         else done(opened);
       }),
-    findRegistry: (done) => time.soon(() => done(registry)),
-    clock: virtualWorkerClock(time),
+    loadRegistry: (done) => time.soon(() => done(registry)),
+    clock: createVirtualWorkerClock(time),
     wallMs: () => startedAtMs + scheduler.now(),
-    signatures: virtualSignatures(time),
+    signatures: createFakeSignatureScheme(time),
     encodeEvents: encode,
   });
   return {
     post: (message, transfer = []) => {
-      const copy = isCopied(message) ? structuredClone(message, { transfer }) : message;
+      const copy = needsCopy(message) ? structuredClone(message, { transfer }) : message;
       time.after(0, () => worker.receive(copy));
     },
     terminate: () => {

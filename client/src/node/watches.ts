@@ -1,47 +1,58 @@
-import { forgetOldest, type Index, type Notice, type RunId } from '@quorate/shared/core';
+import { type ClientNotification, evictOldest, type Index, type RunId } from '@quorate/shared/core';
 
-/** Events that may come before the answer by which their watch is known; beyond, the oldest is nobody's. */
-const earlyMax = 1_024;
+/**
+ * Maximum number of store change notifications buffered until a callback is registered for them. The oldest
+ * is dropped first.
+ */
+const maxEarlyEvents = 1_024;
 
-/** Told once: the entry that fired the watch, or null where it is lost. */
-export type Told = (index: Index | null) => void;
+/**
+ * Called once, with the index of the log entry that triggered the watch, or with null if the watch was lost.
+ */
+export type WatchCallback = (index: Index | null) => void;
 
-/** The watches of this tab's user, until each has been told. */
-export class Watches {
-  readonly #open = new Map<RunId, Map<Index, Told>>();
+/**
+ * Holds the callbacks of the user's watches, which are one-time subscriptions to changes in the replicated
+ * store, until each watch fires or is lost.
+ */
+export class WatchRegistry {
+  readonly #open = new Map<RunId, Map<Index, WatchCallback>>();
   readonly #early = new Map<string, Index>();
 
-  /** `watch` is the entry that has set it. */
-  add(run: RunId, watch: Index, told: Told): void {
+  /** Registers a callback. `watch` is the index of the log entry that created the watch. */
+  add(run: RunId, watch: Index, callback: WatchCallback): void {
     const name = `${run} ${watch}`;
     const index = this.#early.get(name);
     if (index !== undefined) {
       this.#early.delete(name);
-      return told(index);
+      return callback(index);
     }
     const open = this.#open.get(run);
-    if (open === undefined) this.#open.set(run, new Map([[watch, told]]));
-    else open.set(watch, told);
+    if (open === undefined) this.#open.set(run, new Map([[watch, callback]]));
+    else open.set(watch, callback);
   }
 
-  take(run: RunId, notice: Notice): void {
-    if (notice.kind === 'session-expired') return this.lose(run);
+  handleNotice(run: RunId, notice: ClientNotification): void {
+    if (notice.kind === 'session-expired') return this.cancelRun(run);
     const { watch, index } = notice;
-    const told = this.#open.get(run)?.get(watch);
+    const callback = this.#open.get(run)?.get(watch);
     this.#open.get(run)?.delete(watch);
-    if (told !== undefined) return told(index);
+    if (callback !== undefined) return callback(index);
     this.#early.set(`${run} ${watch}`, index);
-    forgetOldest(this.#early, earlyMax);
+    evictOldest(this.#early, maxEarlyEvents);
   }
 
-  /** The client that had set a run's watches is no more, or the store has forgotten it. */
-  lose(run: RunId): void {
+  /**
+   * Reports all of a run's watches as lost, because the client that set them has stopped or its session has
+   * expired.
+   */
+  cancelRun(run: RunId): void {
     const open = this.#open.get(run);
     this.#open.delete(run);
-    for (const told of open?.values() ?? []) told(null);
+    for (const callback of open?.values() ?? []) callback(null);
   }
 
-  loseAll(): void {
-    for (const run of [...this.#open.keys()]) this.lose(run);
+  cancelAll(): void {
+    for (const run of [...this.#open.keys()]) this.cancelRun(run);
   }
 }

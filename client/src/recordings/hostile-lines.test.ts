@@ -1,29 +1,29 @@
 import { seedRandom } from '@quorate/shared/core';
 import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
-import { playSeed } from '../live/simulated-run.js';
-import { RecordedQuorate } from '../room/index.js';
-import { finishedRunOf } from '../views/recorded/finished-run.js';
-import { readLines, toLines, UnreadableError } from './lines.js';
-import { isTold, type RecordedRun } from './recorded-run.js';
+import { runSimulationFromSeed } from '../live/simulated-run.js';
+import { RecordedRunApi } from '../room/index.js';
+import { buildFinishedRun } from '../views/recorded/finished-run.js';
+import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
+import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
 
 const rounds = 80;
 
-/** All that a page does with a run before anybody presses anything. */
+/** Runs all the processing that a page does when it opens a recording. */
 function show(recorded: RecordedRun): void {
-  const events = recorded.heard.filter(isTold);
-  const quorate = new RecordedQuorate({ ...recorded, id: recorded.run, salvaged: null, events });
-  finishedRunOf(recorded);
+  const events = recorded.events.filter(isTraceEvent);
+  const quorate = new RecordedRunApi({ ...recorded, id: recorded.run, recoveredFrom: null, events });
+  buildFinishedRun(recorded);
   quorate.safety();
   toShiViz(recorded);
 }
 
 it.each(['raft', 'gossip'])(
-  'whatever somebody has changed in a file, a line of it is refused or it can be shown: %s',
+  'opening a %s recording with a corrupted line never causes an unexpected error',
   (protocol) => {
     const params = new URLSearchParams({ protocol, nodes: '4', seed: '5', steps: '100', until: '900' });
-    const lines = toLines(playSeed(params).recorded).slice(0, 250);
+    const lines = serialiseRecording(runSimulationFromSeed(params).recorded).slice(0, 250);
     const random = seedRandom(1, protocol);
     let refused = 0;
     for (let round = 0; round < rounds; round++) {
@@ -32,9 +32,9 @@ it.each(['raft', 'gossip'])(
       const other: unknown = JSON.parse(lines.at(-1) ?? '');
       changed[at] = JSON.stringify(mutateValue(random, JSON.parse(lines[at] ?? ''), other)) ?? '';
       try {
-        show(readLines(changed.join('\n')).recorded);
+        show(parseRecording(changed.join('\n')).recorded);
       } catch (error) {
-        if (!(error instanceof UnreadableError)) throw error;
+        if (!(error instanceof UnreadableRecordingError)) throw error;
         refused += 1;
       }
     }

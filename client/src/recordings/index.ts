@@ -1,12 +1,12 @@
 export {
-  bytesMax,
-  isLines,
-  linesMax,
-  type ReadRun,
-  readLines,
-  toLines,
-  type Unreadable,
-  UnreadableError,
-} from './lines.js';
-export { type Broken, isTold, type Presence, type RecordedRun } from './recorded-run.js';
+  looksLikeRecording,
+  maxRecordingBytes,
+  maxRecordingLines,
+  type ParsedRecording,
+  parseRecording,
+  type RecordingParseProblem,
+  serialiseRecording,
+  UnreadableRecordingError,
+} from './json-lines.js';
+export { isTraceEvent, type PresenceEvent, type RecordedFailure, type RecordedRun } from './recorded-run.js';
 export { toShiViz } from './shiviz.js';

@@ -1,41 +1,54 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** A node was gone, or was there again: nobody can tell that of itself. */
-export type Presence = { readonly type: 'gone' | 'back'; readonly node: NodeId; readonly wallMs: number };
+/**
+ * Records that a node went down or came back. An observer adds these events, because a node cannot report its
+ * own crash.
+ */
+export type PresenceEvent = {
+  readonly type: 'gone' | 'back';
+  readonly node: NodeId;
+  readonly wallMs: number;
+};
 
-/** What went wrong, as whoever watched the run says. `atMs`: null where it is about the whole run. */
-export type Broken = {
-  /** Null where it is no rule, but what somebody had expected in a scenario. */
-  readonly rule: string | null;
-  /** The rule, or the expectation, in English. */
-  readonly sentence: string;
-  readonly why: string;
+/**
+ * A check that failed during a recorded run: an invariant, or an outcome that the scenario expected. `atMs`
+ * is the time of the failure, or null if it concerns the whole run.
+ */
+export type RecordedFailure = {
+  /** The name of the violated invariant, or null if a scenario's expectation failed. */
+  readonly invariant: string | null;
+  /** An English description of the invariant or expectation. */
+  readonly description: string;
+  readonly reason: string;
   readonly atMs: number | null;
 };
 
-/** A run that is over, with all that is to be known of it elsewhere. All its times are on one clock. */
+/** A finished run, with everything needed to display it elsewhere. All timestamps use the same clock. */
 export type RecordedRun = {
-  /** The version of Quorate that it ran in. */
+  /** The version of Quorate that produced the run. */
   readonly version: string;
   readonly run: RunId;
   readonly protocol: string;
-  /** As the protocol takes them. */
+  /** The protocol's parsed options. */
   readonly options: unknown;
-  /** Who votes, where the nodes themselves tell nothing else. */
+  /** The voters at the start of the run. Later membership changes appear in `events`. */
   readonly voters: readonly NodeId[];
-  /** What people call the nodes. */
+  /** Display names, by node id. */
   readonly names: { readonly [node: NodeId]: string };
-  /** Words that somebody wrote, and that no screen is to show. */
+  /** User-submitted words that must be redacted on screen. */
   readonly hiddenWords: readonly string[];
-  readonly broken: Broken | null;
-  /** Those that lied: their reports count for nothing. */
-  readonly liars: readonly NodeId[];
-  /** In the order in which it happened. */
-  readonly heard: readonly (TraceEvent | Presence)[];
+  readonly failure: RecordedFailure | null;
+  /** The Byzantine nodes, whose trace events are ignored when checking invariants. */
+  readonly byzantineNodes: readonly NodeId[];
+  /** All events, in chronological order. */
+  readonly events: readonly (TraceEvent | PresenceEvent)[];
 };
 
-/** Whether a node told this itself. */
-export function isTold(heard: TraceEvent | Presence): heard is TraceEvent {
-  return heard.type !== 'gone' && heard.type !== 'back';
+/**
+ * Returns true if a node recorded the event itself, and false if an observer added it to note that a node
+ * went down or came back.
+ */
+export function isTraceEvent(event: TraceEvent | PresenceEvent): event is TraceEvent {
+  return event.type !== 'gone' && event.type !== 'back';
 }

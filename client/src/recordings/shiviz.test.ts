@@ -1,20 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { playSeed } from '../live/simulated-run.js';
+import { runSimulationFromSeed } from '../live/simulated-run.js';
 import type { RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
-import { type Clocked, withClocks } from './vector-clocks.js';
+import { assignVectorClocks, type ClockedEvent } from './vector-clocks.js';
 
 const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {
   const params = { protocol, nodes: '4', seed: '3', steps: '200', until: '1500' };
-  const { recorded } = playSeed(new URLSearchParams(params));
-  return [protocol, { ...recorded, heard: recorded.heard.slice(0, 800) }] as const;
+  const { recorded } = runSimulationFromSeed(new URLSearchParams(params));
+  return [protocol, { ...recorded, events: recorded.events.slice(0, 800) }] as const;
 });
 
-/** Lamport's definition: a node's events in their order, from each send to its delivery, and whatever follows from both. */
-function whatCameBefore(events: readonly Clocked[]): readonly ReadonlySet<Clocked>[] {
-  const before = new Map<Clocked, Set<Clocked>>();
-  const last = new Map<string, Clocked>();
-  const sent = new Map<string, Clocked>();
+/**
+ * Computes Lamport's happened-before relation directly, as the transitive closure of per-node order and
+ * send-to-delivery edges.
+ */
+function happenedBefore(events: readonly ClockedEvent[]): readonly ReadonlySet<ClockedEvent>[] {
+  const before = new Map<ClockedEvent, Set<ClockedEvent>>();
+  const last = new Map<string, ClockedEvent>();
+  const sent = new Map<string, ClockedEvent>();
   for (const each of events) {
     const { event } = each;
     const direct = [last.get(event.node), event.type === 'delivered' ? sent.get(event.message) : undefined];
@@ -27,36 +30,36 @@ function whatCameBefore(events: readonly Clocked[]): readonly ReadonlySet<Clocke
 }
 
 describe('vector clocks', () => {
-  it.each(seeds)('are less exactly where an event happened before another: %s', (_protocol, run) => {
-    const events = withClocks(run.heard);
+  it.each(seeds)('order two events exactly when one happened before the other: %s', (_protocol, run) => {
+    const events = assignVectorClocks(run.events);
     expect(events.length).toBeGreaterThan(100);
-    const before = whatCameBefore(events);
-    const isLess = (a: Clocked, b: Clocked): boolean =>
+    const before = happenedBefore(events);
+    const isLess = (a: ClockedEvent, b: ClockedEvent): boolean =>
       a !== b && [...a.clock].every(([node, count]) => count <= (b.clock.get(node) ?? 0));
     const wrong = events.filter((b, i) => events.some((a) => isLess(a, b) !== before[i]?.has(a)));
     expect(wrong).toEqual([]);
   });
 
-  it('are right though a clock is so far off that a message seems to come before it was sent', () => {
+  it('are unaffected by clock skew that makes a message appear to arrive before it was sent', () => {
     const [, run] = seeds[0] ?? [];
-    if (run === undefined) throw new Error('there is a seed');
-    const slow = run.heard.map((each) =>
+    if (run === undefined) throw new Error('expected a recorded run');
+    const slow = run.events.map((each) =>
       each.node === 'node1' ? { ...each, wallMs: each.wallMs + 5_000 } : each,
     );
     const sorted = slow.toSorted((a, b) => a.wallMs - b.wallMs);
-    const clocks = (heard: RecordedRun['heard']) =>
+    const clocks = (events: RecordedRun['events']) =>
       new Set(
-        withClocks(heard).map(
+        assignVectorClocks(events).map(
           ({ event: { node }, text, clock }) => `${node} ${text} ${JSON.stringify([...clock].sort())}`,
         ),
       );
-    expect(clocks(sorted)).toEqual(clocks(run.heard));
+    expect(clocks(sorted)).toEqual(clocks(run.events));
   });
 });
 
-describe('a log for ShiViz', () => {
+describe('ShiViz export', () => {
   it.each(seeds)(
-    'is read by the expression in its first line, with each host counting from 1: %s',
+    'writes a log that ShiViz can parse with the regular expression in its header: %s',
     (_protocol, run) => {
       const names = { ...run.names, node1: 'Ada Lovelace', node2: 'Ada Lovelace' };
       const [parser = '', delimiter, ...lines] = toShiViz({ ...run, names });
@@ -77,11 +80,13 @@ describe('a log for ShiViz', () => {
   if (gossip === undefined) throw new Error('the gossip run is missing');
 
   it.each(['\n', '\r', '\r\n', '\u2028', '\u2029'])(
-    'escapes the line break %j in a broadcast',
+    'escapes the line break %j in the text of a broadcast message',
     (lineBreak) => {
       const preview = `one${lineBreak}two {three}`;
-      const heard = gossip.heard.map((event) => (event.type === 'delivery' ? { ...event, preview } : event));
-      const lines = toShiViz({ ...gossip, heard });
+      const events = gossip.events.map((event) =>
+        event.type === 'delivery' ? { ...event, preview } : event,
+      );
+      const lines = toShiViz({ ...gossip, events });
       expect(lines.filter((line) => !/^.*$/.test(line))).toEqual([]);
       expect(lines.join()).toContain('one\\ntwo {three}');
     },

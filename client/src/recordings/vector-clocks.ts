@@ -1,46 +1,56 @@
 import type { NodeId } from '@quorate/shared/core';
-import { transcriptText } from '@quorate/shared/sim';
+import { describeTraceEventBody } from '@quorate/shared/sim';
 import type { MessageId } from '@quorate/shared/trace';
-import { isTold, type RecordedRun } from './recorded-run.js';
+import { isTraceEvent, type RecordedRun } from './recorded-run.js';
 
-/** Of each node, how many events this one knows of: those that happened before it, and itself. */
+/**
+ * A vector clock: for each node, the number of its events that happened before this event, including the
+ * event itself.
+ */
 export type VectorClock = ReadonlyMap<NodeId, number>;
 
-/** An event in words, with its place in what happened before what. */
-export type Clocked = Happened & { readonly clock: VectorClock };
+/** An event with its description and vector clock. */
+export type ClockedEvent = DescribedEvent & { readonly clock: VectorClock };
 
-type Happened = { readonly event: RecordedRun['heard'][number]; readonly text: string };
+type DescribedEvent = { readonly event: RecordedRun['events'][number]; readonly text: string };
 
-/** What one node did, in its order, up to where it has been given clocks. */
-type Line = {
+/** One node's events in order, with its current vector clock and the index of the next event to process. */
+type NodeTimeline = {
   readonly node: NodeId;
-  readonly happened: Happened[];
+  readonly described: DescribedEvent[];
   readonly clock: Map<NodeId, number>;
   next: number;
 };
 
 /**
- * What happened, with vector clocks: an event knows of another exactly if that happened before it. Whoever gets a message knows all that its sender knew;
- * of a message whose sending nobody told, nothing is known.
+ * Assigns vector clocks that capture the happened-before relation, and returns the events in causal order. A
+ * delivery merges the sender's clock, unless the matching send is missing from the trace.
  */
-export function withClocks(heard: RecordedRun['heard']): readonly Clocked[] {
-  const lines = linesOf(heard);
+export function assignVectorClocks(events: RecordedRun['events']): readonly ClockedEvent[] {
+  const timelines = groupByNode(events);
   const sent = new Map<MessageId, VectorClock>();
-  /** Machines' clocks may be off by more than a message takes: then it seems to come before it was sent. */
-  const unsent = new Set(heard.flatMap((each) => (each.type === 'sent' ? [each.message] : [])));
-  const clocked: Clocked[] = [];
-  for (let line = nextOf(lines, unsent); line !== null; line = nextOf(lines, unsent)) {
-    const happened = line.happened[line.next];
-    if (happened === undefined) break;
-    const { node, clock } = line;
-    const { event } = happened;
-    line.next += 1;
+  /**
+   * Messages whose send event has not been processed yet. With clock skew, a delivery can have an earlier
+   * timestamp than its send.
+   */
+  const unsent = new Set(events.flatMap((each) => (each.type === 'sent' ? [each.message] : [])));
+  const clocked: ClockedEvent[] = [];
+  for (
+    let timeline = nextTimeline(timelines, unsent);
+    timeline !== null;
+    timeline = nextTimeline(timelines, unsent)
+  ) {
+    const described = timeline.described[timeline.next];
+    if (described === undefined) break;
+    const { node, clock } = timeline;
+    const { event } = described;
+    timeline.next += 1;
     if (event.type === 'delivered')
       for (const [other, count] of sent.get(event.message) ?? [])
         clock.set(other, Math.max(count, clock.get(other) ?? 0));
-    clock.set(node, line.next);
+    clock.set(node, timeline.next);
     const now = new Map(clock);
-    clocked.push({ ...happened, clock: now });
+    clocked.push({ ...described, clock: now });
     if (event.type !== 'sent') continue;
     sent.set(event.message, now);
     unsent.delete(event.message);
@@ -48,31 +58,38 @@ export function withClocks(heard: RecordedRun['heard']): readonly Clocked[] {
   return clocked;
 }
 
-/** Whole states, and what other events tell again, are no events of their own. */
-function linesOf(heard: RecordedRun['heard']): readonly Line[] {
-  const lines = new Map<NodeId, Line>();
-  for (const each of heard) {
-    const text = isTold(each) ? transcriptText(each) : `is ${each.type}`;
+/** Groups events by node, and drops those that have no text description, such as state snapshots. */
+function groupByNode(events: RecordedRun['events']): readonly NodeTimeline[] {
+  const timelines = new Map<NodeId, NodeTimeline>();
+  for (const each of events) {
+    const text = isTraceEvent(each) ? describeTraceEventBody(each) : `is ${each.type}`;
     if (text === null) continue;
     const { node } = each;
-    const line: Line = lines.get(node) ?? { node, happened: [], clock: new Map(), next: 0 };
-    lines.set(node, line);
-    line.happened.push({ event: each, text });
+    const timeline: NodeTimeline = timelines.get(node) ?? { node, described: [], clock: new Map(), next: 0 };
+    timelines.set(node, timeline);
+    timeline.described.push({ event: each, text });
   }
-  return [...lines.values()];
+  return [...timelines.values()];
 }
 
-/** The line on which the earliest event stands that waits for no other; null once all have their clocks. */
-function nextOf(lines: readonly Line[], unsent: ReadonlySet<MessageId>): Line | null {
-  let first: { readonly line: Line; readonly waits: boolean; readonly atMs: number } | null = null;
-  for (const line of lines) {
-    const event = line.happened[line.next]?.event;
+/**
+ * Picks the node whose next event should be processed, or returns null when none remain. It picks the
+ * earliest event, but never a message's delivery before its send.
+ */
+function nextTimeline(
+  timelines: readonly NodeTimeline[],
+  unsent: ReadonlySet<MessageId>,
+): NodeTimeline | null {
+  let first: { readonly timeline: NodeTimeline; readonly waits: boolean; readonly atMs: number } | null =
+    null;
+  for (const timeline of timelines) {
+    const event = timeline.described[timeline.next]?.event;
     if (event === undefined) continue;
     const waits = event.type === 'delivered' && unsent.has(event.message);
     const atMs = event.wallMs;
-    // All wait for each other only in a file that somebody has changed.
+    // Every timeline can be waiting at once only if the file was edited.
     const isEarlier = first === null || (waits === first.waits ? atMs < first.atMs : first.waits);
-    if (isEarlier) first = { line, waits, atMs };
+    if (isEarlier) first = { timeline, waits, atMs };
   }
-  return first?.line ?? null;
+  return first?.timeline ?? null;
 }

@@ -1,21 +1,29 @@
-export { checkName } from './api/checks.js';
+export { checkDisplayName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
-export { RecordedQuorate } from './api/recorded-quorate.js';
-export { createDocument, type RoomDocument } from './document/document.js';
-export { hostKeyOf, isHostKey } from './document/host-key.js';
+export { RecordedRunApi } from './api/recorded-quorate.js';
+export { createRoomDocument, type RoomDocument } from './document/document.js';
+export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export {
-  compareVersions,
-  ForgedError,
-  foundRoom,
-  type RoomVersion,
-  readVersion,
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  InvalidDocumentVersionError,
+  type RoomDocumentVersion,
+  type SignatureVerifier,
   SignedDocumentSchema,
   type Signer,
-  type Verify,
-  verifyVersion,
+  signFirstDocumentVersion,
+  verifyDocumentSignatures,
 } from './document/signed.js';
-export { type KeptAnswers, KeptAnswersSchema, noAnswers } from './orders/kept-answers.js';
-export { type KeptLies, KeptLiesSchema, noLies } from './orders/kept-lies.js';
+export {
+  type ByzantineRecords,
+  ByzantineRecordsSchema,
+  emptyByzantineRecords,
+} from './remote-commands/byzantine-records.js';
+export {
+  emptyStoredAnswers,
+  type StoredPollAnswers,
+  StoredPollAnswersSchema,
+} from './remote-commands/stored-answers.js';
 export { Room } from './room.js';
-export type { PagePort, ToKeep } from './room-options.js';
+export type { PageEnvironment, PersistedRoomState } from './room-options.js';
 export { type TabRecord, TabRecordSchema } from './tabs/roster.js';

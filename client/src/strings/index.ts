@@ -1,15 +1,17 @@
 import { computed } from '@preact/signals';
 import { en, type Strings } from './en.js';
-import { korean } from './language.js';
+import { koreanStringsBundle } from './language.js';
 
+export { formatDateTime, formatTimeOfDay } from './format-time.js';
 export { language, loadKorean, restoreLanguage, setLanguage } from './language.js';
-export { notes } from './notes.js';
-export type { ProtocolWords } from './protocol-words.en.js';
-export type { TopicWords } from './questions.en.js';
+export { noteSentences } from './notes.js';
+export type { PollTopicText } from './polls.en.js';
+export type { ProtocolText } from './protocol-text.en.js';
 export { runStrings } from './run-strings.js';
-export { isolated, num, pieces, quoted } from './sentence.js';
-export { timeOfDay, when } from './when.js';
+export { formatNumber, markUpNodeName, markUpUserText, parseSentenceMarkup } from './sentence.js';
 
-/** The strings of the language chosen. Reading it in a view makes the view follow a change. */
-export const strings = computed<Strings>(() => korean.value?.ko ?? en);
-export { checkStrings } from './check-strings.js';
+/**
+ * The UI text in the current language. A view that reads this signal re-renders when the language changes.
+ */
+export const strings = computed<Strings>(() => koreanStringsBundle.value?.ko ?? en);
+export { networkCheckStrings } from './network-check-strings.js';

@@ -1,7 +1,12 @@
 import { computed } from '@preact/signals';
-import { korean } from './language.js';
-import { notesEn } from './notes.en.js';
-import type { Notes } from './sentence.js';
+import { koreanStringsBundle } from './language.js';
+import { protocolNotesEn } from './notes.en.js';
+import type { EventSentenceFormatters } from './sentence.js';
 
-/** The sentences of the protocols' notes, by code. Apart from all else, since only screens that are loaded later show them. */
-export const notes = computed<Notes>(() => korean.value?.notesKo ?? notesEn);
+/**
+ * The sentences, in the current language, with which the event log explains a protocol's decisions, such as a
+ * rejected vote. They are kept apart from the other UI text so that they load lazily.
+ */
+export const noteSentences = computed<EventSentenceFormatters>(
+  () => koreanStringsBundle.value?.protocolNotesKo ?? protocolNotesEn,
+);

@@ -1,147 +1,173 @@
-import { apartEn } from './apart.en.js';
-import { beNodeEn } from './be-node.en.js';
+import { authFailuresEn } from './auth-failures.en.js';
 import { branchesEn } from './branches.en.js';
-import { broadcastStoryEn } from './broadcast-story.en.js';
+import { broadcastNarrationEn } from './broadcast-narration.en.js';
+import { byzantineEn } from './byzantine.en.js';
+import { challengesEn } from './challenges.en.js';
 import { clockEn, leasesEn } from './clock.en.js';
+import { coordinationEn } from './coordination.en.js';
 import { costsEn } from './costs.en.js';
-import { decisionStoryEn } from './decision-story.en.js';
+import { dialogsEn } from './dialogs.en.js';
+import { divergenceEn } from './divergence.en.js';
 import { evidenceEn } from './evidence.en.js';
-import { exercisesEn } from './exercises.en.js';
-import { goneEn } from './gone.en.js';
-import { islandsEn } from './islands.en.js';
-import { broadcastDetailEn, chatEn, deliveriesEn, notShownEn, panelsEn, recordEn, stepEn } from './lab.en.js';
-import { liesEn } from './lies.en.js';
-import { and } from './names.en.js';
-import { overlayEn } from './overlay.en.js';
+import { summarizeNames } from './names.en.js';
+import { narrationEn } from './narration.en.js';
+import { offlineEn } from './offline.en.js';
+import {
+  broadcastStateFieldsEn,
+  chatEn,
+  deliveriesEn,
+  logViewsEn,
+  panelsEn,
+  singleStepEn,
+  traceGapsEn,
+} from './panels.en.js';
+import { partitionsEn } from './partitions.en.js';
 import { ballotsEn, proposeEn } from './paxos.en.js';
-import { protocolWordsEn, sequencesEn } from './protocol-words.en.js';
-import { questionsEn } from './questions.en.js';
+import { paxosNarrationEn } from './paxos-narration.en.js';
+import { pollsEn } from './polls.en.js';
+import { pbftSequenceTableEn, protocolTextEn } from './protocol-text.en.js';
+import { quizEn } from './quiz.en.js';
 import { recordingsEn } from './recordings.en.js';
-import { rulesEn } from './rules.en.js';
+import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
-import { sayEn } from './say.en.js';
-import { type Notes, namesIn, num, sayers, text } from './sentence.js';
-import { storyEn } from './story.en.js';
-import { togetherEn } from './together.en.js';
-import { unprovenEn } from './unproven.en.js';
+import {
+  type EventSentenceFormatters,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  getNodeNamesFromField,
+  getReportingNodeNames,
+  pluralize,
+} from './sentence.js';
+import { submitEn } from './submit.en.js';
+import { protocolTextOverridesEn } from './variants.en.js';
 
-export const entries = (first: number, last: number): string =>
-  first === last ? `entry ${num(last)}` : `entries ${num(first)} to ${num(last)}`;
+export const formatEntryRange = (first: number, last: number): string =>
+  first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
 
-/** What only the screens of a run say, in English. It is loaded with them. */
-export const runEn = {
-  words: protocolWordsEn,
-  sequences: sequencesEn,
+/**
+ * English text for the screens that show a running protocol. It is loaded lazily, together with those
+ * screens.
+ */
+export const runScreensEn = {
+  protocolText: protocolTextEn,
+  variants: protocolTextOverridesEn,
+  sequences: pbftSequenceTableEn,
   ballots: ballotsEn,
-  lies: liesEn,
+  byzantine: byzantineEn,
   leases: leasesEn,
-  together: togetherEn,
-  story: storyEn,
-  decisionStory: decisionStoryEn,
-  broadcastStory: broadcastStoryEn,
-  questions: questionsEn,
-  say: sayEn,
-  islands: islandsEn,
-  overlay: overlayEn,
-  exercises: exercisesEn,
-  beNode: beNodeEn,
+  coordination: coordinationEn,
+  narration: narrationEn,
+  paxosNarration: paxosNarrationEn,
+  broadcastNarration: broadcastNarrationEn,
+  polls: pollsEn,
+  submit: submitEn,
+  partitions: partitionsEn,
+  overlay: dialogsEn,
+  challenges: challengesEn,
+  quiz: quizEn,
   recordings: recordingsEn,
   branches: branchesEn,
 
-  record: recordEn,
+  results: logViewsEn,
   panels: panelsEn,
   deliveries: deliveriesEn,
-  broadcastDetail: broadcastDetailEn,
+  broadcastDetail: broadcastStateFieldsEn,
   evidence: evidenceEn,
-  notShown: notShownEn,
+  notShown: traceGapsEn,
   costs: costsEn,
   safety: safetyEn,
-  apart: apartEn,
-  gone: goneEn,
+  divergence: divergenceEn,
+  offline: offlineEn,
   serverOffline: {
     connected:
       'The server is offline. Connected tabs keep running: leave this tab open and do not reload it.',
     isolated:
       'The server is offline, and this tab cannot reach the others without it. Leave it open: it reconnects when the server is back.',
   },
-  unproven: unprovenEn,
-  rules: rulesEn,
+  authFailures: authFailuresEn,
+  roomSettings: roomSettingsEn,
   chat: chatEn,
   propose: proposeEn,
-  step: stepEn,
+  step: singleStepEn,
 
   roles: {
     follower: 'follower',
-    'pre-candidate': 'wants to lead',
-    candidate: 'asks for votes',
+    'pre-candidate': 'pre-candidate',
+    candidate: 'candidate',
     leader: 'leader',
     primary: 'primary',
     backup: 'backup',
-    'view-change': 'asks for a view',
+    'view-change': 'view change',
     learner: 'learner',
-    client: 'no vote',
-    member: 'takes part',
-    preparing: 'asks for promises',
-    proposing: 'proposes',
+    client: 'client',
+    member: 'member',
+    preparing: 'phase 1: prepare',
+    proposing: 'phase 2: accept',
     acceptor: 'acceptor',
     proposer: 'proposer',
-    looking: 'looks for a leader',
-    'prospective-leader': 'would lead',
+    looking: 'election',
+    'prospective-leader': 'prospective leader',
     leading: 'leader',
     following: 'follower',
-    observing: 'observer, no vote',
+    observing: 'observer',
   } as { readonly [role: string]: string },
-  standing: { learner: 'learner, no vote yet', joining: 'will vote', leaving: 'gives up its vote' },
+  membershipStatus: {
+    learner: 'learner, no vote yet',
+    joining: 'becoming a voter',
+    leaving: 'leaving the voters',
+  },
   membership: {
-    title: 'Who votes, who leads',
-    letLead: (name: string) => `Let ${name} lead`,
-    takeVote: (name: string) => `Take ${name}’s vote`,
-    replace: (gone: string, next: string) => `Replace ${gone} by ${next}`,
-    giveVote: (name: string) => `Give ${name} a vote`,
-    leads: (name: string) => `${name} leads already.`,
-    tooFew: (n: number) => `It takes ${n} voters to survive a crash.`,
-    tooMany: (n: number) => `There are ${n} voters: that is the most.`,
-    changing: 'The voters are being changed.',
-    catchingUp: (names: string) => `Waiting for ${names}, who must have the log before voting.`,
-    callOff: 'Don’t wait',
-    overlapping: 'Old and new voters overlap: for a moment it takes a majority of each.',
-    allVote: 'Every tab votes. Who comes later is listed here.',
+    title: 'Membership and leader',
+    transferLeadership: (name: string) => `Make ${name} leader`,
+    removeVoter: (name: string) => `Remove voter ${name}`,
+    replace: (offline: string, next: string) => `Replace ${offline} with ${next}`,
+    addVoter: (name: string) => `Add voter ${name}`,
+    alreadyLeader: (name: string) => `${name} is already the leader.`,
+    tooFew: (n: number) => `At least ${n} voters are needed to tolerate a crash.`,
+    tooMany: (n: number) => `The maximum is ${n} voters.`,
+    changing: 'A membership change is in progress.',
+    catchingUp: (names: string) => `Waiting for ${names} to catch up with the log before voting.`,
+    cancel: 'Cancel',
+    jointConsensus: 'Joint consensus: decisions need a majority of both the old and the new voters.',
+    allVote: 'Every tab is a voter. Tabs that join later are listed here.',
     majorityGone: (here: number, all: number) =>
-      `${here} of ${all} voters are here: without a majority nothing is committed. Open the closed tabs again. Only if they are gone for good:`,
-    startAnew: 'Start anew with what is left (unsafe)',
-    salvaged: (name: string, last: number, committed: number) =>
-      `Unsafe: this run goes on from the log of ${name}, which ended at entry ${last}. What others had committed beyond it is lost` +
+      `${here} of ${all} voters ${pluralize(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
+    unsafeRecovery: 'Recover from the remaining nodes (unsafe)',
+    recovered: (name: string, last: number, committed: number) =>
+      `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` +
       (committed < last
-        ? `; of entries ${committed + 1} to ${last} nobody knows whether they had been committed.`
+        ? `, and ${formatEntryRange(committed + 1, last)} may not have been committed.`
         : '.'),
   },
 
   cluster: {
     title: 'Cluster',
-    noteBroadcast: 'the number says how many were delivered',
-    halfWay: 'Crash half way',
-    halfWayTitle: 'This tab’s node broadcasts, and crashes when only half of the others have got it',
-    halfWaySaid: 'hello',
-    comeBack: 'Come back',
-    perSecond: (n: number) => `${num(n)} messages/s`,
-    summarised: 'too many to draw one by one',
-    setUp: 'Scenarios',
-    more: 'Try something else',
-    cutMajority: 'Leave the leader in a minority',
-    splitVote: 'Split the vote',
-    tooFew: 'It takes three voters.',
+    noteBroadcast: 'number: messages delivered',
+    crashMidBroadcast: 'Crash sender mid-broadcast',
+    crashMidBroadcastTitle:
+      'Your node broadcasts a message and crashes after reaching only some of the others',
+    crashMidBroadcastMessage: 'hello',
+    restart: 'Restart',
+    perSecond: (n: number) => `${formatNumber(n)} messages/s`,
+    summarised: 'too many to draw individually',
+    scenarios: 'Scenarios',
+    more: 'Scenarios',
+    partitionMinority: 'Partition the leader into a minority',
+    splitVote: 'Cause a split vote',
+    tooFew: 'This needs at least three nodes.',
     links: 'Links',
     asTable: 'Cluster as a table',
     legend: {
-      broadcast: 'carries a broadcast',
-      control: 'brings none',
-      eager: 'sends on',
-      lazy: 'tells of it',
-      passive: (name: string) => `passive view of ${name}`,
-      yes: 'yes',
-      no: 'no',
-      lost: 'lost',
-      lies: 'lies',
+      broadcast: 'data message',
+      control: 'control message',
+      eager: 'forwards message (eager)',
+      lazy: 'announces ID (lazy)',
+      passive: (name: string) => `${name}’s passive view`,
+      yes: 'accepted',
+      no: 'rejected',
+      lost: 'dropped',
+      byzantine: 'Byzantine',
     },
     lost: {
       cut: 'link cut',
@@ -149,192 +175,196 @@ export const runEn = {
       'no-link': 'no link',
       overflow: 'queue full',
       crashed: 'receiver down',
-      'stale-run': 'not running there',
-      'no-instance': 'no such part',
+      'stale-run': 'receiver not in this run',
+      'no-instance': 'no such process',
       unauthorised: 'sender not authorised',
       invalid: 'invalid',
       forged: 'forged',
     },
-    waitingFirst: 'Waiting for the first word of a node.',
+    waitingFirst: 'Waiting for the first report from a node.',
   },
 
   logs: {
-    promised: (ballot: number) => `≥ ${num(ballot)}`,
-    promisedLong: (ballot: number) => `has promised to accept nothing below ballot ${num(ballot)}`,
-    promises: '≥ the ballot it has promised',
+    promised: (ballot: number) => `≥ ${formatNumber(ballot)}`,
+    promisedLong: (ballot: number) => `promised to reject ballots below ${formatNumber(ballot)}`,
+    promises: '≥ promised ballot',
     solid: 'solid: committed',
-    dashed: 'dashed: not yet',
+    dashed: 'dashed: uncommitted',
     applied: 'applied',
-    matches: 'matches',
-    next: 'sends next',
+    matches: 'match index',
+    next: 'next index',
     own: 'this tab’s command',
-    entry: (index: number, reign: string) => `Entry ${num(index)}, ${reign}`,
-    held: (n: number, of: number) => `in ${num(n)} of ${num(of)} logs`,
+    entry: (index: number, epoch: string) => `Entry ${formatNumber(index)}, ${epoch}`,
+    held: (n: number, of: number) => `in ${formatNumber(n)} of ${formatNumber(of)} logs`,
     command: (command: string) => `${command} (this tab’s command)`,
     unknown: 'not this tab’s command',
-    choose: 'Click an entry’s number to follow it.',
-    follow: (index: number) => `Follow entry ${num(index)}`,
-    empty: 'No entry yet.',
-    fold: (first: number, last: number) => `${entries(first, last)} folded`,
+    choose: 'Click an index to follow that entry.',
+    follow: (index: number) => `Follow entry ${formatNumber(index)}`,
+    empty: 'No entries yet.',
+    fold: (first: number, last: number) => `${formatEntryRange(first, last)} collapsed`,
     compacted: 'in the snapshot',
-    cell: (index: number, reign: string, state: string) => `entry ${index}, ${reign}, ${state}`,
+    cell: (index: number, epoch: string, state: string) => `entry ${index}, ${epoch}, ${state}`,
     committed: 'committed',
-    uncommitted: 'not committed',
+    uncommitted: 'uncommitted',
   },
 
-  happened: {
-    title: 'What just happened',
-    empty: 'Nothing yet.',
-    times: (n: number) => `${num(n)} times`,
-    said: {
-      'role:leader': (me, d) => `${me} leads term ${text(d, 'reign')}.`,
-      'role:candidate': (me, d) => `${me} asks all for their vote in term ${text(d, 'reign')}.`,
-      'role:pre-candidate': (me) => `${me} has not heard a leader and asks for pre-votes.`,
+  events: {
+    title: 'Events',
+    empty: 'No events yet.',
+    times: (n: number) => formatCount(n, 'time'),
+    sentences: {
+      'role:leader': (me, d) => `${me} became the leader of term ${formatEventField(d, 'epoch')}.`,
+      'role:candidate': (me, d) =>
+        `${me} became a candidate in term ${formatEventField(d, 'epoch')} and sent RequestVote.`,
+      'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
       'role:follower': (_, d, name) => {
-        const names = namesIn(d, 'nodes', name);
-        const follow = names.length > 1 ? 'follow' : 'follows';
-        return `${and(names)} ${follow} ${name(text(d, 'leader'))} in term ${text(d, 'reign')}.`;
+        const names = getNodeNamesFromField(d, 'nodes', name);
+        const follow = pluralize(names.length, 'follows', 'follow');
+        return `${summarizeNames(names)} ${follow} ${name(formatEventField(d, 'leader'))} in term ${formatEventField(d, 'epoch')}.`;
       },
-      'role:primary': (me, d) => `${me} is the primary of view ${text(d, 'reign')}.`,
+      'role:primary': (me, d) => `${me} is the primary of view ${formatEventField(d, 'epoch')}.`,
       'role:backup': (_, d, name) =>
-        `${and(namesIn(d, 'nodes', name))}: ${name(text(d, 'leader'))} is the primary of view ${text(d, 'reign')}.`,
+        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: ${name(formatEventField(d, 'leader'))} is the primary of view ${formatEventField(d, 'epoch')}.`,
       'slot:pre-prepared': (me, d, name) =>
-        `${and(sayers(me, d, name))} accepted the pre-prepare for number ${text(d, 'sequence')}, digest ${text(d, 'digest')}.`,
+        `${summarizeNames(getReportingNodeNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${formatEventField(d, 'sequence')}, digest ${formatEventField(d, 'digest')}.`,
       'slot:prepared': (me, d, name) =>
-        `Number ${text(d, 'sequence')} is prepared at ${and(sayers(me, d, name))}: ${text(d, 'quorum')} agree on digest ${text(d, 'digest')}.`,
+        `Sequence number ${formatEventField(d, 'sequence')} is prepared on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum of ${formatEventField(d, 'quorum')} agrees on digest ${formatEventField(d, 'digest')}.`,
       'slot:executed': (me, d, name) =>
-        `Number ${text(d, 'sequence')} is committed at ${and(sayers(me, d, name))}, by ${text(d, 'quorum')} commits, and executed.`,
-      crashed: (me) => `${me} crashed. What was on its disk stays.`,
+        `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
+      crashed: (me) => `${me} crashed. Its disk is intact.`,
       started: (me) => `${me} started with an empty disk.`,
-      restarted: (me) => `${me} came back and read its disk.`,
+      restarted: (me) => `${me} restarted and recovered from its disk.`,
       stopped: (me) => `${me} stopped.`,
-      'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${text(d, 'index')}.`,
-      'snapshot:sent': (me, d, name) => `${me} has sent its snapshot to ${name(text(d, 'peer'))}.`,
-      'snapshot:installed': (me, d) => `${me} installed a snapshot up to entry ${text(d, 'index')}.`,
-      'snapshot:rejected': (me) => `${me} refused a snapshot.`,
-    } as Notes,
-    /** A code that has no sentence here. */
+      'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${formatEventField(d, 'index')}.`,
+      'snapshot:sent': (me, d, name) => `${me} sent its snapshot to ${name(formatEventField(d, 'peer'))}.`,
+      'snapshot:installed': (me, d) =>
+        `${me} installed a snapshot up to entry ${formatEventField(d, 'index')}.`,
+      'snapshot:rejected': (me) => `${me} rejected a snapshot.`,
+    } as EventSentenceFormatters,
+    /**
+     * The fallback text for an event type that has no translation. It shows the node's name (`me`) and the
+     * event's raw code and data.
+     */
     unknown: (me: string, code: string, data: string) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
   },
 
   time: {
-    clock: (pace: string) => `the lab’s clock, ${pace}`,
+    clock: (pace: string) => `cluster time, ${pace}`,
     now: 'now',
-    sampled: (shown: number, all: number) => `${num(shown)} of ${num(all)} drawn`,
-    label: 'Messages between the nodes over the last moments; time runs down',
-    legend: '① = events at this moment',
-    hint: 'Point at a line to read the message. A number in a circle: so many of the events in “What just happened”, at this node, at this time.',
+    sampled: (shown: number, all: number) => `${formatNumber(shown)} of ${formatNumber(all)} shown`,
+    label: 'Recent messages between the nodes; time runs downwards',
+    legend: '① = events at this time',
+    hint: 'Point at a line to read its message. A circled number counts the node’s events at that time.',
   },
 
   inspector: {
     title: 'Node',
-    choose: 'Choose a node.',
+    choose: 'Select a node.',
     digest: 'store digest',
-    /** The protocols' own fields, by the names of their papers. */
+    /** Labels for protocol-specific state fields, keyed by the fields' names in the protocols' papers. */
     detail: {
       votedFor: 'votedFor',
       durableIndex: 'on disk up to',
       snapshotIndex: 'snapshot up to',
-      pendingRequests: 'open requests',
+      pendingRequests: 'pending requests',
     } as { readonly [field: string]: string },
-    waiting: (name: string) => `Waiting for ${name}`,
-    nothingWaits: 'No message, no timer.',
-    details: 'State in full',
-    count: (n: number) => (n === 1 ? '1 message' : `${num(n)} messages`),
-    more: (n: number) => `and ${num(n)} more`,
+    waiting: (name: string) => `Pending at ${name}`,
+    nothingPending: 'No pending messages or timers.',
+    details: 'Full state',
+    count: (n: number) => formatCount(n, 'message'),
+    more: (n: number) => `and ${formatNumber(n)} more`,
     from: (name: string) => `from ${name}`,
-    carries: (n: number) => (n === 0 ? 'heartbeat' : n === 1 ? '1 entry' : `${num(n)} entries`),
+    carries: (n: number) => (n === 0 ? 'heartbeat' : formatCount(n, 'entry', 'entries')),
     left: (left: string, all: string) => `${left} of ${all} left`,
-    doTo: (name: string) => `Act on ${name}`,
+    faultsFor: (name: string) => `Faults for ${name}`,
   },
 
   timers: {
-    election: 'election',
+    election: 'election timeout',
     heartbeat: 'heartbeat',
     commit: 'commit notice',
     retry: 'retry',
-    view: 'view timer',
-    status: 'status',
+    view: 'view change timer',
+    status: 'status timer',
     fetch: 'state fetch',
-    ballot: 'ballot',
-    ask: 'question',
-    forward: 'hand over',
-    request: 'patience',
+    ballot: 'ballot timer',
+    ask: 'query timer',
+    forward: 'forward timer',
+    request: 'request timeout',
   } as { readonly [timer: string]: string },
 
   faults: {
     clock: clockEn,
     crash: 'Crash',
     restart: 'Restart',
-    cutOff: 'Cut off',
+    isolate: 'Isolate',
     cutLink: 'Cut a link…',
-    marks: { cut: 'link cut', delay: 'slowed down', drop: 'loses messages' },
-    slow: (by: string) => `Slow ${by}`,
-    drop: (percent: number) => `Drop ${percent} %`,
+    marks: { cut: 'link cut', delay: 'delayed', drop: 'drops messages' },
+    slow: (by: string) => `Delay ${by}`,
+    drop: (percent: number) => `Drop ${percent}%`,
     to: 'Link to',
-    slowTitle: 'Its messages take longer, both ways',
-    dropTitle: 'Three in ten of its messages are lost, both ways',
-    titles: { cut: 'Cut', drop: 'Drop', delay: 'Slow', duplicate: 'Twice' },
-    active: 'Faults that are on',
-    tabs: (n: number) => `${num(n)} tabs`,
-    touched: (n: number) =>
-      n === 0 ? 'touched no message yet' : n === 1 ? 'touched 1 message' : `touched ${num(n)} messages`,
-    isCrashed: 'It has crashed.',
-    isLeft: 'It has left.',
-    tabClosed: 'Its tab is closed: open it again to restart it.',
-    alreadyCut: 'It is cut off already.',
-    notYours: 'This is another tab: only the host can crash it.',
-    notAllowed: 'The host lets nobody crash their node now.',
+    slowTitle: 'Delays messages to and from this node',
+    dropTitle: 'Drops 30% of the messages to and from this node',
+    titles: { cut: 'Cut', drop: 'Drop', delay: 'Delay', duplicate: 'Duplicate' },
+    active: 'Active faults',
+    tabs: (n: number) => formatCount(n, 'tab'),
+    affected: (n: number) => (n === 0 ? 'no messages affected yet' : `${formatCount(n, 'message')} affected`),
+    isCrashed: 'This node has crashed.',
+    hasLeft: 'This node has left the room.',
+    tabClosed: 'This node’s tab is closed. Reopen the tab to restart it.',
+    alreadyCut: 'This node is already isolated.',
+    notYours: 'Only the host can crash another tab’s node.',
+    notAllowed: 'The host does not allow students to crash their nodes.',
   },
 
   command: {
-    title: (name: string) => `Command, through ${name}`,
-    ask: 'Ask the cluster',
+    title: (name: string) => `Submit a command via ${name}`,
+    ask: 'Submit a command',
     placeholder: 'put /class/a 42',
-    send: 'Send',
+    send: 'Submit',
     help: 'put, get, delete, list, cas /path old new, say hello',
     helpLong:
-      'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · sync: what you read next is no older than now · say hello: to all, in the order of the log',
-    waits: {
-      paused: 'waits: the lab is paused',
-      'no-majority': 'waits: no majority is there',
-      'on-its-way': 'on its way',
+      'put /class/a 42 · get /class/a · cas /class/a 42 43 · delete /class/a · list /class · sync: the next read sees all earlier writes · say hello: atomic broadcast, in log order',
+    pending: {
+      paused: 'pending: cluster paused',
+      'no-majority': 'pending: no quorum',
+      'on-its-way': 'in flight',
     },
-    entry: (index: number) => `entry ${num(index)}`,
-    nothing: 'nothing there',
-    gone: 'deleted',
-    wasNothing: 'there was nothing',
+    entry: (index: number) => `entry ${formatNumber(index)}`,
+    notFound: 'not found',
+    deleted: 'deleted',
+    didNotExist: 'did not exist',
     upToDate: 'up to date',
-    mismatch: (value: string) => `not done: it is ${value}`,
+    mismatch: (value: string) => `not swapped: the value is ${value}`,
     empty: '(empty)',
     problems: {
-      empty: 'Write a command, like put /class/a 42.',
-      unknown: 'It starts with put, get, delete, cas, list, sync or say.',
-      path: 'Give a path, like /class/a.',
+      empty: 'Enter a command, such as put /class/a 42.',
+      unknown: 'Start with put, get, delete, cas, list, sync or say.',
+      path: 'Add a path, such as /class/a.',
       value: 'put needs a value: put /class/a 42.',
-      cas: 'cas needs two values, the old and the new: cas /class/a 42 43.',
-      extra: 'There is something after the path.',
-      number: 'This number has too many digits to be kept. Write it in quotes: "123".',
+      cas: 'cas needs the old value and the new value: cas /class/a 42 43.',
+      extra: 'Remove the text after the path.',
+      number: 'This number has too many digits to store exactly. Put it in quotes: "123".',
     },
   },
 
-  mine: {
-    whereAmI: 'Where am I?',
-    whereDone: 'Look at the screen in front.',
+  myNode: {
+    whereAmI: 'Find my node',
+    whereDone: 'Look at the projector.',
     learner: 'You are a learner',
-    learnerText: 'You get the log first. Once you have caught up, you vote.',
-    member: 'You take part',
-    memberText: 'You say something to all, and hear what they say.',
+    learnerText: 'You become a voter once your log has caught up with the leader’s.',
+    member: 'You are a member',
+    memberText: 'You broadcast messages to the group, and deliver the messages that you receive.',
     client: 'You are a client',
-    clientText: 'You don’t vote. Say a word, and the cluster keeps it, even if some crash.',
-    around: 'Those who vote',
-    crashed: 'You have crashed',
-    crashedText: 'Your disk keeps what was written. Restart, and see what comes back.',
-    nothing: 'Nothing runs now',
-    nothingText: (host: string) => `Look up: ${host} will start.`,
+    clientText: 'You don’t vote. You submit commands, and the cluster replicates them.',
+    voters: 'Voters',
+    crashed: 'Your node has crashed',
+    crashedText: 'Its memory is lost, but its disk is intact. Restart it to see what it recovers.',
+    nothing: 'Nothing is running',
+    nothingText: (host: string) => `Waiting for ${host} to start.`,
     inbox: 'My inbox',
-    faults: 'My faults',
+    faults: 'Faults for my node',
   },
 };
 
-export type RunStrings = typeof runEn;
+export type RunStrings = typeof runScreensEn;

@@ -1,113 +1,123 @@
 import { evidenceEn } from './evidence.en.js';
-import { list } from './names.en.js';
-import { num } from './sentence.js';
+import { joinNames } from './names.en.js';
+import { formatCount, formatNumber, pluralize } from './sentence.js';
 
-/** Names of rules, where a word for word reading would not do. */
-const names: { readonly [rule: string]: string } = {
-  'one-prepared': 'Never two requests under one number',
-  'one-vote-a-term': 'One vote for each term',
-  'term-never-back': 'No way back to an older term',
-  'commit-never-back': 'No way back for what was applied',
-  'one-primary-a-view': 'One primary for each view',
-  'view-never-back': 'No way back to an older view',
-  'one-value-a-ballot': 'One value for each ballot',
-  'one-leader-an-epoch': 'One leader for each epoch',
-  'one-promise-an-epoch': 'One promise for each epoch',
-  'epoch-never-back': 'No way back to an older epoch',
+/**
+ * Display names of invariants. An invariant that is not listed is shown as its code, with spaces for hyphens.
+ */
+const names: { readonly [invariant: string]: string } = {
+  'one-prepared': 'One request per sequence number',
+  'one-vote-per-term': 'One vote per term',
+  'term-monotonic': 'Terms never decrease',
+  'commit-monotonic': 'Applied index never decreases',
+  'one-primary-per-view': 'One primary per view',
+  'view-monotonic': 'Views never decrease',
+  'one-value-per-ballot': 'One value per ballot',
+  'one-leader-per-epoch': 'One leader per epoch',
+  'one-promise-per-epoch': 'One promise per epoch',
+  'epochs-monotonic': 'Epochs never decrease',
   fifo: 'FIFO order',
   'fifo-order': 'FIFO order',
 };
 
 const reportsOf = (who: readonly string[]): string =>
-  `${list(
+  `${joinNames(
     who.map((name) => `${name}’s`),
     'or',
   )} reports`;
 
-/** Replicas and the commands that they hold at one sequence number. */
+/**
+ * One of the two conflicting sides in a PBFT agreement violation: a set of replicas, and the commands that
+ * they hold at the disputed sequence number.
+ */
 type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
 
 const holds = ({ nodes, commands }: Side): string =>
-  `${list(nodes)} ${nodes.length === 1 ? 'has' : 'have'} ${evidenceEn.commands(commands)}`;
+  `${joinNames(nodes)} ${pluralize(nodes.length, 'has', 'have')} ${evidenceEn.commands(commands)}`;
 
-/** The safety panel, in English. */
+/** English text for the safety panel, which shows whether each invariant holds. */
 export const safetyEn = {
   title: 'Safety',
-  /** For a button. */
-  holdInShort: (all: number) => (all === 1 ? '1 rule holds' : `${all} rules hold`),
-  brokenInShort: (broken: number) => (broken === 1 ? '1 rule broken' : `${broken} rules broken`),
-  liesInShort: 'Somebody lies',
-  /** For the headline. */
-  isBroken: (rule: string) => `${rule} is broken.`,
+  /** The label of the button that opens the safety panel, while all invariants hold. */
+  holdInShort: (all: number) => formatCount(all, 'invariant holds', 'invariants hold'),
+  violatedInShort: (violated: number) => `${formatCount(violated, 'invariant')} violated`,
+  byzantineInShort: 'Byzantine fault',
+  /** The headline for a violated invariant. */
+  isViolated: (invariant: string) => `Invariant violated: ${invariant}.`,
   violation: {
     title: 'Agreement violated.',
     conflict: (sequence: number, first: Side, second: Side) =>
-      `At sequence number ${num(sequence)}, ${holds(first)} but ${holds(second)}.`,
+      `At sequence number ${formatNumber(sequence)}, ${holds(first)} but ${holds(second)}.`,
     byzantine: (names: readonly string[], all: number, tolerated: number) =>
-      `Byzantine: ${list(names)} (${names.length} of ${all}; tolerated: f = ${tolerated}).`,
+      `Byzantine: ${joinNames(names)} (${names.length} of ${all}). With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
   },
-  liesWhy: 'Two of its statements can’t both be honest. Who is it?',
+  byzantineWhy: 'A correct node never sends conflicting messages (equivocation). Which node is it?',
   toNow: 'Back to now',
-  nameOf: (rule: string): string => {
-    const words = names[rule] ?? rule.replaceAll('-', ' ');
+  nameOf: (invariant: string): string => {
+    const words = names[invariant] ?? invariant.replaceAll('-', ' ');
     return words.charAt(0).toUpperCase() + words.slice(1);
   },
-  /** The protocol's own sentence is English. */
-  sentenceOf: (_rule: string, english: string): string => english,
-  verdicts: { holds: 'holds', broken: 'is broken', untold: 'can’t be said yet' },
-  allHold: (all: number) => (all === 1 ? 'The rule holds' : `All ${all} rules hold`),
+  /**
+   * Returns the description of an invariant. Protocols describe their invariants in English, so this version
+   * needs no translation.
+   */
+  sentenceOf: (_invariant: string, english: string): string => english,
+  verdicts: { holds: '(holds)', violated: '(violated)', unchecked: '(no data yet)' },
+  allHold: (all: number) =>
+    all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,
   someHold: (some: number, all: number) =>
-    `${some} of ${all} rules hold. Nothing to check yet for the others`,
-  someBroken: (some: number, all: number) => `${some} of ${all} rules broken`,
-  unjudged: 'Can’t be judged',
+    `${some} of ${formatCount(all, 'invariant')} ${pluralize(some, 'holds', 'hold')}. No data yet for the rest`,
+  someViolated: (some: number, all: number) => `${some} of ${formatCount(all, 'invariant')} violated`,
+  uncheckable: 'Can’t be checked',
   incomplete: (missing: number) =>
-    `Nothing broken, but ${missing} ${missing === 1 ? 'report is' : 'reports are'} missing`,
-  /** Liars that collude report as the honest do: who stands apart may be whom they have misled. */
-  unless: (who: readonly string[], borne: number, all: number) =>
+    `No violations, but ${formatCount(missing, 'report is', 'reports are')} missing`,
+  /**
+   * Gives the two possible causes of a violation under a Byzantine-tolerant protocol: too many nodes are
+   * Byzantine, or the nodes in `who` misreported their state.
+   */
+  unless: (who: readonly string[], tolerance: number, all: number) =>
     who.length === 0
-      ? `more than ${borne} of ${all} lie`
-      : `more than ${borne} of ${all} lie, or ${reportsOf(who)} are false; nobody can tell yet`,
-  /** Said of a protocol that trusts every node. */
+      ? `more than ${tolerance} of ${all} nodes are Byzantine`
+      : `either more than ${tolerance} of ${all} nodes are Byzantine, or ${reportsOf(who)} are false`,
+  /** Explains a violation in a protocol that tolerates no Byzantine nodes. */
   eitherWay: (who: readonly string[]) =>
-    who.length === 0
-      ? 'a node lied to others, or several report what is false; nobody can tell which'
-      : `a node lied to others, or ${reportsOf(who)} are false; nobody can tell which`,
-  /** Said of a read that was answered by a lease. */
-  clocks: 'a lease is only as good as the clocks, and one of them goes wrong',
-  /** Where more are known to lie than the protocol survives, that is the reason. */
-  tooMany: (known: number, all: number, protocol: string, borne: number) =>
-    `${known} of ${all} ${known === 1 ? 'is' : 'are'} known to lie; ${protocol} survives ${borne === 0 ? 'none' : borne}`,
-  borne: (liars: number) =>
-    liars === 0
-      ? 'This protocol trusts every node: it survives no liar.'
-      : `With so many voters this protocol survives ${liars === 1 ? '1 liar' : `${liars} liars`}.`,
-  /** The evidence says who they are, to those who ask for it. */
-  leftOut: (count: number) =>
-    `Reports of ${count === 1 ? 'one node' : `${count} nodes`} are left out: known to lie.`,
+    `either a Byzantine node misled the others, or ${who.length === 0 ? 'several reports' : reportsOf(who)} are false`,
+  /** Explains a stale read that was served from a lease. */
+  clocks: 'leases are safe only with bounded clock skew, and one clock is too far off',
+  /** Explains a violation when more nodes are known to be Byzantine than the protocol tolerates. */
+  tooMany: (known: number, all: number, protocol: string, tolerance: number) =>
+    `${known} of ${all} nodes ${pluralize(known, 'is', 'are')} known to be Byzantine; ${protocol} tolerates ${tolerance === 0 ? 'none' : `f = ${tolerance}`}`,
+  tolerance: (byzantineNodes: number) =>
+    byzantineNodes === 0
+      ? 'This cluster tolerates no Byzantine nodes.'
+      : `This cluster tolerates f = ${formatCount(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
+  /** Says how many known Byzantine nodes the invariant checks ignore, without naming them. */
+  leftOut: (count: number) => `Reports from ${formatCount(count, 'known Byzantine node')} are ignored.`,
   andMore: (more: number) => `And ${more} more.`,
-  show: (who: string) => `Show at ${who}`,
+  show: (who: string) => `Show on ${who}`,
   reasons: {
-    leads: (one: string, other: string, reign: string) => `${one} and ${other} both lead ${reign}.`,
-    votes: (me: string, one: string, other: string, reign: string) =>
-      `${me} gave its word to ${one} and to ${other} in ${reign}.`,
-    stale: (me: string, client: string, read: string, other: string, decided: string) =>
-      `${me} answered ${client === me ? 'its own user' : client} as of entry ${read}, by its lease; ${other} had entry ${decided} by then.`,
-    decided: (one: readonly string[], other: readonly string[]) =>
-      `${list(one)} ${one.length > 1 ? 'take' : 'takes'} another value for chosen than ${list(other)}.`,
+    leads: (one: string, other: string, epoch: string) => `${one} and ${other} are both leaders of ${epoch}.`,
+    votes: (me: string, one: string, other: string, epoch: string) =>
+      `${me} supported both ${one} and ${other} in ${epoch}.`,
+    stale: (me: string, client: string, read: string, other: string, chosen: string) =>
+      `Stale read: ${me} used its lease to answer ${client === me ? 'its own client' : client} at entry ${read}, but ${other} already had entry ${chosen}.`,
+    chosen: (one: readonly string[], other: readonly string[]) =>
+      `${joinNames(one)} learned a different chosen value than ${joinNames(other)}.`,
     accepted: (ballot: string, one: readonly string[], other: readonly string[]) =>
-      `Under ballot ${ballot} ${list(one)} accepted another value than ${list(other)}.`,
+      `In ballot ${ballot}, ${joinNames(one)} accepted a different value than ${joinNames(other)}.`,
     applied: (index: string, one: readonly string[], a: string, other: readonly string[], b: string) =>
-      `After entry ${index} the store is ${a} at ${list(one)}, and ${b} at ${list(other)}.`,
+      `After entry ${index}, the store’s digest is ${a} on ${joinNames(one)} but ${b} on ${joinNames(other)}.`,
     prepared: (view: string, number: string, one: readonly string[], other: readonly string[]) =>
-      `In view ${view} another request is prepared at number ${number} at ${list(one)} than at ${list(other)}.`,
+      `At sequence number ${number} in view ${view}, ${joinNames(one)} prepared a different request than ${joinNames(other)}.`,
     committed: (sequence: string, one: readonly string[], other: readonly string[]) =>
-      `At sequence number ${sequence}, ${list(one)} committed a different request than ${list(other)}.`,
-    inOrder: (me: string, now: string, before: string) => `${me} applied entry ${now} right after ${before}.`,
-    reign: (me: string, before: string, now: string) => `${me} went back from ${before} to ${now}.`,
+      `At sequence number ${sequence}, ${joinNames(one)} committed a different request than ${joinNames(other)}.`,
+    inOrder: (me: string, now: string, before: string) =>
+      `${me} applied entry ${now} directly after entry ${before}.`,
+    epoch: (me: string, before: string, now: string) => `${me} went back from ${before} to ${now}.`,
     twice: (me: string, _what: string) => `${me} delivered the same broadcast twice.`,
     content: (one: readonly string[], other: readonly string[]) =>
-      `${list(one)} delivered another content under the same name than ${list(other)}.`,
+      `For the same message ID, ${joinNames(one)} delivered different content than ${joinNames(other)}.`,
     fifo: (me: string, now: string, before: string) =>
-      `${me} delivered number ${now} after number ${before}.`,
+      `${me} delivered message ${now} after message ${before}.`,
   },
 };

@@ -1,53 +1,65 @@
-/** Data of a note or an event, as the trace carries it. */
-export type Data = { readonly [key: string]: string | number | boolean | null };
+/** The named fields of a logged event, whose values are inserted into the sentence that describes it. */
+export type EventFields = { readonly [key: string]: string | number | boolean | null };
 
-/** The name to show for a node's id. */
-export type NameOf = (node: string) => string;
+/** Returns the display name for a node ID. */
+export type NodeNameLookup = (node: string) => string;
 
-/** `me` and what `name` answers are names already; `data` is the note's own. */
-export type NoteSentence = (me: string, data: Data, name: NameOf) => string;
-export type Notes = { readonly [code: string]: NoteSentence };
+/**
+ * Turns a logged protocol event into a sentence. `me` is the name of the node that reported the event, `data`
+ * holds the event's fields, and `name` converts node IDs to names.
+ */
+export type EventSentenceFormatter = (me: string, data: EventFields, name: NodeNameLookup) => string;
+export type EventSentenceFormatters = { readonly [code: string]: EventSentenceFormatter };
 
-// Made once: making one takes longer than drawing a panel.
+// Shared, because constructing a formatter takes longer than rendering a panel.
 const format = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 
-/** A number with separators. */
-export function num(n: number): string {
+/** Formats a number as an integer with thousands separators. */
+export function formatNumber(n: number): string {
   return format.format(n);
 }
 
-/** A field as text; a dash where there is none. */
-export function text(data: Data, key: string): string {
+/** Formats one field of a logged event as text. Returns a dash if the field is missing. */
+export function formatEventField(data: EventFields, key: string): string {
   const value = data[key];
   if (value === undefined || value === null) return '–';
-  return typeof value === 'number' ? num(value) : String(value);
+  return typeof value === 'number' ? formatNumber(value) : String(value);
 }
 
-/** The name of the node in a field; a dash where there is none. */
-export function whom(data: Data, key: string, name: NameOf): string {
+/** Returns the display name of the node whose ID is in the field `key`, or a dash if the field is missing. */
+export function getNodeNameFromField(data: EventFields, key: string, name: NodeNameLookup): string {
   const value = data[key];
   return typeof value === 'string' ? name(value) : '–';
 }
 
-/** The words for a note's reason, or the reason itself where there are none. */
-export function reason(words: { readonly [reason: string]: string }, data: Data): string {
-  const code = text(data, 'reason');
+/**
+ * Looks up the text for a logged event's `reason` code. Returns the code itself if the table has no entry for
+ * it.
+ */
+export function getReasonText(words: { readonly [reasonText: string]: string }, data: EventFields): string {
+  const code = formatEventField(data, 'reason');
   return words[code] ?? code;
 }
 
-/** The same of a refusal, whose words may name whom it is about. */
-export function refusal(
-  words: { readonly [reason: string]: (to: string) => string },
-  data: Data,
-  name: NameOf,
+/**
+ * Looks up the text for a rejection's `reason` code and inserts the name of the rejected node (the field
+ * `to`). Returns the code itself if the table has no entry for it.
+ */
+export function getRejectionReasonText(
+  words: { readonly [reasonText: string]: (to: string) => string },
+  data: EventFields,
+  name: NodeNameLookup,
 ): string {
-  const code = text(data, 'reason');
-  return words[code]?.(whom(data, 'to', name)) ?? code;
+  const code = formatEventField(data, 'reason');
+  return words[code]?.(getNodeNameFromField(data, 'to', name)) ?? code;
 }
 
-/** Two numeric fields, put into words by `words`. */
-export function list(
-  data: Data,
+/**
+ * Formats the range between the numeric fields `first` and `last` with the given function. Returns a dash if
+ * `last` is missing.
+ */
+export function formatRangeFromFields(
+  data: EventFields,
   first: string,
   last: string,
   words: (first: number, last: number) => string,
@@ -57,42 +69,63 @@ export function list(
   return typeof from === 'number' && typeof to === 'number' ? words(from, to) : '–';
 }
 
-/** Unicode's isolates stand around a node's name: right for mixed scripts, and the view sets what is between in bold. */
+/**
+ * Unicode bidirectional isolates (FSI and PDI), which enclose a node's name in a sentence. They keep mixed
+ * scripts in the correct order, and the view renders the enclosed text in bold.
+ */
 const isolateStart = '\u2068';
 const isolateEnd = '\u2069';
 
-export function isolated(name: string): string {
-  // One in the name itself would end it there.
+/** Marks a node name in a sentence by enclosing it in Unicode isolates, so that the view can highlight it. */
+export function markUpNodeName(name: string): string {
+  // An isolate character inside the name would end the marked range early.
   return `${isolateStart}${name.replace(/[\u2068\u2069]/g, '')}${isolateEnd}`;
 }
 
-/** What somebody wrote stands in two of them. */
-export function quoted(words: string): string {
-  return `${isolateStart}${isolated(words)}${isolateEnd}`;
+/** Marks user-written text by enclosing it in two pairs of Unicode isolates. Node names have one pair. */
+export function markUpUserText(words: string): string {
+  return `${isolateStart}${markUpNodeName(words)}${isolateEnd}`;
 }
 
-export type Piece = { readonly text: string; readonly look: 'plain' | 'name' | 'quote' };
+export type SentencePiece = { readonly text: string; readonly kind: 'plain' | 'name' | 'quote' };
 
-/** A sentence in pieces, names and words that somebody wrote apart from the rest. */
-export function pieces(sentence: string): readonly Piece[] {
-  const looks = ['plain', 'name', 'quote'] as const;
+/** Splits a sentence at its Unicode isolates into plain text, node names and user-written text. */
+export function parseSentenceMarkup(sentence: string): readonly SentencePiece[] {
+  const kinds = ['plain', 'name', 'quote'] as const;
   let depth = 0;
-  return sentence.split(/([\u2068\u2069])/).flatMap((text): readonly Piece[] => {
+  return sentence.split(/([\u2068\u2069])/).flatMap((text): readonly SentencePiece[] => {
     if (text === isolateStart) depth += 1;
     else if (text === isolateEnd) depth -= 1;
-    else if (text !== '') return [{ text, look: looks[depth] ?? 'plain' }];
+    else if (text !== '') return [{ text, kind: kinds[depth] ?? 'plain' }];
     return [];
   });
 }
 
-/** The names of the nodes in a field that lists their ids with spaces between. */
-export function namesIn(data: Data, key: string, name: NameOf): readonly string[] {
+/** Returns the display names for a field that contains space-separated node IDs. */
+export function getNodeNamesFromField(
+  data: EventFields,
+  key: string,
+  name: NodeNameLookup,
+): readonly string[] {
   const value = data[key];
   return typeof value === 'string' && value !== '' ? value.split(' ').map(name) : [];
 }
 
-/** The speakers: `me`, or all whom one sentence is about. */
-export function sayers(me: string, d: Data, name: NameOf): readonly string[] {
-  const names = namesIn(d, 'nodes', name);
+/**
+ * Returns the names of the nodes that reported a logged event. That is only `me`, unless identical reports
+ * from several nodes were merged.
+ */
+export function getReportingNodeNames(me: string, d: EventFields, name: NodeNameLookup): readonly string[] {
+  const names = getNodeNamesFromField(d, 'nodes', name);
   return names.length > 1 ? names : [me];
+}
+
+/** Returns the English word form that agrees with `count`: `pluralize(1, 'has', 'have')` is `has`. */
+export function pluralize(count: number, one: string, many = `${one}s`): string {
+  return count === 1 ? one : many;
+}
+
+/** Formats a count with its English noun: `1 hop`, `2 hops`. Pass `many` for an irregular plural. */
+export function formatCount(count: number, one: string, many?: string): string {
+  return `${formatNumber(count)} ${pluralize(count, one, many)}`;
 }

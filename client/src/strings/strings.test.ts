@@ -1,96 +1,113 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { en } from './en.js';
-import { josa } from './josa.js';
+import { appendKoreanParticle } from './josa.js';
 import { ko } from './ko.js';
-import { notesEn } from './notes.en.js';
-import { notesKo } from './notes.ko.js';
-import { runEn } from './run.en.js';
-import { runKo } from './run.ko.js';
-import { isolated, pieces, quoted } from './sentence.js';
+import { protocolNotesEn } from './notes.en.js';
+import { protocolNotesKo } from './notes.ko.js';
+import { runScreensEn } from './run.en.js';
+import { runScreensKo } from './run.ko.js';
+import { markUpNodeName, markUpUserText, parseSentenceMarkup } from './sentence.js';
 
-/** Every path to a string or function, but for names that a language alone gives to a paper's messages. */
+/**
+ * Lists the key path of every entry in a table of UI text. PBFT's message names are skipped, because only the
+ * Korean table has them.
+ */
 function paths(value: unknown, at = ''): readonly string[] {
   if (at.endsWith('/pbft/kinds')) return [];
   if (typeof value !== 'object' || value === null) return [at];
   return Object.entries(value).flatMap(([key, each]) => paths(each, `${at}/${key}`));
 }
 
-describe('the strings', () => {
-  it('have the same keys in every language, tables open to any code included', () => {
+describe('UI strings', () => {
+  it('have the same keys in every language', () => {
     expect(paths(ko)).toEqual(paths(en));
-    expect(paths(runKo)).toEqual(paths(runEn));
-    expect(Object.keys(notesKo)).toEqual(Object.keys(notesEn));
+    expect(paths(runScreensKo)).toEqual(paths(runScreensEn));
+    expect(Object.keys(protocolNotesKo)).toEqual(Object.keys(protocolNotesEn));
   });
 
-  it('set the names in a sentence apart, whatever script they are in', () => {
-    const name = (id: string): string => isolated(id === 'b' ? '민지 Minji' : id);
-    const sentence = notesEn['vote-granted'](isolated('Ada'), { to: 'b', term: 7 }, name);
-    expect(pieces(sentence)).toEqual([
-      { text: 'Ada', look: 'name' },
-      { text: ' voted for ', look: 'plain' },
-      { text: '민지 Minji', look: 'name' },
-      { text: ' in term 7.', look: 'plain' },
+  it('mark up node names so that they can be highlighted, in Latin script or Hangul', () => {
+    const name = (id: string): string => markUpNodeName(id === 'b' ? '민지 Minji' : id);
+    const sentence = protocolNotesEn['vote-granted'](markUpNodeName('Ada'), { to: 'b', term: 7 }, name);
+    expect(parseSentenceMarkup(sentence)).toEqual([
+      { text: 'Ada', kind: 'name' },
+      { text: ' voted for ', kind: 'plain' },
+      { text: '민지 Minji', kind: 'name' },
+      { text: ' in term 7.', kind: 'plain' },
     ]);
   });
 
-  it('keep a name or a word whole, whatever is written in it', () => {
-    expect(pieces(`${isolated('A\u2068d\u2069a')} wrote ${quoted('piz\u2069za')}.`)).toEqual([
-      { text: 'Ada', look: 'name' },
-      { text: ' wrote ', look: 'plain' },
-      { text: 'pizza', look: 'quote' },
-      { text: '.', look: 'plain' },
+  it('keep a name intact even if it contains the Unicode characters that are used as markup', () => {
+    expect(
+      parseSentenceMarkup(`${markUpNodeName('A\u2068d\u2069a')} wrote ${markUpUserText('piz\u2069za')}.`),
+    ).toEqual([
+      { text: 'Ada', kind: 'name' },
+      { text: ' wrote ', kind: 'plain' },
+      { text: 'pizza', kind: 'quote' },
+      { text: '.', kind: 'plain' },
     ]);
   });
 
-  it('call a node that reads for itself no other name', () => {
+  it('say "its own client" when a node serves a lease read to itself', () => {
     const read = (client: string): string =>
-      notesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
-    expect(read('Ada')).toBe('Ada holds a lease: it answered its own user as of entry 7 and asked nobody.');
-    expect(read('Jun')).toBe('Ada holds a lease: it answered Jun as of entry 7 and asked nobody.');
+      protocolNotesEn['read-by-lease']('Ada', { client, index: 7 }, (id) => id);
+    expect(read('Ada')).toBe(
+      'Ada used its lease to serve a read for its own client at entry 7, without a quorum.',
+    );
+    expect(read('Jun')).toBe('Ada used its lease to serve a read for Jun at entry 7, without a quorum.');
   });
 
-  it('name whom a refusal is about, and all who refuse', () => {
+  it('name the rejected candidate and every rejecting node in the sentence about a denied pre-vote', () => {
     const data = { to: 'c', term: 7, reason: 'log-shorter', nodes: 'a b' };
-    expect(notesEn['pre-vote-refused']('a', data, (id) => id)).toBe(
-      'a and b would not vote for c: the log of c is shorter.',
+    expect(protocolNotesEn['pre-vote-refused']('a', data, (id) => id)).toBe(
+      'a and b denied c a pre-vote: c’s log is shorter.',
     );
-    expect(notesKo['pre-vote-refused']('a', data, (id) => id)).toContain('c의 로그가 더 짧습니다');
+    expect(protocolNotesKo['pre-vote-refused']('a', data, (id) => id)).toContain('c의 로그가 더 짧습니다');
   });
 
-  it('blame the primary whose view is left, and not the one that is asked for', () => {
+  it('blame the previous primary, not the next one, for a view change caused by an invalid NEW-VIEW', () => {
     const data = { view: 2, reason: 'new-view-refused' };
-    expect(notesEn['view-change']('Ada', data, (id) => id)).toBe(
-      'Ada asks for view 2: the primary of the view before began it with a lie.',
+    expect(protocolNotesEn['view-change']('Ada', data, (id) => id)).toBe(
+      'Ada requested a view change to view 2: the previous primary sent an invalid NEW-VIEW.',
     );
-    expect(notesKo['view-change']('Ada', data, (id) => id)).toContain(
-      '뷰 2를 요청합니다: 앞 뷰의 프라이머리가',
+    expect(protocolNotesKo['view-change']('Ada', data, (id) => id)).toContain(
+      '뷰 2로 뷰 변경을 요청했습니다: 이전 프라이머리가',
     );
   });
 
-  it('say what a node was shown by a liar, and leave it to those who watch who that is', () => {
+  it('omit a Byzantine primary’s name from the sentences that describe its invalid messages', () => {
     const data = { view: 2, sequence: 5, from: 'Eve' };
     for (const code of ['conflicting-pre-prepare', 'new-view-refused'] as const) {
-      expect(notesEn[code]('Ada', data)).not.toContain('Eve');
-      expect(notesKo[code]('Ada', data, (id) => id)).not.toContain('Eve');
+      expect(protocolNotesEn[code]('Ada', data)).not.toContain('Eve');
+      expect(protocolNotesKo[code]('Ada', data, (id) => id)).not.toContain('Eve');
     }
   });
 
-  it('count one of a thing as one', () => {
+  it('use the singular for a count of one', () => {
     const one = { lastIndex: 1, commitIndex: 1 } as Observation;
-    expect(runEn.words.raft?.mine.summary(one)).toBe('1 entry, 1 committed');
-    expect(runEn.words.zab?.mine.summary(one)).toBe('1 transaction, 1 committed');
+    expect(runScreensEn.protocolText.raft?.myNode.summary(one)).toBe('1 entry, 1 committed');
+    expect(runScreensEn.protocolText.zab?.myNode.summary(one)).toBe('1 transaction, 1 committed');
   });
 
-  it('take the Korean particle that fits the name', () => {
-    expect(josa('민지', '이/가')).toBe('민지가');
-    expect(josa('하준', '이/가')).toBe('하준이');
-    expect(josa(isolated('Jun'), '은/는')).toBe(`${isolated('Jun')}은`);
-    expect(josa('Ada', '을/를')).toBe('Ada를');
-    expect(josa('피자', '으로/로')).toBe('피자로');
-    expect(josa('김밥', '으로/로')).toBe('김밥으로');
-    // After ㄹ as after a vowel, and only here.
-    expect(['와플', '7', '3'].map((word) => josa(word, '으로/로'))).toEqual(['와플로', '7로', '3으로']);
-    expect(josa('와플', '이/가')).toBe('와플이');
+  it('choose the Korean particle from the final sound of the word', () => {
+    expect(appendKoreanParticle('민지', '이/가')).toBe('민지가');
+    expect(appendKoreanParticle('하준', '이/가')).toBe('하준이');
+    expect(appendKoreanParticle(markUpNodeName('Jun'), '은/는')).toBe(`${markUpNodeName('Jun')}은`);
+    expect(appendKoreanParticle('Ada', '을/를')).toBe('Ada를');
+    expect(appendKoreanParticle('피자', '으로/로')).toBe('피자로');
+    expect(appendKoreanParticle('김밥', '으로/로')).toBe('김밥으로');
+    // Only 으로/로 treats a final ㄹ like a vowel.
+    expect(['와플', '7', '3'].map((word) => appendKoreanParticle(word, '으로/로'))).toEqual([
+      '와플로',
+      '7로',
+      '3으로',
+    ]);
+    expect(appendKoreanParticle('와플', '이/가')).toBe('와플이');
+    expect(['Jung', 'Jack', 'kimbap', 'Mark'].map((word) => appendKoreanParticle(word, '이/가'))).toEqual([
+      'Jung이',
+      'Jack이',
+      'kimbap이',
+      'Mark가',
+    ]);
   });
 });

@@ -1,37 +1,40 @@
 import { useEffect } from 'preact/hooks';
-import { needsServer } from '../api/link-path.js';
-import { language, strings, when } from '../strings/index.js';
-import type { App, Problem } from './app.js';
-import { Front } from './front/Front.js';
-import { keepAwake } from './keep-awake.js';
+import { usesRelay } from '../api/link-path.js';
+import { formatDateTime, language, strings } from '../strings/index.js';
+import type { App, AppError } from './app.js';
+import { HomePage } from './home/HomePage.js';
+import { keepScreenAwake } from './keep-awake.js';
 import { Lobby } from './lobby/Lobby.js';
 import { Button } from './parts/Button.js';
 import { NodeFailureNotice } from './parts/NodeFailureNotice.js';
 import { Overlay } from './parts/Overlay.js';
-import { Reopened } from './parts/Reopened.js';
-import { Preferences, TopBar } from './parts/TopBar.js';
+import { ReopenedRoomPrompt } from './parts/ReopenedRoomPrompt.js';
+import { PreferenceButtons, TopBar } from './parts/TopBar.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
 import { type Screen, ScreenProvider, useScreen } from './screen.js';
 
-/** They are half as large as all that a phone needs to join, so until then its own have to do. */
+/**
+ * Loads the web fonts. It is called only after joining a room, because the fonts would add 50% to a phone's
+ * initial download.
+ */
 function loadFonts(): void {
   import('./fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));
 }
 
-/** The whole page. */
+/** The root component of the application. */
 export function Root(props: { readonly screen: Screen }) {
   const { screen } = props;
-  const isAstray = screen.app.room.value?.astray ?? false;
-  const isRoom = screen.app.page.value === 'room' && !isAstray;
+  const isWrongHost = screen.app.room.value?.hostMismatch ?? false;
+  const isRoom = screen.app.page.value === 'room' && !isWrongHost;
   useEffect(() => {
     document.documentElement.lang = language.value;
   }, [language.value]);
-  const isExercise = screen.app.lab?.exercise?.value != null;
-  const shown = isExercise
-    ? 'exercise'
+  const isChallenge = screen.app.playground?.challenge?.value != null;
+  const shown = isChallenge
+    ? 'challenge'
     : isRoom
       ? screen.view.value
-      : isAstray
+      : isWrongHost
         ? 'error'
         : screen.app.page.value;
   useEffect(() => {
@@ -40,37 +43,37 @@ export function Root(props: { readonly screen: Screen }) {
   useEffect(() => {
     if (!isRoom) return;
     loadRunScreens(screen.app.room);
-    void keepAwake();
+    void keepScreenAwake();
   }, [isRoom]);
   const isJoining = screen.app.page.value === 'joining';
   useEffect(() => {
     if (!isJoining) loadFonts();
   }, [isJoining]);
-  const isWall = screen.isWall && isRoom;
+  const isProjector = screen.isProjector && isRoom;
   useEffect(() => {
-    document.documentElement.classList.toggle('projected', isWall);
-  }, [isWall]);
+    document.documentElement.classList.toggle('projected', isProjector);
+  }, [isProjector]);
   return (
     <ScreenProvider value={screen}>
       {isRoom ? (
-        !isWall && !isExercise && <TopBar />
+        !isProjector && !isChallenge && <TopBar />
       ) : (
         <header class="bar">
           <span class="brand">Quorate</span>
-          <span class="soft">{strings.value.tagline}</span>
+          <span class="muted">{strings.value.tagline}</span>
           <span class="space" />
-          <Preferences />
+          <PreferenceButtons />
         </header>
       )}
       <NoticeLine app={screen.app} />
       {isRoom && <RunScreen view="notices" />}
-      {isWall && <RunScreen view="replays" />}
-      {isRoom && <IntroductionsLine app={screen.app} />}
-      {isRoom && <Reopened />}
+      {isProjector && <RunScreen view="replays" />}
+      {isRoom && <SignalingNotice app={screen.app} />}
+      {isRoom && <ReopenedRoomPrompt />}
       {isRoom && <NodeFailureNotice />}
-      {isAstray && screen.app.page.value === 'room' ? <Astray /> : <Page app={screen.app} />}
-      {isRoom && screen.question.value?.phase === 'closed' && screen.hasAsked && (
-        <RunScreen view="answering" />
+      {isWrongHost && screen.app.page.value === 'room' ? <WrongHostPage /> : <Page app={screen.app} />}
+      {isRoom && screen.poll.value?.phase === 'closed' && screen.isPollOwner && (
+        <RunScreen view="poll-resolver" />
       )}
       <Overlay />
     </ScreenProvider>
@@ -81,18 +84,18 @@ function NoticeLine(props: { readonly app: App }) {
   const notice = props.app.notice.value;
   if (notice === null) return null;
   return (
-    <p class="trouble notice" role="alert">
+    <p class="error notice" role="alert">
       {strings.value.notices[notice]}
     </p>
   );
 }
 
-function IntroductionsLine(props: { readonly app: App }) {
+function SignalingNotice(props: { readonly app: App }) {
   const room = props.app.room.value;
-  if (room?.introductions !== false) return null;
+  if (room?.signalingEnabled !== false) return null;
   return (
-    <p class="notice news" role="status">
-      {strings.value.introductions[needsServer(room.tabs) ? 'stillRelays' : 'stopped']}
+    <p class="notice info" role="status">
+      {strings.value.signaling[usesRelay(room.tabs) ? 'stillRelays' : 'stopped']}
     </p>
   );
 }
@@ -101,37 +104,40 @@ function Page(props: { readonly app: App }) {
   const screen = useScreen();
   const view = screen.view.value;
   switch (props.app.page.value) {
-    case 'front':
-      return <Front />;
+    case 'home':
+      return <HomePage />;
     case 'joining':
       return <Joining />;
     case 'error':
       return <ProblemPage />;
     case 'room':
-      if (screen.app.lab?.exercise?.value != null) return <RunScreen view="exercise" />;
-      if (screen.isAsked) return <RunScreen view="question" />;
-      if (screen.isWall) return <RunScreen view="wall" />;
+      if (screen.app.playground?.challenge?.value != null) return <RunScreen view="challenge" />;
+      if (screen.isPollFullScreen) return <RunScreen view="poll" />;
+      if (screen.isProjector) return <RunScreen view="projector" />;
       if (view !== 'lobby') return <RunScreen view={view} />;
       return (
         <>
-          {screen.hasAsked && <RunScreen view="asked" />}
+          {screen.isPollOwner && <RunScreen view="poll-bar" />}
           <Lobby />
         </>
       );
   }
 }
 
-/** The link named a host, and the server has led this tab to another one's room. */
-function Astray() {
+/**
+ * The error page for when the server connects this tab to a room whose host differs from the one in the
+ * invitation link.
+ */
+function WrongHostPage() {
   const screen = useScreen();
   const text = strings.value.control;
   return (
-    <main class="front">
-      <h1>{text.lied}</h1>
-      <p class="what" role="alert">
-        {text.liedText(screen.app.room.value?.code ?? '')}
+    <main class="home">
+      <h1>{text.hostMismatch}</h1>
+      <p class="intro" role="alert">
+        {text.hostMismatchText(screen.app.room.value?.code ?? '')}
       </p>
-      <p class="soft">{text.liedNext}</p>
+      <p class="muted">{text.hostMismatchAdvice}</p>
       <div>
         <Button kind="main" onClick={() => screen.act(() => screen.app.leave())}>
           {strings.value.bar.leave}
@@ -146,10 +152,10 @@ function Joining() {
   const { app } = screen;
   const text = strings.value.joining;
   return (
-    <main class="front">
+    <main class="home">
       <h1>{text.title}</h1>
-      <p class="what" role="status">
-        {app.progress.value ?? strings.value.front.working}
+      <p class="intro" role="status">
+        {app.progress.value ?? strings.value.home.working}
       </p>
       <div>
         <Button onClick={() => screen.act(() => app.leave())}>{text.leave}</Button>
@@ -162,18 +168,18 @@ function ProblemPage() {
   const { app } = useScreen();
   const text = strings.value;
   const problem = app.problem.value;
-  // The address still has what was asked for: the front page offers it again, to be corrected.
+  // The URL still holds the room code, so the home page can offer it for correction.
   const asked = problem?.code === 'unknown-room' ? new URLSearchParams(location.search).get('room') : null;
-  // There is no way back into the room, but one forward: under the name that the address has.
+  // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
   const isOver = problem?.code === 'ended';
   const name = isOver ? new URLSearchParams(location.search).get('name') : null;
-  const isOut = problem?.code === 'removed';
+  const isRemoved = problem?.code === 'removed';
   return (
-    <main class="front">
+    <main class="home">
       <h1>{problem === null ? text.problem.title : headingOf(problem)}</h1>
       {problem !== null && (
         <>
-          <p class="what" role="alert">
+          <p class="intro" role="alert">
             {text.errors[problem.code]}
           </p>
           <ProblemDetail problem={problem} asked={asked} />
@@ -185,36 +191,42 @@ function ProblemPage() {
             {text.problem.openNew}
           </a>
         )}
-        {isOut && (
+        {isRemoved && (
           <a class="button main" href={`./${location.search}`}>
             {text.problem.retry}
           </a>
         )}
         <a
-          class={name === null && !isOut ? 'button main' : 'button'}
+          class={name === null && !isRemoved ? 'button main' : 'button'}
           href={asked === null ? './' : `?room=${encodeURIComponent(asked)}`}
         >
-          {text.problem.again}
+          {text.problem.home}
         </a>
       </div>
     </main>
   );
 }
 
-/** An end that somebody wanted is no failure. */
-function headingOf({ code }: Problem): string {
+/**
+ * Returns the heading of the error page. If the host ended the room or removed this tab, the heading does not
+ * call that a failure.
+ */
+function headingOf({ code }: AppError): string {
   const text = strings.value.problem;
-  return code === 'ended' || code === 'removed' ? text.overTitles[code] : text.title;
+  return code === 'ended' || code === 'removed' ? text.closedTitles[code] : text.title;
 }
 
-/** More to say: the code that was asked for, or the error's own words where they are in this language. */
-function ProblemDetail(props: { readonly problem: Problem; readonly asked: string | null }) {
+/**
+ * Shows the detail that suits an error, such as the time at which the room ended or the room code that was
+ * not found.
+ */
+function ProblemDetail(props: { readonly problem: AppError; readonly asked: string | null }) {
   const text = strings.value;
   const { problem, asked } = props;
   if (problem.atMs !== undefined && problem.atMs !== null)
-    return <p class="soft">{text.problem.endedAt(when(problem.atMs))}</p>;
-  if (asked !== null) return <p class="soft">{text.problem.typed(asked)}</p>;
-  const isNews =
+    return <p class="muted">{text.problem.endedAt(formatDateTime(problem.atMs))}</p>;
+  if (asked !== null) return <p class="muted">{text.problem.typed(asked)}</p>;
+  const addsDetail =
     language.value === 'en' && problem.message !== '' && problem.message !== text.errors[problem.code];
-  return isNews ? <p class="soft">{problem.message}</p> : null;
+  return addsDetail ? <p class="muted">{problem.message}</p> : null;
 }

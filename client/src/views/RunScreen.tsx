@@ -5,17 +5,23 @@ import { loadedReducers } from './screens.js';
 
 const loaded = signal<typeof import('./run-screens.js') | 'missing' | null>(null);
 
-/** A function of its own: else Vite would have the styles fail outside of what is caught below. */
+/**
+ * Lazily imports the screens that show a running protocol. Keep this a separate function: if it is inlined,
+ * Vite loads the styles outside the caller's error handler.
+ */
 const runScreens = () => import('./run-screens.js');
 
-/** Loads what `RunScreen` shows. A room goes on without its server, so this is for as soon as a tab is in it. */
+/**
+ * Loads the lazy chunk with the components that `RunScreen` renders. Call it as soon as a tab joins a room,
+ * because the server may be offline by the time they are needed.
+ */
 export function loadRunScreens(room: App['room']): void {
   runScreens().then(
     (screens) => {
-      screens.coverIn(room);
+      screens.enableRedaction(room);
       loadedReducers.value = screens.reducers;
       loaded.value = screens;
-      loadTheRest();
+      preloadRemainingChunks();
     },
     (cause: unknown) => {
       console.warn('The screens of a run could not be loaded:', cause);
@@ -25,49 +31,51 @@ export function loadRunScreens(room: App['room']): void {
 }
 
 /** Preloads the chunks that a tab may first need after the server has gone offline. */
-function loadTheRest(): void {
+function preloadRemainingChunks(): void {
   Promise.all([loadKorean(), import('./parts/qr-drawing.js')]).catch((cause: unknown) =>
     console.warn('Some parts of the page could not be loaded:', cause),
   );
 }
 
-const shownBy = {
-  stage: 'Stage',
-  mine: 'MyNode',
+const componentNames = {
+  cluster: 'ClusterView',
+  'my-node': 'MyNodeScreen',
   evidence: 'EvidenceList',
-  question: 'QuestionPage',
-  asked: 'AskedBar',
-  answering: 'Answering',
-  ask: 'AskOwn',
-  wall: 'Wall',
-  exercise: 'Exercise',
-  keys: 'Keys',
-  refused: 'RefusedList',
-  size: 'ClassSize',
+  poll: 'PollPage',
+  'poll-bar': 'PollBar',
+  'poll-resolver': 'PollResolver',
+  'new-poll': 'NewPollForm',
+  projector: 'ProjectorView',
+  challenge: 'ChallengePage',
+  keys: 'ShortcutList',
+  refused: 'RejectedUpdatesList',
+  'playground-setup': 'PlaygroundSetup',
   notices: 'RoomNotices',
-  rules: 'RulesToSet',
+  permissions: 'PermissionsEditor',
   start: 'StartPanel',
   groups: 'GroupPreview',
-  mesh: 'Mesh',
-  replays: 'Replays',
+  mesh: 'MeshDiagram',
+  replays: 'ProjectorReplaySync',
 } as const;
 
-/** A screen of what runs, or what stands above one. */
-export function RunScreen(props: { readonly view: keyof typeof shownBy }) {
+/** Renders a lazily loaded screen or component, or a placeholder until its chunk has loaded. */
+export function RunScreen(props: { readonly view: keyof typeof componentNames }) {
   const screens = loaded.value;
   const text = strings.value;
   const isPanel = props.view === 'start';
-  const Around = isPanel ? 'section' : 'main';
+  const Wrapper = isPanel ? 'section' : 'main';
   if (screens === null || screens === 'missing')
-    // Parts of a screen leave it to the screen to say so.
-    return ['notices', 'rules', 'size', 'replays', 'groups', 'mesh'].includes(props.view) ? null : (
-      <Around class={isPanel ? 'panel start' : 'front'}>
-        <p class="what" role={screens === null ? 'status' : 'alert'}>
-          {/* Not tried again: browsers remember that an import has failed for as long as the page is there. */}
-          {screens === null ? text.front.working : text.views.notLoaded}
+    // Smaller components render nothing, because the enclosing screen shows the loading message.
+    return ['notices', 'permissions', 'playground-setup', 'replays', 'groups', 'mesh'].includes(
+      props.view,
+    ) ? null : (
+      <Wrapper class={isPanel ? 'panel start' : 'home'}>
+        <p class="intro" role={screens === null ? 'status' : 'alert'}>
+          {/* There is no retry, because browsers cache a failed import until the page is reloaded. */}
+          {screens === null ? text.home.working : text.views.notLoaded}
         </p>
-      </Around>
+      </Wrapper>
     );
-  const Shown = screens[shownBy[props.view]];
+  const Shown = screens[componentNames[props.view]];
   return <Shown />;
 }

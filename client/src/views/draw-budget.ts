@@ -1,22 +1,22 @@
 /**
- * While the lab runs at real time, the main thread rests from drawing so many times as long as a picture took: every message of
- * this node passes through the same thread, and waits while one is drawn. The slower the lab, the longer a message can wait.
+ * How long to wait after a frame, as a multiple of the time that the frame took to draw. The wait frees the
+ * main thread for this node's network messages.
  */
-const restOfPicture = 5;
+const idleToDrawRatio = 5;
 /**
- * However long a picture takes, the next one comes after so long. A picture that takes a fifth of a second is a machine's that
- * has no time left: many pages on one, say, which would take all of it from those that vote.
+ * Maximum wait between frames, in ms. It is this long so that drawing does not starve the nodes on an
+ * overloaded machine.
  */
-const restMaxMs = 1_000;
+const maxIdleMs = 1_000;
 
-/** Measures what each picture costs, the browser's own work for it included, and says when the next may be drawn. */
-export class DrawBudget {
+/** Limits the frame rate by measuring the cost of each frame, including the browser's layout and paint. */
+export class FrameRateLimiter {
   readonly #drawn = new MessageChannel();
   #beganMs = 0;
   #endedMs = 0;
   #isDrawing = false;
 
-  /** `onDrawn`: a picture is done. */
+  /** Creates a frame rate limiter that calls `onDrawn` after each frame has been painted. */
   constructor(onDrawn: () => void) {
     this.#drawn.port2.onmessage = () => {
       this.#endedMs = performance.now();
@@ -25,21 +25,24 @@ export class DrawBudget {
     };
   }
 
-  /** A picture is being drawn, and nobody knows yet what it takes. */
+  /** True while a frame is being drawn and its cost is not yet known. */
   get isDrawing(): boolean {
     return this.#isDrawing;
   }
 
-  /** To be called in the animation frame that draws: its message comes when the browser has laid out and painted, too. */
-  drawing(): void {
+  /**
+   * Starts measuring the cost of a frame. Call it inside the `requestAnimationFrame` callback, so that the
+   * measurement includes layout and paint.
+   */
+  beginFrame(): void {
     this.#isDrawing = true;
     this.#beganMs = performance.now();
     this.#drawn.port1.postMessage(null);
   }
 
-  /** How long the next picture has to wait, while the lab runs at this pace (1: real time). */
-  waitMs(pace: number): number {
-    const restMs = Math.min(restMaxMs, restOfPicture * pace * (this.#endedMs - this.#beganMs));
-    return Math.max(0, this.#endedMs + restMs - performance.now());
+  /** Returns how many ms to wait before drawing the next frame at the given speed, where 1 is real time. */
+  waitMs(timeScale: number): number {
+    const idleMs = Math.min(maxIdleMs, idleToDrawRatio * timeScale * (this.#endedMs - this.#beganMs));
+    return Math.max(0, this.#endedMs + idleMs - performance.now());
   }
 }

@@ -1,26 +1,26 @@
 export type {
   ActiveFault,
-  AlonePages,
-  AnswerTable,
   App,
-  Branch,
-  Done,
-  ExerciseLab,
-  Exercising,
-  FreeLab,
-  Grade,
-  KeptName,
-  Notice,
-  Problem,
-  SoloLab,
+  AppError,
+  AppNotice,
+  ChallengeControls,
+  ChallengeState,
+  FreePlaygroundControls,
+  GradedSubmissions,
+  PlaygroundAction,
+  PlaygroundBranch,
+  PlaygroundControls,
+  PlaygroundNavigation,
+  StoredIdentity,
+  SubmissionGrade,
 } from './app.js';
-export type { NodeRun } from './be-node/BeNode.js';
-export { mountNode } from './be-node/mount.js';
-export { lookAt, lookedAt } from './branches/looked-at.js';
-export { type CheckPage, mountCheck } from './check/mount.js';
-export { keepAwake, staysOn } from './keep-awake.js';
-export { mount } from './mount.js';
-export { onDropped } from './parts/dropped.js';
-export { mountRecorded } from './recorded/mount.js';
-export type { RecordedRuns } from './recorded/RecordedPage.js';
+export { getViewedTimelinePosition, showTimelinePosition } from './branches/viewed-position.js';
+export { canKeepScreenOn, keepScreenAwake } from './keep-awake.js';
+export { mountApp } from './mount.js';
+export { mountNetworkCheck, type NetworkCheckPage } from './network-check/mount.js';
+export { onFileDropped } from './parts/file-drop.js';
+export { mountQuiz } from './quiz/mount.js';
+export type { QuizState } from './quiz/QuizPage.js';
+export { mountRecordingViewer } from './recorded/mount.js';
+export type { RecordingLoader } from './recorded/RecordedPage.js';
 export { RecordedScreen } from './recorded/recorded-screen.js';

@@ -1,13 +1,17 @@
-import { byzantineQuorum, majority } from '@quorate/shared/core';
-import { lackingMajority } from '../api/majorities.js';
-import type { Quorum } from '../story/index.js';
-import { isThere } from './model/waiting.js';
+import { byzantineQuorumSize, majority } from '@quorate/shared/core';
+import { findVoterSetWithoutMajority } from '../api/majorities.js';
+import type { QuorumConfig } from '../narration/index.js';
+import { isTabRunning } from './model/waiting.js';
 import type { Screen } from './screen.js';
 
-/** Who votes in the run that is shown, and how many of them it takes. While the voters change: of the set that lacks its majority. */
-export function quorumOf(screen: Screen): Quorum {
+/**
+ * Returns the voters and the quorum size of the displayed cluster.
+ * During a membership change, both the old and the new voters need a majority. If one of these sets lacks it,
+ * that set is returned.
+ */
+export function getQuorumConfig(screen: Screen): QuorumConfig {
   const status = screen.app.status.value;
-  const there = new Set(screen.tabs.filter(isThere).map(({ id }) => id));
-  const voters = lackingMajority(status, (id) => there.has(id)) ?? status.voters;
-  return { voters, needed: (screen.bearsLiars ? byzantineQuorum : majority)(voters.length) };
+  const there = new Set(screen.tabs.filter(isTabRunning).map(({ id }) => id));
+  const voters = findVoterSetWithoutMajority(status, (id) => there.has(id)) ?? status.voters;
+  return { voters, needed: (screen.toleratesByzantine ? byzantineQuorumSize : majority)(voters.length) };
 }

@@ -1,23 +1,23 @@
 import './styles/run.css';
 
-/** The screens of a run, which the page loads apart: nobody needs them to join a room. */
-export { Answering } from './ask/Answering.js';
-export { AskedBar } from './ask/AskedBar.js';
-export { AskOwn } from './ask/AskOwn.js';
-export { QuestionPage } from './ask/QuestionPage.js';
-export { coverIn } from './cover/written.js';
-export { ClassSize } from './exercise/ClassSize.js';
-export { Exercise } from './exercise/Exercise.js';
+export { ChallengePage } from './challenge/ChallengePage.js';
+export { PlaygroundSetup } from './challenge/PlaygroundSetup.js';
+export { ClusterView } from './cluster/ClusterView.js';
 export { GroupPreview } from './lobby/GroupChoice.js';
-export { Mesh } from './lobby/Mesh.js';
-export { RulesToSet } from './lobby/RulesToSet.js';
+export { MeshDiagram } from './lobby/MeshDiagram.js';
+export { PermissionsEditor } from './lobby/PermissionsEditor.js';
 export { StartPanel } from './lobby/StartPanel.js';
-export { MyNode } from './mine/MyNode.js';
+export { MyNodeScreen } from './my-node/MyNodeScreen.js';
 export { EvidenceList } from './parts/EvidenceList.js';
-export { Keys } from './parts/Keys.js';
-export { RefusedList } from './parts/RefusedList.js';
+export { RejectedUpdatesList } from './parts/RejectedUpdatesList.js';
 export { RoomNotices } from './parts/RoomNotices.js';
+export { ShortcutList } from './parts/ShortcutList.js';
+export { NewPollForm } from './polls/NewPollForm.js';
+export { PollBar } from './polls/PollBar.js';
+export { PollPage } from './polls/PollPage.js';
+/** The entry point of the lazy chunk with the screens of a run, none of which is needed to join a room. */
+export { PollResolver } from './polls/PollResolver.js';
+export { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
+export { ProjectorView } from './projector/ProjectorView.js';
+export { enableRedaction } from './redaction/redact.js';
 export { reducers } from './reducers.js';
-export { Stage } from './stage/Stage.js';
-export { Replays } from './wall/Replays.js';
-export { Wall } from './wall/Wall.js';

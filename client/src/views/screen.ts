@@ -1,52 +1,62 @@
 import { computed, effect, type ReadonlySignal, type Signal, signal, untracked } from '@preact/signals';
 import type { ProtocolKind } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
-import { commandText } from '@quorate/shared/store';
+import { findManifest } from '@quorate/shared/manifest';
+import { formatCommandText } from '@quorate/shared/store';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import type {
-  Choice,
+  ChosenValue,
   Command,
   CommandResult,
   GroupInfo,
-  QuestionInfo,
+  PollInfo,
   QuorateErrorCode,
-  Safety,
+  SafetyReport,
+  SuggestedCommandValues,
   TabInfo,
-  Words,
 } from '../api/types.js';
-import { recall, remember } from '../choices.js';
-import { momentBefore, type Replay, timeOf } from '../story/index.js';
+import { convertTimelinePositionToTime, previousEventIndex, type ReplayRange } from '../narration/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
 import { language, strings } from '../strings/index.js';
 import type { ActiveFault, App } from './app.js';
-import type { Cost } from './model/costs.js';
-import { leaderOf } from './model/looks.js';
-import { eligible } from './model/voters.js';
-import { shortNames } from './parts/shorter.js';
-import { tabName } from './parts/tab-words.js';
-import { type Profile, profileOf } from './protocols.js';
-import type { Reducers } from './reducers.js';
+import type { CommandCost } from './model/costs.js';
+import { findCurrentLeader } from './model/node-appearance.js';
+import { getEligibleVoterTabs } from './model/voters.js';
+import { abbreviateNames } from './parts/abbreviate.js';
+import { tabName } from './parts/tab-text.js';
+import { publishReplayToProjectors } from './projector/publish-replay.js';
+import { getProtocolProfile, type ProtocolDisplayProfile } from './protocol-profiles.js';
+import type { TraceReducers } from './reducers.js';
 import { ViewStore, wallNowMs } from './store.js';
-import { showOnWalls } from './wall/replayed.js';
 
-/** The screens inside a room. */
-export type View = 'lobby' | 'stage' | 'mine';
+/** The names of the main screens inside a room. */
+export type ViewName = 'lobby' | 'cluster' | 'my-node';
 
-/** The two halves of the Stage, of which a narrow laptop shows one. */
-export const halves = ['cluster', 'written'] as const;
-export type Half = (typeof halves)[number];
+/** The two panes of the cluster view. A narrow screen shows one at a time. */
+export const clusterViewPanes = ['cluster', 'results'] as const;
+export type ClusterViewPane = (typeof clusterViewPanes)[number];
 
-/** What was written: as one history, or what each node has of it; or what the class does with it. */
-export const recordViews = ['history', 'nodes', 'said', 'together'] as const;
-export type RecordView = (typeof recordViews)[number];
+/**
+ * The views that the results pane offers: the merged log, each node's log, the delivered broadcasts, and the
+ * coordination demos (lock and attendance list).
+ */
+export const resultsViews = ['history', 'nodes', 'deliveries', 'coordination'] as const;
+export type ResultsView = (typeof resultsViews)[number];
 
-/** Panels that come from the Stage's edge, one at a time, at the press of their button or of a node. */
-export const buttonPanels = ['messages', 'events', 'rules', 'votes', 'costs', 'leases'] as const;
-export type ButtonPanel = (typeof buttonPanels)[number];
-export type Panel = ButtonPanel | 'node';
+/** The side panels of the cluster view that have their own button. Only one panel is open at a time. */
+export const sidePanelsWithButton = [
+  'messages',
+  'events',
+  'invariants',
+  'membership',
+  'costs',
+  'leases',
+] as const;
+export type SidePanelWithButton = (typeof sidePanelsWithButton)[number];
+export type SidePanelName = SidePanelWithButton | 'node';
 
-/** A command sent from this tab, and what it came to. */
-export type Sent = {
+/** A command submitted from this tab, with its outcome. */
+export type SentCommand = {
   readonly key: number;
   readonly text: string;
   readonly outcome:
@@ -55,116 +65,131 @@ export type Sent = {
     | { readonly type: 'error'; readonly message: string };
 };
 
-/** The last word that this tab has said to all, and what became of it. */
-export type Said = {
+/** The last message that this tab broadcast or proposed, with its outcome. */
+export type SentMessage = {
   readonly text: string;
   readonly outcome:
     | { readonly type: 'waiting' }
-    /** In a log, `sequence` is its place. */
-    | { readonly type: 'said'; readonly sequence: number }
-    | { readonly type: 'chosen'; readonly choice: Choice }
+    /** The message was sent and got the number `sequence`, which is its log index if there is a log. */
+    | { readonly type: 'sent'; readonly sequence: number }
+    | { readonly type: 'chosen'; readonly choice: ChosenValue }
     | { readonly type: 'error'; readonly message: string };
 };
 
-/** What a command of a run of so many voters cost; `isElsewhere`: where it was asked for nobody led, which takes two messages more. */
-export type CountedCost = {
+/**
+ * The measured cost of committing one command, for one protocol and cluster size.
+ * `isViaFollower` is true if the command was submitted at a follower, which takes two more messages than at
+ * the leader.
+ */
+export type CommandCostMeasurement = {
   readonly protocol: string;
   readonly nodes: number;
-  readonly isElsewhere: boolean;
-  readonly cost: Cost;
+  readonly isViaFollower: boolean;
+  readonly cost: CommandCost;
 };
 
-/** An event of the trace to be looked at, with what is to be said of it. `atMs`: lab time of the panels' clock. */
-export type Jump = {
+/** A trace event to jump to, with a description to display. `atMs` is in cluster time. */
+export type TraceJump = {
   readonly run: string;
   readonly node: string;
   readonly atMs: number;
-  readonly said: string;
+  readonly description: string;
 };
 
-const recordKey = 'quorate.record';
+const resultsKey = 'quorate.results';
 const panelKey = 'quorate.panel';
 const overviewHash = '#overview';
-/** A class of one writes more behind the screen's name. */
+/** Matches the screen's name in the URL hash. The playground appends its own state after a `~`. */
 const screenInHash = /^[^~]*/;
-const sentKept = 5;
+const maxSentCommands = 5;
 const noCommands: ReadonlyMap<number, string> = new Map();
-const ownCommandsKept = 200;
-/** Below this width a student sees their own node first. */
+const maxOwnCommands = 200;
+/** Below this width in pixels, a student sees their own node by default instead of the cluster view. */
 const narrowPx = 720;
 
-/** A person's choices on this screen, beside what the app tells. */
+/**
+ * The UI state of one page, such as the selected view and node, together with values derived from the `App`.
+ */
 export class Screen {
   readonly app: App;
   readonly store: ViewStore;
-  /** Null follows the room: the lobby until something runs, then the Stage (or one's own node on a phone). */
-  readonly chosenView: Signal<View | null> = signal(viewOfHash());
+  /**
+   * The view that the user selected. If null, the lobby is shown until a run starts, and then the cluster
+   * view (or the user's own node on a phone).
+   */
+  readonly chosenView: Signal<ViewName | null> = signal(viewOfHash());
   readonly chosenNode: Signal<string | null> = signal(null);
-  /** Whether the Stage shows all groups at once; null: as long as this tab is in none and has chosen none. */
+  /**
+   * The user's choice of whether to show all groups (independent clusters in one room) at once.
+   * Null selects the default, which is to show all if there are several and this tab belongs to none.
+   */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
-  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'ask' | null> = signal(null);
-  readonly half: Signal<Half> = signal('cluster');
-  readonly record: Signal<RecordView> = signal(remembered(recordKey, recordViews) ?? 'history');
-  readonly panel: Signal<Panel | null> = signal(remembered(panelKey, buttonPanels));
-  readonly sent: Signal<readonly Sent[]> = signal([]);
-  readonly said: Signal<Said | null> = signal(null);
-  /** This tab's own commands by their index in the log, as one would type them. */
+  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'new-poll' | null> = signal(null);
+  readonly pane: Signal<ClusterViewPane> = signal('cluster');
+  readonly resultsView: Signal<ResultsView> = signal(remembered(resultsKey, resultsViews) ?? 'history');
+  readonly panel: Signal<SidePanelName | null> = signal(remembered(panelKey, sidePanelsWithButton));
+  readonly sent: Signal<readonly SentCommand[]> = signal([]);
+  readonly lastMessage: Signal<SentMessage | null> = signal(null);
+  /** The text of the commands submitted from this tab, keyed by log index. */
   readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
-  /** Those that are on, or were at the moment that is shown. */
+  /** The faults that are active at the displayed time. */
   readonly faults: ReadonlySignal<readonly ActiveFault[]>;
   readonly #ownCommands: Signal<ReadonlyMap<number, string>> = signal(new Map());
-  /** The entry that is followed through the logs. */
+  /** The index of the log entry that is highlighted across all logs. */
   readonly chosenEntry: Signal<number | null> = signal(null);
-  /** The reported event that somebody has jumped to; null: the panels show what is now. */
-  readonly jumpedTo: Signal<Jump | null> = signal(null);
-  /** How many of the refused entries somebody has looked at. */
+  /** The trace event that the user has jumped to, or null while the panels are live. */
+  readonly jumpedTo: Signal<TraceJump | null> = signal(null);
+  /** The number of rejected updates to the room's settings that the user has already seen. */
   readonly refusedSeen: Signal<number> = signal(0);
-  /** What a command costs, as it was last counted for each protocol in this room. */
-  readonly costs: Signal<readonly CountedCost[]> = signal([]);
-  /** The last error of an action, until the next action. */
-  readonly trouble: Signal<string | null> = signal(null);
-  /** What everybody is asked; null: nothing. */
-  readonly question: ReadonlySignal<QuestionInfo | null>;
-  /** The question whose answer somebody here has seen, and is done with. */
-  readonly answerSeen: Signal<number> = signal(0);
-  /** What the reports of all nodes say of each rule, as far as they are known here; null where there is none to hold them to. */
-  readonly safety: ReadonlySignal<Safety | null>;
-  /** The name of the story that is told; null: none, or one without a name. */
-  readonly story: Signal<string | null> = signal(null);
-  /** The run that was on when this tab came, until somebody here has read what had happened in it. */
-  readonly missed: Signal<{ readonly run: string; readonly cameMs: number } | null> = signal(null);
-  /** Somebody has turned this tab into the wall. */
-  readonly isTurned: Signal<boolean> = signal(false);
+  /** The latest cost measurements for each protocol in this room. */
+  readonly costs: Signal<readonly CommandCostMeasurement[]> = signal([]);
+  /** The error from the last user action. The next action clears it. */
+  readonly actionError: Signal<string | null> = signal(null);
+  /** The room's current poll, or null. */
+  readonly poll: ReadonlySignal<PollInfo | null>;
+  /** The serial number of the last poll whose result the user has dismissed. */
+  readonly dismissedPoll: Signal<number> = signal(0);
+  /**
+   * The status of each invariant, according to the node reports that this tab has received. Null if the run
+   * has no invariants.
+   */
+  readonly safety: ReadonlySignal<SafetyReport | null>;
+  /** The name of the scripted scenario that is running, or null if there is none or it is unnamed. */
+  readonly scenarioName: Signal<string | null> = signal(null);
+  /** The run that was in progress when this tab joined, or null once the user has dismissed its summary. */
+  readonly lateJoin: Signal<{ readonly run: string; readonly joinedMs: number } | null> = signal(null);
+  /** Whether the user has switched this tab to the projector view. */
+  readonly isProjectorMode: Signal<boolean> = signal(false);
   readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
-  readonly view: ReadonlySignal<View>;
+  readonly view: ReadonlySignal<ViewName>;
   readonly isOverview: ReadonlySignal<boolean>;
   readonly node: ReadonlySignal<string | null>;
-  /** The same while its panel is there. */
-  readonly pressed: ReadonlySignal<string | null>;
-  /** Members of the cluster, voters first, in the order in which the ring shows them. */
+  /** The selected node while its inspector panel is open, or null otherwise. */
+  readonly inspectedNode: ReadonlySignal<string | null>;
+  /** The ids of the cluster's nodes in ring order, voters first. */
   readonly nodes: ReadonlySignal<readonly string[]>;
-  #endStory: (() => void) | null = null;
+  #endScenario: (() => void) | null = null;
   #keys = 0;
   #isPausedForPast = false;
 
-  constructor(app: App, reducers: ReadonlySignal<Reducers | null>) {
+  constructor(app: App, reducers: ReadonlySignal<TraceReducers | null>) {
     this.app = app;
     this.store = new ViewStore(app, reducers);
     const { past } = this.store;
     effect(() => past.recordFaults(app.faults.value, wallNowMs()));
     this.faults = computed(() => past.shown.value?.faults ?? app.faults.value);
-    this.question = computed(() => app.room.value?.question ?? null);
+    this.poll = computed(() => app.room.value?.poll ?? null);
     this.#names = computed(() => {
-      const short = shortNames(this.tabs.map(tabName));
+      const short = abbreviateNames(this.tabs.map(tabName));
       return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
     });
     this.safety = computed(() => {
-      // The verdict follows the reports, which change this view.
+      // Subscribe to the view state, because it changes whenever a new report can change the verdict.
       void this.store.panels.value;
       void app.room.value;
       const { run } = app.status.value;
       const safety = run === null ? null : app.quorate.safety(run);
-      return safety === null || safety.rules.length === 0 ? null : safety;
+      return safety === null || safety.invariants.length === 0 ? null : safety;
     });
     this.view = computed(() => this.#view());
     this.isOverview = computed(() => {
@@ -172,32 +197,33 @@ export class Screen {
       if (groups.length === 0) return false;
       return this.chosenOverview.value ?? (groups.length > 1 && !groups.some((group) => group.own));
     });
-    // What was broadcast stands side by side for all nodes, on one's own node's screen, too.
+    // Decide which traces to follow. A broadcast protocol shows all nodes' deliveries even on the user's own
+    // node view.
     const shown = computed(() => {
-      // What happens has to answer what this tab has asked, whatever it looks at.
-      if (this.hasAsked && this.question.value?.phase === 'closed') return 'run';
-      // Summaries say all that stands in the overview.
-      if (this.view.value === 'stage') return this.isOverview.value ? 'nothing' : 'run';
-      if (this.view.value !== 'mine') return 'nothing';
-      return this.kind === 'broadcast' || this.isLate ? 'run' : 'own';
+      // The tab that owns a closed poll needs every trace to resolve it, whichever view it shows.
+      if (this.isPollOwner && this.poll.value?.phase === 'closed') return 'run';
+      // The overview needs only the node summaries.
+      if (this.view.value === 'cluster') return this.isOverview.value ? 'nothing' : 'run';
+      if (this.view.value !== 'my-node') return 'nothing';
+      return this.kind === 'broadcast' || this.hasJoinedLate ? 'run' : 'own';
     });
-    effect(() => app.look(shown.value));
-    const hasCome = computed(() => (app.room.value?.version ?? 0) > 0);
+    effect(() => app.setObserved(shown.value));
+    const hasJoined = computed(() => (app.room.value?.version ?? 0) > 0);
     effect(() => {
-      if (!hasCome.value) return;
-      // The signal of the status is a moment behind the room's.
+      if (!hasJoined.value) return;
+      // Read the status from the API, because the status signal updates slightly later than the room signal.
       const run = untracked(() => (this.isHost || app.watching ? null : app.quorate.status().run));
-      this.missed.value = run === null ? null : { run, cameMs: wallNowMs() };
+      this.lateJoin.value = run === null ? null : { run, joinedMs: wallNowMs() };
     });
     this.#followGroups();
     this.#followRuns();
-    // Another group's log has other commands at the same places.
-    this.ownCommands = computed(() => (app.status.value.takesPart ? this.#ownCommands.value : noCommands));
+    // Another group's log has different commands at the same indexes.
+    this.ownCommands = computed(() => (app.status.value.isMember ? this.#ownCommands.value : noCommands));
     this.nodes = computed(() => {
       const { voters, incoming, learners } = app.status.value;
       const seen = [...this.store.panels.value.nodes.keys()].sort();
       if (voters.length === 0) return seen;
-      // Everybody takes part in a broadcast or learns what is decided, with a vote or without.
+      // Non-voters also take part in a broadcast and learn a chosen value.
       if (this.kind !== 'log') return [...new Set([...voters, ...seen])];
       return [...new Set([...voters, ...incoming, ...learners])];
     });
@@ -206,27 +232,30 @@ export class Screen {
       if (chosen !== null && (this.groups.length === 0 || this.nodes.value.includes(chosen))) return chosen;
       const own = this.self?.id ?? null;
       if (own !== null && this.nodes.value.includes(own)) return own;
-      return leaderOf(this.store.panels.value) ?? this.nodes.value[0] ?? own;
+      return findCurrentLeader(this.store.panels.value) ?? this.nodes.value[0] ?? own;
     });
-    this.pressed = computed(() => (this.panel.value === 'node' ? this.node.value : null));
+    this.inspectedNode = computed(() => (this.panel.value === 'node' ? this.node.value : null));
   }
 
   get tabs(): readonly TabInfo[] {
     return this.app.room.value?.tabs ?? [];
   }
 
-  /** The groups that run; none where one run is the whole room's. */
+  /** The groups of tabs that each run their own cluster. Empty if the whole room forms one cluster. */
   get groups(): readonly GroupInfo[] {
     return this.app.groups.value;
   }
 
-  /** Tabs that have no part in what runs but to ask it for something. Who is in another group, or in none, is nobody's client. */
+  /**
+   * The IDs of the tabs that submit commands to the cluster without being one of its servers. Empty while the
+   * room is split into groups.
+   */
   get clients(): readonly string[] {
     if (this.groups.length > 0) return [];
-    return eligible(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
+    return getEligibleVoterTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
   }
 
-  /** The group that this tab's node takes part in. */
+  /** The group that this tab's node belongs to, if any. */
   get ownGroup(): GroupInfo | undefined {
     return this.groups.find((group) => group.own);
   }
@@ -235,83 +264,92 @@ export class Screen {
     return this.tabs.find((tab) => tab.self);
   }
 
-  /** This screen is for the whole class: nothing secret stands on it, and nothing to press. */
-  get isWall(): boolean {
-    return this.app.watching || this.isTurned.value;
+  /** Whether this page is a projector view, which shows no secrets and no controls. */
+  get isProjector(): boolean {
+    return this.app.watching || this.isProjectorMode.value;
   }
 
-  /** The question that stands is this tab's. */
-  get hasAsked(): boolean {
+  /** Whether this tab started the current poll. */
+  get isPollOwner(): boolean {
     const { self } = this;
-    return self !== undefined && this.question.value?.by === self.id;
+    return self !== undefined && this.poll.value?.by === self.id;
   }
 
-  /** A question has the screen for itself: on a wall until the lab goes on, else until its answer was seen. */
-  get isAsked(): boolean {
-    const question = this.question.value;
-    if (question === null) return false;
-    if (this.isWall) return question.phase === 'open' || question.phase === 'talk';
-    return !this.hasAsked && question.serial !== this.answerSeen.value;
+  /**
+   * Whether the classroom poll fills the screen. On the projector it does so until the poll closes. In a
+   * student's tab it does so until the student dismisses the result.
+   */
+  get isPollFullScreen(): boolean {
+    const poll = this.poll.value;
+    if (poll === null) return false;
+    if (this.isProjector) return poll.phase === 'open' || poll.phase === 'discuss';
+    return !this.isPollOwner && poll.serial !== this.dismissedPoll.value;
   }
 
   get isHost(): boolean {
     return this.app.room.value?.host ?? false;
   }
 
-  /** This tab may drive the lab: as host, as co-host, or since students may do everything. */
-  get mayDrive(): boolean {
-    return this.app.room.value?.mayDrive ?? false;
+  /**
+   * Whether this tab may control the cluster, either as host or co-host or because students have that
+   * permission.
+   */
+  get canControlCluster(): boolean {
+    return this.app.room.value?.canControl ?? false;
   }
 
-  /** This tab may say who is called what, who has to go, and what students may do. */
-  get mayManage(): boolean {
+  /** Whether this tab may rename and remove tabs and change the students' permissions. */
+  get canManageRoom(): boolean {
     const room = this.app.room.value;
     return room !== null && (room.host || room.coHost);
   }
 
-  /** A run is on in the room, whether or not this tab's node takes part in it: it may have crashed. */
-  get isOn(): boolean {
+  /** Whether a run is in progress, even if this tab's node has crashed or takes no part in it. */
+  get isRunActive(): boolean {
     return this.app.status.value.run !== null;
   }
 
-  /** The run that is shown: what is pressed is meant for it, even where it stops at that very moment. */
+  /**
+   * The id of the protocol run on screen. User actions pass this id along, so that a late action cannot
+   * affect the next run.
+   */
   get run(): string | undefined {
     return this.app.status.value.run ?? undefined;
   }
 
-  /** The kind of the protocol that runs; a log where nothing runs. */
+  /** The kind of the running protocol, or `'log'` if nothing is running. */
   get kind(): ProtocolKind {
-    return findFacts(this.app.status.value.protocol ?? '')?.kind ?? 'log';
+    return findManifest(this.app.status.value.protocol ?? '')?.kind ?? 'log';
   }
 
-  /** What runs is made to put up with nodes that lie. */
-  get bearsLiars(): boolean {
-    return findFacts(this.app.status.value.protocol ?? '')?.bears.liars !== undefined;
+  /** Whether the running protocol tolerates Byzantine nodes. */
+  get toleratesByzantine(): boolean {
+    return findManifest(this.app.status.value.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
   }
 
-  /** Whether voters and leader can be changed while the protocol runs. */
-  get reconfigures(): boolean {
-    return findFacts(this.app.status.value.protocol ?? '')?.voters.canChange ?? false;
+  /** Whether the running protocol supports changing its voters and leader. */
+  get supportsReconfiguration(): boolean {
+    return findManifest(this.app.status.value.protocol ?? '')?.voters.canChange ?? false;
   }
 
-  /** How what runs is drawn. */
-  get profile(): Profile {
-    return profileOf(this.app.status.value.protocol);
+  /** The display profile of the running protocol. */
+  get profile(): ProtocolDisplayProfile {
+    return getProtocolProfile(this.app.status.value.protocol);
   }
 
-  /** What everybody can say by one press. */
-  get words(): Words {
-    return this.app.room.value?.words ?? strings.value.control.words;
+  /** The preset messages that users can submit with one press. */
+  get presets(): SuggestedCommandValues {
+    return this.app.room.value?.presets ?? strings.value.control.words;
   }
 
-  /** Something may have happened that nobody here has seen, or read of. */
-  get isLate(): boolean {
-    return this.missed.value !== null && this.missed.value.run === this.run;
+  /** Whether this tab joined the displayed run late and the user has not yet dismissed the recap. */
+  get hasJoinedLate(): boolean {
+    return this.lateJoin.value !== null && this.lateJoin.value.run === this.run;
   }
 
-  /** This tab may write words of its own, and commands. */
-  get mayType(): boolean {
-    return this.words.typing || this.mayManage;
+  /** Whether this tab may type its own messages and commands instead of choosing presets. */
+  get canTypeFreely(): boolean {
+    return this.presets.allowFreeText || this.canManageRoom;
   }
 
   get hostName(): string {
@@ -322,14 +360,14 @@ export class Screen {
     return this.tabs.find((tab) => tab.id === id);
   }
 
-  /** A tab's name, as short as it can be without being another one's. */
+  /** Returns the shortest form of a tab's name that is unique in the room. */
   nameOf(id: string): string {
     return this.#names.value.get(id) ?? id.slice(0, 6);
   }
 
-  show(view: View): void {
+  show(view: ViewName): void {
     this.chosenView.value = view;
-    const isAll = view === 'stage' && this.chosenOverview.value === true;
+    const isAll = view === 'cluster' && this.chosenOverview.value === true;
     history.replaceState(
       history.state,
       '',
@@ -337,38 +375,44 @@ export class Screen {
     );
   }
 
-  /** Shows one group on the Stage, or, where it is null, all of them at once. */
+  /** Shows one group in the cluster view, or the overview of all groups if `run` is null. */
   showGroup(run: string | null): void {
     this.chosenOverview.value = run === null;
-    if (run !== null) this.#look(run);
-    this.show('stage');
+    if (run !== null) this.#selectGroup(run);
+    this.show('cluster');
   }
 
-  /** Another story is told now, which ends by this; null: none is told any more. */
-  storyTold(end: (() => void) | null, story: string | null = null): void {
-    this.#endStory?.();
-    this.#endStory = end;
-    this.story.value = story;
+  /**
+   * Replaces the active scripted scenario, after calling the previous one's clean-up function. `end` is the
+   * new scenario's clean-up function, or null for no scenario.
+   */
+  setScenario(end: (() => void) | null, scenarioName: string | null = null): void {
+    this.#endScenario?.();
+    this.#endScenario = end;
+    this.scenarioName.value = scenarioName;
   }
 
   #followGroups(): void {
     effect(() => {
-      // One's own node is in one's own group, whichever was looked at last.
+      // The own-node view always shows this tab's group, whichever group was viewed last.
       const own = this.ownGroup;
-      if (this.view.value === 'mine' && own?.shown === false) untracked(() => this.#look(own.run));
+      if (this.view.value === 'my-node' && own?.shown === false) untracked(() => this.#selectGroup(own.run));
     });
     const areOn = computed(() => this.groups.length > 0);
     let wereOn = false;
     effect(() => {
-      // A choice among these says nothing of the next ones.
+      // Reset the choice when the groups stop, so that it does not apply to later groups.
       if (wereOn && !areOn.value) this.chosenOverview.value = null;
       wereOn = areOn.value;
     });
   }
 
-  /** The looks and answers of one run say nothing of the next; they stay while that run has only stopped. */
+  /**
+   * Clears the user's selections and command results whenever a new run starts. Stopping a run does not clear
+   * them.
+   */
   #followRuns(): void {
-    onNext(
+    onRunChange(
       () => this.app.status.value.run,
       () => {
         this.jumpedTo.value = null;
@@ -376,77 +420,80 @@ export class Screen {
         this.chosenNode.value = null;
       },
     );
-    onNext(
+    onRunChange(
       () => this.#ownRun(),
       () => {
         this.sent.value = [];
-        this.said.value = null;
-        this.trouble.value = null;
+        this.lastMessage.value = null;
+        this.actionError.value = null;
         this.#ownCommands.value = new Map();
       },
     );
   }
 
-  /** The run in which this tab's commands go. */
+  /** Returns the id of the run that receives this tab's commands. */
   #ownRun(): string | null {
     return this.groups.length === 0 ? this.app.status.value.run : (this.ownGroup?.run ?? null);
   }
 
-  #look(run: string): void {
+  #selectGroup(run: string): void {
     this.chosenNode.value = null;
     this.act(async () => this.app.quorate.groups.show(run));
   }
 
-  /** Chooses how the Stage shows what was written, and remembers it. */
-  showRecord(view: RecordView): void {
-    this.record.value = view;
-    remember(recordKey, view);
+  /** Selects which view the results pane shows, and persists the choice. */
+  showResults(view: ResultsView): void {
+    this.resultsView.value = view;
+    savePreference(resultsKey, view);
   }
 
-  /** Opens a panel at the Stage's edge, or closes the one that is there, and remembers it. */
-  showPanel(panel: Panel | null): void {
+  /** Opens a side panel, or closes the open one if `panel` is null, and persists the choice. */
+  showPanel(panel: SidePanelName | null): void {
     this.panel.value = panel;
-    remember(panelKey, panel);
+    savePreference(panelKey, panel);
   }
 
-  /** Somebody has pressed a node: it is chosen, and its panel is there until it is pressed again. */
-  press(node: string): void {
-    const isOpen = this.pressed.value === node;
+  /** Selects a node and opens its inspector panel, or closes the panel if it already shows that node. */
+  toggleInspector(node: string): void {
+    const isOpen = this.inspectedNode.value === node;
     this.chosenNode.value = node;
     if (!this.app.watching) this.showPanel(isOpen ? null : 'node');
   }
 
-  /** Why what only the host may do is off for this tab; null where it is on. */
-  hostOnly(): string | null {
-    if (this.mayDrive) return null;
+  /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
+  hostOnlyReason(): string | null {
+    if (this.canControlCluster) return null;
     const text = strings.value;
     const host = this.tabs.find((tab) => tab.host);
     return host === undefined ? text.errors['not-host'] : text.common.onlyHost(host.name);
   }
 
-  /** Why nothing can be done to the lab from what is shown, or null. */
-  labOff(): string | null {
-    return this.pastOff() ?? this.hostOnly();
+  /** Returns why the cluster controls are disabled, or null if they are enabled. */
+  controlsDisabledReason(): string | null {
+    return this.historyDisabledReason() ?? this.hostOnlyReason();
   }
 
-  /** What is shown was before: nothing can be done there. */
-  pastOff(): string | null {
+  /**
+   * Returns the reason for disabling controls while an earlier time is displayed, or null while the view is
+   * live.
+   */
+  historyDisabledReason(): string | null {
     return this.store.past.shown.value === null ? null : strings.value.common.isPast;
   }
 
-  /** The last command submitted here and its outcome. Null while an earlier moment is shown, which may precede it. */
-  get saidShown(): Said | null {
-    return this.store.past.shown.value === null ? this.said.value : null;
+  /** The last message submitted from this tab and its outcome. Null while the user is viewing the past. */
+  get visibleLastMessage(): SentMessage | null {
+    return this.store.past.shown.value === null ? this.lastMessage.value : null;
   }
 
-  /** Why nothing can be sent from this tab, or null. */
-  sendOff(): string | null {
+  /** Returns why this tab cannot submit commands, or null if it can. */
+  sendDisabledReason(): string | null {
     const text = strings.value;
-    const pastOff = this.pastOff();
-    if (pastOff !== null) return pastOff;
+    const historyDisabledReason = this.historyDisabledReason();
+    if (historyDisabledReason !== null) return historyDisabledReason;
     if (this.app.watching) return text.common.notWatching;
-    if (!this.isOn) return text.common.notRunning;
-    if (!this.app.status.value.takesPart) {
+    if (!this.isRunActive) return text.common.notRunning;
+    if (!this.app.status.value.isMember) {
       const { ownGroup } = this;
       return ownGroup === undefined
         ? text.groups.onlyWatches
@@ -455,70 +502,86 @@ export class Screen {
     return this.app.status.value.running ? null : text.common.crashed;
   }
 
-  /** Runs an action; an error is shown, in the language of the screen. */
+  /** Runs a user action and displays any error in the UI's language. */
   act(action: () => Promise<unknown>): void {
-    this.trouble.value = null;
+    this.actionError.value = null;
     this.actInBackground(action);
   }
 
-  /** Like `act`, for work that the user did not start: it leaves an earlier error on the screen. */
+  /**
+   * Runs an action that the user did not start and displays any error. It does not clear an earlier error.
+   */
   actInBackground(action: () => Promise<unknown>): void {
     // The async wrapper turns a synchronous throw into a rejection.
     (async () => action())().catch((error: unknown) => {
-      this.trouble.value = errorText(error);
+      this.actionError.value = formatErrorMessage(error);
     });
   }
 
-  /** Another count of the same takes the place of the one before. */
-  keepCost(counted: CountedCost): void {
-    const isOther = ({ protocol, nodes, isElsewhere }: CountedCost): boolean =>
-      protocol !== counted.protocol || nodes !== counted.nodes || isElsewhere !== counted.isElsewhere;
+  /** Stores a cost measurement, replacing any earlier one for the same configuration. */
+  storeCost(counted: CommandCostMeasurement): void {
+    const isOther = ({ protocol, nodes, isViaFollower }: CommandCostMeasurement): boolean =>
+      protocol !== counted.protocol || nodes !== counted.nodes || isViaFollower !== counted.isViaFollower;
     this.costs.value = [...this.costs.value.filter(isOther), counted];
   }
 
-  /** Shows a moment of the past, on every wall, too, unless one only looks for it. The lab stands still meanwhile, where this tab may say so. */
-  goBack(labMs: number, isSearching = false): void {
-    if (!isSearching) showOnWalls(this, { fromMs: labMs, toMs: labMs, forMs: 1 });
-    this.#standStill();
-    this.store.past.show(labMs);
+  /**
+   * Shows the cluster as it was at an earlier time, and pauses it if this tab has permission.
+   * Projector views follow, unless `isSearching` indicates that the user is still looking for the right time.
+   */
+  showTime(clusterMs: number, isSearching = false): void {
+    if (!isSearching) publishReplayToProjectors(this, { fromMs: clusterMs, toMs: clusterMs, durationMs: 1 });
+    this.#pauseForHistory();
+    this.store.past.show(clusterMs);
   }
 
-  /** The moment before the one that is shown, in its place in the story; null for none. */
-  momentBefore(): number | null {
-    return momentBefore(this.store.told.value.story.moments, this.store.past.shown.value?.labMs ?? null);
+  /** Returns the index of the timeline event before the displayed time, or null if there is none. */
+  previousEventIndex(): number | null {
+    return previousEventIndex(
+      this.store.timelineView.value.narration.events,
+      this.store.past.shown.value?.clusterMs ?? null,
+    );
   }
 
   stepBack(): void {
-    const before = this.momentBefore();
-    if (before !== null) this.goBack(timeOf(this.store.told.peek().story.moments, before, 0));
+    const before = this.previousEventIndex();
+    if (before !== null)
+      this.showTime(
+        convertTimelinePositionToTime(this.store.timelineView.peek().narration.events, before, 0),
+      );
   }
 
-  /** Shows once more, slowly, what led to a moment. */
-  replay(replay: Replay): void {
-    this.#standStill();
-    this.store.past.replay(replay.fromMs, replay.toMs, replay.forMs);
-    showOnWalls(this, replay);
+  /** Replays the lead-up to a timeline event in slow motion, in this tab and in projector views. */
+  replay(replay: ReplayRange): void {
+    this.#pauseForHistory();
+    this.store.past.replay(replay.fromMs, replay.toMs, replay.durationMs);
+    publishReplayToProjectors(this, replay);
   }
 
-  #standStill(): void {
+  #pauseForHistory(): void {
     const { quorate } = this.app;
-    if (this.store.past.shown.peek() === null && this.mayDrive && this.isOn && !quorate.status().paused) {
+    if (
+      this.store.past.shown.peek() === null &&
+      this.canControlCluster &&
+      this.isRunActive &&
+      !quorate.status().paused
+    ) {
       this.#isPausedForPast = true;
       this.act(() => quorate.pause(this.run));
     }
   }
 
-  /** Shows what is now again, and has the lab go on where it stood still for the past. */
+  /** Returns to the live view, and resumes the run if it was paused to show an earlier time. */
   goToNow(): void {
-    showOnWalls(this, null);
+    publishReplayToProjectors(this, null);
     this.jumpedTo.value = null;
     this.store.past.show(null);
-    this.store.stir();
-    if (this.#isPausedForPast && this.isOn) this.act(() => this.app.quorate.resume(this.run));
+    this.store.requestRedraw();
+    if (this.#isPausedForPast && this.isRunActive) this.act(() => this.app.quorate.resume(this.run));
     this.#isPausedForPast = false;
   }
 
-  /** Pauses the lab, or lets it go on. Asks what it does now: what is drawn may be a quarter of a second old. */
+  /** Pauses or resumes the run. It queries the current status, because the rendered one may be 250 ms old. */
   togglePause(): void {
     const { quorate } = this.app;
     this.act(() => (quorate.status().paused ? quorate.resume(this.run) : quorate.pause(this.run)));
@@ -527,59 +590,61 @@ export class Screen {
   submit(command: Command): void {
     this.#keys += 1;
     const key = this.#keys;
-    const settle = (outcome: Sent['outcome']): void => {
+    const settle = (outcome: SentCommand['outcome']): void => {
       this.sent.value = this.sent.value.map((sent) => (sent.key === key ? { ...sent, outcome } : sent));
     };
-    const first: Sent = { key, text: commandText(command), outcome: { type: 'waiting' } };
-    this.sent.value = [first, ...this.sent.value].slice(0, sentKept);
+    const first: SentCommand = { key, text: formatCommandText(command), outcome: { type: 'waiting' } };
+    this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
     const run = this.#ownRun();
     this.app.quorate.submit(command).then(
       (result) => {
         settle({ type: 'result', result });
-        if ('index' in result && run === this.#ownRun()) this.#own(result.index, first.text);
+        if ('index' in result && run === this.#ownRun()) this.#recordOwnCommand(result.index, first.text);
       },
-      (error: unknown) => settle({ type: 'error', message: errorText(error) }),
+      (error: unknown) => settle({ type: 'error', message: formatErrorMessage(error) }),
     );
   }
 
-  /** Says a word to all, or proposes it where one alone is chosen. */
-  say(text: string): void {
-    const first: Said = { text, outcome: { type: 'waiting' } };
-    const settle = (outcome: Said['outcome']): void => {
-      // Another word has been said since, or another run has begun.
-      if (this.said.value === first) this.said.value = { text, outcome };
+  /** Broadcasts a message, or proposes it as the value in single-decree Paxos. */
+  sendMessage(text: string): void {
+    const first: SentMessage = { text, outcome: { type: 'waiting' } };
+    const settle = (outcome: SentMessage['outcome']): void => {
+      // Ignore the outcome if another message has been sent or another run has started since.
+      if (this.lastMessage.value === first) this.lastMessage.value = { text, outcome };
     };
-    this.said.value = first;
-    this.#tell(text).then(settle, (error: unknown) => settle({ type: 'error', message: errorText(error) }));
+    this.lastMessage.value = first;
+    this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
+      settle({ type: 'error', message: formatErrorMessage(error) }),
+    );
   }
 
-  async #tell(text: string): Promise<Said['outcome']> {
+  async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
     const { quorate } = this.app;
     const run = this.#ownRun();
     const { kind } = this;
     if (kind === 'decision') return { type: 'chosen', choice: await quorate.propose(text) };
     const { sequence } = await quorate.broadcast(text);
-    if (kind === 'log' && run === this.#ownRun()) this.#own(sequence, text);
-    return { type: 'said', sequence };
+    if (kind === 'log' && run === this.#ownRun()) this.#recordOwnCommand(sequence, text);
+    return { type: 'sent', sequence };
   }
 
-  #own(index: number, text: string): void {
+  #recordOwnCommand(index: number, text: string): void {
     this.#ownCommands.value = new Map(
-      [...this.#ownCommands.value, [index, text] as const].slice(-ownCommandsKept),
+      [...this.#ownCommands.value, [index, text] as const].slice(-maxOwnCommands),
     );
   }
 
-  #view(): View {
+  #view(): ViewName {
     const chosen = this.chosenView.value;
-    const canBeMine = !this.app.watching;
-    if (chosen !== null && (chosen !== 'mine' || canBeMine)) return chosen;
-    if (!this.isOn) return 'lobby';
-    return canBeMine && !this.isHost && innerWidth < narrowPx ? 'mine' : 'stage';
+    const hasOwnNode = !this.app.watching;
+    if (chosen !== null && (chosen !== 'my-node' || hasOwnNode)) return chosen;
+    if (!this.isRunActive) return 'lobby';
+    return hasOwnNode && !this.isHost && innerWidth < narrowPx ? 'my-node' : 'cluster';
   }
 }
 
-/** Calls `then` each time when there is another run than the last one. */
-function onNext(runOf: () => string | null, then: () => void): void {
+/** Calls `then` whenever a different run starts. */
+function onRunChange(runOf: () => string | null, then: () => void): void {
   let last: string | null = null;
   effect(() => {
     const run = runOf();
@@ -592,23 +657,29 @@ function onNext(runOf: () => string | null, then: () => void): void {
 const ScreenContext = createContext<Screen | null>(null);
 export const ScreenProvider = ScreenContext.Provider;
 
-/** The screen that a view is part of. */
+/** Returns the enclosing `Screen`. Throws if called outside a `ScreenProvider`. */
 export function useScreen(): Screen {
   const screen = useContext(ScreenContext);
-  if (screen === null) throw new Error('a view stands outside of its ScreenProvider');
+  if (screen === null) throw new Error('useScreen() must be called inside a ScreenProvider.');
   return screen;
 }
 
-/** Calls that scripts are told of; people have a button for them. */
-const callOfScripts = /: quorate\.[\w.]+\(\)(?=\.$)/;
+/**
+ * Matches a suggested API call, such as `: quorate.start()`, at the end of an error message. The UI strips
+ * it, because its users press buttons instead of calling the API.
+ */
+const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
 
-/** An error in the language of the screen; in English the error's own message says more than its code. */
-export function errorText(error: unknown): string {
+/**
+ * Returns the text of an error in the UI's language. In English it prefers the error's own message, which is
+ * more specific than the text for its code.
+ */
+export function formatErrorMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
   const known: string | undefined = isCode(code) ? strings.peek().errors[code] : undefined;
   if (known === undefined) return message;
-  return language.peek() === 'en' && message !== '' ? message.replace(callOfScripts, '') : known;
+  return language.peek() === 'en' && message !== '' ? message.replace(apiCallHint, '') : known;
 }
 
 function isCode(code: string): code is QuorateErrorCode {
@@ -619,14 +690,14 @@ function screenHash(): string {
   return screenInHash.exec(location.hash)?.[0] ?? '';
 }
 
-function viewOfHash(): View | null {
-  if (screenHash() === overviewHash) return 'stage';
+function viewOfHash(): ViewName | null {
+  if (screenHash() === overviewHash) return 'cluster';
   const hash = screenHash().slice(1);
-  return hash === 'lobby' || hash === 'stage' || hash === 'mine' ? hash : null;
+  return hash === 'lobby' || hash === 'cluster' || hash === 'my-node' ? hash : null;
 }
 
-/** What was chosen on this screen before, if it is one of these. */
+/** Returns the value persisted under `key` if it is one of `choices`, or null otherwise. */
 function remembered<Choice extends string>(key: string, choices: readonly Choice[]): Choice | null {
-  const kept = recall(key);
-  return choices.find((choice) => choice === kept) ?? null;
+  const stored = loadPreference(key);
+  return choices.find((choice) => choice === stored) ?? null;
 }

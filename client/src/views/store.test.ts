@@ -3,13 +3,13 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { RoomInfo } from '../api/types.js';
 import type { App } from './app.js';
-import { Guard } from './guard.js';
-import { type Reducers, reducers } from './reducers.js';
-import { type Frame, ViewStore } from './store.js';
+import { ErrorGuard } from './error-guard.js';
+import { reducers, type TraceReducers } from './reducers.js';
+import { type RenderFrame, ViewStore } from './store.js';
 
 const envelope = {
   node: 'n1',
-  life: 1,
+  incarnation: 1,
   count: 1,
   run: 'r',
   instance: 'server',
@@ -18,7 +18,7 @@ const envelope = {
   wallMs: 1,
 };
 const good: TraceEvent = { ...envelope, seq: 1, type: 'started', recovered: false };
-/** As no schema lets it through: what a bug of ours might make. */
+/** An event that the schema would reject, which stands in for the result of a bug. */
 const broken = {
   ...envelope,
   seq: 2,
@@ -39,8 +39,8 @@ beforeEach(() => {
   };
 });
 
-/** Ends in another turn of the event loop, whatever the timers say. */
-const turn = (): Promise<void> =>
+/** Resolves in a later task of the event loop, even with fake timers. */
+const nextTask = (): Promise<void> =>
   new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port2.onmessage = () => {
@@ -50,48 +50,48 @@ const turn = (): Promise<void> =>
     port1.postMessage(null);
   });
 
-/** A store whose frames a test draws one by one. */
-function makeStore(loaded = signal<Reducers | null>(reducers)) {
+/** Creates a store whose animation frames the test triggers one at a time. */
+function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   const reported: unknown[] = [];
-  let tell: (events: readonly TraceEvent[]) => void = () => undefined;
+  let emit: (events: readonly TraceEvent[]) => void = () => undefined;
   const room = signal<RoomInfo | null>(null);
   const status = signal({ run: 'r' } as ReturnType<App['status']['peek']>);
   const app = {
     room,
     status,
     groups: signal([]),
-    onTrace: (listener: typeof tell) => {
-      tell = listener;
+    onTrace: (listener: typeof emit) => {
+      emit = listener;
       return () => undefined;
     },
   };
-  const store = new ViewStore(app as unknown as App, loaded, new Guard((cause) => reported.push(cause)));
+  const store = new ViewStore(app as unknown as App, loaded, new ErrorGuard((cause) => reported.push(cause)));
   const draw = async (): Promise<void> => {
     vi.advanceTimersByTime(1_000);
     for (const run of frames.splice(0)) run();
-    // What says that a picture is done is a message: it has come after two more turns of the event loop.
-    for (let i = 0; i < 2; i += 1) await turn();
+    // The end of a frame is signalled by a posted message, which arrives within two tasks.
+    for (let i = 0; i < 2; i += 1) await nextTask();
   };
-  const look = (run: string): void => {
+  const selectRun = (run: string): void => {
     status.value = { ...status.value, run };
   };
-  return { store, room, reported, draw, look, tell: (...events: TraceEvent[]) => tell(events) };
+  return { store, room, reported, draw, selectRun, emit: (...events: TraceEvent[]) => emit(events) };
 }
 
-test('a painter that fails is reported once, and the others go on in every frame', async () => {
+test('reports only the first error of a drawing callback that throws in every frame', async () => {
   const { store, reported, draw } = makeStore();
-  const failure = new Error('a bug of a painter');
+  const failure = new Error('simulated painter failure');
   store.onFrame(() => {
     throw failure;
   });
-  const painted: Frame[] = [];
+  const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
   for (let i = 0; i < 3; i += 1) await draw();
   expect(painted).toHaveLength(3);
   expect(reported).toEqual([failure]);
 });
 
-test('a painter that fails anew after it went well is reported anew', async () => {
+test('reports a drawing callback’s error again if the callback has succeeded since its last failure', async () => {
   const { store, reported, draw } = makeStore();
   let frame = 0;
   store.onFrame(() => {
@@ -102,69 +102,72 @@ test('a painter that fails anew after it went well is reported anew', async () =
   expect(reported).toEqual([new Error('frame 1'), new Error('frame 3')]);
 });
 
-test('events that can’t be reduced are lost alone: the next ones are shown', async () => {
-  const { store, reported, draw, tell } = makeStore();
-  const painted: Frame[] = [];
+test('drops a batch of trace events that makes the reducer throw, and still shows later batches', async () => {
+  const { store, reported, draw, emit } = makeStore();
+  const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
-  tell(broken);
+  emit(broken);
   await draw();
-  tell(good);
+  emit(good);
   await draw();
   expect(reported).toHaveLength(1);
-  expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ lab: 'running' });
+  expect(painted.at(-1)?.view.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
 });
 
-test('events that come before the screens of a run are shown once those are there', async () => {
-  const loaded = signal<Reducers | null>(null);
-  const { store, draw, tell } = makeStore(loaded);
-  tell(good);
+test('queues events until the reducers have loaded and then shows them', async () => {
+  const loaded = signal<TraceReducers | null>(null);
+  const { store, draw, emit } = makeStore(loaded);
+  emit(good);
   await draw();
   expect(store.now.value.nodes.size).toBe(0);
   loaded.value = reducers;
   await draw();
-  expect(store.now.value.nodes.get('n1')).toMatchObject({ lab: 'running' });
+  expect(store.now.value.nodes.get('n1')).toMatchObject({ nodeState: 'running' });
 });
 
-test('a node whose tab was removed from the room has gone down, though no list tells of it', async () => {
-  const { store, room, draw, tell } = makeStore();
+test('shows a node as crashed after its tab is removed from the room', async () => {
+  const { store, room, draw, emit } = makeStore();
   const withTabs = (...ids: readonly string[]): RoomInfo => {
-    const tabs = ids.map((id) => ({ id, presence: 'here', lab: 'running' }));
+    const tabs = ids.map((id) => ({ id, presence: 'here', nodeState: 'running' }));
     return { tabs } as unknown as RoomInfo;
   };
   room.value = withTabs('n1', 'n2');
-  tell(good, { ...good, node: 'n2' });
+  emit(good, { ...good, node: 'n2' });
   await draw();
   room.value = withTabs('n2');
-  store.stir();
+  store.requestRedraw();
   await draw();
-  expect([...store.panels.value.nodes.values()]).toMatchObject([{ lab: 'crashed' }, { lab: 'running' }]);
+  expect([...store.panels.value.nodes.values()]).toMatchObject([
+    { nodeState: 'crashed' },
+    { nodeState: 'running' },
+  ]);
 });
 
-test('shows another run as it is by now, as soon as it is looked at', async () => {
-  const { store, draw, tell, look } = makeStore();
-  tell(good, { ...good, node: 'n2', run: 'other' });
+test('shows the current state of another run as soon as it is selected', async () => {
+  const { store, draw, emit, selectRun } = makeStore();
+  emit(good, { ...good, node: 'n2', run: 'other' });
   await draw();
   expect([...store.panels.value.nodes.keys()]).toEqual(['n1']);
   expect(frames).toEqual([]);
-  look('other');
+  selectRun('other');
   await draw();
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2']);
-  tell({ ...good, node: 'n3', run: 'other' });
+  emit({ ...good, node: 'n3', run: 'other' });
   await draw();
   expect([...store.panels.value.nodes.keys()]).toEqual(['n2', 'n3']);
 });
 
-test('rests after a picture, and the longer the faster the lab runs; what comes meanwhile is drawn then', async () => {
-  for (const [pace, rests] of [
+test('delays the next frame after a slow one at real-time speed, but not in slow motion', async () => {
+  for (const [timeScale, rests] of [
     [1, true],
     [0.01, false],
   ] as const) {
-    const { store, draw, tell } = makeStore();
+    const { store, draw, emit } = makeStore();
     let isSlow = false;
     store.onFrame(() => {
       if (isSlow) vi.advanceTimersByTime(100);
     });
-    tell(good, { ...good, seq: 2, type: 'pace', pace, paused: false } as TraceEvent);
+    emit(good, { ...good, seq: 2, type: 'pace', timeScale, paused: false } as TraceEvent);
     await draw();
     isSlow = true;
     await draw();
@@ -176,25 +179,25 @@ test('rests after a picture, and the longer the faster the lab runs; what comes 
   }
 });
 
-test('draws each moment once, whatever calls for a picture of it, and none while nothing moves', async () => {
-  const { store, draw, tell } = makeStore();
-  const painted: Frame[] = [];
+test('draws a single frame for several redraw requests, and stops drawing while the run is paused', async () => {
+  const { store, draw, emit } = makeStore();
+  const painted: RenderFrame[] = [];
   store.onFrame((frame) => painted.push(frame));
   for (let i = 0; i < 8; i += 1) {
-    tell({ ...good, seq: i + 1 });
-    store.stir();
-    tell({ ...good, seq: i + 1, node: 'n2' });
+    emit({ ...good, seq: i + 1 });
+    store.requestRedraw();
+    emit({ ...good, seq: i + 1, node: 'n2' });
     await draw();
   }
   expect(new Set(painted.map(({ nowMs }) => nowMs)).size).toBe(painted.length);
   expect(painted).toHaveLength(8);
-  tell({ ...good, seq: 9, type: 'pace', pace: 1, paused: true } as TraceEvent);
-  // The last marks fade.
+  emit({ ...good, seq: 9, type: 'pace', timeScale: 1, paused: true } as TraceEvent);
+  // Let the last markers fade.
   for (let i = 0; i < 8; i += 1) await draw();
   const still = painted.length;
   for (let i = 0; i < 8; i += 1) await draw();
   expect(painted).toHaveLength(still);
-  store.stir();
+  store.requestRedraw();
   for (let i = 0; i < 8; i += 1) await draw();
   expect(painted).toHaveLength(still + 1);
 });

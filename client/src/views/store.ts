@@ -2,140 +2,164 @@ import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { RoomInfo } from '../api/types.js';
-import type { Moment } from '../story/index.js';
+import type { TimelineEvent } from '../narration/index.js';
 import type { App } from './app.js';
-import { DrawBudget } from './draw-budget.js';
-import { Guard } from './guard.js';
-import { labAt } from './model/clock.js';
-import type { RunViews } from './model/reduce-runs.js';
-import { emptyView, heardMax, type ViewState } from './model/state.js';
-import { isThere } from './model/waiting.js';
-import { Past } from './past.js';
-import type { Reducers } from './reducers.js';
+import { FrameRateLimiter } from './draw-budget.js';
+import { ErrorGuard } from './error-guard.js';
+import { localToClusterTime } from './model/clock.js';
+import type { ViewStatesByRun } from './model/reduce-runs.js';
+import { emptyViewState, maxRecordedItems, type ViewState } from './model/state.js';
+import { isTabRunning } from './model/waiting.js';
+import type { TraceReducers } from './reducers.js';
+import { TimeTravel } from './time-travel.js';
 
-/** One animation frame: the state, and the instant that all panels show. `outcome`: what a time that goes by again has led to. */
-export type Frame = {
+/**
+ * The input for drawing one animation frame: the view state and the displayed time. During a replay,
+ * `outcome` is the timeline event that it leads up to.
+ */
+export type RenderFrame = {
   readonly view: ViewState;
   readonly nowMs: number;
-  readonly labMs: number;
-  readonly outcome: Moment | null;
+  readonly clusterMs: number;
+  readonly outcome: TimelineEvent | null;
 };
 
-/** Panels made of elements change at most this often; what moves is drawn each frame. */
-const panelsEveryMs = 100;
-/** Events waiting for a frame, beyond which they are reduced at once: a hidden tab has no frames. */
-const pendingMax = 4000;
+/** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
+const panelUpdateIntervalMs = 100;
 /**
- * A node that handles more messages than can be told is busy, and what draws here may be the same machine: then a
- * picture four times a second is all that a person can read anyhow.
+ * Number of queued trace events above which they are processed without waiting for an animation frame. A
+ * hidden tab gets no frames, so its queue would otherwise grow forever.
  */
-const crowdedEveryMs = 250;
-const crowdedForMs = 1000;
-/** While paused nothing moves but marks that fade. */
-const stillAfterMs = 3000;
-/** A page that was loaded anew finds the others again: until then they are not gone. Less than `stillAfterMs`, or a paused lab would hide who is. */
-const linksWithinMs = 2000;
+const maxPendingEvents = 4000;
+/**
+ * Interval between frames, in ms, while nodes are so overloaded that they drop trace events. Drawing less
+ * often helps such a node if it runs on this machine.
+ */
+const overloadFrameIntervalMs = 250;
+const overloadHoldMs = 1000;
+/** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
+const idleAfterMs = 3000;
+/**
+ * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms.
+ * It must be less than `idleAfterMs`, because a paused page stops drawing after that time.
+ */
+const reconnectGraceMs = 2000;
 
 /**
- * Takes an app's trace events, reduces them once a frame, and tells whoever draws. `panels` is the state of the run that is
- * looked at: as it is shown, now (as of at most `panelsEveryMs` ago) or at a moment of the past. `now` is the same, whatever is shown.
+ * Builds the view state from trace events once per animation frame, and calls the drawing callbacks.
+ * - `panels` is the state at the displayed time, which may be in the past.
+ * - `now` is always the live state.
+ * Both signals lag by at most `panelUpdateIntervalMs`.
  */
 export class ViewStore {
   readonly panels: ReadonlySignal<ViewState>;
   readonly now: ReadonlySignal<ViewState>;
-  readonly past = new Past(() => this.stir());
-  /** The run that the line of moments tells of: the current one, or the one loaded from a recording. */
-  readonly told: ReadonlySignal<ViewState>;
-  readonly #now = signal(emptyView(null));
+  readonly past = new TimeTravel(() => this.requestRedraw());
+  /** The state from which the timeline is drawn: the live run, or the whole run if a recording is loaded. */
+  readonly timelineView: ReadonlySignal<ViewState>;
+  readonly #now = signal(emptyViewState(null));
   readonly #app: App;
-  readonly #reducers: ReadonlySignal<Reducers | null>;
-  readonly #painters = new Set<(frame: Frame) => void>();
-  #views: RunViews = new Map();
-  /** The view of the run that is looked at; the last one's when it has stopped. */
-  #view = emptyView(null);
+  readonly #reducers: ReadonlySignal<TraceReducers | null>;
+  readonly #painters = new Set<(frame: RenderFrame) => void>();
+  #views: ViewStatesByRun = new Map();
+  /** The state of the displayed run, or of the last run after it has stopped. */
+  #view = emptyViewState(null);
   #shown: RunId | null = null;
   #pending: TraceEvent[] = [];
-  readonly #budget = new DrawBudget(() => this.#drawn());
-  readonly #guard: Guard;
-  #armed = false;
-  /** Another picture is wanted once the one that is being drawn is done. */
+  readonly #budget = new FrameRateLimiter(() => this.#drawn());
+  readonly #guard: ErrorGuard;
+  #isFrameScheduled = false;
+  /** Whether another frame was requested while the current one is being drawn. */
   #isNextDue = false;
   #panelsAtMs = 0;
-  #crowdedUntilMs = 0;
-  /** When something last happened, whose marks may still be fading. */
-  #stirredAtMs = 0;
+  #overloadedUntilMs = 0;
+  /**
+   * The time of the last trace event. Drawing continues for a while after it, so that animations can finish.
+   */
+  #lastActivityMs = 0;
   #roomSeen: RoomInfo | null = null;
-  readonly #met = new Set<string>();
-  /** When this page first knew of a room. */
-  #cameAtMs: number | null = null;
+  readonly #seenTabs = new Set<string>();
+  /** When this page first received the room's list of tabs. */
+  #joinedAtMs: number | null = null;
 
-  /** Events wait for as long as `reducers` is null. */
-  constructor(app: App, reducers: ReadonlySignal<Reducers | null>, guard = new Guard()) {
+  /**
+   * Creates a store for the app's trace events. They are queued until the lazily loaded `reducers` are
+   * available.
+   */
+  constructor(app: App, reducers: ReadonlySignal<TraceReducers | null>, guard = new ErrorGuard()) {
     this.#app = app;
     this.#reducers = reducers;
     this.#guard = guard;
     this.now = this.#now;
     this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
-    this.told = computed(() => this.past.finished.value?.view ?? this.#now.value);
-    app.onTrace((events) => this.#take(events));
+    this.timelineView = computed(() => this.past.finished.value?.view ?? this.#now.value);
+    app.onTrace((events) => this.#enqueue(events));
     const shown = computed(() => app.status.value.run);
     effect(() => {
-      // Another run is looked at, of which nobody may have anything to tell.
-      if (reducers.value !== null && shown.value !== this.#shown) this.#arm();
+      // Redraw when the displayed run changes, because the new run may emit no events.
+      if (reducers.value !== null && shown.value !== this.#shown) this.#scheduleFrame();
     });
   }
 
-  /** Calls `painter` in animation frames, as many as there is time for. Answers with a function that ends it. */
-  onFrame(painter: (frame: Frame) => void): () => void {
+  /**
+   * Registers a drawing callback for animation frames. Frames are skipped when drawing takes too much time.
+   * Returns an unsubscribe function.
+   */
+  onFrame(painter: (frame: RenderFrame) => void): () => void {
     this.#painters.add(painter);
-    this.#arm();
+    this.#scheduleFrame();
     return () => {
       this.#painters.delete(painter);
       this.#guard.forget(painter);
     };
   }
 
-  /** Draws once more even when the lab stands still: something else of the picture is another. */
-  stir(): void {
-    this.#arm();
+  /** Requests a frame even if the run is paused, because something other than the trace has changed. */
+  requestRedraw(): void {
+    this.#scheduleFrame();
   }
 
-  /** Lab time of what is shown, on the clock that all panels share. */
-  labNowMs(): number {
-    return this.past.shown.peek()?.labMs ?? this.liveMs();
+  /** Returns the time that the screen shows, in ms on the cluster's clock, which can be slowed and paused. */
+  displayedClusterMs(): number {
+    return this.past.shown.peek()?.clusterMs ?? this.liveMs();
   }
 
-  /** Lab time now, whatever is shown; of a recording, its end. */
+  /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
   liveMs(): number {
-    return this.past.finished.peek()?.endMs ?? labAt(this.#view.clock, wallNowMs());
+    return this.past.finished.peek()?.endMs ?? localToClusterTime(this.#view.clock, wallNowMs());
   }
 
-  /** This tab's clock at what is shown. It stands still with the lab: what is news then stays news for as long as people talk about it. */
+  /**
+   * Returns the time that the screen shows, in ms on this tab's wall clock.
+   * It stops while the cluster is paused, so that temporary messages stay on screen during a class
+   * discussion.
+   */
   localNowMs(): number {
     const { paused, segments } = this.#view.clock;
     return this.past.shown.peek()?.localMs ?? (paused ? segments.at(-1)?.localMs : undefined) ?? wallNowMs();
   }
 
-  #take(events: readonly TraceEvent[]): void {
+  #enqueue(events: readonly TraceEvent[]): void {
     for (const event of events) {
       this.#pending.push(event);
-      if (event.type === 'gap') this.#crowdedUntilMs = wallNowMs() + crowdedForMs;
+      if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
     }
-    if (this.#pending.length > pendingMax) this.#reduce(wallNowMs());
-    this.#arm();
+    if (this.#pending.length > maxPendingEvents) this.#reduce(wallNowMs());
+    this.#scheduleFrame();
   }
 
-  #arm(): void {
-    if (this.#armed) return;
+  #scheduleFrame(): void {
+    if (this.#isFrameScheduled) return;
     if (this.#budget.isDrawing) {
       this.#isNextDue = true;
       return;
     }
-    this.#armed = true;
+    this.#isFrameScheduled = true;
     const paint = (): number => requestAnimationFrame(() => this.#paint());
-    const { pace } = this.#view.clock;
-    // In slow motion a person can follow what moves, even where not all is told.
-    const waitMs = pace >= 1 && this.#isCrowded() ? crowdedEveryMs : this.#budget.waitMs(pace);
+    const { timeScale } = this.#view.clock;
+    // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
+    const waitMs =
+      timeScale >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(timeScale);
     if (waitMs > 0) setTimeout(paint, waitMs);
     else paint();
   }
@@ -143,25 +167,28 @@ export class ViewStore {
   #drawn(): void {
     if (!this.#isNextDue) return;
     this.#isNextDue = false;
-    this.#arm();
+    this.#scheduleFrame();
   }
 
-  /** Nodes leave events out, so the picture is a summary already: it needs no frame of its own for each change. */
-  #isCrowded(): boolean {
-    return wallNowMs() < this.#crowdedUntilMs;
+  /**
+   * Returns whether nodes have recently dropped trace events, in which case the display is only a summary and
+   * needs fewer frames.
+   */
+  #isOverloaded(): boolean {
+    return wallNowMs() < this.#overloadedUntilMs;
   }
 
   #paint(): void {
-    this.#armed = false;
-    this.#budget.drawing();
+    this.#isFrameScheduled = false;
+    this.#budget.beginFrame();
     const nowMs = wallNowMs();
-    if (this.#pending.length > 0) this.#stirredAtMs = nowMs;
-    // Nobody tells anything while the lab is paused, and what will not be heard of again goes all the same.
+    if (this.#pending.length > 0) this.#lastActivityMs = nowMs;
+    // Reduce while paused too: no events arrive then, but stale items must still expire.
     const { paused } = this.#view.clock;
-    const isOther = this.#isOther();
+    const isOther = this.#hasRunChanged();
     if (this.#pending.length > 0 || paused || isOther || this.#roomSeen !== this.#app.room.peek())
       this.#reduce(nowMs);
-    if (this.#isStale() && (isOther || nowMs - this.#panelsAtMs >= panelsEveryMs)) {
+    if (this.#isStale() && (isOther || nowMs - this.#panelsAtMs >= panelUpdateIntervalMs)) {
       this.#panelsAtMs = nowMs;
       this.#guard.run('panels', () => {
         this.#now.value = this.#view;
@@ -170,15 +197,15 @@ export class ViewStore {
     const past = this.past.shown.peek();
     const frame =
       past === null
-        ? { view: this.#view, nowMs, labMs: labAt(this.#view.clock, nowMs), outcome: null }
-        : { view: past.view, nowMs: past.localMs, labMs: past.labMs, outcome: past.outcome };
+        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs), outcome: null }
+        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs, outcome: past.outcome };
     for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
-    const isStill = (past !== null || this.#view.clock.paused) && nowMs - this.#stirredAtMs > stillAfterMs;
-    if ((this.#painters.size > 0 && !isStill) || this.#isStale()) this.#arm();
+    const isIdle = (past !== null || this.#view.clock.paused) && nowMs - this.#lastActivityMs > idleAfterMs;
+    if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
   }
 
-  /** Another run is to be shown than was so far. */
-  #isOther(): boolean {
+  /** Returns whether the app has switched to a different run than the displayed one. */
+  #hasRunChanged(): boolean {
     const { run } = this.#app.status.peek();
     return run !== null && run !== this.#shown;
   }
@@ -187,35 +214,38 @@ export class ViewStore {
     return this.#now.peek() !== this.#view;
   }
 
-  /** All that have been in the room and are not there now: whoever was removed stands in no list. */
+  /**
+   * Returns the tabs that have been in the room but are absent now, including removed tabs, which the room no
+   * longer lists.
+   */
   #down(): readonly string[] {
     this.#roomSeen = this.#app.room.peek();
     const tabs = this.#roomSeen?.tabs ?? [];
-    if (tabs.length > 0) this.#cameAtMs ??= wallNowMs();
-    const isNew = wallNowMs() - (this.#cameAtMs ?? 0) < linksWithinMs;
-    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#met.add(tab.id);
-    const there = new Set(tabs.filter(isThere).map(({ id }) => id));
-    return [...this.#met].filter((id) => !there.has(id));
+    if (tabs.length > 0) this.#joinedAtMs ??= wallNowMs();
+    const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
+    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
+    const there = new Set(tabs.filter(isTabRunning).map(({ id }) => id));
+    return [...this.#seenTabs].filter((id) => !there.has(id));
   }
 
   #reduce(nowMs: number): void {
     const reducers = this.#reducers.peek();
     if (reducers === null) {
-      // They may never come. The next keyframe tells how each node is.
-      if (this.#pending.length > heardMax) this.#pending = [];
+      // The reducers may never load, so bound the queue. The next keyframe restores each node's state.
+      if (this.#pending.length > maxRecordedItems) this.#pending = [];
       return;
     }
     const events = this.#pending;
     this.#pending = [];
-    // Events of a batch that breaks are lost; the next keyframe tells how each node is.
+    // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
     this.#guard.run('reduce', () => {
-      const isOneClock = this.#app.lab !== null;
+      const hasSharedClock = this.#app.playground !== null;
       this.#views = reducers.reduceRuns(this.#views, {
-        on: this.#on(),
+        activeRuns: this.#on(),
         events,
         nowMs,
         down: this.#down(),
-        isOneClock,
+        hasSharedClock,
       });
     });
     this.#shown = this.#app.status.peek().run ?? this.#shown;
@@ -223,18 +253,18 @@ export class ViewStore {
     const before = this.#view;
     this.#view = (shown === null ? undefined : this.#views.get(shown)) ?? this.#view;
     this.#guard.run('record', () => {
-      this.past.begin(this.#view.run, reducers.newRecording);
-      const better = this.past.record(before, this.#view, events, nowMs, this.#app.lab !== null);
-      if (better !== null && shown !== null) this.#retell(shown, better);
+      this.past.selectRun(this.#view.run, reducers.newRecording);
+      const correction = this.past.record(before, this.#view, events, nowMs, this.#app.playground !== null);
+      if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
     });
   }
 
-  #retell(run: RunId, better: Pick<ViewState, 'clock' | 'story'>): void {
-    this.#view = { ...this.#view, ...better };
+  #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration'>): void {
+    this.#view = { ...this.#view, ...correction };
     this.#views = new Map(this.#views).set(run, this.#view);
   }
 
-  /** The runs that the room tells of, and the one that was looked at last. */
+  /** Returns the ids of the room's current runs and of the run displayed last. */
   #on(): readonly RunId[] {
     const { run } = this.#app.status.peek();
     const groups = this.#app.groups.peek().map((group) => group.run);
@@ -243,7 +273,7 @@ export class ViewStore {
   }
 }
 
-/** This machine's clock in ms since 1970, with fractions. */
+/** Returns this machine's wall-clock time in fractional ms since the Unix epoch. */
 export function wallNowMs(): number {
   return performance.timeOrigin + performance.now();
 }

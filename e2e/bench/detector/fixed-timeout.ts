@@ -1,38 +1,50 @@
-import type { Seen } from './seen.js';
+import type { DetectorObservation } from './observations.js';
 
-/** The textbook's detector, run over what a node of the measured one has heard: it suspects after a fixed silence. */
+/*
+ * A textbook fixed-timeout failure detector, evaluated on the message arrivals that were recorded for the
+ * real detector.
+ */
 
 /**
- * When it would have suspected `node`, ms: so long after the last word before `untilMs`, or at the end of the link, which it
- * believes at once. Null when it heard nothing of it.
+ * Returns the time at which a fixed-timeout failure detector would suspect `node`, or null if the node sent
+ * nothing.
+ * That is `timeoutMs` after the node's last message, or when its link closes if that is earlier. Messages
+ * after `untilMs` are ignored.
  */
-export function suspectsAt(
-  seen: readonly Seen[],
+export function computeFixedTimeoutSuspicionMs(
+  seen: readonly DetectorObservation[],
   node: string,
   timeoutMs: number,
   untilMs: number,
 ): number | null {
-  const heard = lastHeardMs(seen, node, untilMs);
-  if (heard === null) return null;
+  const received = findLastReceivedMs(seen, node, untilMs);
+  if (received === null) return null;
   const ended = seen.find(
-    (one) => one.node === node && one.what === 'link-ended' && one.atMs >= heard && one.atMs <= untilMs,
+    (one) => one.node === node && one.what === 'link-ended' && one.atMs >= received && one.atMs <= untilMs,
   );
-  return Math.min(heard + timeoutMs, ended?.atMs ?? Number.POSITIVE_INFINITY);
+  return Math.min(received + timeoutMs, ended?.atMs ?? Number.POSITIVE_INFINITY);
 }
 
-/** When a node was last heard of before `untilMs`; null for never. */
-export function lastHeardMs(seen: readonly Seen[], node: string, untilMs: number): number | null {
+/** Returns the time of the last message from `node` before `untilMs`, or null if there is none. */
+export function findLastReceivedMs(
+  seen: readonly DetectorObservation[],
+  node: string,
+  untilMs: number,
+): number | null {
   return (
-    seen.findLast((one) => one.node === node && one.what === 'heard' && one.atMs < untilMs)?.atMs ?? null
+    seen.findLast((one) => one.node === node && one.what === 'received' && one.atMs < untilMs)?.atMs ?? null
   );
 }
 
-/** How often it would have suspected somebody who goes on speaking: silences that were longer, between two words. */
-export function falseSuspicions(seen: readonly Seen[], timeoutMs: number): number {
+/**
+ * Counts the false suspicions of a fixed timeout: the gaps between two messages from one node that exceed
+ * `timeoutMs`.
+ */
+export function countFalseSuspicions(seen: readonly DetectorObservation[], timeoutMs: number): number {
   const last = new Map<string, number>();
   let count = 0;
   for (const { what, node, atMs } of seen) {
-    if (what !== 'heard') continue;
+    if (what !== 'received') continue;
     const before = last.get(node);
     if (before !== undefined && atMs - before > timeoutMs) count += 1;
     last.set(node, atMs);

@@ -1,16 +1,19 @@
-import { summarise } from '../statistics.js';
-import type { EndingFigures, Noticed } from './endings.js';
-import { falseSuspicions } from './fixed-timeout.js';
-import type { Quiet } from './quiet.js';
+import { summariseSamples } from '../statistics.js';
+import type { DetectionResult, FailureDetectionTimes } from './failures.js';
+import { countFalseSuspicions } from './fixed-timeout.js';
+import type { FailureFreePeriod } from './quiet.js';
 
-/** What was measured under one condition: what ended, and what was seen while nothing did. */
-export type Condition = {
+/**
+ * The measurements under one network condition: detection times for each kind of failure, and a period
+ * without failures.
+ */
+export type NetworkConditionResult = {
   readonly name: string;
   readonly heartbeatMs: number;
-  readonly closed: EndingFigures | null;
-  readonly killed: EndingFigures;
-  readonly frozen: EndingFigures | null;
-  readonly quiet: Quiet;
+  readonly closed: DetectionResult | null;
+  readonly killed: DetectionResult;
+  readonly frozen: DetectionResult | null;
+  readonly quiet: FailureFreePeriod;
 };
 
 const columns = [
@@ -21,27 +24,27 @@ const columns = [
   'killed, heartbeats',
   'frozen, ms',
   'trusted after a thaw, ms',
-  'accusations by the thawed',
+  'suspicions by the thawed node',
   'false suspicions',
-  'watched, min',
-  'an hour',
+  'observed, min',
+  'per hour',
 ] as const;
 
-/** A Markdown table, two rows a condition; times as median / worst. */
-export function tableOf(conditions: readonly Condition[]): string {
+/** Formats a Markdown table with two rows per condition. Times are shown as median / worst. */
+export function formatDetectorTable(conditions: readonly NetworkConditionResult[]): string {
   const lines = conditions.flatMap((condition) => [phiRow(condition), fixedRow(condition)]);
   return [columns, columns.map(() => '---'), ...lines].map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 }
 
-/** The silence after which the fixed timeout notices a killed tab when the measured detector does, in the mean. */
-export function equalTimeoutMs({ killed }: Condition): number {
-  const silences = killed.noticed.map(({ suspectedMs, silentSinceMs }) => suspectedMs - silentSinceMs);
+/** Returns the fixed timeout that would detect a killed tab as fast as the real detector does on average. */
+export function computeEquivalentTimeoutMs({ killed }: NetworkConditionResult): number {
+  const silences = killed.detections.map(({ suspectedMs, lastMessageMs }) => suspectedMs - lastMessageMs);
   return silences.reduce((sum, silence) => sum + silence, 0) / silences.length;
 }
 
-function phiRow(condition: Condition): readonly string[] {
+function phiRow(condition: NetworkConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
-  const suspected = ({ suspectedMs }: Noticed): number => suspectedMs;
+  const suspected = ({ suspectedMs }: FailureDetectionTimes): number => suspectedMs;
   const wrong = quiet.seen.flat().filter(({ what }) => what === 'suspected').length;
   return [
     name,
@@ -56,13 +59,16 @@ function phiRow(condition: Condition): readonly string[] {
   ];
 }
 
-/** Over the same arrivals. What it would do after a thaw was not measured: the thawed node's own arrivals say nothing of it. */
-function fixedRow(condition: Condition): readonly string[] {
+/**
+ * Builds the table row that shows how a fixed-timeout detector would have performed on the recorded messages.
+ * The columns about resuming a frozen tab stay empty, because they cannot be derived from that recording.
+ */
+function fixedRow(condition: NetworkConditionResult): readonly string[] {
   const { name, closed, killed, frozen, quiet } = condition;
-  const timeoutMs = equalTimeoutMs(condition);
-  const suspected = ({ silentSinceMs, linkEndedMs }: Noticed): number =>
-    Math.min(silentSinceMs + timeoutMs, linkEndedMs ?? Number.POSITIVE_INFINITY);
-  const wrong = quiet.seen.reduce((sum, seen) => sum + falseSuspicions(seen, timeoutMs), 0);
+  const timeoutMs = computeEquivalentTimeoutMs(condition);
+  const suspected = ({ lastMessageMs, linkEndedMs }: FailureDetectionTimes): number =>
+    Math.min(lastMessageMs + timeoutMs, linkEndedMs ?? Number.POSITIVE_INFINITY);
+  const wrong = quiet.seen.reduce((sum, seen) => sum + countFalseSuspicions(seen, timeoutMs), 0);
   return [
     name,
     `fixed, ${Math.round(timeoutMs)} ms`,
@@ -76,16 +82,19 @@ function fixedRow(condition: Condition): readonly string[] {
   ];
 }
 
-function times(figures: EndingFigures | null, of: (noticed: Noticed) => number): string {
+function times(figures: DetectionResult | null, of: (noticed: FailureDetectionTimes) => number): string {
   if (figures === null) return '-';
-  const { p50, max } = summarise(figures.noticed.map(of));
+  const { p50, max } = summariseSamples(figures.detections.map(of));
   return `${p50.toFixed(0)} / ${max.toFixed(0)}`;
 }
 
-function heartbeats({ killed, heartbeatMs }: Condition, of: (noticed: Noticed) => number): string {
-  return (summarise(killed.noticed.map(of)).p50 / heartbeatMs).toFixed(1);
+function heartbeats(
+  { killed, heartbeatMs }: NetworkConditionResult,
+  of: (noticed: FailureDetectionTimes) => number,
+): string {
+  return (summariseSamples(killed.detections.map(of)).p50 / heartbeatMs).toFixed(1);
 }
 
-function rates(wrong: number, { forMs }: Quiet): readonly string[] {
+function rates(wrong: number, { forMs }: FailureFreePeriod): readonly string[] {
   return [String(wrong), (forMs / 60_000).toFixed(1), (wrong / (forMs / 3_600_000)).toFixed(0)];
 }

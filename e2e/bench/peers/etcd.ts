@@ -1,12 +1,16 @@
 import { once } from 'node:events';
 import http2 from 'node:http2';
 import path from 'node:path';
-import { freePorts, type Processes, textOf } from './processes.js';
-import type { Peer } from './writes.js';
+import { type ChildProcesses, fetchText, findFreePorts } from './processes.js';
+import type { ComparedSystem } from './writes.js';
 
-/** Starts so many members of one cluster, with etcd's defaults, and connects to their leader. */
-export async function startEtcd(processes: Processes, program: string, count: number): Promise<Peer> {
-  const ports = await freePorts(2 * count);
+/** Starts an etcd cluster of `count` members with default settings and connects to its leader. */
+export async function startEtcd(
+  processes: ChildProcesses,
+  program: string,
+  count: number,
+): Promise<ComparedSystem> {
+  const ports = await findFreePorts(2 * count);
   const members = Array.from({ length: count }, (_, i) => ({
     name: `etcd-${i + 1}`,
     clients: `http://127.0.0.1:${ports[2 * i]}`,
@@ -24,12 +28,12 @@ export async function startEtcd(processes: Processes, program: string, count: nu
   let leader = '';
   for (const { name, clients } of members) {
     await processes.until(async () => {
-      const metrics = await textOf(`${clients}/metrics`);
+      const metrics = await fetchText(`${clients}/metrics`);
       if (metrics.includes('\netcd_server_is_leader 1')) leader = clients;
       return metrics.includes('\netcd_server_has_leader 1');
     }, `${name} has a leader`);
   }
-  const { etcdserver } = JSON.parse(await textOf(`${leader}/version`));
+  const { etcdserver } = JSON.parse(await fetchText(`${leader}/version`));
   const session = http2.connect(leader);
   await once(session, 'connect');
   return {
@@ -39,7 +43,10 @@ export async function startEtcd(processes: Processes, program: string, count: nu
   };
 }
 
-/** One call of gRPC, which is a request of HTTP/2 with a message behind five bytes, and a status in its trailers. */
+/**
+ * Makes one gRPC Put call: an HTTP/2 request whose message has a five-byte prefix, and whose status arrives
+ * in the trailers.
+ */
 function put(session: http2.ClientHttp2Session, key: string, value: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const call = session.request({
@@ -53,14 +60,17 @@ function put(session: http2.ClientHttp2Session, key: string, value: string): Pro
       if (status === '0') resolve();
       else if (status !== undefined) reject(new Error(`etcd: ${status} ${headers['grpc-message']}`));
     };
-    // A call that fails at once has its status in the headers.
+    // A call that fails immediately has its status in the headers.
     call.on('response', onStatus).on('trailers', onStatus).on('error', reject);
     call.resume();
     call.end(putRequest(key, value));
   });
 }
 
-/** A `PutRequest` of Protocol Buffers: field 1 is the key, field 2 the value, each shorter than 128 bytes. */
+/**
+ * Encodes a Protocol Buffers `PutRequest`. Field 1 is the key and field 2 the value, and each must be shorter
+ * than 128 bytes.
+ */
 function putRequest(key: string, value: string): Buffer {
   const [keyBytes, valueBytes] = [Buffer.from(key), Buffer.from(value)];
   const message = [

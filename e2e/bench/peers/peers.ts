@@ -2,41 +2,48 @@ import path from 'node:path';
 import process from 'node:process';
 import type { BrowserContext } from '@playwright/test';
 import type { Json } from '../../../client/src/api/types.js';
-import { root } from '../../support/root.js';
+import { repositoryRoot } from '../../support/root.js';
 import { startServer } from '../../support/server.js';
-import { patient, type Tab } from '../../support/tabs.js';
+import { generousRaftTimeouts, type Tab } from '../../support/tabs.js';
 import { describeMachine } from '../browser.js';
 import { Cluster } from '../cluster.js';
 import { measureLatency, measureThroughput, warmUp } from '../commits.js';
-import type { BenchSize, PeersOptions } from '../options.js';
-import { type DurableFigures, measureDurable } from '../quorum.js';
-import { summarise } from '../statistics.js';
+import type { BenchSampleSizes, SystemComparisonOptions } from '../options.js';
+import { type DurableBaselineResult, measureDurableBaseline } from '../quorum.js';
+import { summariseSamples } from '../statistics.js';
 import { startChromium } from './chromium.js';
 import { startEtcd } from './etcd.js';
-import { find, Processes } from './processes.js';
-import type { PeersFigures } from './report.js';
-import { measurePeer, type Peer, type WriteFigures } from './writes.js';
+import { ChildProcesses, findProgram } from './processes.js';
+import type { SystemComparison } from './report.js';
+import { type ComparedSystem, measureSystemWrites, type WriteBenchmarkResult } from './writes.js';
 import { startZookeeper } from './zookeeper.js';
 
-/** Slow machines are no leaders that have gone: each protocol waits about as long as the system beside it, or as long as it can. */
+/**
+ * The Quorate protocols to compare with etcd and ZooKeeper, and their options. The timeouts are long, so that
+ * a slow machine is not mistaken for a failed leader.
+ */
 const ours = {
-  raft: { name: 'Raft', options: patient },
+  raft: { name: 'Raft', options: generousRaftTimeouts },
   zab: { name: 'ZAB', options: { tickMs: 250, syncLimit: 20, initLimit: 100 } },
 } as const satisfies { readonly [protocol: string]: { readonly name: string; readonly options: Json } };
 
-type Say = (text: string) => void;
+type Logger = (text: string) => void;
 
 /**
- * Raft beside etcd, ZAB beside ZooKeeper, and the bare loop before and after them: whatever else had been started has ended while
- * one is measured. Throws `UsageError` when a program is missing.
+ * Compares Quorate's Raft with etcd and its ZAB with ZooKeeper. A baseline, replication without a consensus
+ * protocol, is measured before and after. Only one system runs at a time. Throws `UsageError` if a required
+ * program is missing.
  */
-export async function measurePeers({ tabs, size }: PeersOptions, say: Say): Promise<PeersFigures> {
-  const etcd = find('etcd', '/usr/bin', 'etcd-server');
-  const java = find('java', '/usr/bin', 'default-jre-headless');
+export async function compareWithOtherSystems(
+  { tabs, size }: SystemComparisonOptions,
+  log: Logger,
+): Promise<SystemComparison> {
+  const etcd = findProgram('etcd', '/usr/bin', 'etcd-server');
+  const java = findProgram('java', '/usr/bin', 'default-jre-headless');
   const classes = ['zookeeper.jar', 'slf4j-simple.jar'].map((jar) =>
-    find(jar, '/usr/share/java', 'zookeeper'),
+    findProgram(jar, '/usr/share/java', 'zookeeper'),
   );
-  const processes = new Processes(path.join(root, 'e2e', 'dist'));
+  const processes = new ChildProcesses(path.join(repositoryRoot, 'e2e', 'dist'));
   const server = await startServer();
   process.once('exit', () => void server.stop());
   const inBrowser = async <Result>(
@@ -46,55 +53,55 @@ export async function measurePeers({ tabs, size }: PeersOptions, say: Say): Prom
     await processes.stop();
     return result;
   };
-  const measureCluster = async (protocol: keyof typeof ours): Promise<WriteFigures> =>
-    told(await inBrowser((context) => measureOurs(context, server.url, protocol, tabs, size)), say);
-  const measureBeside = async (starting: Promise<Peer>): Promise<WriteFigures> => {
-    const figures = await measurePeer(await starting, size);
+  const measureCluster = async (protocol: keyof typeof ours): Promise<WriteBenchmarkResult> =>
+    logResult(await inBrowser((context) => measureQuorate(context, server.url, protocol, tabs, size)), log);
+  const measureOtherSystem = async (starting: Promise<ComparedSystem>): Promise<WriteBenchmarkResult> => {
+    const figures = await measureSystemWrites(await starting, size);
     await processes.stop();
-    return told(figures, say);
+    return logResult(figures, log);
   };
   try {
     const machine = await inBrowser(describeMachine);
-    const before = await inBrowser((context) => measureDurable(context, tabs, size));
+    const before = await inBrowser((context) => measureDurableBaseline(context, tabs, size));
     const raft = await measureCluster('raft');
-    const besideRaft = await measureBeside(startEtcd(processes, etcd, tabs));
+    const besideRaft = await measureOtherSystem(startEtcd(processes, etcd, tabs));
     const zab = await measureCluster('zab');
-    const besideZab = await measureBeside(startZookeeper(processes, { java, classes }, tabs));
-    const after = await inBrowser((context) => measureDurable(context, tabs, size));
+    const besideZab = await measureOtherSystem(startZookeeper(processes, { java, classes }, tabs));
+    const after = await inBrowser((context) => measureDurableBaseline(context, tabs, size));
     const pairs = [
       { ours: raft, peer: besideRaft },
       { ours: zab, peer: besideZab },
     ];
-    return { machine, tabs, size: size.name, bare: told(pooled(before, after), say), pairs };
+    return { machine, tabs, size: size.name, bare: logResult(pooled(before, after), log), pairs };
   } finally {
     await server.stop();
     processes.end();
   }
 }
 
-function told(figures: WriteFigures, say: Say): WriteFigures {
+function logResult(figures: WriteBenchmarkResult, log: Logger): WriteBenchmarkResult {
   const { name, latency, perSecond } = figures;
-  say(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
+  log(`${name}: ${latency.p50.toFixed(1)} ms, ${Math.round(perSecond)}/s`);
   return figures;
 }
 
-function pooled(before: DurableFigures, after: DurableFigures): WriteFigures {
+function pooled(before: DurableBaselineResult, after: DurableBaselineResult): WriteBenchmarkResult {
   return {
     name: 'bare loop',
-    latency: summarise([...before.tookMs, ...after.tookMs]),
+    latency: summariseSamples([...before.tookMs, ...after.tookMs]),
     perSecond: (before.valuesPerSecond + after.valuesPerSecond) / 2,
     elections: 0,
   };
 }
 
-/** At the leader's tab, which is in front of the others. */
-async function measureOurs(
+/** Measures a Quorate protocol from the leader's tab, which is in the foreground. */
+async function measureQuorate(
   context: BrowserContext,
   url: string,
   protocol: keyof typeof ours,
   tabs: number,
-  size: BenchSize,
-): Promise<WriteFigures> {
+  size: BenchSampleSizes,
+): Promise<WriteBenchmarkResult> {
   const { name, options } = ours[protocol];
   const cluster = await Cluster.open(context, url, tabs);
   await cluster.start(protocol, options);
@@ -102,7 +109,7 @@ async function measureOurs(
   const { tookMs, elections } = await measureLatency(await leaderInFront(cluster), size);
   const { perSecond } = await measureThroughput(await leaderInFront(cluster), size);
   await cluster.close();
-  return { name, latency: summarise(tookMs), perSecond, elections };
+  return { name, latency: summariseSamples(tookMs), perSecond, elections };
 }
 
 async function leaderInFront(cluster: Cluster): Promise<Tab> {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { summarise } from '../statistics.js';
-import { type PeersFigures, peersJsonOf, peersTextOf } from './report.js';
-import type { WriteFigures } from './writes.js';
+import { summariseSamples } from '../statistics.js';
+import { formatComparisonJson, formatComparisonReport, type SystemComparison } from './report.js';
+import type { WriteBenchmarkResult } from './writes.js';
 
 const machine = {
   browser: 'Chromium 1',
@@ -14,14 +14,14 @@ const machine = {
   date: '2026-12-20',
 };
 
-const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteFigures => ({
+const figuresOf = (name: string, ms: number, perSecond: number, elections = 0): WriteBenchmarkResult => ({
   name,
-  latency: summarise([ms]),
+  latency: summariseSamples([ms]),
   perSecond,
   elections,
 });
 
-const figures: PeersFigures = {
+const figures: SystemComparison = {
   machine,
   tabs: 5,
   size: 'full',
@@ -29,8 +29,8 @@ const figures: PeersFigures = {
   pairs: [{ ours: figuresOf('Raft', 6, 1_000, 2), peer: figuresOf('etcd 3', 3, 4_000) }],
 };
 
-test('ours are held against the peer and the bare loop, the peer against the loop alone', () => {
-  const cells = peersTextOf(figures)
+test('the report shows each system’s results as ratios to those of its reference system', () => {
+  const cells = formatComparisonReport(figures)
     .split('\n')
     .slice(-3)
     .map((line) => line.split(/ {2,}/));
@@ -45,8 +45,8 @@ test('ours are held against the peer and the bare loop, the peer against the loo
   ]);
 });
 
-test('the JSON has each pair’s ratios beside its figures', () => {
-  expect(JSON.parse(peersJsonOf(figures))).toMatchObject({
+test('the JSON output includes the latency and throughput ratios for each pair of compared systems', () => {
+  expect(JSON.parse(formatComparisonJson(figures))).toMatchObject({
     tabs: 5,
     pairs: [
       {

@@ -1,18 +1,27 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { connectRequest, createRequest, Messages, replyOf, setDataRequest } from './zookeeper-wire.js';
+import {
+  encodeConnectRequest,
+  encodeCreateRequest,
+  encodeSetDataRequest,
+  MessageFramer,
+  parseReplyHeader,
+} from './zookeeper-wire.js';
 
-/** The longest that a server with ticks of two seconds allows. Nobody pings, so a session must not be idle for as long. */
+/**
+ * The session timeout. It is the longest that the ZooKeeper server allows, because this client sends no pings
+ * to keep its session alive.
+ */
 const sessionTimeoutMs = 40_000;
 
-type Waiting = { readonly resolve: (answer: Buffer) => void; readonly reject: (error: Error) => void };
+type PendingRequest = { readonly resolve: (answer: Buffer) => void; readonly reject: (error: Error) => void };
 
-/** One session, which sends requests without waiting for the answers to earlier ones. */
+/** A minimal ZooKeeper client with one session and pipelined requests. */
 export class ZookeeperClient {
   readonly #socket: Socket;
-  readonly #messages = new Messages();
-  /** Answers come in the order of their requests. */
-  #waiting: Waiting[] = [];
+  readonly #messages = new MessageFramer();
+  /** Pending requests. Responses arrive in request order. */
+  #waiting: PendingRequest[] = [];
   #xid = 0;
 
   private constructor(socket: Socket) {
@@ -31,16 +40,16 @@ export class ZookeeperClient {
     const socket = connect(port, '127.0.0.1');
     await once(socket, 'connect');
     const client = new ZookeeperClient(socket);
-    await client.#ask(connectRequest(sessionTimeoutMs));
+    await client.#send(encodeConnectRequest(sessionTimeoutMs));
     return client;
   }
 
   create(path: string): Promise<void> {
-    return this.#request((xid) => createRequest(xid, path));
+    return this.#request((xid) => encodeCreateRequest(xid, path));
   }
 
   setData(path: string, data: string): Promise<void> {
-    return this.#request((xid) => setDataRequest(xid, path, data));
+    return this.#request((xid) => encodeSetDataRequest(xid, path, data));
   }
 
   close(): void {
@@ -50,12 +59,12 @@ export class ZookeeperClient {
   async #request(requestOf: (xid: number) => Buffer): Promise<void> {
     this.#xid += 1;
     const asked = this.#xid;
-    const { xid, error } = replyOf(await this.#ask(requestOf(asked)));
+    const { xid, error } = parseReplyHeader(await this.#send(requestOf(asked)));
     if (xid !== asked) throw new Error(`ZooKeeper answered request ${xid} instead of ${asked}`);
     if (error !== 0) throw new Error(`ZooKeeper answered with error ${error}`);
   }
 
-  #ask(request: Buffer): Promise<Buffer> {
+  #send(request: Buffer): Promise<Buffer> {
     return new Promise((resolve, reject) => {
       this.#waiting.push({ resolve, reject });
       this.#socket.write(request, (error) => {

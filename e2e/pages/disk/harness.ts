@@ -1,13 +1,16 @@
-import { DiskError, type DiskUnderTest, diskAcceptance } from '@quorate/shared/host';
-import { hasDisk, removeDisk } from '../../../client/src/node/disk/index.js';
-import type { Kind } from './protocol.js';
+import { DiskError, type DiskUnderTest, diskConformanceTests } from '@quorate/shared/runtime';
+import { hasStoredDisk, removeStoredDisk } from '../../../client/src/node/disk/index.js';
+import type { DiskBackendKind } from './protocol.js';
 import { RemoteDisk } from './remote-disk.js';
 
-/* Runs the disks' acceptance suite in a page, with each disk in a worker, and opens disks by hand. */
+/*
+ * Test page that runs the disk acceptance suite, with each disk in its own worker, and lets tests open disks
+ * directly.
+ */
 let made = 0;
 const held = new Map<number, RemoteDisk>();
 
-async function makeDisk(kind: Kind, drop: (disk: () => void) => void): Promise<DiskUnderTest> {
+async function makeDisk(kind: DiskBackendKind, drop: (disk: () => void) => void): Promise<DiskUnderTest> {
   made += 1;
   const nodeId = `case-${Date.now().toString(36)}-${made}`;
   let disk = new RemoteDisk();
@@ -41,10 +44,10 @@ const codeOf = async (promise: Promise<unknown>): Promise<string> => {
 };
 
 const harness = {
-  cases: (): string[] => diskAcceptance.map(({ name }) => name),
-  /** Runs one case; answers `ok`, or says what went wrong. */
-  run: async (name: string, kind: Kind): Promise<string> => {
-    const found = diskAcceptance.find((one) => one.name === name);
+  cases: (): string[] => diskConformanceTests.map(({ name }) => name),
+  /** Runs one acceptance case. Returns `ok` or the error message. */
+  run: async (name: string, kind: DiskBackendKind): Promise<string> => {
+    const found = diskConformanceTests.find((one) => one.name === name);
     if (found === undefined) return 'no such case';
     const drops: (() => void)[] = [];
     try {
@@ -56,10 +59,19 @@ const harness = {
       for (const drop of drops) drop();
     }
   },
-  hasDisk,
-  removeDisk: (nodeId: string) => codeOf(removeDisk(nodeId)),
-  /** Opens a disk under a number, in a worker of its own: its kind, or the code of its error. */
-  hold: async (slot: number, kind: Kind, nodeId: string, generation: number | null, mustExist = false) => {
+  hasDisk: hasStoredDisk,
+  removeDisk: (nodeId: string) => codeOf(removeStoredDisk(nodeId)),
+  /**
+   * Opens a disk in a new worker and stores it under `slot`. Returns its kind and whether it was created, or
+   * the error code.
+   */
+  open: async (
+    slot: number,
+    kind: DiskBackendKind,
+    nodeId: string,
+    generation: number | null,
+    mustExist = false,
+  ) => {
     const disk = new RemoteDisk();
     held.set(slot, disk);
     try {
@@ -69,7 +81,7 @@ const harness = {
       return error instanceof DiskError ? error.code : String(error);
     }
   },
-  /** Sets `key` in area `a`. */
+  /** Writes `key` to the disk that was opened under `slot`. */
   set: (slot: number, key: string): Promise<string> => {
     const disk = held.get(slot);
     if (disk === undefined) return Promise.resolve('no such disk');
@@ -92,6 +104,6 @@ const harness = {
     held.get(slot)?.ask({ call: 'measure', writes, bytes }),
 };
 
-export type Harness = typeof harness;
+export type DiskHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

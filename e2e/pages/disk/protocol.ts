@@ -1,33 +1,36 @@
-import type { DiskErrorCode, DiskStats, StoredImage, StoredOp } from '@quorate/shared/host';
+import type { DiskAreaContents, DiskErrorCode, DiskStats, EncodedDiskOp } from '@quorate/shared/runtime';
 
-export type Kind = 'opfs' | 'indexeddb' | 'any';
+export type DiskBackendKind = 'opfs' | 'indexeddb' | 'any';
 
-/** What the page asks the worker that holds the disk. */
-export type Request =
+/** A request from the test page to the worker that holds the disk. */
+export type DiskRequest =
   | {
       readonly call: 'start';
-      readonly kind: Kind;
+      readonly kind: DiskBackendKind;
       readonly nodeId: string;
       readonly generation: number | null;
       readonly mustExist: boolean;
     }
   | { readonly call: 'open'; readonly area: string }
-  | { readonly call: 'write'; readonly area: string; readonly ops: readonly StoredOp[] }
+  | { readonly call: 'write'; readonly area: string; readonly ops: readonly EncodedDiskOp[] }
   | { readonly call: 'remove'; readonly area: string }
   | { readonly call: 'list' | 'close' | 'stats' | 'failNext' }
   | { readonly call: 'measure'; readonly writes: number; readonly bytes: number };
 
-export type Answer = {
+export type DiskResponse = {
   readonly error: { readonly code: DiskErrorCode | null; readonly message: string } | null;
-  readonly image?: StoredImage;
+  readonly image?: DiskAreaContents;
   readonly areas?: readonly string[];
   readonly stats?: DiskStats;
   readonly kind?: 'opfs' | 'indexeddb';
   readonly created?: boolean;
-  /** Of a measurement: ms of each write, one after the other, and writes a second with many in flight. */
+  /**
+   * Result of `measure`: the duration of each sequential write in milliseconds. `perSecond` is the throughput
+   * with many writes in flight.
+   */
   readonly oneMs?: readonly number[];
   readonly perSecond?: number;
 };
 
-export type ToWorker = { readonly id: number; readonly request: Request };
-export type FromWorker = { readonly id: number; readonly answer: Answer };
+export type MessageToDiskWorker = { readonly id: number; readonly request: DiskRequest };
+export type MessageFromDiskWorker = { readonly id: number; readonly answer: DiskResponse };

@@ -1,42 +1,46 @@
-import { DiskError } from '@quorate/shared/host';
-import { removeDisk } from '../../../client/src/node/disk/index.js';
+import { DiskError } from '@quorate/shared/runtime';
+import { removeStoredDisk } from '../../../client/src/node/disk/index.js';
 import {
-  type Claim,
-  type ClaimOptions,
+  type ClaimIdentityOptions,
   claimIdentity,
   createIdentity,
+  type IdentityClaim,
 } from '../../../client/src/node/identity/claim.js';
-import { forgetIdentity, IdentityHeld, keptIdentities } from '../../../client/src/node/identity/kept.js';
-import { nodeIdOf, verify } from '../../../client/src/node/keys/index.js';
+import {
+  forgetIdentity,
+  IdentityInUseError,
+  listStoredIdentities,
+} from '../../../client/src/node/identity/stored-identities.js';
+import { deriveNodeId, verifySignature } from '../../../client/src/node/keys/index.js';
 import { RemoteDisk } from '../disk/remote-disk.js';
 
 /*
- * A tab that becomes a node and opens its disk in a worker, as the app does. With ?room=ROOM&name=NAME it does so at
- * once, as by a link.
+ * Test page that claims a node identity and opens its disk in a worker, as the app does. With
+ * `?room=ROOM&name=NAME` it does so on load.
  */
-let claimed: Claim | null = null;
+let claimed: IdentityClaim | null = null;
 let disk: RemoteDisk | null = null;
 let waited = 0;
-let succeeded = false;
+let isSuperseded = false;
 
 type Outcome = {
   readonly nodeId: string;
   readonly name: string;
-  readonly origin: Claim['origin'];
+  readonly origin: IdentityClaim['origin'];
   readonly generation: number;
   readonly disk: string;
-  /** How often the page was told that it waits for a lease. */
+  /** Number of times that this tab reported waiting for another tab's lease on the identity to expire. */
   readonly waited: number;
 };
 
-async function become(options: ClaimOptions): Promise<Outcome> {
+async function claimAndOpenDisk(options: ClaimIdentityOptions): Promise<Outcome> {
   const claim = await claimIdentity({
     ...options,
     onWaiting: () => {
       waited += 1;
     },
-    onSucceeded: () => {
-      succeeded = true;
+    onSuperseded: () => {
+      isSuperseded = true;
     },
   });
   claimed = claim;
@@ -55,33 +59,38 @@ async function become(options: ClaimOptions): Promise<Outcome> {
 
 const query = new URLSearchParams(location.search);
 const room = query.get('room');
-const byLink = room === null ? null : become({ room, name: query.get('name') ?? '' });
+const byLink = room === null ? null : claimAndOpenDisk({ room, name: query.get('name') ?? '' });
 
 const harness = {
-  /** Who this tab has become by its link. */
-  me: () => {
-    if (byLink === null) throw new Error('this page has no room');
+  /** Returns the node identity that this tab acquired for the room and name in its URL. */
+  claimFromUrl: () => {
+    if (byLink === null) throw new Error('The URL has no room parameter.');
     return byLink;
   },
-  claim: (options: ClaimOptions) => become(options),
-  /** Opens a room: the key comes before the code. */
+  claim: (options: ClaimIdentityOptions) => claimAndOpenDisk(options),
+  /**
+   * Acquires a node identity as a room's creator does: it generates a key first, and then registers it under
+   * the room code.
+   */
   open: async (code: string, name: string) => {
     const fresh = await createIdentity();
-    const outcome = await become({ room: code, name, fresh });
+    const outcome = await claimAndOpenDisk({ room: code, name, fresh });
     return { ...outcome, fresh: fresh.nodeId };
   },
-  /** Whether the tab's signature proves its id, and nothing else. */
-  signs: async (): Promise<boolean> => {
+  /**
+   * Returns whether the tab's key matches its node ID and its signature verifies only for the signed message.
+   */
+  canSign: async (): Promise<boolean> => {
     if (claimed === null) return false;
     const { publicKey, nodeId, sign } = claimed.identity;
     const signature = await sign(Uint8Array.of(1, 2, 3));
     return (
-      nodeIdOf(publicKey) === nodeId &&
-      (await verify(publicKey, Uint8Array.of(1, 2, 3), signature)) &&
-      !(await verify(publicKey, Uint8Array.of(1, 2, 4), signature))
+      deriveNodeId(publicKey) === nodeId &&
+      (await verifySignature(publicKey, Uint8Array.of(1, 2, 3), signature)) &&
+      !(await verifySignature(publicKey, Uint8Array.of(1, 2, 4), signature))
     );
   },
-  succeeded: () => succeeded,
+  isSuperseded: () => isSuperseded,
   write: (): Promise<string> =>
     new Promise((resolve) => {
       disk?.open('a', () => {
@@ -97,19 +106,19 @@ const harness = {
         resolve();
       });
     }),
-  kept: () => keptIdentities(),
+  listStored: () => listStoredIdentities(),
   forget: async (code: string, name: string): Promise<string> => {
     try {
       await forgetIdentity(code, name);
       return 'ok';
     } catch (error) {
-      return error instanceof IdentityHeld ? 'held' : String(error);
+      return error instanceof IdentityInUseError ? 'held' : String(error);
     }
   },
-  removeDisk,
+  removeDisk: removeStoredDisk,
   hasLocks: () => 'locks' in navigator,
 };
 
-export type Harness = typeof harness;
+export type IdentityHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

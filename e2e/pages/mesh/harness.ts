@@ -1,15 +1,15 @@
 import {
-  browserPorts,
+  createBrowserMeshDependencies,
   createMesh,
-  type Lane,
+  type FrameLane,
   type LinkInfo,
-  type SignalPort,
+  type SignalingTransport,
 } from '../../../client/src/mesh/index.js';
-import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
+import { createFakeIdentityProvider } from '../../../client/src/mesh/virtual-identity.js';
 
 /*
- * One tab of the mesh's tests: /?id=NODE. The pages of one browser context signal each other over a
- * BroadcastChannel; what the mesh reports is kept in a log for the test to read.
+ * Test page for the mesh, opened as `/?id=NODE`. Pages in one browser context signal over a BroadcastChannel,
+ * and mesh events are logged for the test to read.
  */
 type Signal = {
   readonly from: string;
@@ -18,16 +18,19 @@ type Signal = {
   readonly data: unknown;
 };
 
-export type Entry =
+export type MeshLogEntry =
   | { readonly what: 'up'; readonly peer: string }
   | { readonly what: 'down'; readonly peer: string; readonly reason: string; readonly atMs: number }
-  | { readonly what: 'violation' | 'accused'; readonly peer: string; readonly code: string }
+  | { readonly what: 'violation' | 'violation-reported'; readonly peer: string; readonly code: string }
   | {
       readonly what: 'frame';
       readonly peer: string;
-      readonly lane: Lane;
+      readonly lane: FrameLane;
       readonly bytes: number;
-      /** The first byte names the frame; whether all others follow from it. */
+      /**
+       * The frame's first byte, which tests use as its identifier. `whole` is true if the rest of the frame
+       * arrived intact.
+       */
       readonly name: number;
       readonly whole: boolean;
     };
@@ -35,7 +38,7 @@ export type Entry =
 const self = new URLSearchParams(location.search).get('id') ?? '';
 const relay = new BroadcastChannel('mesh-signals');
 
-const signal: SignalPort = {
+const signal: SignalingTransport = {
   self,
   send: (to, generation, data) => relay.postMessage({ from: self, to, generation, data } satisfies Signal),
   onSignal: (handler) => {
@@ -45,7 +48,7 @@ const signal: SignalPort = {
   },
 };
 
-/** The mesh's own channels of this page, to break the rules behind its back. */
+/** The mesh's data channels in this page, so that tests can bypass the mesh and send invalid data. */
 const channels: RTCDataChannel[] = [];
 const createDataChannel = RTCPeerConnection.prototype.createDataChannel;
 RTCPeerConnection.prototype.createDataChannel = function (...args) {
@@ -70,20 +73,20 @@ const isWhole = (frame: Uint8Array): boolean => {
   return true;
 };
 
-const log: Entry[] = [];
+const log: MeshLogEntry[] = [];
 const echoes = new Set<number>();
 const identity = {
-  ...virtualIdentity(self, queueMicrotask),
-  // After a reload it is another page, and must be told from the one before.
+  ...createFakeIdentityProvider(self, queueMicrotask),
+  // Use real randomness, so that a reloaded page can be distinguished from its predecessor.
   randomBytes: (length: number) => crypto.getRandomValues(new Uint8Array(length)),
 };
-const mesh = createMesh({ signal, identity, ...browserPorts(() => []) });
+const mesh = createMesh({ signal, identity, ...createBrowserMeshDependencies(() => []) });
 
 mesh.on({
   onUp: (peer) => log.push({ what: 'up', peer }),
   onDown: (peer, reason) => log.push({ what: 'down', peer, reason, atMs: Date.now() }),
   onViolation: (peer, { code }) => log.push({ what: 'violation', peer, code }),
-  onAccused: (peer, code) => log.push({ what: 'accused', peer, code }),
+  onViolationReported: (peer, code) => log.push({ what: 'violation-reported', peer, code }),
   onFrame: (peer, lane, frame) => {
     const name = frame[0] ?? 0;
     if (echoes.has(name)) mesh.send(peer, lane, frame);
@@ -93,18 +96,18 @@ mesh.on({
 
 const harness = {
   log,
-  want: (peers: readonly string[]) => {
+  connect: (peers: readonly string[]) => {
     for (const peer of peers) mesh.want(peer, 'test');
   },
   release: (peer: string) => mesh.release(peer, 'test'),
   links: (): (LinkInfo & { readonly peer: string })[] =>
     [...mesh.links()].map(([peer, info]) => ({ ...info, peer })),
-  send: (peer: string, lane: Lane, name: number, bytes: number) =>
+  send: (peer: string, lane: FrameLane, name: number, bytes: number) =>
     mesh.send(peer, lane, content(name, bytes)),
   goodbye: () => mesh.goodbye('leave'),
-  /** Frames of this name are sent back where they came from. */
+  /** Makes this tab echo frames whose first byte is `name`. */
   echo: (name: number) => echoes.add(name),
-  /** Sends bytes on the channels of this page as they are. */
+  /** Sends raw data on all open channels of this page. */
   sendRaw: (bytes: readonly number[] | string) => {
     for (const channel of channels) {
       if (channel.readyState !== 'open') continue;
@@ -112,7 +115,7 @@ const harness = {
       else channel.send(Uint8Array.from(bytes));
     }
   },
-  /** Sends so many echoes of one byte, `inFlight` at a time, and says how long they took. */
+  /** Measures the total milliseconds of `count` one-byte round trips, with `inFlight` at a time. */
   roundTrips: (peer: string, name: number, count: number, inFlight: number): Promise<number> =>
     new Promise((resolve) => {
       const beganMs = performance.now();
@@ -136,6 +139,6 @@ const harness = {
     }),
 };
 
-export type Harness = typeof harness;
+export type MeshHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

@@ -1,23 +1,24 @@
 import {
-  type FromWorker,
-  headBytes,
-  type Job,
-  type JobResult,
-  kinds,
-  type OutFrame,
-  type ToWorker,
+  frameHeaderBytes,
+  frameKinds,
+  type MessageFromEchoWorker,
+  type MessageToEchoWorker,
+  type OutgoingFrame,
+  type RoundTripJob,
+  type RoundTripJobResult,
 } from './protocol.js';
 
 /*
- * The bare replication loop: a frame to every peer, a number of answers awaited, no protocol, and a disk only for frames of
- * the kind `store`. Frames take the lab's way: those of one turn go to the page in one message, and come from it one by one.
+ * The bare replication loop: sends a frame to every peer and waits for a number of responses. It has no
+ * protocol, and only `store` frames are written to disk. As in the node worker, outgoing frames of one turn
+ * are posted to the page together, and incoming ones arrive individually.
  */
 const scope = globalThis as unknown as {
-  onmessage: ((event: MessageEvent<ToWorker>) => void) | null;
-  postMessage(message: FromWorker): void;
+  onmessage: ((event: MessageEvent<MessageToEchoWorker>) => void) | null;
+  postMessage(message: MessageFromEchoWorker): void;
 };
 
-let outbox: OutFrame[] = [];
+let outbox: OutgoingFrame[] = [];
 
 function send(to: string, frame: Uint8Array): void {
   if (outbox.length === 0) {
@@ -39,13 +40,13 @@ function frameOf(kind: number, serial: number, bytes: number): Uint8Array {
 }
 
 class Rounds {
-  readonly #job: Job;
+  readonly #job: RoundTripJob;
   readonly #open = new Map<number, { readonly beganMs: number; answers: number }>();
   readonly #tookMs: number[] = [];
   readonly #beganMs = performance.now();
   #begun = 0;
 
-  constructor(job: Job) {
+  constructor(job: RoundTripJob) {
     this.#job = job;
     for (let i = 0; i < job.inFlight; i += 1) this.#begin();
   }
@@ -69,8 +70,8 @@ class Rounds {
     const serial = this.#begun;
     this.#open.set(serial, { beganMs: performance.now(), answers: 0 });
     for (const peer of peers) send(peer, frameOf(kind, serial, frameBytes));
-    if (kind !== kinds.store) return;
-    // Frames leave in a microtask that was asked for before this one, so the others write at the same time.
+    if (kind !== frameKinds.store) return;
+    // The microtask that sends the frames was queued first, so the peers write concurrently with this node.
     queueMicrotask(() => {
       store(frameOf(kind, serial, frameBytes));
       this.answered(serial);
@@ -78,7 +79,10 @@ class Rounds {
   }
 }
 
-/** Of the library for workers, which has no place beside the page's. */
+/**
+ * The part of the OPFS file handle API that gives synchronous access. It is declared here because
+ * TypeScript's worker library cannot be combined with its DOM library.
+ */
 type SyncFile = {
   createSyncAccessHandle(): Promise<{
     write(bytes: Uint8Array, options: { readonly at: number }): number;
@@ -87,7 +91,7 @@ type SyncFile = {
   }>;
 };
 
-/** A file of its own, since only one worker can have it open. */
+/** Opens a new file, because only one worker can hold a synchronous access handle to a file. */
 async function openDisk() {
   const folder = await navigator.storage.getDirectory();
   const file = await folder.getFileHandle(crypto.randomUUID(), { create: true });
@@ -98,12 +102,12 @@ let disk: Awaited<ReturnType<typeof openDisk>> | null = null;
 
 /** Appends a record and flushes it. */
 function store(record: Uint8Array): void {
-  if (disk === null) throw new Error('no disk is open yet: ask for flushes first');
+  if (disk === null) throw new Error('No disk is open. Call flushes first.');
   disk.write(record, { at: disk.getSize() });
   disk.flush();
 }
 
-async function flushes(count: number, bytes: number): Promise<JobResult> {
+async function flushes(count: number, bytes: number): Promise<RoundTripJobResult> {
   disk ??= await openDisk();
   const record = new Uint8Array(bytes);
   const tookMs: number[] = [];
@@ -133,10 +137,10 @@ scope.onmessage = ({ data }) => {
   const { from, frame } = data;
   const view = new DataView(frame.buffer, frame.byteOffset, frame.byteLength);
   const [kind, serial] = [view.getUint8(0), view.getUint32(1)];
-  if (kind === kinds.echo) send(from, frameOf(kinds.answer, serial, frame.length));
-  else if (kind === kinds.acknowledge) send(from, frameOf(kinds.answer, serial, headBytes));
-  else if (kind === kinds.store) {
+  if (kind === frameKinds.echo) send(from, frameOf(frameKinds.answer, serial, frame.length));
+  else if (kind === frameKinds.acknowledge) send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));
+  else if (kind === frameKinds.store) {
     store(frame);
-    send(from, frameOf(kinds.answer, serial, headBytes));
+    send(from, frameOf(frameKinds.answer, serial, frameHeaderBytes));
   } else rounds?.answered(serial);
 };

@@ -1,10 +1,19 @@
-import { browserPorts, createMesh, type SignalPort } from '../../../client/src/mesh/index.js';
-import { virtualIdentity } from '../../../client/src/mesh/virtual-identity.js';
-import type { FromWorker, Job, JobResult, ToWorker } from './protocol.js';
+import {
+  createBrowserMeshDependencies,
+  createMesh,
+  type SignalingTransport,
+} from '../../../client/src/mesh/index.js';
+import { createFakeIdentityProvider } from '../../../client/src/mesh/virtual-identity.js';
+import type {
+  MessageFromEchoWorker,
+  MessageToEchoWorker,
+  RoundTripJob,
+  RoundTripJobResult,
+} from './protocol.js';
 
 /*
- * One tab of the raw measurements: /?id=NODE. The mesh is the product's, the worker answers frames and does nothing else.
- * The pages of one browser context signal each other over a BroadcastChannel.
+ * Benchmark page for the baseline, opened as `/?id=NODE`. It uses Quorate's mesh and a worker that only
+ * responds to frames. Pages in one browser context signal over a BroadcastChannel.
  */
 type Signal = {
   readonly from: string;
@@ -15,7 +24,7 @@ type Signal = {
 
 const self = new URLSearchParams(location.search).get('id') ?? '';
 const relay = new BroadcastChannel('quorum-signals');
-const signal: SignalPort = {
+const signal: SignalingTransport = {
   self,
   send: (to, generation, data) => relay.postMessage({ from: self, to, generation, data } satisfies Signal),
   onSignal: (handler) => {
@@ -26,40 +35,40 @@ const signal: SignalPort = {
 };
 const mesh = createMesh({
   signal,
-  identity: virtualIdentity(self, queueMicrotask),
-  ...browserPorts(() => []),
+  identity: createFakeIdentityProvider(self, queueMicrotask),
+  ...createBrowserMeshDependencies(() => []),
 });
 const worker = new Worker(new URL('./echo-worker.ts', import.meta.url), { type: 'module' });
 let finished: {
-  readonly resolve: (result: JobResult) => void;
+  readonly resolve: (result: RoundTripJobResult) => void;
   readonly reject: (error: Error) => void;
 } | null = null;
 
-worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
+worker.onmessage = ({ data }: MessageEvent<MessageFromEchoWorker>) => {
   if (data.type === 'frames') for (const { to, frame } of data.frames) mesh.send(to, 'protocol', frame);
   else if (data.type === 'done') finished?.resolve(data.result);
   else finished?.reject(new Error(data.why));
 };
 
-/** Frames of the control lane are echoed right here, on the main thread; those of the lab's lane by the worker. */
-const question = 1;
-const answer = 2;
+/** The first byte that marks a frame as a ping. The receiver's main thread answers it with a pong. */
+const ping = 1;
+const pong = 2;
 let answered: (() => void) | null = null;
 
 mesh.on({
   onFrame: (peer, lane, frame) => {
     if (lane === 'protocol') {
-      worker.postMessage({ type: 'frame', from: peer, frame } satisfies ToWorker, [frame.buffer]);
+      worker.postMessage({ type: 'frame', from: peer, frame } satisfies MessageToEchoWorker, [frame.buffer]);
       return;
     }
-    if (frame[0] === question) {
-      frame[0] = answer;
+    if (frame[0] === ping) {
+      frame[0] = pong;
       mesh.send(peer, 'control', frame);
     } else answered?.();
   },
 });
 
-function order(message: ToWorker): Promise<JobResult> {
+function runInWorker(message: MessageToEchoWorker): Promise<RoundTripJobResult> {
   return new Promise((resolve, reject) => {
     finished = { resolve, reject };
     worker.postMessage(message);
@@ -67,16 +76,16 @@ function order(message: ToWorker): Promise<JobResult> {
 }
 
 const harness = {
-  want: (peers: readonly string[]): void => {
+  connect: (peers: readonly string[]): void => {
     for (const peer of peers) mesh.want(peer, 'bench');
   },
   linksUp: (): number => [...mesh.links().values()].filter(({ state }) => state === 'direct').length,
-  /** Main thread to main thread, one at a time. Answers with the ms of each. */
+  /** Measures sequential round trips between main threads, and returns each duration in milliseconds. */
   roundTrips: async (peer: string, count: number, bytes: number): Promise<readonly number[]> => {
     const tookMs: number[] = [];
     for (let i = 0; i < count; i += 1) {
       const frame = new Uint8Array(bytes);
-      frame[0] = question;
+      frame[0] = ping;
       const beganMs = performance.now();
       await new Promise<void>((resolve) => {
         answered = resolve;
@@ -86,12 +95,13 @@ const harness = {
     }
     return tookMs;
   },
-  /** Worker to workers. */
-  rounds: (job: Job): Promise<JobResult> => order({ type: 'job', job }),
-  /** The worker's own disk, which this opens: so many records of so many bytes, each appended and flushed. */
-  flushes: (count: number, bytes: number): Promise<JobResult> => order({ type: 'flushes', count, bytes }),
+  /** Measures round trips between this tab's worker and its peers' workers, as specified by `job`. */
+  rounds: (job: RoundTripJob): Promise<RoundTripJobResult> => runInWorker({ type: 'job', job }),
+  /** Opens the worker's file, then appends and flushes `count` records of `bytes` each. */
+  flushes: (count: number, bytes: number): Promise<RoundTripJobResult> =>
+    runInWorker({ type: 'flushes', count, bytes }),
 };
 
-export type Harness = typeof harness;
+export type QuorumLatencyHarness = typeof harness;
 
 Object.assign(globalThis, { harness });

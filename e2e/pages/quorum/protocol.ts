@@ -1,33 +1,44 @@
 /**
- * A frame's first byte: sent back whole, answered with its head alone, an answer, or answered with its head once it is on disk.
- * Its serial follows.
+ * Values of a frame's first byte, which is followed by its serial number.
+ * - `echo`: the peer returns the whole frame
+ * - `acknowledge`: the peer returns only the header
+ * - `answer`: a response
+ * - `store`: the peer writes the frame to disk, then returns the header
  */
-export const kinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
-export const headBytes = 5;
+export const frameKinds = { echo: 1, acknowledge: 2, answer: 3, store: 4 } as const;
+export const frameHeaderBytes = 5;
 
-export type OutFrame = { readonly to: string; readonly frame: Uint8Array };
+export type OutgoingFrame = { readonly to: string; readonly frame: Uint8Array };
 
-/** `rounds` one after the other (`inFlight` 1) or several at a time; each frame has `frameBytes`. */
-export type Job = {
+/**
+ * A measurement of `rounds` round trips with frames of `frameBytes`, of which `inFlight` run concurrently.
+ */
+export type RoundTripJob = {
   readonly peers: readonly string[];
-  readonly kind: Exclude<(typeof kinds)[keyof typeof kinds], typeof kinds.answer>;
+  readonly kind: Exclude<(typeof frameKinds)[keyof typeof frameKinds], typeof frameKinds.answer>;
   readonly rounds: number;
   readonly inFlight: number;
   readonly frameBytes: number;
-  /** Answers to await before a round is over. With `store` the sender writes, too, and is one of them. */
+  /**
+   * Number of responses needed to complete one round trip. If the frames are written to disk (kind `store`),
+   * the sender's own write counts as one response.
+   */
   readonly answers: number;
 };
 
-/** `tookMs` of each round in the order of their ends, and of all together. */
-export type JobResult = { readonly tookMs: readonly number[]; readonly allMs: number };
+/** The duration of each round in order of completion, and the total duration, in milliseconds. */
+export type RoundTripJobResult = { readonly tookMs: readonly number[]; readonly allMs: number };
 
-/** What the page tells the worker; in `frame` as the lab's page does. */
-export type ToWorker =
+/**
+ * A message from the page to the echo worker. A `frame` message forwards a received network frame, just as
+ * the real app forwards frames to its node worker.
+ */
+export type MessageToEchoWorker =
   | { readonly type: 'frame'; readonly from: string; readonly frame: Uint8Array }
-  | { readonly type: 'job'; readonly job: Job }
+  | { readonly type: 'job'; readonly job: RoundTripJob }
   | { readonly type: 'flushes'; readonly count: number; readonly bytes: number };
 
-export type FromWorker =
-  | { readonly type: 'frames'; readonly frames: readonly OutFrame[] }
-  | { readonly type: 'done'; readonly result: JobResult }
+export type MessageFromEchoWorker =
+  | { readonly type: 'frames'; readonly frames: readonly OutgoingFrame[] }
+  | { readonly type: 'done'; readonly result: RoundTripJobResult }
   | { readonly type: 'failed'; readonly why: string };

@@ -5,21 +5,21 @@ const server = 'broadcast/best-effort/best-effort';
 const mutants: readonly Mutant[] = [
   {
     name: 'forget-what-was-delivered',
-    breaks: 'What comes again is acknowledged again, and not delivered again (algorithm 2.2).',
+    description: 'A duplicate is acknowledged again but not delivered again (algorithm 2.2).',
     edits: [
       {
         file: server,
-        find: 'if (!add(origin.received, sequence)) return;',
-        replace: 'add(origin.received, sequence);',
+        find: 'if (!addSequenceNumber(origin.received, sequence)) return;',
+        replace: 'addSequenceNumber(origin.received, sequence);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-duplication'],
   },
   {
     name: 'send-only-once',
-    breaks: 'What was not acknowledged in time is sent again (algorithm 2.1).',
+    description: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [
       {
         file: server,
@@ -28,12 +28,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin has a higher incarnation, or its names come twice.',
+    description: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
         file: server,
@@ -42,12 +42,12 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
     name: 'use-the-incarnation-before-durable',
-    breaks: 'An incarnation is on disk before a broadcast has its name.',
+    description: 'An incarnation number is on disk before a broadcast id uses it.',
     edits: [
       {
         file: server,
@@ -56,26 +56,26 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
-    name: 'take-earlier-ones-for-received',
-    breaks: 'Only what is below the base that its sender tells comes no more.',
+    name: 'skip-gaps-below-received',
+    description: 'A receiver skips only the sequence numbers below the sender’s base.',
     edits: [
       {
         file: server,
-        find: 'else advance(origin.received, base - 1);',
-        replace: 'else advance(origin.received, sequence - 1);',
+        find: 'else addSequenceNumbersUpTo(origin.received, base - 1);',
+        replace: 'else addSequenceNumbersUpTo(origin.received, sequence - 1);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
-    name: 'owe-nothing-to-who-is-away',
-    breaks: 'A link that ends and comes back loses nothing (module 2.3, reliable delivery).',
+    name: 'drop-pending-on-disconnect',
+    description: 'No message is lost when a link closes and reopens (module 2.3, reliable delivery).',
     edits: [
       {
         file: server,
@@ -84,25 +84,25 @@ const mutants: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
     name: 'name-the-wrong-incarnation',
-    breaks: 'A delivery has the name that its origin gave it.',
+    description: 'A delivery carries the id that its origin assigned.',
     edits: [
       {
         file: server,
-        find: "output: { type: 'delivery', origin: from, incarnation, sequence, payload },",
+        find: "output: { type: 'delivery', origin: from, originIncarnation, sequence, payload },",
         replace:
-          "output: { type: 'delivery', origin: from, incarnation: incarnation + 1, sequence, payload },",
+          "output: { type: 'delivery', origin: from, originIncarnation: originIncarnation + 1, sequence, payload },",
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['integrity'],
   },
 ];
 
-/** Best-effort broadcast's rules, and those of the links below it, each broken once. */
-export const bestEffort: MutantList = { protocol: 'best-effort', mutants };
+/** Deliberate bugs (mutants) in best-effort broadcast and its links, which the simulator must detect. */
+export const bestEffortMutants: MutantList = { protocol: 'best-effort', mutants };

@@ -9,21 +9,21 @@ const origin = `${folder}/receipt/origin`;
 const messages: readonly Mutant[] = [
   {
     name: 'forget-what-was-received',
-    breaks: 'A message that was received is not delivered again (Plumtree, Algorithm 1).',
+    description: 'A message that was received is not delivered again (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/receipt/streams`,
-        find: 'return stream !== null && contains(stream.ranges, id.sequence);',
-        replace: 'return stream === null && contains([], id.sequence);',
+        find: 'return stream !== null && rangesContain(stream.ranges, id.sequence);',
+        replace: 'return stream === null && rangesContain([], id.sequence);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['no-duplication', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['no-duplication', 'node-assertion'],
   },
   {
-    name: 'keep-own-broadcasts-from-oneself',
-    breaks: 'Who broadcasts a message delivers it, too (Plumtree, Algorithm 1).',
+    name: 'skip-local-delivery',
+    description: 'A node delivers its own broadcasts (Plumtree, Algorithm 1).',
     edits: [
       {
         file: receive,
@@ -32,12 +32,12 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['validity'],
   },
   {
     name: 'use-the-incarnation-before-durable',
-    breaks: 'An incarnation is on disk before a broadcast has its name.',
+    description: 'An incarnation number is on disk before a broadcast id uses it.',
     edits: [
       {
         file: origin,
@@ -46,12 +46,12 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['durable-incarnation'],
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin has a higher incarnation, or its names come twice.',
+    description: 'A restarted origin uses a higher incarnation number, so that broadcast ids are not reused.',
     edits: [
       {
         file: origin,
@@ -60,34 +60,34 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['new-incarnation', 'integrity'],
   },
   {
     name: 'deliver-as-it-comes',
-    breaks: 'With fifo a message waits for those that its sender broadcast before.',
+    description: 'With the fifo option, a message waits for its origin’s earlier messages.',
     edits: [{ file: receive, find: 'if (!options.fifo) deliver', replace: 'if (true) deliver' }],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['fifo'],
   },
   {
     name: 'keep-everything',
-    breaks: 'The store of messages is bounded: the oldest go.',
+    description: 'The message store is bounded and evicts the oldest messages.',
     edits: [
       {
         file: `${folder}/receipt/store`,
-        find: 'while (receipt.order.length > options.storedMessagesMax ||',
+        find: 'while (store.order.length > options.storedMessagesMax ||',
         replace: 'while (',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['stores-bounded'],
   },
   {
     name: 'repair-nothing',
-    breaks: 'What a digest shows the other to have missed is sent (anti-entropy).',
+    description: 'A node sends the messages that a peer’s digest shows to be missing (anti-entropy).',
     edits: [
       {
         file: `${folder}/plumtree/anti-entropy`,
@@ -96,28 +96,38 @@ const messages: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['agreement'],
   },
   {
-    name: 'repair-with-forgotten-lives',
-    breaks:
-      'What is kept of forgotten lives fills no repair. (Two lives are told apart, and two messages fit into a repair.)',
+    name: 'repair-with-forgotten-incarnations',
+    description:
+      'Messages of forgotten incarnations are not sent in repairs. (The mutant also lowers the incarnation and repair limits to two.)',
     edits: [
-      { file: `${folder}/limits`, find: 'incarnationsMax = 64', replace: 'incarnationsMax = 2' },
-      { file: `${folder}/limits`, find: 'repairMessagesMax = 64', replace: 'repairMessagesMax = 2' },
-      { file: `${folder}/receipt/streams`, find: 'dropStored(receipt, life);', replace: '' },
+      {
+        file: `${folder}/limits`,
+        find: 'maxIncarnationsPerOrigin = 64',
+        replace: 'maxIncarnationsPerOrigin = 2',
+      },
+      {
+        file: `${folder}/limits`,
+        find: 'maxBroadcastsPerRepair = 64',
+        replace: 'maxBroadcastsPerRepair = 2',
+      },
+      { file: `${folder}/receipt/streams`, find: 'dropStreamMessages(store, streamId);', replace: '' },
     ],
     nodes: 5,
-    seedsMax: 40,
+    maxSeeds: 40,
     foundBy: ['agreement'],
   },
   {
-    name: 'give-up-what-is-on-its-way',
-    breaks: 'A gap is given up only when its messages can’t come any more.',
-    edits: [{ file: `${folder}/limits`, find: 'rangesMax = 4_096;', replace: 'rangesMax = 2;' }],
+    name: 'abandon-gaps-too-early',
+    description: 'A gap is abandoned only when its messages can no longer arrive.',
+    edits: [
+      { file: `${folder}/limits`, find: 'maxRangesPerStream = 4_096;', replace: 'maxRangesPerStream = 2;' },
+    ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['agreement'],
   },
 ];
@@ -125,47 +135,44 @@ const messages: readonly Mutant[] = [
 const tree: readonly Mutant[] = [
   {
     name: 'prune-nothing',
-    breaks:
-      'A link by which a message comes a second time leaves the tree, at both ends (Plumtree, Algorithm 1).',
+    description: 'A link that carries a duplicate leaves the tree at both ends (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
-        find: "makeLazy(tree, from); send(step, from, { type: 'prune' }); } return;",
+        find: "makeLinkLazy(tree, from); send(step, from, { type: 'prune' }); } return;",
         replace: '} return;',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['spanning-tree'],
   },
   {
     name: 'prune-at-one-end',
-    breaks:
-      'Who is told that a link is superfluous takes it out of the tree, too (Plumtree, Algorithm 1, PRUNE).',
+    description: 'A node that receives PRUNE makes the link lazy (Plumtree, Algorithm 1).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
-        find: 'if (!state.tree.floods) makeLazy(state.tree, from);',
+        find: 'if (!state.tree.floods) makeLinkLazy(state.tree, from);',
         replace: '',
       },
     ],
     nodes: 5,
-    seedsMax: 1_000,
+    maxSeeds: 1_000,
     foundBy: ['spanning-tree'],
   },
   {
     name: 'graft-without-a-link',
-    breaks:
-      'Who is asked for a message that was missed sends the next ones by itself (Plumtree, Algorithm 2, GRAFT).',
+    description: 'A node that receives GRAFT makes the link eager (Plumtree, Algorithm 2).',
     edits: [
       {
         file: `${folder}/plumtree/push`,
-        find: 'makeEager(tree, from); if (message === null) return;',
+        find: 'makeLinkEager(tree, from); if (message === null) return;',
         replace: 'if (message === null) return;',
       },
     ],
     nodes: 5,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['spanning-tree'],
   },
 ];
@@ -173,7 +180,7 @@ const tree: readonly Mutant[] = [
 const overlay: readonly Mutant[] = [
   {
     name: 'grow-the-active-view',
-    breaks: 'A full active view drops a neighbour before it takes another (HyParView, Algorithm 1).',
+    description: 'A full active view evicts a neighbour before adding another (HyParView, Algorithm 1).',
     edits: [
       {
         file: views,
@@ -182,35 +189,40 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 9,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['views-capped'],
   },
   {
     name: 'keep-a-neighbour-in-the-passive-view',
-    breaks: 'Active and passive view are disjoint (HyParView).',
-    edits: [{ file: views, find: 'remove(membership.passive, node); // A peer', replace: '// A peer' }],
+    description: 'The active and passive views are disjoint (HyParView).',
+    edits: [
+      {
+        file: views,
+        find: 'removeFirstOccurrence(membership.passive, node); // A lost peer',
+        replace: '// A lost peer',
+      },
+    ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['views-disjoint'],
   },
   {
-    name: 'keep-lazy-links-of-who-has-gone',
-    breaks: 'Who has gone is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
+    name: 'keep-lazy-links-of-departed-peers',
+    description: 'A departed neighbour is neither an eager nor a lazy peer (Plumtree, Algorithm 3).',
     edits: [
       {
         file: `${folder}/plumtree/links`,
-        find: 'remove(tree.eager, node) || remove(tree.lazy, node);',
-        replace: 'remove(tree.eager, node) || tree.lazy.includes(node);',
+        find: 'removeFirstOccurrence(tree.eager, node) || removeFirstOccurrence(tree.lazy, node);',
+        replace: 'removeFirstOccurrence(tree.eager, node) || tree.lazy.includes(node);',
       },
     ],
     nodes: 5,
-    seedsMax: 20,
-    foundBy: ['tree-on-active-view', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['tree-on-active-view', 'node-assertion'],
   },
   {
     name: 'never-compare-views',
-    breaks:
-      'Neighbours tell each other that they are, and who is none any more is told so (symmetric active views).',
+    description: 'Keepalives and DISCONNECT keep the active views symmetric.',
     edits: [
       {
         file: neighbours,
@@ -224,23 +236,22 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 9,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['symmetry'],
   },
   {
-    name: 'look-for-nobody-who-was-lost',
-    breaks:
-      'Peers that failed are looked for: where a cut has healed, nothing else makes one overlay of two.',
+    name: 'never-probe-lost-peers',
+    description: 'Lost peers are probed, because nothing else merges two overlays after a partition heals.',
     edits: [
       { file: `${folder}/hyparview/repair`, find: 'if (membership.probeIn > 0) return;', replace: 'return;' },
     ],
     nodes: 5,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['connectivity'],
   },
   {
     name: 'ask-the-same-contacts-again',
-    breaks: 'Who has lost everybody asks each contact once until the next repair.',
+    description: 'A node without neighbours tries each contact only once per repair interval.',
     edits: [
       {
         file: `${folder}/hyparview/repair`,
@@ -249,39 +260,39 @@ const overlay: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 60,
-    foundBy: ['few-tries'],
+    maxSeeds: 60,
+    foundBy: ['bounded-connect-attempts'],
   },
   {
-    name: 'accept-nobody-by-low-priority',
-    breaks: 'A view with room takes in who asks, whatever the priority (HyParView).',
+    name: 'refuse-all-low-priority-requests',
+    description: 'An active view with free space accepts a request of any priority (HyParView).',
     edits: [
       {
         file: neighbours,
-        find: 'isActive(membership, from) || membership.active.length < options.activeViewMax;',
-        replace: 'isActive(membership, from);',
+        find: 'isInActiveView(membership, from) || membership.active.length < options.activeViewMax;',
+        replace: 'isInActiveView(membership, from);',
       },
     ],
     nodes: 5,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['connectivity'],
   },
   {
     name: 'allow-two-neighbours',
-    breaks:
-      'Active views have room for three: of two neighbours each an overlay is made of rings, which nothing joins.',
+    description:
+      'Active views hold at least three neighbours. With two, the overlay can split into separate rings.',
     edits: [
       {
         file: `${folder}/options`,
-        find: 'activeViewMax: { byDefault: 5, min: 3',
-        replace: 'activeViewMax: { byDefault: 2, min: 2',
+        find: 'activeViewMax: { defaultValue: 5, min: 3',
+        replace: 'activeViewMax: { defaultValue: 2, min: 2',
       },
     ],
     nodes: 5,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['connectivity'],
   },
 ];
 
-/** Gossip's rules, each broken once. */
-export const gossip: MutantList = { protocol: 'gossip', mutants: [...messages, ...tree, ...overlay] };
+/** Deliberate bugs (mutants) in gossip broadcast, which the simulator must detect. */
+export const gossipMutants: MutantList = { protocol: 'gossip', mutants: [...messages, ...tree, ...overlay] };

@@ -4,11 +4,11 @@ const folder = 'broadcast/reliable';
 const delivery = `${folder}/delivery`;
 const links = `${folder}/links`;
 
-/** What is said, and what is on disk by then. */
+/** Mutants that send or deliver before the disk write has completed, or lose state in a restart. */
 const durability: readonly Mutant[] = [
   {
     name: 'send-before-durable',
-    breaks: 'A broadcast is on disk before anybody hears of it.',
+    description: 'A broadcast is on disk before it is sent.',
     edits: [
       {
         file: links,
@@ -17,57 +17,58 @@ const durability: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'acknowledge-before-durable',
-    breaks: 'Only what is on disk is acknowledged: others stop to send it, and count on it.',
+    description:
+      'A message is acknowledged only once it is on disk, because peers then stop sending it and count this copy.',
     edits: [
       {
         file: `${folder}/store`,
         find: 'origin.writing.push(message.sequence);',
-        replace: 'add(origin.have, message.sequence);',
+        replace: 'addSequenceNumber(origin.have, message.sequence);',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'indicate-before-durable',
-    breaks: 'A uniform delivery is written down before it is indicated (algorithm 3.8, logged delivery).',
+    description: 'A uniform delivery is on disk before it is indicated (algorithm 3.8, logged delivery).',
     edits: [
       {
         file: delivery,
-        find: "append(step, { kind: 'delivered', origin: name, sequence });",
+        find: "appendEntry(step, { kind: 'delivered', origin: name, sequence });",
         replace:
-          "append(step, { kind: 'delivered', origin: name, sequence }); deliver(step, origin, origin.messages[sequence]);",
+          "appendEntry(step, { kind: 'delivered', origin: name, sequence }); deliver(step, origin, origin.messages[sequence]);",
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['delivery-needs-disk'],
   },
   {
     name: 'forget-deliveries-on-restart',
-    breaks: 'What was delivered before a crash is not delivered again after it (no duplication).',
+    description: 'A message delivered before a crash is not delivered again after it (no duplication).',
     edits: [
       {
         file: `${folder}/reliable`,
-        find: 'recover(state, event.disk); return onStart(step);',
-        replace: `recover(state, event.disk); onStart(step);
+        find: 'recoverFromDisk(state, event.disk); return onStart(step);',
+        replace: `recoverFromDisk(state, event.disk); onStart(step);
           if (state.options.uniform) for (const { delivered } of Object.values(state.origins)) { delivered.upTo = 0; delivered.ahead = []; }
           return;`,
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-duplication'],
   },
   {
     name: 'keep-the-incarnation',
-    breaks: 'A restarted origin has a higher incarnation.',
+    description: 'A restarted origin uses a higher incarnation number.',
     edits: [
       {
         file: `${folder}/reliable`,
@@ -76,12 +77,12 @@ const durability: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['new-incarnation'],
   },
   {
-    name: 'count-anew-on-restart',
-    breaks: 'A restarted origin goes on with the number after its last broadcast on disk.',
+    name: 'reset-sequence-on-restart',
+    description: 'A restarted origin continues numbering after its last broadcast on disk.',
     edits: [
       {
         file: `${folder}/recovery`,
@@ -90,16 +91,16 @@ const durability: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['agreement', 'uniform-agreement', 'validity', 'fifo-order', 'own-code', 'progress'],
+    maxSeeds: 20,
+    foundBy: ['agreement', 'uniform-agreement', 'validity', 'fifo-order', 'node-assertion', 'progress'],
   },
 ];
 
-/** Who is responsible for what, and until when. */
+/** Mutants of retransmission, relaying and anti-entropy. */
 const relaying: readonly Mutant[] = [
   {
     name: 'relay-nothing',
-    breaks: 'Whoever has a message of one that may have crashed relays it (algorithm 3.2).',
+    description: 'Every node relays the messages of a suspected origin (algorithm 3.2).',
     edits: [
       {
         file: links,
@@ -108,20 +109,20 @@ const relaying: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['agreement', 'uniform-agreement'],
   },
   {
     name: 'send-only-once',
-    breaks: 'What was not acknowledged in time is sent again (algorithm 2.1).',
+    description: 'A message that is not acknowledged in time is retransmitted (algorithm 2.1).',
     edits: [{ file: links, find: 'now - sent.sentAtMs < waitMs', replace: 'now >= 0' }],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
   {
     name: 'leave-digests-unanswered',
-    breaks: 'Whoever asks what a node has is told.',
+    description: 'A digest that asks for a reply is answered.',
     edits: [
       {
         file: `${folder}/anti-entropy`,
@@ -130,12 +131,12 @@ const relaying: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
   {
     name: 'hide-what-was-dropped',
-    breaks: 'Whoever waits for what this node has dropped is told that it will not come.',
+    description: 'A peer that lacks dropped messages is notified that they will not arrive.',
     edits: [
       {
         file: `${folder}/anti-entropy`,
@@ -144,40 +145,40 @@ const relaying: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['agreement', 'uniform-agreement', 'validity', 'progress'],
   },
 ];
 
-/** What is delivered, when, and how often. */
+/** Mutants that break the rules for when a node may deliver a message. */
 const deliveries: readonly Mutant[] = [
   {
-    name: 'take-what-is-there-again',
-    breaks: 'A message that comes again is acknowledged again, and not delivered again (no duplication).',
+    name: 'accept-duplicates',
+    description: 'A duplicate is acknowledged again but not delivered again (no duplication).',
     edits: [
       {
         file: delivery,
-        find: 'if (includes(origin.have, sequence) || origin.writing.includes(sequence)) return true;',
+        find: 'if (hasSequenceNumber(origin.have, sequence) || origin.writing.includes(sequence)) return true;',
         replace: 'if (origin.writing.includes(sequence)) return true;',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-duplication'],
   },
   {
     name: 'deliver-without-a-majority',
-    breaks: 'A uniform delivery waits until a majority has the message on disk (algorithm 3.5).',
+    description: 'A uniform delivery waits until a majority has the message on disk (algorithm 3.5).',
     edits: [
       { file: delivery, find: 'holders.length >= majority(voters.length)', replace: 'holders.length >= 1' },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['delivery-needs-majority'],
   },
   {
     name: 'count-one-vote-short',
-    breaks: 'A majority is more than half of the voters (algorithm 3.5).',
+    description: 'A majority is more than half of the voters (algorithm 3.5).',
     edits: [
       {
         file: delivery,
@@ -186,37 +187,37 @@ const deliveries: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['delivery-needs-majority'],
   },
   {
     name: 'take-out-of-order',
-    breaks: 'In FIFO order a message waits for those before it (algorithm 3.12).',
+    description: 'With FIFO order, a message waits for the earlier ones (algorithm 3.12).',
     edits: [
       { file: delivery, find: 'if (!state.options.fifo) {', replace: 'if (state.voters.length > 0) {' },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['fifo-order'],
   },
   {
     name: 'drop-what-is-not-delivered',
-    breaks: 'The store drops only what has been delivered.',
+    description: 'The store drops only delivered messages.',
     edits: [
       {
         file: `${folder}/store`,
-        find: 'if (index > state.durableIndex || !mayBeDropped(state, entryAt(state, index))) break;',
+        find: 'if (index > state.durableIndex || !canDrop(state, getLogEntry(state, index))) break;',
         replace: 'if (index > state.durableIndex) break;',
       },
     ],
     nodes: 3,
-    seedsMax: 40,
-    foundBy: ['own-code', 'uniform-agreement', 'validity'],
+    maxSeeds: 40,
+    foundBy: ['node-assertion', 'uniform-agreement', 'validity'],
   },
 ];
 
-/** Reliable broadcast's rules, each broken once. */
-export const reliable: MutantList = {
+/** Deliberate bugs (mutants) in reliable broadcast, which the simulator must detect. */
+export const reliableMutants: MutantList = {
   protocol: 'reliable',
   mutants: [...durability, ...relaying, ...deliveries],
 };

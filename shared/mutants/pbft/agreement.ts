@@ -1,43 +1,43 @@
 import type { Mutant } from '../mutant.js';
 
-const normal = 'consensus/pbft/normal';
+const normal = 'consensus/pbft/normal-case';
 const slots = 'consensus/pbft/slots';
 const execution = 'consensus/pbft/execution';
 
-/** Section 4.2: what prepares, what commits, what is executed. */
-export const agreement: readonly Mutant[] = [
+/** Mutants of PBFT's normal-case operation: preparing, committing and executing (section 4.2). */
+export const agreementMutants: readonly Mutant[] = [
   {
     name: 'prepare-one-short',
-    breaks: 'A batch prepares by the word of a quorum, its primary included (4.2).',
+    description: 'A batch prepares only with votes from a quorum, including the primary (4.2).',
     edits: [
       {
         file: normal,
-        find: 'matchingPrepares(state, slot).slice(0, state.group.quorum - 1); if (prepares.length < state.group.quorum - 1) return;',
+        find: 'getMatchingPrepares(state, slot).slice(0, state.group.quorum - 1); if (prepares.length < state.group.quorum - 1) return;',
         replace:
-          'matchingPrepares(state, slot).slice(0, state.group.quorum - 2); if (prepares.length < state.group.quorum - 2) return;',
+          'getMatchingPrepares(state, slot).slice(0, state.group.quorum - 2); if (prepares.length < state.group.quorum - 2) return;',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['prepared-needs-quorum'],
   },
   {
     name: 'commit-one-short',
-    breaks: 'A batch is executed once a quorum has committed to it (4.2, committed-local).',
+    description: 'A batch is executed only after a quorum has sent COMMIT (4.2, committed-local).',
     edits: [
       {
         file: slots,
-        find: 'matchingCommits(state, slot).length >= state.group.quorum',
-        replace: 'matchingCommits(state, slot).length >= state.group.quorum - 1',
+        find: 'getMatchingCommits(state, slot).length >= state.group.quorum',
+        replace: 'getMatchingCommits(state, slot).length >= state.group.quorum - 1',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'execute-when-prepared',
-    breaks: 'What has prepared at one replica is not executed before it has at a quorum (4.2).',
+    description: 'A batch is not executed merely because it has prepared locally (4.2).',
     edits: [
       {
         file: execution,
@@ -46,12 +46,12 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'count-commits-of-another-view',
-    breaks: 'Commits count in the view that they are of (4.2).',
+    description: 'A COMMIT counts only for its own view (4.2).',
     edits: [
       {
         file: slots,
@@ -60,12 +60,12 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'count-prepares-of-another-view',
-    breaks: 'Prepares count in the view that they are of (4.2).',
+    description: 'A PREPARE counts only for its own view (4.2).',
     edits: [
       {
         file: slots,
@@ -74,18 +74,18 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['prepared-needs-quorum'],
   },
   {
     name: 'count-own-prepare-at-once',
-    breaks: 'The own word counts once the disk has it.',
+    description: 'A replica counts its own PREPARE only once it is durable.',
     edits: [
       {
         file: normal,
-        find: "slot.ownPrepare = statementOf(state, 'prepare', accepted.body);",
+        find: "slot.ownPrepare = createUnsignedStatement(state, 'prepare', accepted.body);",
         replace:
-          "slot.ownPrepare = statementOf(state, 'prepare', accepted.body); slot.prepares[state.self] = slot.ownPrepare;",
+          "slot.ownPrepare = createUnsignedStatement(state, 'prepare', accepted.body); slot.prepares[state.self] = slot.ownPrepare;",
       },
       {
         file: normal,
@@ -94,12 +94,12 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['prepared-needs-quorum'],
   },
   {
     name: 'count-own-commit-at-once',
-    breaks: 'The own commit counts once the disk has the certificate.',
+    description: 'A replica counts its own COMMIT only once the certificate is durable.',
     edits: [
       {
         file: normal,
@@ -108,27 +108,27 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['commit-needs-quorum', 'promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum', 'durable-before-send'],
   },
   {
     name: 'execute-with-gaps',
-    breaks: 'Requests are executed in the order of their sequence numbers (4.2).',
+    description: 'Requests are executed in the order of their sequence numbers (4.2).',
     edits: [
       {
         file: execution,
-        find: 'const slot = state.slots[state.handed + 1]; if (slot === undefined || !isCommitted',
+        find: 'const slot = state.slots[state.lastSubmitted + 1]; if (slot === undefined || !isCommitted',
         replace:
-          'const slot = Object.values(state.slots).find((each) => each.sequence > state.handed && isCommitted(state, each)); if (slot === undefined || !isCommitted',
+          'const slot = Object.values(state.slots).find((each) => each.sequence > state.lastSubmitted && isCommitted(state, each)); if (slot === undefined || !isCommitted',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['executed-in-order'],
   },
   {
     name: 'accept-above-the-watermark',
-    breaks: 'Nothing above the high watermark is accepted (4.2).',
+    description: 'Nothing above the high watermark is accepted (4.2).',
     edits: [
       {
         file: slots,
@@ -137,26 +137,26 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['watermarks'],
   },
   {
-    name: 'ask-for-nothing-again',
-    breaks: 'What was lost is asked for again (journal version, 5.2).',
+    name: 'never-send-status',
+    description: 'Lost messages are requested again (journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',
-        find: 'broadcast(step, statusOf(state));',
+        find: 'broadcast(step, createStatusMessage(state));',
         replace: 'state.statusTicks = 0;',
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['progress'],
   },
   {
     name: 'execute-tentatively-before-durable',
-    breaks: 'What is executed tentatively has a durable certificate (5.1.2).',
+    description: 'A batch is executed tentatively only with a durable certificate (5.1.2).',
     edits: [
       {
         file: execution,
@@ -165,12 +165,12 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 30,
+    maxSeeds: 30,
     foundBy: ['tentative-needs-certificate'],
   },
   {
-    name: 'keep-what-a-view-change-undoes',
-    breaks: 'A view change undoes what was executed and had not committed (5.1.2).',
+    name: 'skip-tentative-rollback',
+    description: 'A view change rolls back tentative execution (5.1.2).',
     edits: [
       {
         file: execution,
@@ -179,7 +179,7 @@ export const agreement: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
-    foundBy: ['own-code'],
+    maxSeeds: 60,
+    foundBy: ['node-assertion'],
   },
 ];

@@ -2,25 +2,25 @@ import type { Mutant } from '../mutant.js';
 
 const checkpointsFile = 'consensus/pbft/checkpoints';
 
-/** Section 4.3, and the transfer of state. */
-export const checkpoints: readonly Mutant[] = [
+/** Mutants of PBFT's checkpoints (section 4.3) and state transfer. */
+export const checkpointMutants: readonly Mutant[] = [
   {
     name: 'stable-one-short',
-    breaks: 'A checkpoint is stable by the statements of a quorum (4.3).',
+    description: 'A checkpoint is stable only with statements from a quorum (4.3).',
     edits: [
       {
         file: checkpointsFile,
-        find: 'provenAmong(state.group.quorum, Object',
-        replace: 'provenAmong(state.group.quorum - 1, Object',
+        find: 'findCheckpointProof(state.group.quorum, Object',
+        replace: 'findCheckpointProof(state.group.quorum - 1, Object',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['stable-needs-quorum'],
   },
   {
     name: 'forget-above-the-checkpoint',
-    breaks: 'A stable checkpoint makes a replica forget what lies below it, and nothing else (4.3).',
+    description: 'A stable checkpoint discards only the slots at or below it (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -29,12 +29,12 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 40,
-    foundBy: ['view-change-tells-all', 'committed-survives'],
+    maxSeeds: 40,
+    foundBy: ['view-change-complete', 'committed-survives'],
   },
   {
     name: 'keep-below-the-checkpoint',
-    breaks: 'What lies below the low watermark is forgotten (4.3).',
+    description: 'The slots at or below the low watermark are discarded (4.3).',
     edits: [
       {
         file: checkpointsFile,
@@ -43,13 +43,13 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['watermarks'],
   },
   {
     name: 'checkpoint-of-a-later-state',
-    breaks:
-      'A checkpoint is of the state right after its sequence number: nothing follows before the snapshot is taken (4.3).',
+    description:
+      'A checkpoint captures the state exactly at its sequence number, so execution pauses until the snapshot is taken (4.3).',
     edits: [
       {
         file: 'consensus/pbft/execution',
@@ -58,8 +58,8 @@ export const checkpoints: readonly Mutant[] = [
       },
       {
         file: 'consensus/pbft/execution',
-        find: 'return handed % options.checkpointInterval === 0 && handed > taken;',
-        replace: 'return handed - (handed % options.checkpointInterval) > taken;',
+        find: 'return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;',
+        replace: 'return lastSubmitted - (lastSubmitted % options.checkpointInterval) > taken;',
       },
       {
         file: 'consensus/pbft/execution',
@@ -68,12 +68,13 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['equal-checkpoints', 'executed-in-order'],
   },
   {
-    name: 'tell-nobody-of-a-checkpoint',
-    breaks: 'Who is behind what is stable is told so, with the proof (4.3; journal version, 5.2).',
+    name: 'never-resend-checkpoint',
+    description:
+      'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
     edits: [
       {
         file: 'consensus/pbft/status',
@@ -82,7 +83,7 @@ export const checkpoints: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['progress', 'catches-up'],
   },
 ];

@@ -2,25 +2,25 @@ import type { Mutant } from '../mutant.js';
 
 const client = 'consensus/pbft/client';
 
-/** Section 4.1, sessions, and reads of the stores (5.1.3). */
-export const clients: readonly Mutant[] = [
+/** Mutants of PBFT's client (section 4.1), sessions and read-only requests (section 5.1.3). */
+export const pbftClientMutants: readonly Mutant[] = [
   {
     name: 'retry-under-a-new-number',
-    breaks: 'A client asks again under the number that it had (4.1).',
+    description: 'A client retransmits a command under its original number (4.1).',
     edits: [
       {
         file: client,
-        find: 'if (sent.request === null) orderRead(step, sent); else transmit(step, isWorthRenewing(state, sent) ? renewed(state, sent) : sent, state.group.replicas);',
+        find: 'if (sent.request === null) orderRead(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);',
         replace: 'orderRead(step, sent);',
       },
     ],
     nodes: 4,
-    seedsMax: 200,
+    maxSeeds: 200,
     foundBy: ['linearizability', 'progress'],
   },
   {
     name: 'duplicate-applied-again',
-    breaks: 'A command that is ordered again is answered like the first time, and not carried out again.',
+    description: 'A command that is ordered again returns its original result and is not executed again.',
     edits: [
       {
         file: 'store/sessions',
@@ -29,35 +29,35 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 150,
+    maxSeeds: 150,
     foundBy: ['linearizability'],
   },
   {
     name: 'read-of-one-store-alone',
-    breaks: 'A read of the stores takes a quorum of equal answers (5.1.3).',
+    description: 'A read-only request needs a quorum of matching replies (5.1.3).',
     edits: [
       {
         file: 'consensus/pbft/votes',
         find: 'if (ofView.length >= group.quorum) return result;',
-        replace: 'if (ofView.length >= group.faults) return result;',
+        replace: 'if (ofView.length >= group.maxFaulty) return result;',
       },
     ],
     nodes: 4,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['linearizability'],
   },
   {
     name: 'read-a-store-that-went-back',
-    breaks: 'A restarted replica lets nobody read its store before it is where it was.',
+    description: 'A restarted replica serves no reads until its store has caught up.',
     edits: [
       {
         file: 'consensus/pbft/reads',
-        find: 'state.installing !== null || state.handed < state.readsFrom;',
+        find: 'state.installing !== null || state.lastSubmitted < state.readsFrom;',
         replace: 'state.installing !== null;',
       },
     ],
     nodes: 4,
-    seedsMax: 1000,
+    maxSeeds: 1000,
     foundBy: ['linearizability'],
   },
 ];

@@ -1,14 +1,14 @@
 import type { Mutant } from '../mutant.js';
 
-const normal = 'consensus/pbft/normal';
+const normal = 'consensus/pbft/normal-case';
 const recovery = 'consensus/pbft/recovery';
 
-/** What is on disk before it is said, and what a restarted replica still knows. */
-export const durability: readonly Mutant[] = [
+/** Mutants of PBFT that send a message before it is durable, or lose state in a restart. */
+export const durabilityMutants: readonly Mutant[] = [
   {
     name: 'pre-prepare-before-durable',
-    breaks:
-      'A primary proposes once its disk has what it proposes, or it could contradict itself after a restart.',
+    description:
+      'A primary persists a PRE-PREPARE before sending it, so that it cannot contradict itself after a restart.',
     edits: [
       {
         file: normal,
@@ -17,12 +17,12 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'prepare-before-durable',
-    breaks: 'A backup prepares once its disk has what it agrees with.',
+    description: 'A backup persists the accepted pre-prepare before sending PREPARE.',
     edits: [
       {
         file: normal,
@@ -31,12 +31,13 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'commit-before-durable',
-    breaks: 'A replica commits once its disk has the certificate, which view changes must find.',
+    description:
+      'A replica persists the prepared certificate before sending COMMIT, because view changes must find it.',
     edits: [
       {
         file: normal,
@@ -45,12 +46,12 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'view-change-before-durable',
-    breaks: 'A replica asks for a view once its disk says that it has left the one before.',
+    description: 'A replica persists that it has left the view before sending VIEW-CHANGE.',
     edits: [
       {
         file: 'consensus/pbft/view-change',
@@ -59,12 +60,13 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'new-view-before-durable',
-    breaks: 'A primary begins a view once its disk has it, or a restart could make another one of it.',
+    description:
+      'A primary persists a NEW-VIEW before sending it, so that a restart cannot produce a different one.',
     edits: [
       {
         file: 'consensus/pbft/new-view',
@@ -73,12 +75,12 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'repeat-view-change-before-durable',
-    breaks: 'What is said again waits for the disk as it did the first time.',
+    description: 'A retransmitted message waits for the same disk write as the original.',
     edits: [
       {
         file: 'consensus/pbft/status',
@@ -87,26 +89,26 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'forget-accepted-on-restart',
-    breaks: 'A restarted replica still has what it accepted in its view.',
+    description: 'A restarted replica remembers the pre-prepares that it accepted in its view.',
     edits: [
       {
         file: recovery,
-        find: 'recoverAccepted(state, slotAt(state, sequence), accepted);',
-        replace: 'slotAt(state, sequence);',
+        find: 'recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);',
+        replace: 'getOrCreateSlot(state, sequence);',
       },
     ],
     nodes: 4,
-    seedsMax: 30,
+    maxSeeds: 30,
     foundBy: ['no-contradiction'],
   },
   {
     name: 'forget-prepared-on-restart',
-    breaks: 'A restarted replica still has its certificates.',
+    description: 'A restarted replica still has its certificates.',
     edits: [
       {
         file: recovery,
@@ -115,26 +117,26 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 40,
-    foundBy: ['view-change-tells-all', 'committed-survives'],
+    maxSeeds: 40,
+    foundBy: ['view-change-complete', 'committed-survives'],
   },
   {
     name: 'forget-view-on-restart',
-    breaks: 'A restarted replica is still in its view.',
+    description: 'A restarted replica is still in its view.',
     edits: [
       {
         file: recovery,
-        find: 'if (held !== undefined) Object.assign(state, v.parse(viewSchema, held));',
-        replace: 'void held;',
+        find: 'if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));',
+        replace: 'void stored;',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['view-never-back'],
+    maxSeeds: 20,
+    foundBy: ['view-monotonic'],
   },
   {
     name: 'propose-again-after-restart',
-    breaks: 'A restarted primary goes on behind what it has proposed in its view.',
+    description: 'A restarted primary continues after the last sequence number that it proposed in its view.',
     edits: [
       {
         file: recovery,
@@ -143,7 +145,7 @@ export const durability: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-contradiction'],
   },
 ];

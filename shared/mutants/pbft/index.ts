@@ -1,13 +1,22 @@
 import type { MutantList } from '../mutant.js';
-import { agreement } from './agreement.js';
-import { checkpoints } from './checkpoints.js';
-import { clients } from './clients.js';
-import { durability } from './durability.js';
-import { lies } from './lies.js';
-import { views } from './views.js';
+import { agreementMutants } from './agreement.js';
+import { byzantineMutants } from './byzantine.js';
+import { checkpointMutants } from './checkpoints.js';
+import { pbftClientMutants } from './clients.js';
+import { durabilityMutants } from './durability.js';
+import { viewChangeMutants } from './views.js';
 
-/** PBFT's rules, each broken once, and the host's that liars meet. */
-export const pbft: MutantList = {
+/**
+ * The mutants of PBFT and of the runtime's defences against Byzantine nodes, each of which breaks one rule.
+ */
+export const pbftMutants: MutantList = {
   protocol: 'pbft',
-  mutants: [...agreement, ...durability, ...views, ...checkpoints, ...clients, ...lies],
+  mutants: [
+    ...agreementMutants,
+    ...durabilityMutants,
+    ...viewChangeMutants,
+    ...checkpointMutants,
+    ...pbftClientMutants,
+    ...byzantineMutants,
+  ],
 };

@@ -3,11 +3,11 @@ import type { Mutant } from '../mutant.js';
 const newView = 'consensus/pbft/new-view';
 const viewChange = 'consensus/pbft/view-change';
 
-/** Section 4.4: what a view change tells, and what a new view must hold. */
-export const views: readonly Mutant[] = [
+/** Mutants of PBFT's VIEW-CHANGE and NEW-VIEW messages (section 4.4). */
+export const viewChangeMutants: readonly Mutant[] = [
   {
-    name: 'tell-no-certificates',
-    breaks: 'A view change tells all that prepared above its stable checkpoint (4.4, P).',
+    name: 'omit-all-certificates',
+    description: 'A view change includes every batch that prepared above its stable checkpoint (4.4, P).',
     edits: [
       {
         file: viewChange,
@@ -16,12 +16,13 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['view-change-tells-all'],
+    maxSeeds: 20,
+    foundBy: ['view-change-complete'],
   },
   {
-    name: 'tell-what-is-not-executed',
-    breaks: 'What a replica has executed others may not have: a view change tells it too.',
+    name: 'omit-executed-certificates',
+    description:
+      'A view change also includes executed batches, because other replicas may not have executed them.',
     edits: [
       {
         file: viewChange,
@@ -31,41 +32,41 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['view-change-tells-all'],
+    maxSeeds: 20,
+    foundBy: ['view-change-complete'],
   },
   {
     name: 'propose-null-for-what-prepared',
-    breaks: 'A new view proposes again what prepared (4.4, O).',
+    description: 'A new view re-proposes the batches that prepared (4.4, O).',
     edits: [
       {
         file: newView,
-        find: 'newest.get(sequence)?.prePrepare.body.digest ?? nullDigest;',
-        replace: 'nullDigest;',
+        find: 'newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;',
+        replace: 'nullRequestDigest;',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 20,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'leave-out-gaps',
-    breaks: 'A new view proposes the null request where nothing prepared (4.4).',
+    description: 'A new view proposes the null request where nothing prepared (4.4).',
     edits: [
       {
         file: newView,
-        find: 'const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullDigest;',
+        find: 'const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;',
         replace:
           'const digest = newest.get(sequence)?.prePrepare.body.digest; if (digest === undefined) continue;',
       },
     ],
     nodes: 4,
-    seedsMax: 60,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 60,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'begin-a-view-one-short',
-    breaks: 'A view begins with the view changes of a quorum (4.4, V).',
+    description: 'A new view requires view changes from a quorum (4.4, V).',
     edits: [
       {
         file: newView,
@@ -74,12 +75,12 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 20,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'take-the-first-checkpoint',
-    breaks: 'A new view begins at the latest stable checkpoint of its view changes (4.4, min-s).',
+    description: 'A new view begins at the latest stable checkpoint of its view changes (4.4, min-s).',
     edits: [
       {
         file: newView,
@@ -88,12 +89,12 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 60,
-    foundBy: ['new-view-as-demanded'],
+    maxSeeds: 60,
+    foundBy: ['new-view-valid'],
   },
   {
     name: 'propose-over-the-new-view',
-    breaks: 'A new primary proposes behind what its view began with (4.4).',
+    description: 'A new primary continues after the last sequence number of its NEW-VIEW (4.4).',
     edits: [
       {
         file: newView,
@@ -102,43 +103,44 @@ export const views: readonly Mutant[] = [
       },
     ],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['no-contradiction', 'committed-survives'],
   },
   {
-    name: 'stay-in-a-left-view',
-    breaks: 'Who has asked for a view accepts nothing before it begins (4.4).',
+    name: 'stay-in-old-view',
+    description:
+      'A replica that has sent VIEW-CHANGE accepts no pre-prepares until the new view starts (4.4).',
     edits: [{ file: viewChange, find: 'state.isActive = false;', replace: '' }],
     nodes: 4,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['committed-survives'],
   },
   {
-    name: 'keep-the-word-of-an-earlier-view',
-    breaks: 'What a new view proposes again has to be written again before it can prepare.',
+    name: 'keep-durable-flag-across-views',
+    description: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
     edits: [
       {
-        file: 'consensus/pbft/normal',
+        file: 'consensus/pbft/normal-case',
         find: 'slot.ownPrepare = null; slot.isAcceptedDurable = false;',
         replace: 'slot.ownPrepare = null;',
       },
     ],
     nodes: 4,
-    seedsMax: 20,
-    foundBy: ['prepared-needs-quorum', 'promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['prepared-needs-quorum', 'durable-before-send'],
   },
   {
-    name: 'never-ask-for-a-view',
-    breaks: 'A backup whose request is not executed in time asks for the next primary (4.4).',
+    name: 'never-start-view-change',
+    description: 'A backup starts a view change if a request is not executed in time (4.4).',
     edits: [
       {
         file: viewChange,
-        find: "if (timer === 'request' && state.isActive && mayLeave(state))",
+        find: "if (timer === 'request' && state.isActive && mayStartViewChange(state))",
         replace: "if (timer === 'request' && state.view < 0)",
       },
     ],
     nodes: 4,
-    seedsMax: 300,
+    maxSeeds: 300,
     foundBy: ['progress'],
   },
 ];

@@ -1,13 +1,14 @@
-import { leaseControls } from '../lease-controls.js';
+import { leaseTimingMutants } from '../lease-controls.js';
 import type { Mutant } from '../mutant.js';
 
 const reads = 'consensus/raft/reads';
 
-/** Dissertation, chapter 6: reads, leases and sessions. */
-export const clients: readonly Mutant[] = [
+/** Mutants of Raft's reads, leases and sessions (dissertation, chapter 6). */
+export const raftClientMutants: readonly Mutant[] = [
   {
     name: 'read-without-a-round',
-    breaks: 'A leader answers a read once a quorum has shown that it still leads (dissertation 6.4).',
+    description:
+      'A leader answers a read only after a quorum has confirmed its leadership (dissertation 6.4).',
     edits: [
       {
         file: reads,
@@ -16,26 +17,28 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 190,
+    maxSeeds: 190,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
     name: 'read-before-the-first-commit',
-    breaks: 'A leader answers no read before an entry of its own term is committed (8, dissertation 6.4).',
+    description:
+      'A leader answers no read before an entry of its own term is committed (8, dissertation 6.4).',
     edits: [
       {
         file: reads,
-        find: 'return logs.termAt(log, commitIndex) === currentTerm;',
+        find: 'return logs.getTermAtIndex(log, commitIndex) === currentTerm;',
         replace: 'return currentTerm > 0;',
       },
     ],
     nodes: 3,
-    seedsMax: 140,
+    maxSeeds: 140,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
     name: 'confirm-by-an-earlier-round',
-    breaks: 'A read waits for a round that began after it came (dissertation 6.4, step 3).',
+    description:
+      'A read waits for a heartbeat round that started after the read arrived (dissertation 6.4, step 3).',
     edits: [
       {
         file: 'consensus/log/reads',
@@ -44,28 +47,29 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 190,
+    maxSeeds: 190,
     foundBy: ['fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-without-quorum',
-    breaks:
+    description:
       'A lease begins once a quorum has answered a round, not when the round is sent (dissertation 6.4.1).',
     edits: [
       {
         file: 'consensus/raft/leader',
-        find: 'timeRound(leader.lease, leader.round, step.now);',
-        replace: `timeRound(leader.lease, leader.round, step.now);
+        find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now);',
+        replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
           leader.lease.until = step.now + step.state.options.electionTimeoutMinMs;`,
       },
     ],
     nodes: 3,
-    seedsMax: 340,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 340,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'lease-longer-than-promised',
-    breaks: 'A lease ends before the voters that gave it may help another (dissertation 6.4.1).',
+    description:
+      'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
     edits: [
       {
         file: 'consensus/log/lease',
@@ -74,28 +78,28 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 340,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 340,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
-  ...leaseControls,
+  ...leaseTimingMutants,
   {
     name: 'duplicate-applied-again',
-    breaks:
-      'A command that comes again is answered like the first time, and not carried out again (8, dissertation 6.3).',
+    description:
+      'A repeated command returns its original result and is not executed again (8, dissertation 6.3).',
     edits: [
       {
         file: 'store/store',
-        find: 'return known.answer ?? encodeAnswer(resultDiscarded);',
-        replace: 'return encodeAnswer(this.#carryOut(index, envelope));',
+        find: 'return known.answer ?? encodeAnswer(resultDiscardedAnswer);',
+        replace: 'return encodeAnswer(this.#execute(index, envelope));',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['linearizability'],
   },
   {
     name: 'retry-under-a-new-number',
-    breaks: 'A client sends a command again under the number that it had (8, dissertation 6.3).',
+    description: 'A client retransmits a command under its original sequence number (8, dissertation 6.3).',
     edits: [
       {
         file: 'consensus/client/client',
@@ -104,26 +108,27 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['linearizability'],
   },
   {
     name: 'lease-kept-at-transfer',
-    breaks: 'A leader gives up its lease before it sends TimeoutNow (dissertation 6.4.1).',
+    description: 'A leader gives up its lease before it sends TimeoutNow (dissertation 6.4.1).',
     edits: [
       {
         file: 'consensus/raft/transfer',
-        find: 'transfer.timeoutNowSent = true; forgoLease(leader.lease);',
+        find: 'transfer.timeoutNowSent = true; disableLease(leader.lease);',
         replace: 'transfer.timeoutNowSent = true;',
       },
     ],
     nodes: 3,
-    seedsMax: 680,
-    foundBy: ['leads-alone', 'fresh-reads', 'linearizability'],
+    maxSeeds: 680,
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'write-in-any-session',
-    breaks: 'Only who has opened a session is heard in it: anybody else would use up its numbers.',
+    description:
+      'Only the client that opened a session may use it. Another client would use up its sequence numbers.',
     edits: [
       {
         file: 'store/sessions',
@@ -132,13 +137,14 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 600,
-    // What it owns in another's session belongs to nobody: no store can be made of such a snapshot.
-    foundBy: ['linearizability', 'progress', 'own-code'],
+    maxSeeds: 600,
+    // Resources created in another client's session have no owner, so a store cannot be restored from such a
+    // snapshot.
+    foundBy: ['linearizability', 'progress', 'node-assertion'],
   },
   {
     name: 'write-in-any-name',
-    breaks: 'A server takes no command into the log that names another client than the one that asks.',
+    description: 'A server rejects a command that names a client other than its sender.',
     edits: [
       {
         file: 'store/envelope',
@@ -147,7 +153,7 @@ export const clients: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 600,
+    maxSeeds: 600,
     foundBy: ['linearizability', 'progress'],
   },
 ];

@@ -2,56 +2,57 @@ import type { Mutant } from '../mutant.js';
 
 const configuration = 'consensus/raft/configuration';
 const leader = 'consensus/raft/leader';
-const applying = 'consensus/log/applying';
+const applying = 'consensus/log/apply-state';
 
-/** Sections 5.3 and 5.4.2: what is committed, and what is applied. */
-export const commitment: readonly Mutant[] = [
+/** Mutants of how Raft commits and applies entries (sections 5.3 and 5.4.2). */
+export const commitmentMutants: readonly Mutant[] = [
   {
     name: 'commit-old-term-by-count',
-    breaks: 'Only entries of the own term are committed by counting (5.4.2, Figure 8).',
+    description:
+      'Only entries of the leader’s current term are committed by counting replicas (5.4.2, Figure 8).',
     edits: [
       {
         file: leader,
-        find: 'if (index <= state.commitIndex || logs.termAt(log, index) !== term) return;',
+        find: 'if (index <= state.commitIndex || logs.getTermAtIndex(log, index) !== term) return;',
         replace: 'if (index <= state.commitIndex) return;',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'commit-one-copy-short',
-    breaks: 'An entry is committed once a majority holds it (5.3).',
+    description: 'An entry is committed once a majority holds it (5.3).',
     edits: [
       {
         file: configuration,
-        find: 'return reachedBy(nodes.map(value), majority(nodes.length));',
-        replace: 'return reachedBy(nodes.map(value), Math.max(1, majority(nodes.length) - 1));',
+        find: 'return kthLargest(nodes.map(value), majority(nodes.length));',
+        replace: 'return kthLargest(nodes.map(value), Math.max(1, majority(nodes.length) - 1));',
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'count-own-unwritten-entries',
-    breaks: "The leader's own copy counts once it is on its own disk (dissertation 10.2.1).",
+    description: "The leader's own copy counts once it is on its own disk (dissertation 10.2.1).",
     edits: [
       {
         file: leader,
-        find: 'node === self ? durability.durableIndex : progressOf(leader, node).matchIndex',
-        replace: 'node === self ? logs.lastIndex(log) : progressOf(leader, node).matchIndex',
+        find: 'node === self ? durability.durableIndex : getFollowerProgress(leader, node).matchIndex',
+        replace: 'node === self ? logs.lastIndex(log) : getFollowerProgress(leader, node).matchIndex',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'commit-beyond-the-last-new-entry',
-    breaks:
-      "A follower's commit index goes no further than the entries that the message showed to agree (Figure 2, rule 5).",
+    description:
+      'A follower’s commit index never passes the last entry that the message confirmed (Figure 2, rule 5).',
     edits: [
       {
         file: 'consensus/raft/follower',
@@ -60,17 +61,17 @@ export const commitment: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 130,
+    maxSeeds: 130,
     foundBy: ['state-machine-safety'],
   },
   {
     name: 'apply-before-commit',
-    breaks: 'A server applies only what is committed (5.3).',
+    description: 'A server applies only committed entries (5.3).',
     edits: [
       {
         file: applying,
-        find: 'state.commitIndex <= state.handedIndex) return;',
-        replace: 'log.offset + log.entries.length <= state.handedIndex) return;',
+        find: 'state.commitIndex <= state.dispatchedIndex) return;',
+        replace: 'log.offset + log.entries.length <= state.dispatchedIndex) return;',
       },
       {
         file: applying,
@@ -79,12 +80,12 @@ export const commitment: readonly Mutant[] = [
       },
       {
         file: applying,
-        find: 'state.handedIndex = state.commitIndex;',
-        replace: 'state.handedIndex = log.offset + log.entries.length;',
+        find: 'state.dispatchedIndex = state.commitIndex;',
+        replace: 'state.dispatchedIndex = log.offset + log.entries.length;',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['index-order', 'state-machine-safety'],
   },
 ];

@@ -3,11 +3,11 @@ import type { Mutant } from '../mutant.js';
 const election = 'consensus/raft/election';
 const recovery = 'consensus/raft/recovery';
 
-/** Sections 5.1, 5.2 and 5.4.1: terms, votes, and who may win. */
-export const elections: readonly Mutant[] = [
+/** Mutants of Raft's terms, votes and election restriction (sections 5.1, 5.2 and 5.4.1). */
+export const electionMutants: readonly Mutant[] = [
   {
     name: 'vote-twice',
-    breaks: 'A server votes for at most one candidate in a term (5.2).',
+    description: 'A server votes for at most one candidate in a term (5.2).',
     edits: [
       {
         file: election,
@@ -17,26 +17,26 @@ export const elections: readonly Mutant[] = [
       { file: election, find: 'if (votedFor === null) {', replace: 'if (votedFor !== from) {' },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['one-vote-a-term', 'election-safety'],
+    maxSeeds: 20,
+    foundBy: ['one-vote-per-term', 'election-safety'],
   },
   {
     name: 'vote-for-any-log',
-    breaks: 'A voter refuses a candidate whose log is less up-to-date than its own (5.4.1).',
+    description: 'A voter refuses a candidate whose log is less up-to-date than its own (5.4.1).',
     edits: [
       {
         file: election,
-        find: 'if (logs.isUpToDate(log, lastLogTerm, lastLogIndex)) return null;',
+        find: 'if (logs.isOtherLogUpToDate(log, lastLogTerm, lastLogIndex)) return null;',
         replace: 'if (lastLogIndex >= 0) return null;',
       },
     ],
     nodes: 3,
-    seedsMax: 50,
+    maxSeeds: 50,
     foundBy: ['vote-for-newer-logs', 'leader-completeness'],
   },
   {
     name: 'vote-by-last-term-alone',
-    breaks: 'Of two logs that end in the same term the longer one is the more up-to-date (5.4.1).',
+    description: 'Of two logs that end in the same term the longer one is the more up-to-date (5.4.1).',
     edits: [
       {
         file: 'consensus/raft/log',
@@ -45,12 +45,13 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['vote-for-newer-logs', 'leader-completeness'],
   },
   {
     name: 'vote-by-length-alone',
-    breaks: 'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
+    description:
+      'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
     edits: [
       {
         file: 'consensus/raft/log',
@@ -59,23 +60,23 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 550,
+    maxSeeds: 550,
     foundBy: ['vote-for-newer-logs', 'leader-completeness'],
   },
   {
     name: 'forget-vote-on-restart',
-    breaks:
+    description:
       'A restarted server still has the vote that it gave in its term (Figure 2: votedFor is persistent).',
     edits: [
       { file: recovery, find: 'state.votedFor = hardState.votedFor;', replace: 'state.votedFor = null;' },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['one-vote-a-term'],
+    maxSeeds: 20,
+    foundBy: ['one-vote-per-term'],
   },
   {
     name: 'forget-term-on-restart',
-    breaks: 'A restarted server still has its term (Figure 2: currentTerm is persistent).',
+    description: 'A restarted server still has its term (Figure 2: currentTerm is persistent).',
     edits: [
       {
         file: recovery,
@@ -84,12 +85,12 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['term-never-back'],
+    maxSeeds: 20,
+    foundBy: ['term-monotonic'],
   },
   {
     name: 'vote-before-durable',
-    breaks: 'Term and vote are on stable storage before a message says so (Figure 2).',
+    description: 'The term and vote are on stable storage before any message depends on them (Figure 2).',
     edits: [
       {
         file: 'consensus/log/durability',
@@ -98,12 +99,12 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'win-one-vote-short',
-    breaks: 'A candidate wins with the votes of a majority (5.2).',
+    description: 'A candidate wins with the votes of a majority (5.2).',
     edits: [
       {
         file: 'consensus/raft/configuration',
@@ -112,12 +113,12 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
   {
     name: 'count-votes-of-an-earlier-term',
-    breaks: 'An answer of an earlier term counts for nothing (5.1).',
+    description: 'A response from an earlier term is ignored (5.1).',
     edits: [
       {
         file: 'consensus/raft/raft',
@@ -127,12 +128,12 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 30,
+    maxSeeds: 30,
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
   {
     name: 'lead-on-in-a-later-term',
-    breaks: 'A leader that sees a higher term becomes a follower (5.1).',
+    description: 'A leader that sees a higher term becomes a follower (5.1).',
     edits: [
       {
         file: 'consensus/raft/follower',
@@ -141,7 +142,7 @@ export const elections: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['election-needs-quorum', 'election-safety'],
   },
 ];

@@ -4,110 +4,111 @@ const configuration = 'consensus/raft/configuration';
 const history = 'consensus/raft/configuration-history';
 const membershipFile = 'consensus/raft/membership';
 
-/** Section 6, dissertation chapter 4: changes of voters. */
-export const membership: readonly Mutant[] = [
+/** Mutants of Raft's membership changes (section 6; dissertation, chapter 4). */
+export const membershipMutants: readonly Mutant[] = [
   {
     name: 'count-a-learner',
-    breaks: 'A learner counts for no majority (dissertation 4.2.1).',
+    description: 'A learner does not count towards a majority (dissertation 4.2.1).',
     edits: [
       {
         file: configuration,
-        find: 'const reached = reachedByMajority(voters, value);',
-        replace: 'const reached = reachedByMajority([...voters, ...arguments[0].learners], value);',
+        find: 'const reached = majorityValue(voters, value);',
+        replace: 'const reached = majorityValue([...voters, ...arguments[0].learners], value);',
       },
     ],
     nodes: 5,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'joint-commits-by-the-new-alone',
-    breaks: 'During joint consensus agreement takes a majority of the old configuration too (6).',
+    description: 'During joint consensus, a commit also requires a majority of the old configuration (6).',
     edits: [
       {
         file: configuration,
-        find: 'Math.min(reached, reachedByMajority(incoming, value))',
-        replace: 'reachedByMajority(incoming, value)',
+        find: 'Math.min(reached, majorityValue(incoming, value))',
+        replace: 'majorityValue(incoming, value)',
       },
     ],
     nodes: 5,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'joint-elects-by-the-new-alone',
-    breaks: 'During joint consensus an election takes a majority of the old configuration too (6).',
+    description: 'During joint consensus, an election also requires a majority of the old configuration (6).',
     edits: [
       {
         file: configuration,
-        find: 'return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));',
-        replace: 'return isMajority(incoming ?? voters, holds);',
+        find: 'return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));',
+        replace: 'return isMajority(incoming ?? voters, predicate);',
       },
     ],
     nodes: 5,
-    seedsMax: 290,
+    maxSeeds: 290,
     foundBy: ['election-needs-quorum'],
   },
   {
     name: 'joint-elects-by-the-old-alone',
-    breaks: 'During joint consensus an election takes a majority of the new configuration too (6).',
+    description: 'During joint consensus, an election also requires a majority of the new configuration (6).',
     edits: [
       {
         file: configuration,
-        find: 'return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));',
-        replace: 'return isMajority(voters, holds);',
+        find: 'return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));',
+        replace: 'return isMajority(voters, predicate);',
       },
     ],
     nodes: 5,
-    seedsMax: 600,
+    maxSeeds: 600,
     foundBy: ['election-needs-quorum'],
   },
   {
     name: 'leave-joint-before-it-is-committed',
-    breaks: 'A leader enters C_new once C_old,new is committed, and no change before the last one is (6).',
+    description:
+      'A leader enters C_new only after C_old,new is committed, and starts no change before the previous one is committed (6).',
     edits: [
       {
         file: membershipFile,
-        find: 'if (leader.transfer !== null || latestConfiguration(state).index > commitIndex) return;',
+        find: 'if (leader.transfer !== null || getLatestConfiguration(state).index > commitIndex) return;',
         replace: 'if (leader.transfer !== null) return;',
       },
     ],
     nodes: 3,
-    seedsMax: 40,
+    maxSeeds: 40,
     foundBy: ['one-change-at-a-time'],
   },
   {
     name: 'skip-joint-consensus',
-    breaks: 'Voters change by way of a configuration that needs majorities of both (6).',
+    description: 'Voters change through a joint configuration that requires majorities of both sets (6).',
     edits: [
       {
         file: membershipFile,
-        find: 'enter(step, leader, { voters, incoming: target, learners: [] });',
-        replace: 'enter(step, leader, { voters: target, incoming: null, learners: [] });',
+        find: 'appendConfiguration(step, leader, { voters, incoming: target, learners: [] });',
+        replace: 'appendConfiguration(step, leader, { voters: target, incoming: null, learners: [] });',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['joint-first'],
   },
   {
     name: 'change-before-own-commit',
-    breaks:
+    description:
       'A leader changes the configuration only once an entry of its own term is committed (the flaw of 2015 in single-server changes; dissertation 4.1).',
     edits: [
       {
         file: membershipFile,
-        find: 'if (logs.termAt(log, commitIndex) !== currentTerm) return;',
+        find: 'if (logs.getTermAtIndex(log, commitIndex) !== currentTerm) return;',
         replace: '',
       },
     ],
     nodes: 3,
-    seedsMax: 100,
+    maxSeeds: 100,
     foundBy: ['change-needs-own-commit'],
   },
   {
     name: 'configuration-in-force-when-committed',
-    breaks: 'A server goes by the newest configuration of its log, committed or not (6).',
+    description: 'A server uses the latest configuration in its log, whether or not it is committed (6).',
     edits: [
       { file: history, find: 'state.configuration = configuration;', replace: '' },
       {
@@ -118,12 +119,12 @@ export const membership: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['configuration-in-force'],
   },
   {
     name: 'keep-a-cut-configuration',
-    breaks: 'An entry that is cut off takes its configuration with it (6).',
+    description: 'Truncating a configuration entry also reverts its configuration (6).',
     edits: [
       {
         file: history,
@@ -132,7 +133,7 @@ export const membership: readonly Mutant[] = [
       },
     ],
     nodes: 5,
-    seedsMax: 400,
+    maxSeeds: 400,
     foundBy: ['configuration-in-force'],
   },
 ];

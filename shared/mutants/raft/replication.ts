@@ -3,11 +3,11 @@ import type { Mutant } from '../mutant.js';
 const follower = 'consensus/raft/follower';
 const durability = 'consensus/log/durability';
 
-/** Section 5.3: logs that agree, and what a follower may say of its own. */
-export const replication: readonly Mutant[] = [
+/** Mutants of Raft's log replication and of followers' acknowledgements (section 5.3). */
+export const replicationMutants: readonly Mutant[] = [
   {
     name: 'append-without-consistency-check',
-    breaks:
+    description:
       'A follower refuses entries whose predecessor it does not hold with the same term (5.3, rule 2 of AppendEntries).',
     edits: [
       {
@@ -17,28 +17,28 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 140,
+    maxSeeds: 140,
     foundBy: ['log-matching', 'state-machine-safety'],
   },
   {
     name: 'keep-conflicting-entries',
-    breaks:
+    description:
       'An entry that conflicts with a new one is deleted, and all that follow it (5.3, rule 3 of AppendEntries).',
     edits: [
       {
         file: follower,
-        find: 'logs.termAt(log, prevLogIndex + known + 1) === entries[known]?.term',
-        replace: 'logs.termAt(log, prevLogIndex + known + 1) !== null',
+        find: 'logs.getTermAtIndex(log, prevLogIndex + known + 1) === entries[known]?.term',
+        replace: 'logs.getTermAtIndex(log, prevLogIndex + known + 1) !== null',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['commit-needs-quorum', 'promise-needs-disk', 'log-matching', 'state-machine-safety'],
+    maxSeeds: 20,
+    foundBy: ['commit-needs-quorum', 'durable-before-send', 'log-matching', 'state-machine-safety'],
   },
   {
     name: 'truncate-always',
-    breaks:
-      'Only a conflict cuts the log: an old message says nothing of what lies behind its entries (5.3, rule 3).',
+    description:
+      'Only a conflict truncates the log, because an old message implies nothing about later entries (5.3, rule 3).',
     edits: [
       {
         file: follower,
@@ -48,26 +48,27 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
+    maxSeeds: 20,
     foundBy: ['commit-needs-quorum', 'leader-completeness'],
   },
   {
     name: 'ack-before-durable',
-    breaks: 'A follower acknowledges entries once they are on stable storage (Figure 2).',
+    description: 'A follower acknowledges entries once they are on stable storage (Figure 2).',
     edits: [
       {
         file: follower,
-        find: 'promise(step, from, { ...response, term: state.currentTerm }, write);',
-        replace: 'promise(step, from, { ...response, term: state.currentTerm });',
+        find: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm }, write);',
+        replace: 'sendWhenDurable(step, from, { ...response, term: state.currentTerm });',
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'ack-repeated-entries-at-once',
-    breaks: 'Entries that come again while they are being written are acknowledged no sooner (Figure 2).',
+    description:
+      'Retransmitted entries that are still being written are acknowledged only once they are durable (Figure 2).',
     edits: [
       {
         file: follower,
@@ -76,12 +77,13 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'ack-the-whole-log',
-    breaks: 'A follower acknowledges what the message showed to agree, not all that it holds (5.3).',
+    description:
+      'A follower acknowledges only the entries that the message confirmed, not its whole log (5.3).',
     edits: [
       {
         file: follower,
@@ -90,12 +92,12 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 2900,
+    maxSeeds: 2900,
     foundBy: ['commit-needs-quorum'],
   },
   {
     name: 'count-cut-entries-as-durable',
-    breaks: 'What was cut off the log is not durable any more (Figure 2).',
+    description: 'Truncated entries no longer count as durable (Figure 2).',
     edits: [
       {
         file: durability,
@@ -104,12 +106,13 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 550,
-    foundBy: ['promise-needs-disk', 'commit-needs-quorum'],
+    maxSeeds: 550,
+    foundBy: ['durable-before-send', 'commit-needs-quorum'],
   },
   {
     name: 'count-cut-writes-as-durable',
-    breaks: 'A write of entries that were cut off meanwhile makes none of the newer ones durable (Figure 2).',
+    description:
+      'A write of entries that have since been truncated does not make their replacements durable (Figure 2).',
     edits: [
       {
         file: durability,
@@ -118,12 +121,12 @@ export const replication: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 400,
-    foundBy: ['promise-needs-disk', 'commit-needs-quorum'],
+    maxSeeds: 400,
+    foundBy: ['durable-before-send', 'commit-needs-quorum'],
   },
   {
     name: 'leader-cuts-its-log',
-    breaks: 'A leader never deletes entries of its log, committed or not (5.3).',
+    description: 'A leader never deletes entries of its log, committed or not (5.3).',
     edits: [
       {
         file: 'consensus/raft/leader',
@@ -132,14 +135,14 @@ export const replication: readonly Mutant[] = [
       },
       {
         file: 'consensus/raft/leader',
-        find: 'timeRound(leader.lease, leader.round, step.now); }',
-        replace: `timeRound(leader.lease, leader.round, step.now); }
+        find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }',
+        replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }
           const { log, commitIndex } = step.state;
           if (logs.lastIndex(log) > commitIndex) truncateLog(step, commitIndex + 1);`,
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['leader-append-only', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['leader-append-only', 'node-assertion'],
   },
 ];

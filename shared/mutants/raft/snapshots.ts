@@ -2,48 +2,48 @@ import type { Mutant } from '../mutant.js';
 
 const snapshotsFile = 'consensus/raft/snapshots';
 
-/** Section 7: snapshots taken, sent and installed. */
-export const snapshots: readonly Mutant[] = [
+/** Mutants of how Raft takes, sends and installs snapshots (section 7). */
+export const snapshotMutants: readonly Mutant[] = [
   {
     name: 'snapshot-with-a-later-configuration',
-    breaks: 'A snapshot carries the configuration of its last included index (7).',
+    description: 'A snapshot carries the configuration of its last included index (7).',
     edits: [
       {
         file: snapshotsFile,
-        find: 'const configuration = inForceAt(state, index);',
+        find: 'const configuration = getConfigurationAtIndex(state, index);',
         replace: 'const configuration = state.configurations.at(-1);',
       },
     ],
     nodes: 3,
-    seedsMax: 60,
+    maxSeeds: 60,
     foundBy: ['configuration-in-force'],
   },
   {
     name: 'ack-a-snapshot-before-durable',
-    breaks: 'A follower acknowledges a snapshot once it is on stable storage (7).',
+    description: 'A follower acknowledges a snapshot once it is on stable storage (7).',
     edits: [
       {
         file: snapshotsFile,
         find: "step.effects.push({ type: 'installSnapshot', index, meta, ops });",
         replace:
-          "step.effects.push({ type: 'installSnapshot', index, meta, ops }); promise(step, from, { type: 'installSnapshotResponse', term: state.currentTerm, matchIndex: index });",
+          "step.effects.push({ type: 'installSnapshot', index, meta, ops }); sendWhenDurable(step, from, { type: 'installSnapshotResponse', term: state.currentTerm, matchIndex: index });",
       },
     ],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['promise-needs-disk'],
+    maxSeeds: 20,
+    foundBy: ['durable-before-send'],
   },
   {
     name: 'snapshot-without-sessions',
-    breaks: 'A snapshot holds the sessions too: they are part of the state (dissertation 6.3).',
+    description: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
     edits: [{ file: 'store/store', find: 'sessions: this.#sessions.state(),', replace: 'sessions: [],' }],
     nodes: 3,
-    seedsMax: 20,
-    foundBy: ['equal-stores', 'own-code'],
+    maxSeeds: 20,
+    foundBy: ['equal-stores', 'node-assertion'],
   },
   {
     name: 'install-a-stale-snapshot',
-    breaks: 'A snapshot of what is committed already changes nothing (7).',
+    description: 'A snapshot of entries that are already committed is ignored (7).',
     edits: [
       {
         file: snapshotsFile,
@@ -52,7 +52,7 @@ export const snapshots: readonly Mutant[] = [
       },
     ],
     nodes: 3,
-    seedsMax: 600,
-    foundBy: ['commit-never-back', 'own-code'],
+    maxSeeds: 600,
+    foundBy: ['commit-monotonic', 'node-assertion'],
   },
 ];

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { nextChance, nextFloat, nextInt, pick, type RandomState, seedRandom } from '../core/index.js';
+import { nextBoolean, nextFloat, nextInt, pickRandom, type RandomState, seedRandom } from '../core/index.js';
 import type { Json } from '../store/index.js';
-import type { OperationLine } from './history.js';
+import type { HistoryLine } from './history.js';
 import { checkLinearizability } from './linearizability.js';
 
-type Asked = Pick<OperationLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
-type Ran = {
-  readonly asked: Asked;
+type Invocation = Pick<HistoryLine, 'f' | 'key' | 'value'> & { readonly ifVersion?: number };
+type ExecutedOperation = {
+  readonly asked: Invocation;
   readonly from: number;
   readonly until: number;
   readonly type: 'ok' | 'fail' | 'info';
@@ -16,10 +16,13 @@ type Ran = {
 type Entry = { readonly value: Json; readonly version: number };
 type Tree = ReadonlyMap<string, Entry>;
 
-/** The store as its documentation describes it, told a second time and as plainly as can be. */
-function carryOut(
+/**
+ * Executes one operation on a deliberately naive reference implementation of the key-value store, written
+ * independently from its documentation.
+ */
+function execute(
   tree: Tree,
-  { f, key, value, ifVersion }: Asked,
+  { f, key, value, ifVersion }: Invocation,
 ): { readonly tree: Tree; readonly ok: boolean; readonly found: Json } {
   const current = tree.get(key) ?? { value: null, version: 0 };
   const refused = { tree, ok: false, found: value };
@@ -49,14 +52,14 @@ function carryOut(
   return { tree: left, ok: true, found: value };
 }
 
-/** Tries every order there is. */
-function hasOrder(left: readonly Ran[], tree: Tree): boolean {
+/** Checks linearizability by trying every order. */
+function hasOrder(left: readonly ExecutedOperation[], tree: Tree): boolean {
   if (left.every(({ type }) => type === 'info')) return true;
   const firstEnd = Math.min(...left.filter(({ type }) => type !== 'info').map(({ until }) => until));
   return left.some((ran) => {
     if (ran.from > firstEnd) return false;
     const others = left.filter((other) => other !== ran);
-    const { tree: after, ok, found } = carryOut(tree, ran.asked);
+    const { tree: after, ok, found } = execute(tree, ran.asked);
     if (ran.type === 'info') return (ok && hasOrder(others, after)) || hasOrder(others, tree);
     if (ok !== (ran.type === 'ok')) return false;
     if (ok && JSON.stringify(found) !== JSON.stringify(ran.found)) return false;
@@ -64,7 +67,7 @@ function hasOrder(left: readonly Ran[], tree: Tree): boolean {
   });
 }
 
-function linesOf(ran: readonly Ran[]): OperationLine[] {
+function linesOf(ran: readonly ExecutedOperation[]): HistoryLine[] {
   return ran.flatMap(({ asked, from, until, type, found }, op) => {
     const { f, key, value, ifVersion } = asked;
     const condition = ifVersion === undefined ? {} : { ifVersion };
@@ -72,69 +75,75 @@ function linesOf(ran: readonly Ran[]): OperationLine[] {
     return [
       { ...line, type: 'invoke', value, timeMs: from },
       { ...line, type, value: type === 'ok' ? found : value, timeMs: until },
-    ] satisfies OperationLine[];
+    ] satisfies HistoryLine[];
   });
 }
 
-function drawAsked(random: RandomState, keys: readonly string[], withLists: boolean): Asked {
-  const key = pick(random, keys);
+function sampleInvocation(random: RandomState, keys: readonly string[], withLists: boolean): Invocation {
+  const key = pickRandom(random, keys);
   const value = nextInt(random, 0, 2);
-  const condition = nextChance(random, 0.3) ? { ifVersion: nextInt(random, 0, 2) } : {};
+  const condition = nextBoolean(random, 0.3) ? { ifVersion: nextInt(random, 0, 2) } : {};
   switch (nextInt(random, 0, withLists ? 6 : 5)) {
     case 0:
       return { f: 'delete', key, value: null, ...condition };
     case 1:
-      return { f: 'cas', key, value: [nextChance(random, 0.2) ? null : nextInt(random, 0, 2), value] };
+      return { f: 'cas', key, value: [nextBoolean(random, 0.2) ? null : nextInt(random, 0, 2), value] };
     case 2:
     case 3:
       return { f: 'put', key, value, ...condition };
     case 6:
-      return { f: 'list', key: pick(random, ['/', '/a']), value: null };
+      return { f: 'list', key: pickRandom(random, ['/', '/a']), value: null };
     default:
       return { f: 'get', key, value: null };
   }
 }
 
-/** Operations of a correct store at random moments; then one answer, sometimes, is made another. */
-function drawHistory(seed: number, operations: number, keys: readonly string[], withLists: boolean): Ran[] {
+/** Generates a history of a correct store with random timing, and sometimes corrupts one result. */
+function sampleHistory(
+  seed: number,
+  operations: number,
+  keys: readonly string[],
+  withLists: boolean,
+): ExecutedOperation[] {
   const random = seedRandom(seed, 'history');
   let tree: Tree = new Map();
-  const ran: Ran[] = [];
+  const ran: ExecutedOperation[] = [];
   for (let at = 0; at < operations; at++) {
-    const asked = drawAsked(random, keys, withLists);
-    const lost = nextChance(random, 0.2);
-    const came = lost && nextChance(random, 0.5) ? { ok: true, found: asked.value } : carryOut(tree, asked);
-    if ('tree' in came) tree = came.tree;
+    const asked = sampleInvocation(random, keys, withLists);
+    const lost = nextBoolean(random, 0.2);
+    const outcome =
+      lost && nextBoolean(random, 0.5) ? { ok: true, found: asked.value } : execute(tree, asked);
+    if ('tree' in outcome) tree = outcome.tree;
     ran.push({
       asked,
       from: at - nextFloat(random) * 3,
       until: at + nextFloat(random) * 3,
-      type: lost ? 'info' : came.ok ? 'ok' : 'fail',
-      found: came.found,
+      type: lost ? 'info' : outcome.ok ? 'ok' : 'fail',
+      found: outcome.found,
     });
   }
-  if (nextChance(random, 0.6)) spoil(ran, random);
+  if (nextBoolean(random, 0.6)) corruptResult(ran, random);
   return ran;
 }
 
-function spoil(ran: Ran[], random: RandomState): void {
+function corruptResult(ran: ExecutedOperation[], random: RandomState): void {
   const at = nextInt(random, 0, ran.length - 1);
   const one = ran[at];
   if (one === undefined || one.type === 'info') return;
   const { f, ifVersion } = one.asked;
   if (f === 'get') ran[at] = { ...one, found: nextInt(random, 0, 2) };
-  else if (f === 'list') ran[at] = { ...one, found: nextChance(random, 0.5) ? [] : ['/a'] };
+  else if (f === 'list') ran[at] = { ...one, found: nextBoolean(random, 0.5) ? [] : ['/a'] };
   else if (f === 'cas' || ifVersion !== undefined)
     ran[at] = { ...one, type: one.type === 'ok' ? 'fail' : 'ok' };
 }
 
-describe('the checker agrees with trying every order', () => {
+describe('the linearizability checker agrees with a brute-force search', () => {
   const seeds = fc.integer({ min: 0, max: 0x7fffffff });
   const verdicts = (withLists: boolean, keys: readonly string[]): Set<string> => {
     const seen = new Set<string>();
     fc.assert(
       fc.property(seeds, fc.integer({ min: 1, max: 8 }), (seed, operations) => {
-        const ran = drawHistory(seed, operations, keys, withLists);
+        const ran = sampleHistory(seed, operations, keys, withLists);
         const expected = hasOrder(ran, new Map()) ? 'linearizable' : 'violated';
         seen.add(expected);
         expect(checkLinearizability(linesOf(ran)).verdict).toBe(expected);
@@ -144,28 +153,31 @@ describe('the checker agrees with trying every order', () => {
     return seen;
   };
 
-  it('on one path', () => {
+  it('for histories that use a single key', () => {
     expect(verdicts(false, ['/a'])).toEqual(new Set(['linearizable', 'violated']));
   });
 
-  it('on several paths', () => {
+  it('for histories that use several keys', () => {
     expect(verdicts(false, ['/a', '/b'])).toEqual(new Set(['linearizable', 'violated']));
   });
 
-  it('on several paths with listings', () => {
+  it('for histories that use several keys and include `list` operations', () => {
     expect(verdicts(true, ['/a', '/a/x', '/a/y/z', '/b'])).toEqual(new Set(['linearizable', 'violated']));
   });
 });
 
-describe('the checker decides big histories within its bound', () => {
-  /** Processes that each ask one thing after another; each operation takes effect at a random moment of its interval. */
+describe('the linearizability checker reaches a verdict on large histories within its step limit', () => {
+  /**
+   * Generates a large linearizable history. Each client runs one operation at a time, which takes effect at a
+   * random instant between its start and end.
+   */
   function bigHistory(
     seed: number,
     operations: number,
     keys: number,
     processes: number,
     lostRate: number,
-  ): OperationLine[] {
+  ): HistoryLine[] {
     const random = seedRandom(seed, 'big');
     const free = Array.from({ length: processes }, () => nextFloat(random));
     const planned = Array.from({ length: operations }, (_, op) => {
@@ -174,11 +186,11 @@ describe('the checker decides big histories within its bound', () => {
       const until = from + 1 + nextFloat(random) * 5;
       free[process] = until + nextFloat(random);
       const key = `/k${nextInt(random, 1, keys)}`;
-      const asked: Asked = nextChance(random, 0.4)
+      const asked: Invocation = nextBoolean(random, 0.4)
         ? { f: 'get', key, value: null }
-        : nextChance(random, 0.1)
+        : nextBoolean(random, 0.1)
           ? { f: 'delete', key, value: null }
-          : nextChance(random, 0.2)
+          : nextBoolean(random, 0.2)
             ? { f: 'cas', key, value: [nextInt(random, Math.max(0, op - 40), op), op] }
             : { f: 'put', key, value: op };
       return { op, process, from, until, asked, effect: from + nextFloat(random) * (until - from) };
@@ -187,15 +199,15 @@ describe('the checker decides big histories within its bound', () => {
     const ran = planned
       .toSorted((a, b) => a.effect - b.effect)
       .map(({ op, process, from, until, asked }) => {
-        const lost = nextChance(random, lostRate);
-        const came = lost && nextChance(random, 0.5) ? null : carryOut(tree, asked);
-        if (came !== null) tree = came.tree;
-        const type: OperationLine['type'] = lost ? 'info' : came?.ok === false ? 'fail' : 'ok';
+        const lost = nextBoolean(random, lostRate);
+        const outcome = lost && nextBoolean(random, 0.5) ? null : execute(tree, asked);
+        if (outcome !== null) tree = outcome.tree;
+        const type: HistoryLine['type'] = lost ? 'info' : outcome?.ok === false ? 'fail' : 'ok';
         const { f, key, value } = asked;
         const line = { op, process: `p${process}`, f, key };
         return [
           { ...line, type: 'invoke' as const, value, timeMs: from },
-          { ...line, type, value: type === 'ok' ? (came?.found ?? null) : value, timeMs: until },
+          { ...line, type, value: type === 'ok' ? (outcome?.found ?? null) : value, timeMs: until },
         ];
       });
     return ran.flat();
@@ -206,19 +218,20 @@ describe('the checker decides big histories within its bound', () => {
     ['20,000 operations of which one in fifty has an unknown outcome', 20_000, 20, 10, 0.02],
     ['5,000 operations on one path by 10 processes', 5_000, 1, 10, 0.01],
     ['5,000 operations on two paths by 50 processes', 5_000, 2, 50, 0],
-  ])('%s', (_, operations, keys, processes, lostRate) => {
+  ])('accepts a linearizable history of %s', (_, operations, keys, processes, lostRate) => {
     const lines = bigHistory(7, operations, keys, processes, lostRate);
     expect(checkLinearizability(lines)).toEqual({ verdict: 'linearizable' });
   });
 
-  it('and finds the one stale read in 20,000 operations', () => {
+  it('finds a single stale read among 20,000 operations', () => {
     const lines = bigHistory(8, 20_000, 20, 10, 0.01);
     const at = lines.findLastIndex(
       ({ f, type, value }) => f === 'get' && type === 'ok' && typeof value === 'number',
     );
     const line = lines[at];
     const other = lines.find(({ f, key, type }) => f === 'put' && type === 'ok' && key === line?.key);
-    if (line === undefined || other === undefined) throw new Error('the history has a get and a put');
+    if (line === undefined || other === undefined)
+      throw new Error('Expected the history to contain a get and a put.');
     lines[at] = { ...line, value: other.value };
     expect(checkLinearizability(lines)).toMatchObject({ verdict: 'violated', key: line.key });
   });

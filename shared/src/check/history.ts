@@ -1,25 +1,31 @@
 import * as v from 'valibot';
-import type { Json, PlainCommand } from '../store/index.js';
+import type { BasicStoreCommand, Json } from '../store/index.js';
 
 /**
- * One line of a history, two for each operation. `op` numbers the operations of one process. `value` is what is written on
- * `invoke` (a cas: `[from, to]`), what was found on the `ok` of a get (the value) or list (the paths). `fail`: carried
- * out, the condition did not hold. `info`: nobody knows whether it took effect, or ever will. The line of `window.quorate`.
+ * One line of a Jepsen-style operation history, as returned by `window.quorate.history()`. Each operation has
+ * an `invoke` line and a completion line with the same `process` and `op` number. The line types are:
+ * - `invoke`: `value` is the value to write, or `[from, to]` for a compare-and-set.
+ * - `ok`: `value` is the result of a `get` or `list`.
+ * - `fail`: the operation was executed, but its condition did not hold.
+ * - `info`: the outcome is unknown.
  */
-export type OperationLine = {
+export type HistoryLine = {
   readonly op: number;
   readonly process: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  readonly f: PlainCommand['op'];
+  readonly f: BasicStoreCommand['op'];
   readonly key: string;
   readonly value: Json;
   readonly ifVersion?: number;
   readonly timeMs: number;
 };
 
-/** A history that contradicts itself or can't be read. The message says where and what was expected. */
-export class HistoryError extends Error {
-  override readonly name = 'HistoryError';
+/**
+ * Thrown for a history that is malformed or inconsistent. The message gives the location and what was
+ * expected.
+ */
+export class InvalidHistoryError extends Error {
+  override readonly name = 'InvalidHistoryError';
 }
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -29,32 +35,35 @@ const LineSchema = v.object({
   type: v.picklist(['invoke', 'ok', 'fail', 'info']),
   f: v.picklist(['get', 'put', 'delete', 'cas', 'list', 'sync']),
   key: v.string(),
-  // Whatever JSON.parse has read is JSON.
+  // Anything that JSON.parse returns is valid JSON.
   value: v.custom<Json>(() => true),
   ifVersion: v.exactOptional(whole),
   timeMs: v.pipe(v.number(), v.finite()),
 });
 
-/** Reads a history of one JSON object a line; empty lines don't count. Throws `HistoryError` with the line's number. */
-export function parseHistory(text: string): OperationLine[] {
-  const lines: OperationLine[] = [];
+/**
+ * Parses a history with one JSON object per line, ignoring empty lines. Throws an `InvalidHistoryError` with
+ * the line number.
+ */
+export function parseHistory(text: string): HistoryLine[] {
+  const lines: HistoryLine[] = [];
   text.split('\n').forEach((line, at) => {
     if (line.trim() !== '') lines.push(parseLine(line, at + 1));
   });
   return lines;
 }
 
-function parseLine(line: string, number: number): OperationLine {
+function parseLine(line: string, number: number): HistoryLine {
   let given: unknown;
   try {
     given = JSON.parse(line);
   } catch (error) {
-    throw new HistoryError(
+    throw new InvalidHistoryError(
       `line ${number} is not JSON: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
   const parsed = v.safeParse(LineSchema, given, { abortEarly: true });
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
-  throw new HistoryError(`line ${number}: ${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`);
+  throw new InvalidHistoryError(`line ${number}: ${v.getDotPath(issue) ?? 'the line'}: ${issue.message}`);
 }

@@ -1,3 +1,14 @@
-export { HistoryError, type OperationLine, parseHistory } from './history.js';
-export { type CheckOptions, checkLinearizability, stepsMaxDefault, type Verdict } from './linearizability.js';
-export { type Break, type EventRef, ReportJudge, type RuleVerdict, type Safety } from './reports/index.js';
+export { type HistoryLine, InvalidHistoryError, parseHistory } from './history.js';
+export {
+  checkLinearizability,
+  defaultMaxSearchSteps,
+  type LinearizabilityOptions,
+  type LinearizabilityVerdict,
+} from './linearizability.js';
+export {
+  type InvariantVerdict,
+  type SafetyReport,
+  type TraceEventRef,
+  TraceInvariantChecker,
+  type TraceViolation,
+} from './reports/index.js';

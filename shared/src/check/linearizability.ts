@@ -1,38 +1,58 @@
 import type { Json } from '../store/index.js';
-import type { OperationLine } from './history.js';
-import { childOf, Model, type State, type Step } from './model.js';
-import { nameOf, type Operation, type Ordering, pairOperations } from './operations.js';
-import { findOrder, type SearchLimits } from './search.js';
+import type { HistoryLine } from './history.js';
+import { findDirectChildOnPath, type ModelOperation, StoreModel, type StoreModelState } from './model.js';
+import {
+  describeOperation,
+  type HistoryOperation,
+  type HistoryOrdering,
+  pairInvocationsWithCompletions,
+} from './operations.js';
+import { findLinearization, type LinearizationSearchLimits } from './search.js';
 
-/** Steps of the search for one partition: some seconds' work, a thousand times what a well-behaved history takes. */
-export const stepsMaxDefault = 2_000_000;
+/**
+ * Default limit on the steps of the linearizability search, per key or group of related keys. It allows a few
+ * seconds of work, about a thousand times what a typical history needs.
+ */
+export const defaultMaxSearchSteps = 2_000_000;
 
-export type CheckOptions = Partial<Ordering & SearchLimits>;
+export type LinearizabilityOptions = Partial<HistoryOrdering & LinearizationSearchLimits>;
 
-/** `key` is the path the verdict is about; `operations` the lines of the one that fits nowhere and those around it. */
-export type Verdict =
+/**
+ * The result of a linearizability check. For a violation, `key` is the affected key. `operations` then lists
+ * the operation that cannot be ordered and those concurrent with it.
+ */
+export type LinearizabilityVerdict =
   | { readonly verdict: 'linearizable' }
   | {
       readonly verdict: 'violated';
       readonly key: string;
-      readonly why: string;
-      readonly operations: readonly OperationLine[];
+      readonly reason: string;
+      readonly operations: readonly HistoryLine[];
     }
-  | { readonly verdict: 'undecided'; readonly key: string; readonly why: string };
+  | { readonly verdict: 'undecided'; readonly key: string; readonly reason: string };
 
 /**
- * Decides whether a history of the store, empty at its start, is linearizable: whether every operation can have taken
- * effect at one moment between its invocation and its completion. Paths are checked one by one, which is enough (Herlihy
- * and Wing, locality); a listing joins the paths below it into one partition, so that it is checked as one look at all of
- * them. Gives up on a partition after `stepsMax` steps of the search, or when `expired` says so, and never calls a history
- * linearizable without having found an order. Throws `HistoryError` when the lines contradict each other.
+ * Checks whether a history of an initially empty key-value store is linearizable. Throws
+ * `InvalidHistoryError` if the history's lines are inconsistent.
+ *
+ * Each path (key) is checked separately, because linearizability is a local property (Herlihy and Wing).
+ * Paths that one `list` operation covers are checked together. A search gives up as `undecided` after
+ * `maxSteps` steps or once `expired` returns true.
  */
-export function checkLinearizability(lines: readonly OperationLine[], options: CheckOptions = {}): Verdict {
-  const { order = 'time', clockErrorMs = 0, stepsMax = stepsMaxDefault, expired = () => false } = options;
-  let undecided: Verdict | null = null;
-  for (const operations of partition(pairOperations(lines, { order, clockErrorMs }))) {
-    const model = new Model(operations);
-    const found = findOrder(model, { stepsMax, expired });
+export function checkLinearizability(
+  lines: readonly HistoryLine[],
+  options: LinearizabilityOptions = {},
+): LinearizabilityVerdict {
+  const {
+    order = 'time',
+    clockErrorMs = 0,
+    maxSteps = defaultMaxSearchSteps,
+    expired = () => false,
+  } = options;
+  let undecided: LinearizabilityVerdict | null = null;
+  for (const operations of partition(pairInvocationsWithCompletions(lines, { order, clockErrorMs }))) {
+    const model = new StoreModel(operations);
+    const found = findLinearization(model, { maxSteps, expired });
     const key = operations.find(({ invoke }) => invoke.f === 'list')?.invoke.key ?? model.paths[0] ?? '/';
     if (found.kind === 'none') {
       const { stuck, concurrent, states } = found;
@@ -40,33 +60,33 @@ export function checkLinearizability(lines: readonly OperationLine[], options: C
       return {
         verdict: 'violated',
         key: stuck.operation.invoke.key,
-        why: explain(model, stuck, states),
+        reason: explain(model, stuck, states),
         operations,
       };
     }
     if (found.kind === 'undecided') {
-      const bound = found.expired ? 'the time given' : `the bound of ${stepsMax} steps`;
-      const why = `${bound} was reached among ${operations.length} operations; check fewer, or allow more`;
-      undecided ??= { verdict: 'undecided', key, why };
+      const bound = found.expired ? 'the time limit' : `the limit of ${maxSteps} steps`;
+      const reason = `${bound} was reached with ${operations.length} operations; check fewer operations or raise the limit`;
+      undecided ??= { verdict: 'undecided', key, reason };
     }
   }
   return undecided ?? { verdict: 'linearizable' };
 }
 
-function linesOf({ operation: { invoke, completion } }: Step): OperationLine[] {
+function linesOf({ operation: { invoke, completion } }: ModelOperation): HistoryLine[] {
   return completion === null ? [invoke] : [invoke, completion];
 }
 
 function explain(
-  model: Model,
-  { operation: { invoke, completion } }: Step,
-  states: readonly State[],
+  model: StoreModel,
+  { operation: { invoke, completion } }: ModelOperation,
+  states: readonly StoreModelState[],
 ): string {
   const possible = states.map((state) => model.describe(state, invoke.f, invoke.key)).join(' or ');
-  return `${nameOf(invoke)} ${did(invoke, completion)}, which no order of the operations explains: by then it held ${possible}`;
+  return `${describeOperation(invoke)} ${describeOutcome(invoke, completion)}, which no order of the operations explains: by then it held ${possible}`;
 }
 
-function did(invoke: OperationLine, completion: OperationLine | null): string {
+function describeOutcome(invoke: HistoryLine, completion: HistoryLine | null): string {
   const text = (value: Json): string => JSON.stringify(value);
   if (invoke.f === 'get' || invoke.f === 'list') return `found ${text(completion?.value ?? null)}`;
   const condition = invoke.ifVersion === undefined ? '' : ` at version ${invoke.ifVersion}`;
@@ -76,8 +96,8 @@ function did(invoke: OperationLine, completion: OperationLine | null): string {
     : `${what}${condition} took effect`.trim();
 }
 
-/** Groups operations by path; paths that one listing covers go together. */
-function partition(operations: readonly Operation[]): Operation[][] {
+/** Groups operations by path. Paths covered by the same list operation form one group. */
+function partition(operations: readonly HistoryOperation[]): HistoryOperation[][] {
   const paths = [...new Set(operations.map(({ invoke }) => invoke.key))];
   const leaders = new Map(paths.map((path) => [path, path]));
   const leaderOf = (path: string): string => {
@@ -89,13 +109,14 @@ function partition(operations: readonly Operation[]): Operation[][] {
     operations.filter(({ invoke }) => invoke.f === 'list').map(({ invoke }) => invoke.key),
   );
   for (const parent of listed) {
-    // The listing itself is told from what is at its own path, which it says nothing about.
+    // A list operation gets its own key, because it reveals nothing about the value at its own path.
     leaders.set(listingOf(parent), listingOf(parent));
     for (const path of paths) {
-      if (childOf(parent, path) !== null) leaders.set(leaderOf(path), leaderOf(listingOf(parent)));
+      if (findDirectChildOnPath(parent, path) !== null)
+        leaders.set(leaderOf(path), leaderOf(listingOf(parent)));
     }
   }
-  const groups = new Map<string, Operation[]>();
+  const groups = new Map<string, HistoryOperation[]>();
   for (const operation of operations) {
     const { f, key } = operation.invoke;
     const leader = leaderOf(f === 'list' ? listingOf(key) : key);

@@ -1,10 +1,14 @@
 import type { Json } from '../store/index.js';
 import { encodeCanonical } from '../wire/index.js';
-import type { OperationLine } from './history.js';
-import { isList, type Operation } from './operations.js';
+import type { HistoryLine } from './history.js';
+import { type HistoryOperation, isJsonArray } from './operations.js';
 
-/** When an operation may take effect. `cell` numbers a path, `value` a value; see `Model`. */
-export type Condition =
+/**
+ * The condition that the store must meet for an operation to take effect, such as a path having a certain
+ * value or version. `cell` is the path's index in `StoreModel`, and `wanted` is the required value ID or
+ * version.
+ */
+export type OperationPrecondition =
   | { readonly kind: 'none' }
   | {
       readonly kind: 'value' | 'version';
@@ -12,64 +16,78 @@ export type Condition =
       readonly wanted: number;
       readonly equal: boolean;
     }
-  /** For each child, the cells at or below it and whether the listing showed it. */
+  /**
+   * The condition that the store matches a `list` result. Each child path must exist exactly if the result
+   * included it. A child exists if any path at or below it does.
+   */
   | {
       readonly kind: 'children';
       readonly children: readonly { readonly cells: readonly number[]; readonly shown: boolean }[];
     }
   | { readonly kind: 'never' };
 
-export type Effect = { readonly kind: 'put' | 'delete'; readonly cell: number; readonly value: number };
-
-/** An operation as the search sees it. `effect` null: it only observes. `optional`: it may also never take effect. */
-export type Step = {
-  readonly operation: Operation;
-  readonly optional: boolean;
-  readonly condition: Condition;
-  readonly effect: Effect | null;
+export type OperationEffect = {
+  readonly kind: 'put' | 'delete';
+  readonly cell: number;
+  readonly value: number;
 };
 
-/** The paths' values and versions. Interned: equal states are the same object. */
-export type State = {
+/**
+ * An operation in the form that the linearizability search uses. `effect` is null if it changes nothing.
+ * `optional` is true if its outcome is unknown, so that it may never have taken effect.
+ */
+export type ModelOperation = {
+  readonly operation: HistoryOperation;
+  readonly optional: boolean;
+  readonly condition: OperationPrecondition;
+  readonly effect: OperationEffect | null;
+};
+
+/** The values and versions of all paths. States are interned, so equal states are the same object. */
+export type StoreModelState = {
   readonly id: number;
   readonly values: readonly number[];
   readonly versions: readonly number[];
 };
 
-/** The value where there is nothing; also that of `null`, which a get can't tell apart and a cas treats alike. */
-const nothing = 0;
+/**
+ * The value ID that stands for a path with no value. A stored `null` has the same ID, because `get` and
+ * compare-and-set cannot tell the two apart.
+ */
+const absentValueId = 0;
 
 /**
- * The store as a sequential object over the paths of one partition. Versions count up to a cap, above which no condition
- * in the history tells them apart: 0 where none looks at them, 1 where only existence matters.
+ * A sequential model of the key-value store, against which a history is checked for linearizability. It
+ * covers one group of related paths. Version numbers are capped where the history cannot tell them apart,
+ * which keeps the number of states small.
  */
-export class Model {
+export class StoreModel {
   readonly paths: readonly string[];
-  readonly steps: readonly Step[];
-  readonly initial: State;
+  readonly steps: readonly ModelOperation[];
+  readonly initial: StoreModelState;
   readonly #cellOf: ReadonlyMap<string, number>;
   readonly #versionCaps: number[];
   readonly #valueIds: Map<string, number>;
   readonly #values: Json[] = [null];
-  readonly #states = new Map<string, State>();
+  readonly #states = new Map<string, StoreModelState>();
 
-  constructor(operations: readonly Operation[]) {
+  constructor(operations: readonly HistoryOperation[]) {
     this.paths = [
       ...new Set(operations.filter((o) => o.invoke.f !== 'list').map((o) => o.invoke.key)),
     ].sort();
     this.#cellOf = new Map(this.paths.map((path, cell) => [path, cell]));
     this.#versionCaps = this.paths.map(() => 0);
-    this.#valueIds = new Map([[keyOf(null), nothing]]);
+    this.#valueIds = new Map([[toCanonicalKey(null), absentValueId]]);
     for (const operation of operations) this.#raiseCaps(operation);
-    this.steps = withoutUseless(
+    this.steps = dropUnobservableSteps(
       operations.map((operation) => this.#stepOf(operation)).filter((step) => step !== null),
     );
     const zeros = this.paths.map(() => 0);
     this.initial = this.#intern(zeros, zeros);
   }
 
-  /** Whether `step` may take effect in `state`. */
-  holds({ condition }: Step, { values, versions }: State): boolean {
+  /** Returns whether `step` can take effect in `state`. */
+  isEnabled({ condition }: ModelOperation, { values, versions }: StoreModelState): boolean {
     switch (condition.kind) {
       case 'none':
         return true;
@@ -86,8 +104,8 @@ export class Model {
     }
   }
 
-  /** The state after `step` has taken effect in `state`. */
-  after({ effect }: Step, state: State): State {
+  /** Returns the state after `step` takes effect in `state`. */
+  apply({ effect }: ModelOperation, state: StoreModelState): StoreModelState {
     if (effect === null) return state;
     const { cell, kind, value } = effect;
     const cap = this.#versionCaps[cell] ?? 0;
@@ -96,31 +114,36 @@ export class Model {
     return this.#intern(state.values.with(cell, value), state.versions.with(cell, version));
   }
 
-  /** For people: what an operation of `f` at `path` would meet in `state`. */
-  describe(state: State, f: OperationLine['f'], path: string): string {
+  /**
+   * Describes, for error messages, what an operation of type `f` (such as `get`) would observe at `path` in
+   * `state`.
+   */
+  describe(state: StoreModelState, f: HistoryLine['f'], path: string): string {
     if (f === 'list') {
-      const children = this.paths.map((at, cell) => (state.versions[cell] === 0 ? null : childOf(path, at)));
+      const children = this.paths.map((at, cell) =>
+        state.versions[cell] === 0 ? null : findDirectChildOnPath(path, at),
+      );
       return `[${[...new Set(children.filter((child) => child !== null))].join(', ')}]`;
     }
     const cell = this.#cellOf.get(path) ?? 0;
-    const value = JSON.stringify(this.#values[state.values[cell] ?? nothing]);
+    const value = JSON.stringify(this.#values[state.values[cell] ?? absentValueId]);
     const cap = this.#versionCaps[cell] ?? 0;
     const version = state.versions[cell] ?? 0;
     if (cap === 0) return value;
     return `${value} at version ${version}${version === cap ? ' or later' : ''}`;
   }
 
-  #intern(values: readonly number[], versions: readonly number[]): State {
+  #intern(values: readonly number[], versions: readonly number[]): StoreModelState {
     const key = `${values.join()};${versions.join()}`;
     const known = this.#states.get(key);
     if (known !== undefined) return known;
-    const state: State = { id: this.#states.size, values, versions };
+    const state: StoreModelState = { id: this.#states.size, values, versions };
     this.#states.set(key, state);
     return state;
   }
 
   #valueId(value: Json): number {
-    const key = keyOf(value);
+    const key = toCanonicalKey(value);
     const known = this.#valueIds.get(key);
     if (known !== undefined) return known;
     const id = this.#values.push(value) - 1;
@@ -128,10 +151,10 @@ export class Model {
     return id;
   }
 
-  #raiseCaps({ invoke }: Operation): void {
+  #raiseCaps({ invoke }: HistoryOperation): void {
     if (invoke.f === 'list') {
       this.paths.forEach((path, cell) => {
-        if (childOf(invoke.key, path) !== null) this.#raiseCap(cell, 1);
+        if (findDirectChildOnPath(invoke.key, path) !== null) this.#raiseCap(cell, 1);
       });
       return;
     }
@@ -143,8 +166,11 @@ export class Model {
     this.#versionCaps[cell] = Math.max(this.#versionCaps[cell] ?? 0, cap);
   }
 
-  /** Null for what tells nothing: a look whose answer never came, a refusal that had no condition. */
-  #stepOf(operation: Operation): Step | null {
+  /**
+   * Converts an operation of the history to the form that the search uses. Returns null if it cannot affect
+   * the verdict, such as a read that got no response.
+   */
+  #stepOf(operation: HistoryOperation): ModelOperation | null {
     const { invoke, completion } = operation;
     const type = completion?.type ?? 'info';
     const optional = type === 'info';
@@ -166,15 +192,15 @@ export class Model {
         const equal = type !== 'fail';
         if (invoke.ifVersion === undefined && !equal) return null;
         const wanted = invoke.ifVersion;
-        const condition: Condition =
+        const condition: OperationPrecondition =
           wanted === undefined ? { kind: 'none' } : { kind: 'version', cell, wanted, equal };
-        const value = invoke.f === 'put' ? this.#valueId(invoke.value) : nothing;
+        const value = invoke.f === 'put' ? this.#valueId(invoke.value) : absentValueId;
         return { operation, optional, condition, effect: equal ? { kind: invoke.f, cell, value } : null };
       }
       case 'cas': {
-        const [from = null, to = null] = isList(invoke.value) ? invoke.value : [];
+        const [from = null, to = null] = isJsonArray(invoke.value) ? invoke.value : [];
         const equal = type !== 'fail';
-        const condition: Condition = { kind: 'value', cell, wanted: this.#valueId(from), equal };
+        const condition: OperationPrecondition = { kind: 'value', cell, wanted: this.#valueId(from), equal };
         return {
           operation,
           optional,
@@ -185,11 +211,11 @@ export class Model {
     }
   }
 
-  #listed(parent: string, found: Json): Condition {
-    const shown = new Set(isList(found) ? found : []);
+  #listed(parent: string, found: Json): OperationPrecondition {
+    const shown = new Set(isJsonArray(found) ? found : []);
     const cellsBelow = new Map<string, number[]>();
     this.paths.forEach((path, cell) => {
-      const child = childOf(parent, path);
+      const child = findDirectChildOnPath(parent, path);
       if (child === null) return;
       const cells = cellsBelow.get(child);
       if (cells === undefined) cellsBelow.set(child, [cell]);
@@ -203,27 +229,29 @@ export class Model {
   }
 }
 
-/** The child of `parent` at or above `path`; null when `path` is not below `parent`. */
-export function childOf(parent: string, path: string): string | null {
+/**
+ * Returns the direct child of `parent` that equals or contains `path`, or null if `path` is not below
+ * `parent`.
+ */
+export function findDirectChildOnPath(parent: string, path: string): string | null {
   const prefix = parent === '/' ? '/' : `${parent}/`;
   if (!path.startsWith(prefix)) return null;
   const end = path.indexOf('/', prefix.length);
   return end === -1 ? path : path.slice(0, end);
 }
 
-/** Values compare by what they say, not by the order of their keys. */
-function keyOf(value: Json): string {
+/** Returns a canonical key for a value, independent of the order of its object keys. */
+function toCanonicalKey(value: Json): string {
   let key = '';
   for (const byte of encodeCanonical(value)) key += String.fromCharCode(byte);
   return key;
 }
 
 /**
- * Leaves out what may never have taken effect and could explain nothing if it had: its path's versions are looked at by
- * nobody, no condition wants its value, and none wants a value to be another. Such a step could be taken out of any
- * explanation, since until the next write nobody could have observed it.
+ * Shrinks the search by removing writes of unknown outcome that no other operation could have observed. This
+ * does not change the verdict.
  */
-function withoutUseless(steps: readonly Step[]): readonly Step[] {
+function dropUnobservableSteps(steps: readonly ModelOperation[]): readonly ModelOperation[] {
   const wanted = new Set<string>();
   const sensitive = new Set<number>();
   for (const { condition } of steps) {

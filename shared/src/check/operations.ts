@@ -1,65 +1,83 @@
 import type { Json } from '../store/index.js';
-import { HistoryError, type OperationLine } from './history.js';
+import { type HistoryLine, InvalidHistoryError } from './history.js';
 
-/** An operation with the interval in which it took effect, if it did. */
-export type Operation = {
-  readonly invoke: OperationLine;
-  /** Null or `info`: unknown; it may take effect at any time from `from` on, or never. */
-  readonly completion: OperationLine | null;
-  /** Positions in the order of all events; `until` is infinite while the outcome is unknown. */
+/** An operation of a history, with the interval in which it can have taken effect. */
+export type HistoryOperation = {
+  readonly invoke: HistoryLine;
+  /**
+   * The history line that completes the operation. If it is null or has type `info`, the outcome is unknown:
+   * the operation may take effect at any time after its invocation, or never.
+   */
+  readonly completion: HistoryLine | null;
+  /** The position of the operation's invocation among all events of the history. */
   readonly from: number;
   readonly until: number;
 };
 
-export type Ordering = {
+export type HistoryOrdering = {
   /**
-   * `time`: by `timeMs`, for histories that several have recorded; events of the same moment count as concurrent.
-   * `lines`: as the lines stand, for a single recorder that saw everything.
+   * How the history's events are ordered:
+   * - `time`: by timestamp, with equal times counting as concurrent. Use it for histories merged from several
+   *   clients.
+   * - `lines`: in the order of the lines. Use it for a history recorded in one place.
    */
   readonly order: 'time' | 'lines';
-  /** How far the recorders' clocks may be apart; intervals are widened by it. Only with order `time`. */
+  /**
+   * Maximum difference between the clocks of the clients that recorded the history. Each operation's interval
+   * is widened by this much. Used only when events are ordered by time.
+   */
   readonly clockErrorMs: number;
 };
 
-type Open = {
-  readonly invoke: OperationLine;
-  completion: OperationLine | null;
+type PairedLines = {
+  readonly invoke: HistoryLine;
+  completion: HistoryLine | null;
   invokedAt: number;
   completedAt: number;
 };
 
 /**
- * Pairs the lines of a history. A process that numbers anew (its tab was opened again) leaves what was open unknown.
- * Throws `HistoryError`.
+ * Pairs each invocation in a history with its completion. Throws `InvalidHistoryError` for inconsistent
+ * lines.
+ *
+ * A reopened browser tab may reuse the number of an unfinished operation. That operation's outcome then stays
+ * unknown.
  */
-export function pairOperations(lines: readonly OperationLine[], ordering: Ordering): Operation[] {
-  const all: Open[] = [];
-  const latest = new Map<string, Open>();
+export function pairInvocationsWithCompletions(
+  lines: readonly HistoryLine[],
+  ordering: HistoryOrdering,
+): HistoryOperation[] {
+  const all: PairedLines[] = [];
+  const latest = new Map<string, PairedLines>();
   lines.forEach((line, at) => {
     const name = `${line.process}\n${line.op}`;
     if (line.type === 'invoke') {
       checkInvocation(line);
-      const open: Open = { invoke: line, completion: null, invokedAt: at, completedAt: -1 };
+      const open: PairedLines = { invoke: line, completion: null, invokedAt: at, completedAt: -1 };
       latest.set(name, open);
       all.push(open);
       return;
     }
     const open = latest.get(name);
-    if (open === undefined) throw new HistoryError(`${nameOf(line)} completes but was never invoked`);
-    if (open.completion !== null) throw new HistoryError(`${nameOf(line)} completes twice`);
+    if (open === undefined)
+      throw new InvalidHistoryError(`${describeOperation(line)} completes but was never invoked`);
+    if (open.completion !== null) throw new InvalidHistoryError(`${describeOperation(line)} completes twice`);
     checkCompletion(open.invoke, line);
     open.completion = line;
     open.completedAt = at;
   });
-  return place(all, ordering);
+  return assignPositions(all, ordering);
 }
 
-/** A name for people: which operation of which process. */
-export function nameOf({ f, key, process, op }: OperationLine): string {
+/** Describes an operation and its process for error messages. */
+export function describeOperation({ f, key, process, op }: HistoryLine): string {
   return `${f} ${key} (operation ${op} of ${process})`;
 }
 
-function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operation[] {
+function assignPositions(
+  all: readonly PairedLines[],
+  { order, clockErrorMs }: HistoryOrdering,
+): HistoryOperation[] {
   const known = all.filter(({ completion }) => completion !== null && completion.type !== 'info');
   if (order === 'lines') {
     return all.map(({ invoke, completion, invokedAt, completedAt }) => {
@@ -70,7 +88,8 @@ function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operati
   const times = new Set<number>();
   for (const { invoke } of all) times.add(invoke.timeMs - clockErrorMs);
   for (const { completion } of known) if (completion !== null) times.add(completion.timeMs + clockErrorMs);
-  // Two positions a moment: all that begins at it comes before all that ends at it, so they are concurrent.
+  // Each time gets two positions. Invocations precede completions at the same time, which makes those
+  // operations concurrent.
   const positions = new Map([...times].sort((a, b) => a - b).map((time, rank) => [time, 2 * rank]));
   const positionOf = (time: number): number => positions.get(time) ?? 0;
   return all.map(({ invoke, completion }) => ({
@@ -84,26 +103,29 @@ function place(all: readonly Open[], { order, clockErrorMs }: Ordering): Operati
   }));
 }
 
-function checkInvocation(line: OperationLine): void {
-  if (line.f === 'cas' && (!isList(line.value) || line.value.length !== 2)) {
-    throw new HistoryError(`${nameOf(line)}: a cas is invoked with [from, to]`);
+function checkInvocation(line: HistoryLine): void {
+  if (line.f === 'cas' && (!isJsonArray(line.value) || line.value.length !== 2)) {
+    throw new InvalidHistoryError(`${describeOperation(line)}: a cas must be invoked with [from, to]`);
   }
 }
 
-function checkCompletion(invoke: OperationLine, line: OperationLine): void {
+function checkCompletion(invoke: HistoryLine, line: HistoryLine): void {
   if (line.f !== invoke.f || line.key !== invoke.key) {
-    throw new HistoryError(`${nameOf(line)} completes what was invoked as ${nameOf(invoke)}`);
+    throw new InvalidHistoryError(
+      `${describeOperation(line)} completes an operation that was invoked as ${describeOperation(invoke)}`,
+    );
   }
-  if (line.timeMs < invoke.timeMs) throw new HistoryError(`${nameOf(line)} completes before it is invoked`);
+  if (line.timeMs < invoke.timeMs)
+    throw new InvalidHistoryError(`${describeOperation(line)} completes before it is invoked`);
   if (line.type === 'fail' && (line.f === 'get' || line.f === 'list')) {
-    throw new HistoryError(`${nameOf(line)}: a ${line.f} has no condition that could fail`);
+    throw new InvalidHistoryError(`${describeOperation(line)}: a ${line.f} has no condition that could fail`);
   }
-  if (line.type === 'ok' && line.f === 'list' && !(isList(line.value) && line.value.every(isText))) {
-    throw new HistoryError(`${nameOf(line)}: a list is answered with paths`);
+  if (line.type === 'ok' && line.f === 'list' && !(isJsonArray(line.value) && line.value.every(isText))) {
+    throw new InvalidHistoryError(`${describeOperation(line)}: a list must return an array of paths`);
   }
 }
 
-export function isList(value: Json): value is readonly Json[] {
+export function isJsonArray(value: Json): value is readonly Json[] {
   return Array.isArray(value);
 }
 

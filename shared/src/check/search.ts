@@ -1,88 +1,110 @@
-import type { Model, State, Step } from './model.js';
+import type { ModelOperation, StoreModel, StoreModelState } from './model.js';
 
-export type SearchLimits = {
-  /** Steps of the search, one for each configuration visited and each operation tried on one. */
-  readonly stepsMax: number;
-  /** Asked now and then; true gives up. */
+export type LinearizationSearchLimits = {
+  /**
+   * Maximum number of search steps. Visiting a search state or trying an operation each counts as one step.
+   */
+  readonly maxSteps: number;
+  /** A deadline check that the search calls periodically. Returning true aborts the search. */
   readonly expired: () => boolean;
 };
 
-export type Found =
+export type LinearizationSearchResult =
   | { readonly kind: 'order' }
-  /** No order explains `stuck`, the first completed operation that none got past; `states` are those it was tried in. */
+  /**
+   * The result when no linearization exists. `stuck` is the first operation that could not be placed in any
+   * order, and `states` are the store states in which it was tried.
+   */
   | {
       readonly kind: 'none';
-      readonly stuck: Step;
-      readonly concurrent: readonly Step[];
-      readonly states: readonly State[];
+      readonly stuck: ModelOperation;
+      readonly concurrent: readonly ModelOperation[];
+      readonly states: readonly StoreModelState[];
     }
   | { readonly kind: 'undecided'; readonly steps: number; readonly expired: boolean };
 
 /**
- * Everything before the completion of the `at`-th completed operation has been put in order, and led to `state`. `done`
- * are operations in order already that complete later, `used` those of unknown outcome that were let take effect.
+ * A search state, which represents a partial linearization:
+ * - `at`: the index of the next operation to complete. All that complete earlier are linearized.
+ * - `state`: the resulting state of the store.
+ * - `done`: the operations that complete later but are already linearized.
+ * - `used`: the operations of unknown outcome that have taken effect.
  */
 type Configuration = {
   readonly at: number;
-  readonly state: State;
+  readonly state: StoreModelState;
   readonly done: readonly number[];
   readonly used: readonly number[];
 };
 
-/** Who must meet one value of one cell, and who writes it, by rank. */
-type Need = { readonly readers: number[]; readonly writers: number[]; readonly optionalWriters: number[] };
+/**
+ * For one value at one path, the indexes of the operations that read that value and of those that write it.
+ */
+type ValueUsers = {
+  readonly readers: number[];
+  readonly writers: number[];
+  readonly optionalWriters: number[];
+};
 type Frame = { readonly configuration: Configuration; next: number; candidates: readonly Candidate[] | null };
-/** `rank` is the place among the completed, or, for `optional`, among those of unknown outcome. */
-type Candidate = { readonly step: Step; readonly rank: number; readonly optional: boolean };
+/**
+ * An operation that may be linearized next. `optional` is true if its outcome is unknown. `rank` is its index
+ * in `#optional` in that case, and in `#completed` otherwise.
+ */
+type Candidate = { readonly step: ModelOperation; readonly rank: number; readonly optional: boolean };
 type Pending = {
   readonly reads: readonly number[];
   readonly writes: readonly number[];
   readonly optionals: number;
 };
 
-const statesShownMax = 5;
-/** How many steps pass between two looks at the clock. */
+const maxStatesShown = 5;
+/** Number of steps between two calls of `expired`. */
 const expiryInterval = 1_024;
 
 /**
- * Looks for a sequential order that explains a history: just-in-time linearization (Lowe, Testing for linearizability,
- * 2017), which is Wing and Gong's search where an operation is put in order only when a completion needs it, with the
- * configurations seen so far remembered. On top of it:
- * - what only observes takes its place as soon as a state fits: that changes no state, so it can't be too early;
- * - of two configurations that differ in `used` alone, the one that used less can do all that the other can;
- * - a value that some completed operation must still meet is not overwritten while nobody is left to write it again;
- * - an operation of unknown outcome is let take effect only right before something that needs it.
+ * Searches for a linearization of a history: a sequential order of its operations that explains their
+ * results.
+ *
+ * It is a backtracking search with memoisation that places each operation as late as possible (Lowe, "Testing
+ * for linearizability", 2017). It adds four optimisations:
+ * - A read is placed as soon as the state matches, because it changes nothing.
+ * - A search state is skipped if it was already reached with a subset of its operations of unknown outcome.
+ * - A value that some operation has yet to read is not overwritten, unless another write can restore it.
+ * - An operation of unknown outcome is placed only directly before an operation that needs it.
  */
-export function findOrder(model: Model, limits: SearchLimits): Found {
+export function findLinearization(
+  model: StoreModel,
+  limits: LinearizationSearchLimits,
+): LinearizationSearchResult {
   return new Search(model, limits).run();
 }
 
 class Search {
-  readonly #model: Model;
-  readonly #limits: SearchLimits;
-  /** Completed operations by completion, those of unknown outcome by invocation. */
-  readonly #completed: readonly Step[];
-  readonly #optional: readonly Step[];
+  readonly #model: StoreModel;
+  readonly #limits: LinearizationSearchLimits;
+  /** The operations whose outcome is known, sorted by completion time. */
+  readonly #completed: readonly ModelOperation[];
+  readonly #optional: readonly ModelOperation[];
   readonly #pending: readonly Pending[];
-  readonly #needs: ReadonlyMap<string, Need>;
+  readonly #needs: ReadonlyMap<string, ValueUsers>;
   readonly #seen = new Map<string, (readonly number[])[]>();
   #steps = 0;
   #furthest = -1;
-  #stuckStates: State[] = [];
+  #stuckStates: StoreModelState[] = [];
 
-  constructor(model: Model, limits: SearchLimits) {
+  constructor(model: StoreModel, limits: LinearizationSearchLimits) {
     this.#model = model;
     this.#limits = limits;
-    const byPlace = (a: Step, b: Step): number => a.operation.from - b.operation.from;
+    const byPlace = (a: ModelOperation, b: ModelOperation): number => a.operation.from - b.operation.from;
     this.#completed = model.steps
       .filter(({ optional }) => !optional)
       .sort((a, b) => a.operation.until - b.operation.until || byPlace(a, b));
     this.#optional = model.steps.filter(({ optional }) => optional).sort(byPlace);
-    this.#pending = pendingAt(this.#completed, this.#optional);
+    this.#pending = listPendingOperations(this.#completed, this.#optional);
     this.#needs = needsOf(this.#completed, this.#optional);
   }
 
-  run(): Found {
+  run(): LinearizationSearchResult {
     const stack: Frame[] = [];
     const visit = (configuration: Configuration): boolean => {
       const settled = this.#settle(configuration);
@@ -94,22 +116,25 @@ class Search {
       return false;
     };
     if (visit({ at: 0, state: this.#model.initial, done: [], used: [] })) return { kind: 'order' };
-    let lookedAt = 0;
+    let lastExpiryCheck = 0;
     for (let frame = stack.at(-1); frame !== undefined; frame = stack.at(-1)) {
-      if (this.#steps - lookedAt >= expiryInterval) {
-        lookedAt = this.#steps;
+      if (this.#steps - lastExpiryCheck >= expiryInterval) {
+        lastExpiryCheck = this.#steps;
         if (this.#limits.expired()) return { kind: 'undecided', steps: this.#steps, expired: true };
       }
-      if (this.#steps > this.#limits.stepsMax)
+      if (this.#steps > this.#limits.maxSteps)
         return { kind: 'undecided', steps: this.#steps, expired: false };
       const next = this.#advance(frame);
       if (next === null) stack.pop();
       else if (visit(next)) return { kind: 'order' };
     }
-    return this.#nothingFits();
+    return this.#violation();
   }
 
-  /** Puts in place whatever only observes and fits, and passes completions that are in order already. */
+  /**
+   * Advances the search as far as it can without making a choice. It linearizes every pending read that
+   * matches the current state, and moves past operations that are already linearized.
+   */
   #settle({ at: from, state, done: before, used }: Configuration): Configuration {
     let at = from;
     let done = before;
@@ -117,20 +142,24 @@ class Search {
       this.#steps += 1;
       for (const rank of this.#pending[at]?.reads ?? []) {
         const step = this.#completed[rank];
-        if (step !== undefined && !done.includes(rank) && this.#model.holds(step, state))
-          done = withNumber(done, rank);
+        if (step !== undefined && !done.includes(rank) && this.#model.isEnabled(step, state))
+          done = insertSorted(done, rank);
       }
-      // `done` is sorted and holds nothing that completed before.
+      // `done` is sorted and contains no operation that completed earlier.
       if (done[0] !== at) break;
       done = done.slice(1);
     }
     return { at, state, done, used };
   }
 
-  /** The next configuration that follows from a frame's, or null when all have been tried. */
+  /**
+   * Returns the next untried search state that follows from the one in this stack frame, or null when all
+   * have been tried.
+   */
   #advance(frame: Frame): Configuration | null {
     const { configuration } = frame;
-    // Most often the operation that completes next can take effect next: then the others need not be looked at.
+    // Usually the operation that completes next can take effect next, so try it before computing the other
+    // candidates.
     if (frame.next === 0) {
       frame.next = 1;
       const step = this.#completed[configuration.at];
@@ -149,21 +178,27 @@ class Search {
     return null;
   }
 
-  /** What comes of letting `candidate` take effect; null where it can't, or where that would lead nowhere. */
+  /**
+   * Returns the search state after the candidate operation takes effect, or null if it cannot take effect or
+   * would lead to a dead end.
+   */
   #try(from: Configuration, { step, rank, optional }: Candidate): Configuration | null {
     this.#steps += 1;
     const { at, state } = from;
-    if (!this.#model.holds(step, state)) return null;
-    const after = this.#model.after(step, state);
+    if (!this.#model.isEnabled(step, state)) return null;
+    const after = this.#model.apply(step, state);
     if (optional && after === state) return null;
-    const done = optional ? from.done : withNumber(from.done, rank);
-    const used = optional ? withNumber(from.used, rank) : from.used;
+    const done = optional ? from.done : insertSorted(from.done, rank);
+    const used = optional ? insertSorted(from.used, rank) : from.used;
     const next = { at, state: after, done, used };
     return step.effect !== null && this.#losesValue(state, next, step.effect.cell) ? null : next;
   }
 
-  /** Whether a value was overwritten that a completed operation has yet to meet and nobody is left to write. */
-  #losesValue(before: State, { at, state, done, used }: Configuration, cell: number): boolean {
+  /**
+   * Returns whether the last write leads to a dead end: it overwrote a value that some operation still has to
+   * read, and no remaining write can restore that value.
+   */
+  #losesValue(before: StoreModelState, { at, state, done, used }: Configuration, cell: number): boolean {
     const value = before.values[cell] ?? 0;
     if (state.values[cell] === value) return false;
     const need = this.#needs.get(`${cell} ${value}`);
@@ -176,7 +211,10 @@ class Search {
     );
   }
 
-  /** Who may take effect before the next completion: first those that make it fit at once, unknown outcomes last. */
+  /**
+   * Returns the operations that may be linearized next, most promising first. An operation is preferred if it
+   * enables the next operation that completes, and then if its outcome is known.
+   */
   #candidates({ at, state, done, used }: Configuration): Candidate[] {
     const pending = this.#pending[at];
     const next = this.#completed[at];
@@ -188,13 +226,14 @@ class Search {
       if (!used.includes(rank)) optionals.push(...this.#candidate(rank, true));
     }
     const reads = pending.reads.filter(open).flatMap((rank) => this.#candidate(rank, false));
-    const wishes = new Wishes(this.#model, state, [...reads, ...writes, ...optionals]);
+    const blocked = new BlockedConditions(this.#model, state, [...reads, ...writes, ...optionals]);
     this.#steps += reads.length + writes.length + optionals.length;
     const candidates = [
       ...writes.filter(({ rank }) => rank !== at),
-      ...optionals.filter(({ step }) => wishes.areServedBy(step)),
+      ...optionals.filter(({ step }) => blocked.areUnblockedBy(step)),
     ];
-    const fits = ({ step }: Candidate): boolean => this.#model.holds(next, this.#model.after(step, state));
+    const fits = ({ step }: Candidate): boolean =>
+      this.#model.isEnabled(next, this.#model.apply(step, state));
     return [...candidates.filter(fits), ...candidates.filter((candidate) => !fits(candidate))];
   }
 
@@ -203,7 +242,10 @@ class Search {
     return step === undefined ? [] : [{ step, rank, optional }];
   }
 
-  /** Whether a configuration that can do all that this one can was visited; remembers this one if not. */
+  /**
+   * Returns whether this search state is redundant, and otherwise records it as visited. It is redundant if
+   * the search has already reached the same point using a subset of its operations of unknown outcome.
+   */
   #isSeen({ at, state, done, used }: Configuration): boolean {
     const key = `${at} ${state.id} ${done.join()}`;
     const seen = this.#seen.get(key);
@@ -221,13 +263,13 @@ class Search {
     if (at < this.#furthest) return;
     if (at > this.#furthest) this.#stuckStates = [];
     this.#furthest = at;
-    if (this.#stuckStates.length < statesShownMax && !this.#stuckStates.includes(state))
+    if (this.#stuckStates.length < maxStatesShown && !this.#stuckStates.includes(state))
       this.#stuckStates.push(state);
   }
 
-  #nothingFits(): Found {
+  #violation(): LinearizationSearchResult {
     const stuck = this.#completed[this.#furthest];
-    if (stuck === undefined) throw new RangeError('a search that found no order was stuck somewhere');
+    if (stuck === undefined) throw new RangeError('A failed search must have a stuck operation.');
     const { from, until } = stuck.operation;
     const concurrent = this.#model.steps.filter(
       (step) => step !== stuck && step.operation.from < until && step.operation.until > from,
@@ -236,8 +278,11 @@ class Search {
   }
 }
 
-/** For each completion: who has been invoked before it and completes no earlier. */
-function pendingAt(completed: readonly Step[], optional: readonly Step[]): Pending[] {
+/** Returns, for each completed operation, the operations that are in progress at the moment it completes. */
+function listPendingOperations(
+  completed: readonly ModelOperation[],
+  optional: readonly ModelOperation[],
+): Pending[] {
   const byInvocation = completed
     .map((_, rank) => rank)
     .sort((a, b) => placeOf(completed, a) - placeOf(completed, b));
@@ -258,9 +303,12 @@ function pendingAt(completed: readonly Step[], optional: readonly Step[]): Pendi
   });
 }
 
-function needsOf(completed: readonly Step[], optional: readonly Step[]): ReadonlyMap<string, Need> {
-  const needs = new Map<string, Need>();
-  const needOf = (cell: number, value: number): Need => {
+function needsOf(
+  completed: readonly ModelOperation[],
+  optional: readonly ModelOperation[],
+): ReadonlyMap<string, ValueUsers> {
+  const needs = new Map<string, ValueUsers>();
+  const needOf = (cell: number, value: number): ValueUsers => {
     const key = `${cell} ${value}`;
     const need = needs.get(key) ?? { readers: [], writers: [], optionalWriters: [] };
     needs.set(key, need);
@@ -277,19 +325,19 @@ function needsOf(completed: readonly Step[], optional: readonly Step[]): Readonl
   return needs;
 }
 
-/** The conditions of those that might take effect next and can't yet. */
-class Wishes {
-  readonly #model: Model;
-  readonly #state: State;
+/** The conditions of the candidate operations that cannot take effect in the current state. */
+class BlockedConditions {
+  readonly #model: StoreModel;
+  readonly #state: StoreModelState;
   readonly #values = new Set<string>();
-  readonly #others: Step[] = [];
+  readonly #others: ModelOperation[] = [];
 
-  constructor(model: Model, state: State, candidates: readonly Candidate[]) {
+  constructor(model: StoreModel, state: StoreModelState, candidates: readonly Candidate[]) {
     this.#model = model;
     this.#state = state;
     for (const { step } of candidates) {
       const { condition } = step;
-      if (condition.kind === 'none' || condition.kind === 'never' || model.holds(step, state)) continue;
+      if (condition.kind === 'none' || condition.kind === 'never' || model.isEnabled(step, state)) continue;
       if (condition.kind === 'value' && condition.equal)
         this.#values.add(`${condition.cell} ${condition.wanted}`);
       else this.#others.push(step);
@@ -297,30 +345,30 @@ class Wishes {
   }
 
   /**
-   * Whether `step`, if it took effect now, would let another one do so. If not, then whatever comes next could have come
-   * without it, except that a version that it raised stays raised.
+   * Returns whether applying `step` now could enable an operation that cannot take effect yet. Any change of
+   * a version number counts. If not, the search can postpone `step`.
    */
-  areServedBy(step: Step): boolean {
+  areUnblockedBy(step: ModelOperation): boolean {
     const { effect } = step;
-    if (effect === null || !this.#model.holds(step, this.#state)) return false;
-    const after = this.#model.after(step, this.#state);
+    if (effect === null || !this.#model.isEnabled(step, this.#state)) return false;
+    const after = this.#model.apply(step, this.#state);
     if (after.versions[effect.cell] !== this.#state.versions[effect.cell]) return true;
     if (this.#values.has(`${effect.cell} ${effect.value}`)) return true;
-    return this.#others.some((other) => this.#model.holds(other, after));
+    return this.#others.some((other) => this.#model.isEnabled(other, after));
   }
 }
 
-function placeOf(steps: readonly Step[], rank: number): number {
+function placeOf(steps: readonly ModelOperation[], rank: number): number {
   return steps[rank]?.operation.from ?? 0;
 }
 
-/** Sorted `numbers` with one more in its place. */
-function withNumber(numbers: readonly number[], added: number): readonly number[] {
+/** Returns a copy of the sorted `numbers` with `added` inserted in order. */
+function insertSorted(numbers: readonly number[], added: number): readonly number[] {
   const at = numbers.findIndex((number) => number > added);
   return at === -1 ? [...numbers, added] : numbers.toSpliced(at, 0, added);
 }
 
-/** Whether all of sorted `some` is in sorted `all`. */
+/** Returns whether the sorted list `some` is a subset of the sorted list `all`. */
 function isSubset(some: readonly number[], all: readonly number[]): boolean {
   if (some.length > all.length) return false;
   let at = 0;

@@ -1,28 +1,38 @@
 import * as v from 'valibot';
 import { expect, it } from 'vitest';
-import { admitJump, CounterSchema, counterMax, jumpMax, nextCounter } from './counter.js';
+import {
+  CounterSchema,
+  maxCounter,
+  maxCounterJump,
+  mayAdoptPeerCounter,
+  nextCounterValue,
+} from './counter.js';
 
-it('a counter of a peer is whole, not negative, and not above its end', () => {
-  for (const given of [0, 1, Date.UTC(2100), counterMax])
+it('accepts only integer counters from 0 to the maximum', () => {
+  for (const given of [0, 1, Date.UTC(2100), maxCounter])
     expect(v.is(CounterSchema, given), `${given}`).toBe(true);
-  for (const given of [-1, 0.5, counterMax + 1, Number.MAX_SAFE_INTEGER, Number.NaN, '1', null])
+  for (const given of [-1, 0.5, maxCounter + 1, Number.MAX_SAFE_INTEGER, Number.NaN, '1', null])
     expect(v.is(CounterSchema, given), `${given}`).toBe(false);
 });
 
-it('the next value is beyond all that is known, and others take it even at the end', () => {
-  expect(nextCounter(3, 7)).toBe(8);
-  expect(nextCounter(counterMax, 7)).toBe(counterMax);
-  expect(v.is(CounterSchema, nextCounter(counterMax))).toBe(true);
+it('returns one more than the highest known counter value, capped at the maximum', () => {
+  expect(nextCounterValue(3, 7)).toBe(8);
+  expect(nextCounterValue(maxCounter, 7)).toBe(maxCounter);
+  expect(v.is(CounterSchema, nextCounterValue(maxCounter))).toBe(true);
 });
 
-it('admits a jump of up to jumpMax at once, and never the last value', () => {
+it('accepts a peer’s counter that is ahead by at most the allowed jump', () => {
   const guard = { rejectedJumps: 0 };
-  expect([3, 7, 7 + jumpMax].map((received) => admitJump(guard, received, 7))).toEqual([true, true, true]);
-  expect(admitJump(guard, counterMax, 7)).toBe(false);
+  expect([3, 7, 7 + maxCounterJump].map((received) => mayAdoptPeerCounter(guard, received, 7))).toEqual([
+    true,
+    true,
+    true,
+  ]);
+  expect(mayAdoptPeerCounter(guard, maxCounter, 7)).toBe(false);
 });
 
-it('admits a jump of three times jumpMax with the third message, every time', () => {
+it('accepts a peer’s counter that is three allowed jumps ahead only on the third attempt', () => {
   const guard = { rejectedJumps: 0 };
-  const admitted = Array.from({ length: 6 }, () => admitJump(guard, 3 * jumpMax, 0));
+  const admitted = Array.from({ length: 6 }, () => mayAdoptPeerCounter(guard, 3 * maxCounterJump, 0));
   expect(admitted).toEqual([false, false, true, false, false, true]);
 });

@@ -1,36 +1,51 @@
 import * as v from 'valibot';
 
 /**
- * The highest that a number which only rises may be: a clock, a stamp, a version. No honest node comes near it (in ms since
- * 1970 it is the year 10889), and one more, or twice as much, is still exact: what a peer claims can't break sums.
+ * Maximum value of a monotonic counter, such as a timestamp or version. It is far above any realistic value,
+ * yet low enough that adding two counters gives a safe integer.
  */
-export const counterMax = 2 ** 48;
+export const maxCounter = 2 ** 48;
 
-/** A counter as a peer tells it: whole, from 0 to `counterMax`. */
-export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(counterMax));
+/** Validates a counter received from a peer: an integer from 0 to `maxCounter`. */
+export const CounterSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
 
-/** The next value of a counter of one's own; it stands still at the end, so that others go on taking it. */
-export function nextCounter(...beyond: readonly number[]): number {
-  return Math.min(counterMax, Math.max(...beyond) + 1);
+/**
+ * Returns one more than the highest known value. It saturates at `maxCounter`, so that peers still accept the
+ * result.
+ */
+export function nextCounterValue(...known: readonly number[]): number {
+  return Math.min(maxCounter, Math.max(...known) + 1);
 }
 
-/** The most that a single message can add to a term, ballot, epoch, view, round or incarnation. Honest nodes never drift this far apart. */
-export const jumpMax = 2 ** 32;
+/**
+ * The most by which a single message from a peer can advance a counter such as a term, ballot or view.
+ * Correct nodes are never this far apart.
+ */
+export const maxCounterJump = 2 ** 32;
 
-/** The part of a Process's state that `admitJump` uses. */
-export type JumpGuard = {
-  /** Number of jumps rejected since the last one that was admitted. Not persisted. */
+/**
+ * The state with which `mayAdoptPeerCounter` limits how far a peer's messages can advance a counter, such as
+ * a term.
+ */
+export type CounterJumpGuard = {
+  /**
+   * Number of messages rejected for advancing a counter too far. It is reset when a large advance is
+   * accepted, and is not persisted.
+   */
   rejectedJumps: number;
 };
 
 /**
- * Returns whether a node whose counter is `known` may act on a peer's value, `received`. A jump of n times `jumpMax` takes n messages. One
- * message therefore cannot exhaust the counter, and a node that is far behind still catches up, because its peers retransmit.
+ * Returns whether a node may advance a counter, such as its term, from `known` to a peer's value `received`.
+ * This stops one malicious message from exhausting the counter.
+ *
+ * A value that is n times `maxCounterJump` ahead is accepted only on the nth attempt, so a node that really
+ * is far behind still catches up.
  */
-export function admitJump(guard: JumpGuard, received: number, known: number): boolean {
+export function mayAdoptPeerCounter(guard: CounterJumpGuard, received: number, known: number): boolean {
   const jump = received - known;
-  if (jump <= jumpMax) return true;
-  const isAdmitted = jump <= jumpMax * (guard.rejectedJumps + 1);
+  if (jump <= maxCounterJump) return true;
+  const isAdmitted = jump <= maxCounterJump * (guard.rejectedJumps + 1);
   guard.rejectedJumps = isAdmitted ? 0 : guard.rejectedJumps + 1;
   return isAdmitted;
 }

@@ -1,43 +1,55 @@
 import type { NodeId } from './ids.js';
 
 /**
- * Names one broadcast, for all time of its run. The incarnation rises with each restart of the origin, which has it on its
- * disk before it uses it; the sequence rises with each broadcast of an incarnation. So no name is given twice.
+ * Uniquely identifies a broadcast message by its original sender, that sender's incarnation (a number that
+ * increases on each restart) and a sequence number.
  */
 export type BroadcastId = {
   readonly origin: NodeId;
-  /** From 1. */
-  readonly incarnation: number;
-  /** From 1; a protocol that keeps its broadcasts across restarts may go on counting where the last incarnation ended. */
+  /** The original sender's incarnation number, which starts at 1 and increases on each restart. */
+  readonly originIncarnation: number;
+  /**
+   * The broadcast's number among those of its sender, starting at 1. Depending on the protocol, numbering
+   * either continues or starts again after a restart.
+   */
   readonly sequence: number;
 };
 
-/** What a broadcast protocol's server indicates when it delivers a broadcast, at its origin too. */
-export type Delivery = BroadcastId & {
+/**
+ * The event that a broadcast protocol emits when it delivers a message to the application. The sender also
+ * delivers its own messages.
+ */
+export type DeliveredBroadcast = BroadcastId & {
   readonly type: 'delivery';
   readonly payload: Uint8Array;
 };
 
 /**
- * What a server that logs its deliveries indicates once after a restart, before any new delivery: those that its log still
- * holds, in their order. They are not delivered again: the last of them may never have been indicated, since the node may
- * crash between the write and its word, and whoever stands above tells by their ids.
+ * The broadcasts that a node delivered before its restart, in order, as read from its log. The node emits
+ * this list once at start-up instead of delivering them again. The application can use it to detect a
+ * delivery that it missed because of the crash.
  */
-export type Recovery = { readonly type: 'recovery'; readonly deliveries: readonly Delivery[] };
+export type RecoveredDeliveries = {
+  readonly type: 'recovery';
+  readonly deliveries: readonly DeliveredBroadcast[];
+};
 
-/** Whether what an instance indicated is a delivered broadcast. */
-export function isDelivery(output: unknown): output is Delivery {
+/** Returns whether the output of a protocol process is a delivered broadcast. */
+export function isDeliveredBroadcast(output: unknown): output is DeliveredBroadcast {
   return hasType(output, 'delivery') && 'payload' in output && output.payload instanceof Uint8Array;
 }
 
-/** Whether what an instance indicated are the deliveries of its earlier lives. */
-export function isRecovery(output: unknown): output is Recovery {
+/**
+ * Returns whether the output of a protocol process is the list of broadcasts that it delivered before its
+ * restart.
+ */
+export function isRecoveredDeliveries(output: unknown): output is RecoveredDeliveries {
   return hasType(output, 'recovery') && 'deliveries' in output && Array.isArray(output.deliveries);
 }
 
-/** One word for an id, the same for equal ones: for keys and for people. */
-export function broadcastName({ origin, incarnation, sequence }: BroadcastId): string {
-  return `${origin}/${incarnation}/${sequence}`;
+/** Formats a broadcast id as `origin/incarnation/sequence`, for use as a map key or for display. */
+export function formatBroadcastId({ origin, originIncarnation, sequence }: BroadcastId): string {
+  return `${origin}/${originIncarnation}/${sequence}`;
 }
 
 function hasType(output: unknown, type: string): output is { readonly type: string } {

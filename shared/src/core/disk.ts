@@ -1,8 +1,8 @@
-import type { Index, Reign } from './ids.js';
+import type { Epoch, Index } from './ids.js';
 
 /**
- * What a `persist` effect writes. One instance's disk is a few named values, one indexed log and at most one snapshot;
- * the batch is atomic. `compactTo` drops the log's entries up to and with `index`.
+ * One disk operation that a process requests in a `persist` effect. It sets a named value, or appends to,
+ * truncates or compacts the log. `compactTo` is inclusive. The operations of one effect are atomic.
  */
 export type DiskOp =
   | { readonly kind: 'set'; readonly key: string; readonly value: unknown }
@@ -10,24 +10,33 @@ export type DiskOp =
   | { readonly kind: 'truncateFrom'; readonly index: Index }
   | { readonly kind: 'compactTo'; readonly index: Index };
 
-/** A command that a write puts into the log, or into a slot of it, under a reign. */
-export type WrittenEntry = { readonly index: Index; readonly reign: Reign; readonly command: Uint8Array };
+/** A log entry that is being written to disk: its index, its epoch (term or ballot) and its command. */
+export type WrittenEntry = { readonly index: Index; readonly epoch: Epoch; readonly command: Uint8Array };
 
-/** Commands that a node has accepted together for one sequence number. `digest`: the first digits of theirs, as its observation shows them. */
-export type Proposal = {
+/**
+ * A batch of commands that a node has accepted for one sequence number. `digest` is the first characters of
+ * the batch's hash, as shown in the UI.
+ */
+export type AcceptedCommandBatch = {
   readonly sequence: number;
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   readonly digest: string;
   readonly commands: readonly Uint8Array[];
 };
 
-/** What the disk held when the instance started. `log` is contiguous and rising; `snapshot` covers up to its index. */
-export type DiskImage = {
+/**
+ * What a process finds on its disk when it starts. The `log` entries have consecutive, ascending indexes.
+ * `snapshot` covers all entries up to its index.
+ */
+export type DiskContents = {
   readonly values: { readonly [key: string]: unknown };
   readonly log: readonly { readonly index: Index; readonly value: unknown }[];
-  /** `digest` is that of the snapshot's bytes, for a protocol that `provesSnapshots`. */
+  /**
+   * The stored snapshot, if any. `digest` is the hash of its bytes, and is set if the protocol has
+   * `provesSnapshots`.
+   */
   readonly snapshot: { readonly index: Index; readonly meta: unknown; readonly digest?: string } | null;
 };
 
-/** A disk that holds nothing: a node's first start. */
-export const emptyDisk: DiskImage = { values: {}, log: [], snapshot: null };
+/** The disk contents of a node that starts for the first time. */
+export const emptyDisk: DiskContents = { values: {}, log: [], snapshot: null };

@@ -1,16 +1,24 @@
 import type { NodeId } from './ids.js';
 
-/** What a node says where it may say one thing alone. `slot` names the place, `what` tells contents apart: a digest, a node. */
-export type Saying = { readonly slot: string; readonly what: string };
+/**
+ * An assertion that a correct node never contradicts, such as "my vote in term 3 is for node b". `slot` names
+ * the subject (the vote in term 3), and `what` is the asserted value, such as a node id or a hash. Two
+ * different claims by one node for the same slot show equivocation.
+ */
+export type Claim = { readonly slot: string; readonly what: string };
 
 /**
- * What a signed statement excludes: an honest signer says nothing else in this slot, in none of its lives. `rests` is the statement
- * of another node that it must have had before: two that rest on different ones mean that somebody lies.
+ * What a signed message asserts, such as "my vote in view 3 is for digest d". A correct signer never
+ * contradicts it, even after a restart. `basis` is another node's assertion on which this one relies, such as
+ * the proposal that is voted for.
  */
-export type Exclusive = Saying & { readonly rests?: Saying & { readonly signer: NodeId } };
+export type SignedClaim = Claim & { readonly basis?: Claim & { readonly signer: NodeId } };
 
-/** What a node may say one thing about only. Its numbers follow: `entry 3/17`. */
-export type SlotKind =
+/**
+ * The kinds of subject about which a correct node never contradicts itself, such as a vote or a log entry.
+ * One particular subject is called a slot, and has a name such as `entry 3/17`.
+ */
+export type ClaimSlotKind =
   | 'accept'
   | 'accepted'
   | 'broadcast'
@@ -24,8 +32,11 @@ export type SlotKind =
   | 'value'
   | 'vote';
 
-/** A `Saying` whose content is worked out where it is needed. */
-export type SayingLater = { readonly slot: `${SlotKind} ${string}`; readonly what: () => string };
+/**
+ * A node's assertion of one value (`what`) for one subject (`slot`), used to detect equivocation. Unlike in
+ * `Claim`, the value is computed on demand.
+ */
+export type LazyClaim = { readonly slot: `${ClaimSlotKind} ${string}`; readonly what: () => string };
 
-/** Of slots and contents; both go over the network. */
-export const sayingLengthMax = 64;
+/** Maximum length of the `slot` and `what` strings of a `Claim`, both of which are sent over the network. */
+export const maxClaimLength = 64;

@@ -2,34 +2,46 @@ import { assert } from './assert.js';
 import type { InstanceName, NodeId } from './ids.js';
 import type { Process } from './process.js';
 
-/** Takes the commands' way through the store; the invariants watch it and the screen draws it. */
-export const serverInstance: InstanceName = 'server';
-/** Takes what the node's own user asks; where a protocol has none, its server does. */
-export const clientInstance: InstanceName = 'client';
+/** Name of a protocol's main process on each node, which orders commands and applies them to the store. */
+export const serverInstanceName: InstanceName = 'server';
+/**
+ * Name of the process that handles requests from a node's own user. If a protocol has no such process, its
+ * `server` process handles them.
+ */
+export const clientInstanceName: InstanceName = 'client';
 
-/** What a failure detector indicates. */
-export type Suspicion = { readonly type: 'suspect' | 'trust'; readonly node: NodeId };
+/** The output of a failure detector: it now suspects a node, or trusts it again. */
+export type SuspicionChange = { readonly type: 'suspect' | 'trust'; readonly node: NodeId };
 
-/** What an output of one instance is to the one that uses it: an event, to which the host adds the time. */
-export type Indication =
-  | Suspicion
+/**
+ * The output of a lower-layer process, such as a failure detector, converted to an input event for the
+ * process above it. The runtime adds the timestamp.
+ */
+export type LowerLayerEvent =
+  | SuspicionChange
   | { readonly type: 'indicated'; readonly from: InstanceName; readonly output: unknown };
 
-/** One Process of a protocol: where it runs, and what it stands on. */
+/** Describes one of a protocol's processes: which nodes run it, and which other processes it depends on. */
 export type ProtocolInstance<State, Message, Options> = {
   readonly process: Process<State, Message, Options>;
-  /** On the nodes that serve (those that vote, or are to), or on each that takes part in the run. */
+  /**
+   * The nodes that run this process: `servers` means the current and prospective voters, and `all` means
+   * every node.
+   */
   readonly runsAt: 'servers' | 'all';
   /**
-   * The instances of the same node that it stands on, each with what its outputs are up here: `suspicions`, `indications`
-   * or the protocol's own reading. It hears what they indicate from its own `start` on.
+   * The lower-layer processes on the same node that this process depends on, by name. Each entry is a
+   * function that converts that layer's output into an event for this process. Outputs from before this
+   * process's `start` event are not delivered.
    */
-  readonly uses?: { readonly [below: InstanceName]: (output: unknown, from: InstanceName) => Indication };
+  readonly uses?: {
+    readonly [below: InstanceName]: (output: unknown, from: InstanceName) => LowerLayerEvent;
+  };
 };
 
 /**
- * All Processes of a protocol by name. Two names are fixed; what these stand on goes by names of the protocol's own. A
- * broadcast needs no client: every node takes part, and what its user asks is for its own server.
+ * The processes that make up a protocol, by name. Every protocol has a `server`. It may also have a `client`
+ * and helper processes, such as a failure detector.
  */
 export type ProtocolInstances<State, ClientState, Message, Options> = {
   readonly server: ProtocolInstance<State, Message, Options>;
@@ -37,31 +49,37 @@ export type ProtocolInstances<State, ClientState, Message, Options> = {
   readonly [name: InstanceName]: ProtocolInstance<unknown, Message, Options>;
 };
 
-/** Where each instance of a protocol runs, by its name. */
-export type InstancePlaces = {
+/** Specifies which nodes run each of a protocol's processes, by process name. */
+export type ProcessPlacement = {
   readonly [name: InstanceName]: Pick<ProtocolInstance<unknown, unknown, unknown>, 'runsAt'>;
 };
 
-/** Reads a failure detector's output: it becomes `suspect` or `trust` above. */
-export function suspicions(output: unknown): Indication {
-  assert(isSuspicion(output), 'a failure detector indicates whom it suspects and whom it trusts');
+/** Converts a failure detector's output to a `suspect` or `trust` event. */
+export function toSuspicionEvent(output: unknown): LowerLayerEvent {
+  assert(isSuspicion(output), 'a failure detector outputs only suspect or trust indications');
   return { type: output.type, node: output.node };
 }
 
-/** Hands an output on as it is, as `indicated`: a delivered broadcast. */
-export function indications(output: unknown, from: InstanceName): Indication {
+/**
+ * Wraps a lower layer's output, such as a delivered broadcast, in an `indicated` event for the process above
+ * it.
+ */
+export function toLowerLayerOutputEvent(output: unknown, from: InstanceName): LowerLayerEvent {
   return { type: 'indicated', from, output };
 }
 
-/** The names of the instances that a node has, by whether it serves; in the order in which the protocol lists them. */
-export function instancesAt(
-  { instances }: { readonly instances: InstancePlaces },
-  serves: boolean,
+/**
+ * Returns the names of the protocol's processes that a node must run, depending on whether the node is a
+ * server.
+ */
+export function getProcessNamesForNode(
+  { instances }: { readonly instances: ProcessPlacement },
+  isServer: boolean,
 ): InstanceName[] {
-  return Object.keys(instances).filter((name) => serves || instances[name]?.runsAt === 'all');
+  return Object.keys(instances).filter((name) => isServer || instances[name]?.runsAt === 'all');
 }
 
-function isSuspicion(output: unknown): output is Suspicion {
+function isSuspicion(output: unknown): output is SuspicionChange {
   if (typeof output !== 'object' || output === null || !('type' in output && 'node' in output)) return false;
   return (output.type === 'suspect' || output.type === 'trust') && typeof output.node === 'string';
 }

@@ -1,15 +1,15 @@
 import * as v from 'valibot';
 
-/** A frame's body that is no message of its protocol. */
-export class MessageError extends Error {
-  override readonly name = 'MessageError';
+/** Thrown when received data is not a valid message of the protocol. */
+export class InvalidMessageError extends Error {
+  override readonly name = 'InvalidMessageError';
 }
 
 /**
- * A reader of messages that are told apart by their `type`. It throws `MessageError` with the reason when what it is given
- * is none of them.
+ * Creates a parser that selects a schema by the message's `type`. The parser throws `InvalidMessageError` for
+ * invalid input.
  */
-export function messageParser<Message extends { readonly type: string }>(
+export function createMessageParser<Message extends { readonly type: string }>(
   protocol: string,
   schemas: { readonly [Type in Message['type']]: v.GenericSchema<unknown, Message> },
 ): (given: unknown) => Message {
@@ -18,11 +18,11 @@ export function messageParser<Message extends { readonly type: string }>(
     const type = typeof given === 'object' && given !== null && 'type' in given ? given.type : undefined;
     const schema = typeof type === 'string' && Object.hasOwn(known, type) ? known[type] : undefined;
     if (schema === undefined) {
-      throw new MessageError(`a message of ${protocol} has a type it knows, not ${String(type)}`);
+      throw new InvalidMessageError(`unknown ${protocol} message type: ${String(type)}`);
     }
     const parsed = v.safeParse(schema, given, { abortEarly: true });
     if (parsed.success) return parsed.output;
     const [issue] = parsed.issues;
-    throw new MessageError(`${String(type)}.${v.getDotPath(issue) ?? ''}: ${issue.message}`);
+    throw new InvalidMessageError(`${String(type)}.${v.getDotPath(issue) ?? ''}: ${issue.message}`);
   };
 }

@@ -1,22 +1,25 @@
 import { OptionsError } from './protocol.js';
 
-/** An option that is a whole number: what it is when nothing is said, and from where to where it goes. */
-export type NumberOption = { readonly byDefault: number; readonly min: number; readonly max: number };
+/** The default value and inclusive range of an integer option. */
+export type IntegerOptionSpec = { readonly defaultValue: number; readonly min: number; readonly max: number };
 
-/** Options of what the protocol stands on: their own parser reads them. */
-export type NestedOptions<Options> = (given: unknown) => Options;
+/** A parser for the nested options of an underlying layer, such as a failure detector. */
+export type NestedOptionsParser<Options> = (given: unknown) => Options;
 
-type Known = { readonly [name: string]: NumberOption | boolean | NestedOptions<unknown> };
-type Parsed<Names extends Known> = {
-  readonly [Name in keyof Names]: Names[Name] extends NestedOptions<infer Options>
+type OptionSpecs = { readonly [name: string]: IntegerOptionSpec | boolean | NestedOptionsParser<unknown> };
+type Parsed<Names extends OptionSpecs> = {
+  readonly [Name in keyof Names]: Names[Name] extends NestedOptionsParser<infer Options>
     ? Options
     : Names[Name] extends boolean
       ? boolean
       : number;
 };
 
-/** Checks what a user gave against the options there are, and fills in defaults. Throws `OptionsError` with what to do. */
-export function parseNamed<const Names extends Known>(
+/**
+ * Validates user-supplied options against their specifications and fills in defaults. Throws `OptionsError`
+ * if one is invalid.
+ */
+export function parseNamedOptions<const Names extends OptionSpecs>(
   protocol: string,
   known: Names,
   given: unknown,
@@ -29,26 +32,29 @@ export function parseNamed<const Names extends Known>(
     }
   }
   const parsed = Object.fromEntries(
-    Object.entries<Known[string]>(known).map(([name, option]) => [name, read(name, option, fields[name])]),
+    Object.entries<OptionSpecs[string]>(known).map(([name, option]) => [
+      name,
+      read(name, option, fields[name]),
+    ]),
   );
   return parsed as Parsed<Names>;
 }
 
-function read(name: string, option: Known[string], given: unknown): unknown {
+function read(name: string, option: OptionSpecs[string], given: unknown): unknown {
   if (typeof option === 'function') return option(given);
   return typeof option === 'boolean' ? flag(name, option, given) : number(name, option, given);
 }
 
-function number(name: string, { byDefault, min, max }: NumberOption, given: unknown): number {
-  const value = given ?? byDefault;
+function number(name: string, { defaultValue, min, max }: IntegerOptionSpec, given: unknown): number {
+  const value = given ?? defaultValue;
   if (typeof value !== 'number' || !Number.isInteger(value) || value < min || value > max) {
     throw new OptionsError(`${name} must be a whole number from ${min} to ${max}.`);
   }
   return value;
 }
 
-function flag(name: string, byDefault: boolean, given: unknown): boolean {
-  const value = given ?? byDefault;
+function flag(name: string, defaultValue: boolean, given: unknown): boolean {
+  const value = given ?? defaultValue;
   if (typeof value !== 'boolean') throw new OptionsError(`${name} must be true or false.`);
   return value;
 }

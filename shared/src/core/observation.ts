@@ -1,99 +1,114 @@
-import type { Index, NodeId, Reign } from './ids.js';
+import type { Epoch, Index, NodeId } from './ids.js';
 
-/** Who leads, as one node sees it. */
-export type Standing = Pick<Observation, 'role' | 'reign' | 'leader'>;
+/** A node's role, its epoch and the node that it considers the leader. */
+export type LeadershipStatus = Pick<Observation, 'role' | 'epoch' | 'leader'>;
 
 /**
- * What any protocol shows of itself. The log's reigns are run-length coded (`[first index, reign]`, rising), so a log of
- * a million entries costs as little as its changes of reign.
+ * A protocol-independent summary of a process's state, for display. `logEpochs` gives the epochs of the log
+ * entries as ascending `[first index, epoch]` pairs, one per change of epoch.
  */
 export type Observation = {
   readonly role: string;
-  readonly reign: Reign;
+  readonly epoch: Epoch;
   readonly leader: NodeId | null;
   readonly firstIndex: Index;
   readonly lastIndex: Index;
   readonly commitIndex: Index;
   readonly appliedIndex: Index;
-  readonly logReigns: readonly (readonly [Index, Reign])[];
+  readonly logEpochs: readonly (readonly [Index, Epoch])[];
   /**
-   * So many votes begin the reign: it has not begun at this node. Absent where a reign counts from the first who asks for it
-   * on, as Raft's term does.
+   * Number of votes needed to start the epoch (ballot or view) that this node is waiting for. Absent if the
+   * node is not waiting. Raft never sets it, because a term starts without a vote.
    */
   readonly votesNeeded?: number;
-  /** A candidate's answers so far; absent when it isn't one. */
+  /** The vote responses that a candidate has received so far. Absent in other roles. */
   readonly votes?: { readonly [node: NodeId]: 'yes' | 'no' };
-  /** A leader's view of the others. */
+  /** The leader's record of each follower's replication progress. */
   readonly progress?: { readonly [node: NodeId]: { readonly match: Index; readonly next: Index } };
-  /** Who votes, where the protocol can change that; `incoming` as well while two configurations overlap. */
+  /**
+   * The current voters, if the protocol supports reconfiguration. During a joint configuration, `incoming`
+   * lists the new voters.
+   */
   readonly voters?: readonly NodeId[];
   readonly incoming?: readonly NodeId[];
-  /** They receive everything, and have no vote. */
+  /** Nodes that receive the log but do not vote. */
   readonly learners?: readonly NodeId[];
-  /** Sequence numbers that are agreed on one by one, where the protocol counts who agrees to each. */
-  readonly slots?: SlotsShown;
-  /** Behind the log, places where this node has accepted something that it does not know to be chosen: `[index, reign]`, rising; at most `slotsShownMax`. */
-  readonly accepted?: readonly (readonly [Index, Reign])[];
-  /** Absent where there are no leases. */
-  readonly lease?: Lease;
-  /** What the inspector lists besides, under the paper's own names. */
+  /** The progress of individual sequence numbers, for protocols that count votes per sequence number. */
+  readonly slots?: SequenceWindowProgress;
+  /**
+   * The log positions at which this node has accepted a value that is not yet known to be chosen. They lie
+   * beyond the end of its log. Contains at most `maxShownSequenceNumbers` ascending `[index, epoch]` pairs.
+   */
+  readonly accepted?: readonly (readonly [Index, Epoch])[];
+  /** The node's lease status. Absent if leases are not in use. */
+  readonly lease?: LeaseStatus;
+  /** Additional protocol-specific fields for the UI's node inspector, named as in the protocol's paper. */
   readonly detail: { readonly [name: string]: string | number | boolean | null };
 };
 
-/** In ms of the node's own clock, as its Process has them; in the lab's, as its host tells them. Null for none. */
-export type Lease = {
-  /** Until when it answers reads alone. */
+/**
+ * The expiry times of a node's leader leases in ms, or null for no lease. The process reports them on the
+ * node's own clock, and the runtime converts them to the cluster's shared clock.
+ */
+export type LeaseStatus = {
+  /** The time until which this node may serve reads without a quorum. */
   readonly heldUntilMs: number | null;
-  /** Until when it helps nobody else to lead. */
+  /** The time until which this node refuses to help elect another leader. */
   readonly grantedUntilMs: number | null;
 };
 
-/** The reign of an entry; 0 where nothing is known of it. */
-export function reignAt({ logReigns }: Pick<Observation, 'logReigns'>, index: Index): Reign {
-  let reign = 0;
-  for (const [first, of] of logReigns) {
+/** Returns the epoch of the log entry at `index`, or 0 if it is unknown. */
+export function getEpochAtIndex({ logEpochs }: Pick<Observation, 'logEpochs'>, index: Index): Epoch {
+  let epoch = 0;
+  for (const [first, of] of logEpochs) {
     if (first > index) break;
-    reign = of;
+    epoch = of;
   }
-  return reign;
+  return epoch;
 }
 
-/** Whether a node leads, as it sees it: whatever its protocol calls that, it names itself. */
-export function leads(node: NodeId, { leader }: Pick<Observation, 'leader'>): boolean {
+/** Returns whether a node considers itself the leader, regardless of the protocol's name for that role. */
+export function isLeader(node: NodeId, { leader }: Pick<Observation, 'leader'>): boolean {
   return leader === node;
 }
 
 /**
- * Who leads, by what the nodes that run show: whoever says so itself in the highest reign in force, or is named by others there while its own word of
- * it is still on its way. Null where another reign has begun and nobody leads it yet, though an older leader may not know.
+ * Returns the cluster's current leader, given the states of the running nodes. This is the leader of the
+ * highest epoch that has started, or null if that epoch has none yet. If the leader's own state is out of
+ * date, the other nodes' states identify it.
  */
-export function leaderAmong(
-  running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'reign' | 'votesNeeded'>]>,
+export function findLeader(
+  running: Iterable<readonly [NodeId, Pick<Observation, 'leader' | 'epoch' | 'votesNeeded'>]>,
 ): NodeId | null {
-  // A node that asks for a reign that has not begun makes nobody stale.
+  // Ignore epochs that have been requested but not started, because they do not depose a leader.
   const settled = [...running].filter(([, { votesNeeded }]) => votesNeeded === undefined);
-  const highest = Math.max(0, ...settled.map(([, { reign }]) => reign));
-  const newest = settled.filter(([, { reign }]) => reign === highest);
-  const own = newest.find(([node, observation]) => leads(node, observation));
+  const highest = Math.max(0, ...settled.map(([, { epoch }]) => epoch));
+  const newest = settled.filter(([, { epoch }]) => epoch === highest);
+  const own = newest.find(([node, observation]) => isLeader(node, observation));
   if (own !== undefined) return own[0];
-  const older = settled.filter(([, { reign }]) => reign < highest).map(([node]) => node);
+  const older = settled.filter(([, { epoch }]) => epoch < highest).map(([node]) => node);
   return newest.find(([, { leader }]) => leader !== null && older.includes(leader))?.[1].leader ?? null;
 }
 
-/** The longest text in `detail`: nobody reads an observation with a longer one. */
-export const detailLengthMax = 4_096;
+/** Maximum length of a string in `Observation.detail`. Readers reject an observation with a longer one. */
+export const maxObservationDetailLength = 4_096;
 
-/** Nodes as a text in `detail`, as many as fit: a room may have lost many, and peers can make names up. */
-export function namesShown(nodes: readonly NodeId[]): string {
+/**
+ * Joins node ids with spaces for display, leaving out those that do not fit in `maxObservationDetailLength`
+ * characters. The list can be long, because many nodes may have left and peers can invent ids.
+ */
+export function formatNodeList(nodes: readonly NodeId[]): string {
   const text = nodes.join(' ');
-  return text.length <= detailLengthMax ? text : text.slice(0, text.lastIndexOf(' ', detailLengthMax));
+  return text.length <= maxObservationDetailLength
+    ? text
+    : text.slice(0, text.lastIndexOf(' ', maxObservationDetailLength));
 }
 
-/** Of so many sequence numbers an observation tells how far each is. */
-export const slotsShownMax = 16;
+/** Maximum number of sequence numbers whose progress a node reports for display. */
+export const maxShownSequenceNumbers = 16;
 
-/** How far the agreement on one sequence number is at a node, each phase after the one before. */
-export const slotPhases = [
+/** The phases that a sequence number passes through at a node, in order. */
+export const sequenceNumberPhases = [
   'batch-missing',
   'pre-prepared',
   'prepared',
@@ -101,42 +116,51 @@ export const slotPhases = [
   'tentative',
   'executed',
 ] as const;
-export type SlotPhase = (typeof slotPhases)[number];
+export type SequenceNumberPhase = (typeof sequenceNumberPhases)[number];
 
-/** One sequence number at one node. `prepares` counts the pre-prepare; both counts may exceed the quorum. */
-export type SlotShown = {
+/**
+ * The progress of one PBFT sequence number at one node. The `prepares` count includes the pre-prepare. The
+ * prepare and commit counts may exceed the quorum.
+ */
+export type SequenceNumberProgress = {
   readonly sequence: number;
-  readonly phase: SlotPhase;
-  /** In which it was proposed, last. */
-  readonly reign: Reign;
+  readonly phase: SequenceNumberPhase;
+  /** The epoch in which this sequence number was most recently proposed. */
+  readonly epoch: Epoch;
   readonly prepares: number;
   readonly commits: number;
-  /** The first digits of its digest. */
+  /** A prefix of the proposal's digest. */
   readonly digest: string;
-  /** The null request, which fills a gap. */
+  /** True if the proposal is the null request, which fills a gap. */
   readonly isNull: boolean;
 };
 
-/** The sequence numbers of a node, from above its low watermark (its last stable checkpoint) up to its high one. */
-export type SlotsShown = {
+/**
+ * The progress of a node's sequence numbers between its low watermark (the last stable checkpoint, exclusive)
+ * and its high watermark.
+ */
+export type SequenceWindowProgress = {
   readonly low: number;
   readonly high: number;
   readonly executed: number;
-  /** The highest that was proposed here, as far as this node knows. */
+  /** The highest sequence number that this node knows to have been proposed. */
   readonly last: number;
-  /** So many agreeing replicas make a certificate. */
+  /** Number of replicas whose matching messages are needed to prepare or commit a sequence number. */
   readonly quorum: number;
-  /** The last that were executed, and the first that were not; at most `slotsShownMax`, by rising number. */
-  readonly shown: readonly SlotShown[];
+  /**
+   * The sequence numbers to display, in ascending order: the last few that were executed and the next few.
+   * Contains at most `maxShownSequenceNumbers`.
+   */
+  readonly shown: readonly SequenceNumberProgress[];
 };
 
-/** The part of an observation that a protocol without log and leader has nothing to say in: an empty log, nobody's reign. */
-export const noLog = {
-  reign: 0,
+/** Default `Observation` fields for a protocol that has no log and no leader. */
+export const emptyLogObservation = {
+  epoch: 0,
   leader: null,
   firstIndex: 1,
   lastIndex: 0,
   commitIndex: 0,
   appliedIndex: 0,
-  logReigns: [],
+  logEpochs: [],
 } as const satisfies Partial<Observation>;

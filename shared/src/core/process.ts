@@ -1,43 +1,49 @@
-import type { DiskImage, DiskOp } from './disk.js';
-import type { Index, InstanceName, NodeId, Reign, RequestId, WriteId } from './ids.js';
-import type { Observation, Standing } from './observation.js';
+import type { DiskContents, DiskOp } from './disk.js';
+import type { Epoch, Index, InstanceName, NodeId, RequestId, WriteId } from './ids.js';
+import type { LeadershipStatus, Observation } from './observation.js';
 
 /** The slowest supported speed of a cluster, as a fraction of real time. */
-export const speedMin = 1 / 1000;
+export const minClusterSpeed = 1 / 1000;
 
-/** One applied entry's answer from the store. */
-export type Outcome = {
+/** The store's result for one applied log entry. */
+export type ApplyResult = {
   readonly index: Index;
   readonly result: Uint8Array;
-  /** Clients whose watches have fired, and whom no answer tells so. */
-  readonly untold?: readonly NodeId[];
+  /**
+   * The clients whose subscriptions to store changes (watches) this entry triggered, and that need a separate
+   * notification.
+   */
+  readonly clientsToNotify?: readonly NodeId[];
 };
 
 /**
- * What a client tells its user unasked: the watch that entry `watch` has set was fired by entry `index`; or the session has expired, and with
- * it all its watches and ephemeral entries.
+ * An unsolicited notification from a client process to its user.
+ *
+ * - `fired`: the log entry at `index` changed data that the user subscribed to. `watch` identifies the
+ *   subscription by the index of the entry that created it.
+ * - `session-expired`: the client's session has ended, along with its subscriptions and ephemeral entries.
  */
-export type Notice =
+export type ClientNotification =
   | { readonly kind: 'fired'; readonly watch: Index; readonly index: Index }
   | { readonly kind: 'session-expired' };
 
 /**
- * What an administrator asks of a protocol that can do it. `reconfigure` makes these nodes the voters, whoever votes now;
- * asking for what is so already, or is under way, is answered like the first time it was asked.
+ * An administrator's request to change the voters or the leader. `reconfigure` replaces the current voters
+ * with `voters`. Requests are idempotent: repeating one that is complete or in progress gives the same reply.
  */
-export type ControlAction =
+export type AdminAction =
   | { readonly kind: 'reconfigure'; readonly voters: readonly NodeId[] }
   | { readonly kind: 'transferLeadership'; readonly to: NodeId };
 
 /**
- * What happens to a Process. `now` is the node's own clock in ms: it may be skewed, drift and jump, and never goes back
- * within one life. Messages have been decoded, validated and authenticated by the host.
+ * An input to a protocol's state machine. `now` is the node's own clock in ms, which may be wrong but never
+ * decreases until the node restarts. Any message has already been validated and authenticated.
  */
 export type ProcessEvent<Message> =
-  | { readonly type: 'start'; readonly now: number; readonly disk: DiskImage }
+  | { readonly type: 'start'; readonly now: number; readonly disk: DiskContents }
   /**
-   * `snapshot` is set when the message announced a snapshot that the host has received whole, with the digest of its bytes for
-   * a protocol that `provesSnapshots`. It is there for this step alone: the step installs it, or it is gone.
+   * A message has arrived. If it came with a snapshot, `snapshot` describes that snapshot. The runtime
+   * discards the snapshot unless the process installs it in this step.
    */
   | {
       readonly type: 'deliver';
@@ -47,7 +53,10 @@ export type ProcessEvent<Message> =
       readonly snapshot?: { readonly digest?: string };
     }
   | { readonly type: 'timeout'; readonly now: number; readonly timer: string }
-  /** A local user's request to change (`propose`) or to look at (`read`) the store, or to broadcast (`propose`). */
+  /**
+   * A request from the local user. `propose` writes to the store or broadcasts a payload, and `read` queries
+   * the store.
+   */
   | {
       readonly type: 'propose';
       readonly now: number;
@@ -60,25 +69,29 @@ export type ProcessEvent<Message> =
       readonly request: RequestId;
       readonly operation: Uint8Array;
     }
-  /** The same for an administrator's request; answered by `reply` with no bytes once it is done, or by `refuse`. */
+  /**
+   * A request from an administrator. The Process responds with an empty `reply` when it is done, or with
+   * `refuse`.
+   */
   | {
       readonly type: 'control';
       readonly now: number;
       readonly request: RequestId;
-      readonly action: ControlAction;
+      readonly action: AdminAction;
     }
   | { readonly type: 'persisted'; readonly now: number; readonly write: WriteId }
   /**
-   * The store has applied these entries of a `commit`, in order; `digest` is the store's after the last.
+   * The store has applied the entries of a `commit` effect, in order. `digest` is the store's digest after
+   * the last entry.
    */
   | {
       readonly type: 'executed';
       readonly now: number;
-      readonly outcomes: readonly Outcome[];
+      readonly outcomes: readonly ApplyResult[];
       readonly digest: string;
       readonly isTentative?: true;
     }
-  /** The answer to a `query`, read once the store had applied `index`. */
+  /** The result of a `query` effect, read when the store had applied entries up to `index`. */
   | {
       readonly type: 'queried';
       readonly now: number;
@@ -86,31 +99,41 @@ export type ProcessEvent<Message> =
       readonly index: Index;
       readonly result: Uint8Array;
     }
-  /** From an instance below, a failure detector: it has come to suspect a node, or to trust it again. */
+  /** The underlying failure detector now suspects a node, or trusts it again. */
   | { readonly type: 'suspect' | 'trust'; readonly now: number; readonly node: NodeId }
-  /** An output of an instance below: a delivered broadcast. */
+  /** An output of a lower-layer process on the same node, such as a delivered broadcast. */
   | {
       readonly type: 'indicated';
       readonly now: number;
       readonly from: InstanceName;
       readonly output: unknown;
     }
-  /** `connectFailed`: a try to get the link that this instance asked for has failed; others follow while it wants it. */
+  /**
+   * The link to `peer` has come up, gone down or failed to open. `connectFailed` reports one failed attempt
+   * to open a link that the process requested. Attempts continue until the request is withdrawn.
+   */
   | { readonly type: 'peerUp' | 'peerDown' | 'connectFailed'; readonly now: number; readonly peer: NodeId }
-  /** `digest` is that of the snapshot's bytes, for a protocol that `provesSnapshots`. */
+  /**
+   * A snapshot is now durable. `digest` is the hash of its bytes, and is set if the protocol has
+   * `provesSnapshots`.
+   */
   | {
       readonly type: 'snapshotTaken';
       readonly now: number;
       readonly index: Index;
       readonly digest?: string;
     }
-  /** The receiving host has all of it (`ok`), or the transfer was given up. */
+  /**
+   * A snapshot transfer has ended. `ok` is true if the receiver has all of it, and false if the transfer was
+   * abandoned.
+   */
   | { readonly type: 'snapshotSent'; readonly now: number; readonly to: NodeId; readonly ok: boolean }
   | { readonly type: 'snapshotInstalled'; readonly now: number; readonly index: Index }
   | { readonly type: 'snapshotRejected'; readonly now: number; readonly reason: string }
   /**
-   * The node's clock now runs at `speed` times real time, or is paused. Sent after `start` and on every change, but only to the server of
-   * a protocol whose safety depends on clocks (`Bears.clocks`). Other nodes may apply the same change earlier, later or never.
+   * The cluster's speed has changed: the node's clock now runs at `speed` times real time, or is paused.
+   * Other nodes may apply the change at a different time or never. Only a `server` process whose safety
+   * depends on clocks (`FaultModel.clocks`) gets this event, first after `start`.
    */
   | {
       readonly type: 'speedChanged';
@@ -118,10 +141,16 @@ export type ProcessEvent<Message> =
       readonly speed: number;
       readonly isPaused: boolean;
     }
-  /** The node slept for `byMs`, or (0) it resumed or changed speed. Intervals measured across this event are unreliable, so a leader ends its lease. */
+  /**
+   * The node's clock has jumped, so a leader can no longer trust its lease. `byMs` is how long the machine
+   * slept. It is 0 if the cause was that the cluster resumed or changed speed.
+   */
   | { readonly type: 'clockJumped'; readonly now: number; readonly byMs: number };
 
-/** Why a local user's request was not answered with a result. `unknown` outcomes may still take effect. */
+/**
+ * The reason why a local user's request failed. If its outcome is unknown, as after a timeout, the request
+ * may still take effect.
+ */
 export type RequestError =
   | 'timeout'
   | 'busy'
@@ -129,27 +158,29 @@ export type RequestError =
   | 'stopped'
   | 'too-large'
   | 'bad-command'
-  /** This protocol changes neither voters nor leader on request. */
+  /** The protocol does not support reconfiguration or leadership transfer. */
   | 'unsupported'
-  /** Another change of voters, or another transfer, has to end first. */
-  | 'another-under-way'
-  /** No set of voters, or a leader who would have no vote. */
+  /** Another reconfiguration or leadership transfer is in progress. */
+  | 'change-in-progress'
+  /** The set of voters is invalid, or the requested leader is not a voter. */
   | 'bad-voters'
-  /** A newcomer did not get the log in time; the voters are as they were. */
+  /** A new node did not catch up with the log in time. The voters are unchanged. */
   | 'not-caught-up'
-  /** The node that was to lead did not take over in time. */
+  /** The target of a leadership transfer did not take over in time. */
   | 'not-transferred';
 
 /**
- * What a Process asks of its host. Effects of one step are carried out in order. `send.after` names the `persist` whose
- * durability the message promises: the host holds the message until then, and drops it if the node crashes first.
+ * An action that a Process asks the runtime to perform. The effects of one step are performed in order. A
+ * `send` with `after` is held until that write is durable, and is dropped if the node crashes first.
  */
 export type Effect<Message> =
   | {
       readonly type: 'send';
       readonly to: NodeId;
       readonly message: Message;
-      /** The instance addressed at the other node; the sender's own name without it. */
+      /**
+       * The name of the destination process on the receiving node. Defaults to the sending process's name.
+       */
       readonly instance?: InstanceName;
       readonly after?: WriteId;
     }
@@ -157,21 +188,25 @@ export type Effect<Message> =
   | { readonly type: 'setTimer'; readonly timer: string; readonly afterMs: number }
   | { readonly type: 'cancelTimer'; readonly timer: string }
   /**
-   * Apply these to the store, in order; `command` null is an entry that changes nothing (a no-op, a configuration). What
-   * `isTentative` is carried out for the time being, behind all that is committed: the same follows for good, or a `rollback` does.
+   * Applies log entries to the store, in order. An entry with a null `command`, such as a no-op, leaves the
+   * store unchanged. Entries may be applied tentatively, and must then later be committed or undone by
+   * `rollback`.
    */
   | {
       readonly type: 'commit';
       readonly entries: readonly {
         readonly index: Index;
-        readonly reign: Reign;
+        readonly epoch: Epoch;
         readonly command: Uint8Array | null;
       }[];
       readonly isTentative?: true;
     }
-  /** Undo what was executed tentatively and not committed. */
+  /** Undoes all tentatively executed entries that have not been committed. */
   | { readonly type: 'rollback' }
-  /** Read the store once it has applied `atIndex`; answered by `queried`. Of what is tentative it shows nothing. */
+  /**
+   * Reads the store's committed state once it has applied the entry at `atIndex`. The result arrives in a
+   * `queried` event.
+   */
   | {
       readonly type: 'query';
       readonly query: number;
@@ -180,28 +215,45 @@ export type Effect<Message> =
     }
   | { readonly type: 'reply'; readonly request: RequestId; readonly result: Uint8Array }
   | { readonly type: 'refuse'; readonly request: RequestId; readonly error: RequestError }
-  | { readonly type: 'notify'; readonly notice: Notice }
-  /** An output for whoever stands on top: a delivered broadcast, a suspicion. The instances above say what it is to them. */
+  | { readonly type: 'notify'; readonly notice: ClientNotification }
+  /**
+   * Emits an output, such as a delivered broadcast or a suspected failure, to the processes on this node that
+   * are layered on this one.
+   */
   | { readonly type: 'indicate'; readonly output: unknown }
-  /** Wants a link, until it says otherwise or ends: `peerUp` or `connectFailed` follows, or nothing when it is up already. */
+  /**
+   * Requests or releases a link to `peer`. Unless the link is already up, a `peerUp` or `connectFailed` event
+   * reports the outcome. The request lasts until `disconnect` or until the process stops.
+   */
   | { readonly type: 'connect' | 'disconnect'; readonly peer: NodeId }
-  /** Snapshot the store at the applied index, write it with `meta` and `ops` (compaction) in one atomic batch. */
+  /**
+   * Takes a snapshot of the store and writes it to disk. The same atomic write stores the protocol's metadata
+   * (`meta`) and compacts the log (`ops`).
+   */
   | {
       readonly type: 'takeSnapshot';
       readonly index: Index;
       readonly meta: unknown;
       readonly ops: readonly DiskOp[];
     }
-  /** Send the newest snapshot in chunks; `message` announces it and is delivered at the other end once all is there. */
+  /**
+   * Sends the latest snapshot in chunks. The receiving Process gets `message` once all chunks have arrived.
+   */
   | { readonly type: 'sendSnapshot'; readonly to: NodeId; readonly message: Message }
-  /** Make the snapshot that came with this step's `deliver` the store's state; write it with `meta` and `ops` in one atomic batch. */
+  /**
+   * Replaces the store's state with the snapshot that has just arrived in a `deliver` event. The snapshot is
+   * written to disk atomically with the protocol's metadata (`meta`) and the disk operations `ops`.
+   */
   | {
       readonly type: 'installSnapshot';
       readonly index: Index;
       readonly meta: unknown;
       readonly ops: readonly DiskOp[];
     }
-  /** An explanation for the trace. `code` is kebab-case; the views hold its sentence in each language. */
+  /**
+   * Adds an explanatory note to the trace. `code` is a kebab-case key that the views translate into a
+   * sentence.
+   */
   | {
       readonly type: 'note';
       readonly code: string;
@@ -209,8 +261,8 @@ export type Effect<Message> =
     };
 
 /**
- * What a Process is told once, when its instance is made. `voters` are those that the run begins with: a server that is not
- * among them waits until it is made one. `seed` starts its random generator.
+ * The parameters with which a process is created. `voters` lists the initial voting nodes. A server that is
+ * not among them waits until it is added. `seed` seeds the process's random generator.
  */
 export type ProcessInit<Options> = {
   readonly self: NodeId;
@@ -221,15 +273,18 @@ export type ProcessInit<Options> = {
 };
 
 /**
- * A sans-IO state machine. `step` changes `state` in place and answers with effects; equal states and events give equal
- * effects, to the byte. `state` is plain data (numbers, strings, booleans, null, Uint8Array, arrays and objects of them),
- * so that state plus later events is a recording that can be run again.
+ * A deterministic state machine that performs no I/O. `step` updates `state` in place and returns effects.
+ * The same state and event always give identical effects. `state` must be plain data (numbers, strings,
+ * booleans, null, `Uint8Array`, arrays and objects), so that it can be serialised and replayed.
  */
 export interface Process<State, Message, Options> {
   create(init: ProcessInit<Options>): State;
   step(state: State, event: ProcessEvent<Message>): Effect<Message>[];
-  /** What the screen shows of this state. */
+  /** Returns a summary of the state for display. */
   observe(state: State): Observation;
-  /** What `observe` says of who leads, for those who ask after every step: only where `observe` takes long. */
-  standing?(state: State): Standing;
+  /**
+   * Returns only the node's role, epoch and leader. It is a cheap alternative to `observe`, for callers that
+   * check after every step.
+   */
+  leadershipStatus?(state: State): LeadershipStatus;
 }

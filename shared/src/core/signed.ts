@@ -1,14 +1,17 @@
 import type { InstanceName, NodeId } from './ids.js';
 
 /**
- * A statement that must convince third parties, whoever passes it on. A Process makes it with `signature: null`; the host
- * signs it on the way out, over room, run, `instance`, `statement` (the type's name) and `body`, and has checked that the
- * signature is the signer's, nested ones included, before `deliver`. Whose statement a message may carry is for the
- * protocol to check: a relayed one is not its sender's.
+ * A signed part of a message, which any node can verify even after it has been relayed. A process creates it
+ * with `signature: null`, and the runtime signs it on sending and verifies it on receipt. The signature
+ * covers `body`, its type name (`statement`), `instance`, the room and the run. The protocol must still check
+ * that the signer is the expected node.
  */
 export type Signed<Body> = {
   readonly signer: NodeId;
-  /** Which of the signer's Processes made it: what a client says is no word of the server beside it. */
+  /**
+   * The name of the signing process, such as `server` or `client`. It is signed too, so that a client's
+   * signature cannot pass for that of the server on the same node.
+   */
   readonly instance: InstanceName;
   readonly statement: string;
   readonly body: Body;

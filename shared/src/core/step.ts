@@ -2,18 +2,24 @@ import type { DiskOp } from './disk.js';
 import type { WriteId } from './ids.js';
 import type { Effect } from './process.js';
 
-/** One step of a Process under way: the state it changes, when it happens on the node's clock, and the effects so far. */
-export type StepOf<State, Message> = {
+/**
+ * The context of one step of a Process: its mutable state, the time on the node's clock and the effects
+ * emitted so far.
+ */
+export type StepContext<State, Message> = {
   readonly state: State;
   readonly now: number;
   readonly effects: Effect<Message>[];
 };
 
-/** One that may write: `ops` are the operations of its write, once it has one. All of a step goes to disk in one atomic batch. */
-export type WritingStepOf<State, Message> = StepOf<State, Message> & { ops: DiskOp[] | null };
+/**
+ * The context of a step that may write to disk. `ops` collects the step's disk operations into one atomic
+ * write. It is null until an operation is added.
+ */
+export type DiskWritingStepContext<State, Message> = StepContext<State, Message> & { ops: DiskOp[] | null };
 
-/** Says what has just happened, and why, for whoever watches. */
-export function note<Message>(
+/** Adds a note to the trace that explains what the Process has just done. */
+export function addTraceNote<Message>(
   step: { readonly effects: Effect<Message>[] },
   code: string,
   data: { readonly [key: string]: string | number | boolean | null },
@@ -21,9 +27,9 @@ export function note<Message>(
   step.effects.push({ type: 'note', code, data });
 }
 
-/** Adds to this step's write, which the first operation begins. Answers with its id. */
-export function record<Message>(
-  step: WritingStepOf<{ readonly durability: { lastWrite: WriteId } }, Message>,
+/** Adds a disk operation to this step's write, starting the write if necessary. Returns the write's id. */
+export function addDiskOp<Message>(
+  step: DiskWritingStepContext<{ readonly durability: { lastWrite: WriteId } }, Message>,
   op: DiskOp,
 ): WriteId {
   const { durability } = step.state;

@@ -1,5 +1,5 @@
-/** Where a callback stands: when it is due, and its turn among those that are due then. */
-export type Place = readonly [dueMs: number, order: number];
+/** A timer's position in a `TimerQueue`: its due time, and a sequence number that breaks ties. */
+export type TimerPosition = readonly [dueMs: number, order: number];
 
 type Entry = {
   readonly dueMs: number;
@@ -9,12 +9,15 @@ type Entry = {
   index: number;
 };
 
-/** What is due when: callbacks by due time, ties in the order in which they were added. A binary heap. */
+/**
+ * A priority queue of callbacks, ordered by due time and then by insertion. It is implemented as a binary
+ * heap.
+ */
 export class TimerQueue {
   readonly #heap: Entry[] = [];
   #order = 0;
 
-  /** When the first is due; undefined when there is none. */
+  /** The earliest due time, or undefined if the queue is empty. */
   get firstDueMs(): number | undefined {
     return this.#heap[0]?.dueMs;
   }
@@ -23,28 +26,31 @@ export class TimerQueue {
     return this.#heap.length;
   }
 
-  /** Answers with a function that takes the callback out again, harmless when it is out already. */
+  /** Schedules a callback and returns an idempotent function that cancels it. */
   add(dueMs: number, callback: () => void): () => void {
-    return this.put([dueMs, this.#order], callback);
+    return this.addAt([dueMs, this.#order], callback);
   }
 
-  /** As `add`, in a place that `placeOf` has told, here or in another queue: what is added later comes after it. */
-  put([dueMs, order]: Place, callback: () => void): () => void {
+  /**
+   * Schedules a callback at a position obtained from `positionOf`, possibly on another queue. Callbacks added
+   * later with the same due time come after it.
+   */
+  addAt([dueMs, order]: TimerPosition, callback: () => void): () => void {
     const cancel = (): void => this.#remove(entry);
     const entry: Entry = { dueMs, order, callback, cancel, index: this.#heap.length };
     this.#order = Math.max(this.#order, order + 1);
     this.#heap.push(entry);
-    this.#up(entry.index);
+    this.#siftUp(entry.index);
     return cancel;
   }
 
-  /** Where the callback stands that `cancel` takes out; null when it is out already. */
-  placeOf(cancel: (() => void) | null): Place | null {
+  /** Returns the position of the callback that `cancel` would cancel, or null if it is no longer queued. */
+  positionOf(cancel: (() => void) | null): TimerPosition | null {
     const entry = this.#heap.find((waiting) => waiting.cancel === cancel);
     return entry === undefined ? null : [entry.dueMs, entry.order];
   }
 
-  /** Takes out the first callback that is due at `nowMs` or before. */
+  /** Removes and returns the first callback that is due at or before `nowMs`. */
   takeDue(nowMs: number): (() => void) | undefined {
     const first = this.#heap[0];
     if (first === undefined || first.dueMs > nowMs) return undefined;
@@ -65,15 +71,15 @@ export class TimerQueue {
     if (last === undefined || last === entry) return;
     last.index = index;
     this.#heap[index] = last;
-    this.#up(index);
-    this.#down(last.index);
+    this.#siftUp(index);
+    this.#siftDown(last.index);
   }
 
-  #before(a: Entry, b: Entry): boolean {
+  #isBefore(a: Entry, b: Entry): boolean {
     return a.dueMs < b.dueMs || (a.dueMs === b.dueMs && a.order < b.order);
   }
 
-  #up(start: number): void {
+  #siftUp(start: number): void {
     let index = start;
     while (index > 0) {
       const parent = (index - 1) >> 1;
@@ -82,24 +88,24 @@ export class TimerQueue {
     }
   }
 
-  #down(start: number): void {
+  #siftDown(start: number): void {
     let index = start;
     for (;;) {
       const left = 2 * index + 1;
       const a = this.#heap[left];
       const b = this.#heap[left + 1];
       if (a === undefined) return;
-      const child = b !== undefined && this.#before(b, a) ? left + 1 : left;
+      const child = b !== undefined && this.#isBefore(b, a) ? left + 1 : left;
       if (!this.#swapIfBefore(child, index)) return;
       index = child;
     }
   }
 
-  /** Swaps a child with its parent when it is due before it. */
+  /** Swaps a child with its parent if the child is due first, and returns whether it did. */
   #swapIfBefore(child: number, parent: number): boolean {
     const a = this.#heap[child];
     const b = this.#heap[parent];
-    if (a === undefined || b === undefined || !this.#before(a, b)) return false;
+    if (a === undefined || b === undefined || !this.#isBefore(a, b)) return false;
     this.#heap[child] = b;
     this.#heap[parent] = a;
     a.index = parent;

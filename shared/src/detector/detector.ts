@@ -1,89 +1,103 @@
 import {
   compareIds,
   type Effect,
+  formatNodeList,
   type NodeId,
-  namesShown,
   type Observation,
   type Process,
   type ProcessEvent,
 } from '../core/index.js';
-import { awakeAt, beginGrace } from './awake.js';
-import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, ping } from './heartbeat.js';
-import { defend, onPersisted, recoverIncarnation } from './incarnation.js';
-import { judge, onLinkLost, onRefused, probeOf } from './judging.js';
-import { learn } from './members.js';
+import { startGracePeriod, toTimeExcludingPauses } from './awake-time.js';
+import { onHeartbeat, onHeartbeatTimeout, onSignOfLife, sendPing } from './heartbeat.js';
+import { onIncarnationPersisted, recoverIncarnation, refuteSuspicion } from './incarnation.js';
+import { applyMemberUpdate } from './members.js';
 import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { createState, type DetectorState, type Member, verdictOn } from './state.js';
-import { heartbeatTimer, type Step, send } from './step.js';
-import { chooseWatched } from './watching.js';
+import { createDetectorState, type DetectorState, getMemberStatusReport, type MemberState } from './state.js';
+import { type DetectorStepContext, heartbeatTimerName, send } from './step.js';
+import {
+  evaluateSuspicions,
+  findProbeForResponse,
+  onHelperCannotReachTarget,
+  onLinkLost,
+} from './suspicion.js';
+import { chooseNodesToMonitor } from './watching.js';
 
-/** The failure detector: indicates `Suspicion`s. */
-export const detector: Process<DetectorState, DetectorMessage, DetectorOptions> = {
-  create: createState,
+/**
+ * The failure detector process, which combines phi accrual with SWIM. It notifies the layer above whenever it
+ * starts or stops suspecting a node.
+ */
+export const failureDetector: Process<DetectorState, DetectorMessage, DetectorOptions> = {
+  create: createDetectorState,
   step,
   observe,
 };
 
 function step(state: DetectorState, event: ProcessEvent<DetectorMessage>): Effect<DetectorMessage>[] {
-  const current: Step = { state, now: awakeAt(state, event.now), effects: [] };
-  noteLink(state, event);
+  const current: DetectorStepContext = { state, now: toTimeExcludingPauses(state, event.now), effects: [] };
+  trackLink(state, event);
   if (event.type === 'start') recoverIncarnation(current, event.disk);
   else if (event.type === 'persisted') {
-    if (onPersisted(current)) begin(current);
+    if (onIncarnationPersisted(current)) startProbing(current);
   } else if (state.incarnation.current > 0) handle(current, event);
-  if (mayCondemn(event)) judge(current);
+  if (mayChangeSuspicions(event)) evaluateSuspicions(current);
   return current.effects;
 }
 
-/** Of messages only a helper's refusal can make a node suspect another at once; all others wait for the next heartbeat's look. */
-function mayCondemn(event: ProcessEvent<DetectorMessage>): boolean {
+/**
+ * Returns whether suspicions must be re-evaluated after this event. It is false for all messages except the
+ * result of an indirect probe, because no other message needs an immediate re-evaluation.
+ */
+function mayChangeSuspicions(event: ProcessEvent<DetectorMessage>): boolean {
   return event.type !== 'deliver' || event.message.type === 'pingReqResponse';
 }
 
-/** The first words of a life: its incarnation is durable now. */
-function begin(step: Step): void {
-  chooseWatched(step);
+/** Starts watching and pinging peers once the incarnation number is durable. */
+function startProbing(step: DetectorStepContext): void {
+  chooseNodesToMonitor(step);
   onHeartbeatTimeout(step);
 }
 
-function noteLink({ linked }: DetectorState, event: ProcessEvent<DetectorMessage>): void {
+function trackLink({ linked }: DetectorState, event: ProcessEvent<DetectorMessage>): void {
   if (event.type === 'peerUp') linked[event.peer] = true;
   if (event.type === 'peerDown') delete linked[event.peer];
 }
 
-function handle(step: Step, event: ProcessEvent<DetectorMessage>): void {
+function handle(step: DetectorStepContext, event: ProcessEvent<DetectorMessage>): void {
   switch (event.type) {
     case 'deliver':
       return onDeliver(step, event.from, event.message);
     case 'timeout':
-      if (event.timer === heartbeatTimer) onHeartbeatTimeout(step);
+      if (event.timer === heartbeatTimerName) onHeartbeatTimeout(step);
       return;
     case 'peerUp':
       return onPeerUp(step, event.peer);
-    // A tab that is closed ends its links at once, which is noticed long before any silence.
+    // A closed tab drops its links immediately, which is detected much sooner than silence.
     case 'peerDown':
     case 'connectFailed':
       return onLinkLost(step, event.peer);
     case 'clockJumped':
-      return beginGrace(step.state, step.now);
-    // The detector serves no requests, has no store, and stands on nothing.
+      return startGracePeriod(step.state, step.now);
+    // The detector serves no requests, has no store and depends on no other process.
     default:
       return;
   }
 }
 
-/** A node that is taken for dead hears so as soon as it has a link, and can refute; an unknown one is made to answer. */
-function onPeerUp(step: Step, peer: NodeId): void {
-  if (step.state.members[peer]?.status !== 'alive') ping(step, peer, 0);
+/**
+ * Pings a newly connected peer unless it is known to be alive. A suspected peer can then refute the
+ * suspicion, and an unknown one becomes a member by answering.
+ */
+function onPeerUp(step: DetectorStepContext, peer: NodeId): void {
+  if (step.state.members[peer]?.status !== 'alive') sendPing(step, peer, 0);
 }
 
-function onDeliver(step: Step, from: NodeId, message: DetectorMessage): void {
-  const { incarnation, accuses, updates } = message;
+function onDeliver(step: DetectorStepContext, from: NodeId, message: DetectorMessage): void {
+  const { incarnation, suspectedIncarnation, updates } = message;
   onSignOfLife(step, from);
-  learn(step, { node: from, status: 'alive', incarnation });
-  for (const update of updates) learn(step, update);
-  if (accuses !== null) defend(step, accuses);
+  applyMemberUpdate(step, { node: from, status: 'alive', incarnation });
+  for (const update of updates) applyMemberUpdate(step, update);
+  if (suspectedIncarnation !== null) refuteSuspicion(step, suspectedIncarnation);
   switch (message.type) {
     case 'ping':
       return onPing(step, from, message);
@@ -96,52 +110,61 @@ function onDeliver(step: Step, from: NodeId, message: DetectorMessage): void {
   }
 }
 
-function onPing(step: Step, from: NodeId, { sequence, onBehalfOf }: Ping): void {
+function onPing(step: DetectorStepContext, from: NodeId, { sequence, onBehalfOf }: Ping): void {
   send(step, from, { type: 'ack', sequence, onBehalfOf });
 }
 
-/** A helper remembers no requests: the answer says whom to tell. */
-function onAck(step: Step, from: NodeId, { sequence, onBehalfOf }: Ack): void {
+/**
+ * Handles an ACK. A node that probes on behalf of another needs no state to relay the ACK, because the ACK
+ * names the node that requested the probe.
+ */
+function onAck(step: DetectorStepContext, from: NodeId, { sequence, onBehalfOf }: Ack): void {
   if (onBehalfOf === null) return onHeartbeat(step, from, sequence);
   if (!Object.hasOwn(step.state.members, onBehalfOf)) return;
   respond(step, onBehalfOf, sequence, from, true);
 }
 
-function onPingReq(step: Step, from: NodeId, { sequence, target, held }: PingReq): void {
-  learn(step, { node: target, ...held });
+function onPingReq(step: DetectorStepContext, from: NodeId, { sequence, target, held }: PingReq): void {
+  applyMemberUpdate(step, { node: target, ...held });
   if (Object.hasOwn(step.state.linked, target))
     send(step, target, { type: 'ping', sequence, onBehalfOf: from });
   else respond(step, from, sequence, target, false);
 }
 
-function respond(step: Step, to: NodeId, sequence: number, target: NodeId, reached: boolean): void {
-  const held = verdictOn(step.state, target);
+function respond(
+  step: DetectorStepContext,
+  to: NodeId,
+  sequence: number,
+  target: NodeId,
+  reached: boolean,
+): void {
+  const held = getMemberStatusReport(step.state, target);
   send(step, to, { type: 'pingReqResponse', sequence, target, reached, held });
 }
 
-function onPingReqResponse(step: Step, from: NodeId, message: PingReqResponse): void {
+function onPingReqResponse(step: DetectorStepContext, from: NodeId, message: PingReqResponse): void {
   const { sequence, target, reached, held } = message;
-  learn(step, { node: target, ...held });
-  const probe = probeOf(step.state, target, sequence);
+  applyMemberUpdate(step, { node: target, ...held });
+  const probe = findProbeForResponse(step.state, target, sequence);
   if (probe === null) return;
   if (reached) onSignOfLife(step, target);
-  else onRefused(probe, from);
+  else onHelperCannotReachTarget(probe, from);
 }
 
 function observe(state: DetectorState): Observation {
-  const named = (isNamed: (member: Member) => boolean): string => {
+  const named = (isNamed: (member: MemberState) => boolean): string => {
     const found = Object.entries(state.members).filter(([, member]) => isNamed(member));
-    return namesShown(found.map(([node]) => node).sort(compareIds));
+    return formatNodeList(found.map(([node]) => node).sort(compareIds));
   };
   return {
     role: 'detector',
-    reign: 0,
+    epoch: 0,
     leader: null,
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    logReigns: [],
+    logEpochs: [],
     detail: {
       incarnation: state.incarnation.current,
       members: Object.keys(state.members).length,

@@ -1,85 +1,88 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax, jumpMax } from '../core/counter.js';
-import { incarnationKey, reserved } from './incarnation.js';
-import { ping, TestDetector } from './testing/index.js';
+import { maxCounter, maxCounterJump } from '../core/counter.js';
+import { incarnationDiskKey, incarnationNumbersPerReservation } from './incarnation.js';
+import { makePing, TestDetector } from './testing/index.js';
 
-describe('incarnations', () => {
-  it('are said only once the disk has reserved them', () => {
+describe('incarnation numbers', () => {
+  it('a node sends nothing until its incarnation number is reserved on disk', () => {
     const node = new TestDetector(['b']);
-    node.hear('b', ping(1));
+    node.receive('b', makePing(1));
     expect(node.sent('ping')).toEqual([]);
     expect(node.sent('ack')).toEqual([]);
     node.persisted();
     expect(node.sent('ping')[0]?.message.incarnation).toBe(1);
   });
 
-  it('begin each life above all that the last one may have used', () => {
+  it('a restarted node uses an incarnation number above any that it reserved before the restart', () => {
     const node = new TestDetector(['b'], {}, 130);
     node.persisted();
     expect(node.sent('ping')[0]?.message.incarnation).toBe(131);
   });
 
-  it('rise when the node is accused in the present one, or a later one, and not for an older accusation', () => {
-    const node = TestDetector.begun(['b']);
+  it('a node raises its incarnation number to refute a suspicion, unless the suspicion is outdated', () => {
+    const node = TestDetector.createStarted(['b']);
     const { incarnation } = node.state;
-    node.hear('b', ping(1, { accuses: 1 }));
+    node.receive('b', makePing(1, { suspectedIncarnation: 1 }));
     expect(node.sent('ack').at(-1)?.message.incarnation).toBe(2);
-    node.hear('b', ping(2, { accuses: 1 }));
+    node.receive('b', makePing(2, { suspectedIncarnation: 1 }));
     expect(incarnation.current).toBe(2);
-    node.hear('b', ping(3, { updates: [{ node: 'a', status: 'suspect', incarnation: 7 }] }));
+    node.receive('b', makePing(3, { updates: [{ node: 'a', status: 'suspect', incarnation: 7 }] }));
     expect(incarnation.current).toBe(8);
   });
 
-  it('beyond what is reserved wait for the disk', () => {
-    const node = TestDetector.begun(['b']);
-    const claimed = 10 * reserved;
-    node.hear('b', ping(1, { accuses: claimed }));
+  it('a node that runs out of reserved incarnation numbers waits until more are reserved on disk', () => {
+    const node = TestDetector.createStarted(['b']);
+    const claimed = 10 * incarnationNumbersPerReservation;
+    node.receive('b', makePing(1, { suspectedIncarnation: claimed }));
     expect(node.state.incarnation.current).toBe(1);
     node.persisted();
     expect(node.state.incarnation.current).toBe(claimed + 1);
   });
 
-  it('wait for it once in so many refutations, and are noted', () => {
-    const node = TestDetector.begun(['b']);
+  it('a node writes to disk only once per block of incarnation numbers', () => {
+    const node = TestDetector.createStarted(['b']);
     const persists = () => node.effects.filter(({ type }) => type === 'persist');
     const write = (id: number, value: number) => ({
       type: 'persist',
       write: id,
-      ops: [{ kind: 'set', key: incarnationKey, value }],
+      ops: [{ kind: 'set', key: incarnationDiskKey, value }],
     });
-    expect(persists()).toEqual([write(1, reserved + 1)]);
+    expect(persists()).toEqual([write(1, incarnationNumbersPerReservation + 1)]);
     expect(node.notes()).toEqual([]);
-    for (let accused = 1; accused <= reserved; accused++) node.hear('b', ping(0, { accuses: accused }));
-    expect(node.state.incarnation.current).toBe(reserved + 1);
+    for (let accused = 1; accused <= incarnationNumbersPerReservation; accused++)
+      node.receive('b', makePing(0, { suspectedIncarnation: accused }));
+    expect(node.state.incarnation.current).toBe(incarnationNumbersPerReservation + 1);
     expect(persists()).toHaveLength(1);
-    node.forget();
-    for (let times = 0; times < 2; times++) node.hear('b', ping(0, { accuses: reserved + 1 }));
-    expect(persists()).toEqual([write(2, 2 * reserved + 2)]);
+    node.clearEffects();
+    for (let times = 0; times < 2; times++)
+      node.receive('b', makePing(0, { suspectedIncarnation: incarnationNumbersPerReservation + 1 }));
+    expect(persists()).toEqual([write(2, 2 * incarnationNumbersPerReservation + 2)]);
     expect(node.notes()).toEqual([]);
     node.persisted();
-    expect(node.notes()).toEqual([`accusation-refuted ${reserved + 2}`]);
-    // A life begins once.
+    expect(node.notes()).toEqual([`suspicion-refuted ${incarnationNumbersPerReservation + 2}`]);
+    // The second write does not restart the detector.
     expect(node.sent('ping')).toEqual([]);
   });
 
-  it('are not raised by praise, nor exhausted by one accusation', () => {
-    const node = TestDetector.begun(['b']);
-    node.hear('b', ping(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
+  it('a node does not raise its incarnation number when it is reported as alive', () => {
+    const node = TestDetector.createStarted(['b']);
+    node.receive('b', makePing(0, { updates: [{ node: 'a', status: 'alive', incarnation: 9 }] }));
     expect(node.state.incarnation.current).toBe(1);
-    node.hear('b', ping(0, { accuses: counterMax }));
+    node.receive('b', makePing(0, { suspectedIncarnation: maxCounter }));
     node.persisted();
     expect(node.state.incarnation.current).toBe(1);
   });
 
-  it('of another node cannot be raised so far that it could never refute a suspicion', () => {
-    const node = TestDetector.begun(['b', 'c']);
-    node.hear('b', ping(0, { updates: [{ node: 'c', status: 'suspect', incarnation: counterMax }] }));
+  it('a node ignores a suspicion whose incarnation number is too high to be refuted', () => {
+    const node = TestDetector.createStarted(['b', 'c']);
+    node.receive('b', makePing(0, { updates: [{ node: 'c', status: 'suspect', incarnation: maxCounter }] }));
     expect(node.state.members['c']?.status).toBe('alive');
   });
 
-  it('that are far ahead are accepted once they have been repeated', () => {
-    const node = TestDetector.begun(['b']);
-    for (let times = 0; times < 3; times++) node.hear('b', ping(0, { incarnation: 3 * jumpMax }));
-    expect(node.state.members['b']?.incarnation).toBe(3 * jumpMax);
+  it('a node accepts an implausibly high incarnation number once the peer has sent it several times', () => {
+    const node = TestDetector.createStarted(['b']);
+    for (let times = 0; times < 3; times++)
+      node.receive('b', makePing(0, { incarnation: 3 * maxCounterJump }));
+    expect(node.state.members['b']?.incarnation).toBe(3 * maxCounterJump);
   });
 });

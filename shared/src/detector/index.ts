@@ -1,6 +1,5 @@
-export { detector } from './detector.js';
-export { drawDetectorOptions } from './draw-options.js';
-export { detectorInstance } from './instance.js';
+export { failureDetector } from './detector.js';
+export { createFailureDetectorLayer } from './instance.js';
 export { DetectorChecker } from './invariants.js';
 export {
   type DetectorMessage,
@@ -8,5 +7,6 @@ export {
   isDetectorMessage,
   parseDetectorMessage,
 } from './messages.js';
-export { type DetectorOptions, detectorName, parseDetectorOptions } from './options.js';
-export { type DetectorState, silenceMaxMs } from './state.js';
+export { type DetectorOptions, detectorInstanceName, parseDetectorOptions } from './options.js';
+export { sampleDetectorOptions } from './sample-options.js';
+export { type DetectorState, maxDetectionTimeMs } from './state.js';

@@ -1,70 +1,78 @@
 import {
+  defineInvariants,
   type Effect,
   type InvariantChecker,
   ln,
   type NodeId,
   type ProcessEvent,
-  rulesOf,
-  type Suspicion,
+  type SuspicionChange,
   type Violation,
 } from '../core/index.js';
-import { incarnationKey } from './incarnation.js';
+import { incarnationDiskKey } from './incarnation.js';
 import type { DetectorMessage } from './messages.js';
-import { phi } from './phi.js';
-import { Probing } from './seen-probing.js';
-import { type DetectorState, type Member, membersMax, newWatch } from './state.js';
+import { computePhi } from './phi.js';
+import { ProbeTracker } from './probe-tracker.js';
+import { createMonitoredPeer, type DetectorState, type MemberState, maxMembers } from './state.js';
 
-const sentences = {
-  'incarnation-rises':
-    'A node never uses an incarnation below one that it used before, nor in a later life one again.',
-  'incarnation-needs-disk': 'A node says no incarnation that its disk has not reserved.',
-  'incarnation-is-own': 'Nobody holds of a node an incarnation that it has not taken itself.',
-  'newest-verdict-wins':
-    'What a node holds of another goes up: an older incarnation never overrides a newer one.',
+const descriptions = {
+  'incarnation-rises': 'A node’s incarnation number never decreases and is never reused after a restart.',
+  'incarnation-needs-disk': 'A node uses only incarnation numbers that it has reserved on disk.',
+  'incarnation-is-own':
+    'No node records an incarnation number for a member that the member itself has not used.',
+  'status-monotonic':
+    'A member’s recorded status only advances: an older incarnation never overrides a newer one.',
   'helpers-before-suspicion':
-    'Nobody is suspected before helpers, where there are any, had their time to reach it.',
+    'A node is suspected only after any available helpers have had time to probe it.',
   'silence-before-suspicion':
-    'Nobody is suspected for a silence shorter than its rhythm says, the time that the accuser slept not counted.',
-  'hearsay-needs-silence':
-    'Nobody is suspected on the word of others whom the node itself has heard meanwhile, or has not looked for.',
-  'refutation-has-time': 'A suspicion is confirmed only after the time that it can be refuted in.',
-  'bounded-dissemination': 'An update is piggybacked on at most its share of messages, and so many on one.',
-  caps: 'Watches, windows, helpers and members stay within their bounds.',
-  'indications-alternate': 'Suspect and trust of a node are indicated in turn, as its state says.',
-  completeness: 'At quiescence whoever is gone is suspected by all that remain.',
-  accuracy: 'At quiescence nobody who remains is suspected.',
+    'A node is suspected only after phi has reached the threshold, not counting time for which the detector was paused.',
+  'reported-suspicion-needs-silence':
+    'A suspicion from another node is indicated only if the suspect has also been silent locally.',
+  'refutation-has-time': 'A suspicion is confirmed only after the time allowed for refuting it.',
+  'bounded-dissemination':
+    'Each update is piggybacked on a limited number of messages, and each message carries a limited number of updates.',
+  'within-limits': 'The numbers of watches, samples, helpers and members stay within their limits.',
+  'indications-alternate':
+    'The suspect and trust indications for a node alternate and match its recorded state.',
+  completeness: 'At quiescence, every crashed node is suspected by all running nodes.',
+  accuracy: 'At quiescence, no running node is suspected.',
 } as const;
-type RuleName = keyof typeof sentences;
-type Found = readonly [rule: RuleName, why: string];
+type InvariantName = keyof typeof descriptions;
+type InvariantFinding = readonly [invariant: InvariantName, reason: string];
 
-/** The rules of a failure detector (Chandra and Toueg 1996), of SWIM's verdicts, and of an implementation. */
-export const rules = rulesOf(sentences);
+/**
+ * The detector's invariants: the properties of a failure detector (Chandra and Toueg 1996), SWIM's rules for
+ * status updates, and some that are specific to this implementation.
+ */
+export const detectorInvariants = defineInvariants(descriptions);
 
-type Held = Pick<Member, 'status' | 'incarnation'>;
-/** What a node holds of another, and since when by its clock. */
-type Known = Held & { readonly since: number; readonly isOwnSuspicion: boolean };
+type MemberStatus = Pick<MemberState, 'status' | 'incarnation'>;
+/** The status that a node records for a member, and the local time at which that status began. */
+type ObservedStatus = MemberStatus & { readonly since: number; readonly isOwnSuspicion: boolean };
 
-/** What is remembered of one node from step to step. */
-type Memory = {
-  /** The highest ever used, and the highest of earlier lives. */
+/** The checker's record of one node, carried from step to step. */
+type NodeHistory = {
+  /**
+   * The highest incarnation number that the node has used. `usedBefore` is the highest before its last
+   * restart.
+   */
   used: number;
   usedBefore: number;
   reservedLimit: number;
   writing: Map<number, number>;
-  /** Of its present life. */
-  hasSpoken: boolean;
-  verdicts: Map<NodeId, Known>;
-  told: Map<NodeId, boolean>;
+  /** True once the node has adopted an incarnation number since it last started. */
+  hasStarted: boolean;
+  verdicts: Map<NodeId, ObservedStatus>;
+  indicated: Map<NodeId, boolean>;
   sent: Map<string, number>;
-  readonly probing: Probing;
+  readonly probing: ProbeTracker;
 };
 
-const unheard: Known = { status: 'alive', incarnation: 0, since: 0, isOwnSuspicion: false };
+const initialStatus: ObservedStatus = { status: 'alive', incarnation: 0, since: 0, isOwnSuspicion: false };
 
-/** Watches all detectors of one run. */
+/** Checks the invariants of all failure detectors in one run. */
 export class DetectorChecker implements InvariantChecker<DetectorState, DetectorMessage> {
-  readonly rules = rules;
-  readonly #nodes = new Map<NodeId, Memory>();
+  readonly invariants = detectorInvariants;
+  readonly #nodes = new Map<NodeId, NodeHistory>();
 
   afterStep(
     node: NodeId,
@@ -79,8 +87,8 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
       checkIncarnation(memory, state) ??
       this.#checkVerdicts(memory, state, event) ??
       checkSent(memory, state, effects) ??
-      checkTold(memory, state, effects) ??
-      checkHearsay(memory, state, event, effects) ??
+      checkIndications(memory, state, effects) ??
+      checkSecondHandSuspicion(memory, state, event, effects) ??
       checkCaps(state);
     for (const [of, { status, incarnation, isOwnSuspicion }] of Object.entries(state.members)) {
       const known = memory.verdicts.get(of);
@@ -95,115 +103,122 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     }
     for (const of of memory.verdicts.keys())
       if (!Object.hasOwn(state.members, of)) memory.verdicts.delete(of);
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
     const memory = this.#memoryOf(node);
     const { used, reservedLimit } = memory;
-    this.#nodes.set(node, { ...newMemory(), used, usedBefore: used, reservedLimit });
+    this.#nodes.set(node, { ...createNodeHistory(), used, usedBefore: used, reservedLimit });
   }
 
-  /** The first of the promises that has yet to come true; null when all have. */
+  /** Checks completeness and accuracy. Returns the first violation, or null if both hold. */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
-      const { told, verdicts, hasSpoken } = this.#memoryOf(node);
-      if (!hasSpoken) return { rule: 'completeness', node, why: 'has not begun' };
+      const { indicated, verdicts, hasStarted } = this.#memoryOf(node);
+      if (!hasStarted) return { invariant: 'completeness', node, reason: 'has not started' };
       for (const other of verdicts.keys()) {
-        const isSuspected = told.get(other) === true;
+        const isSuspected = indicated.get(other) === true;
         if (isSuspected === !remaining.includes(other)) continue;
-        const rule = isSuspected ? 'accuracy' : 'completeness';
-        return { rule, node, why: `${isSuspected ? 'suspects' : 'trusts'} ${other}` };
+        const invariant = isSuspected ? 'accuracy' : 'completeness';
+        return { invariant, node, reason: `${isSuspected ? 'suspects' : 'trusts'} ${other}` };
       }
     }
     return null;
   }
 
-  #memoryOf(node: NodeId): Memory {
-    const memory = this.#nodes.get(node) ?? newMemory();
+  #memoryOf(node: NodeId): NodeHistory {
+    const memory = this.#nodes.get(node) ?? createNodeHistory();
     this.#nodes.set(node, memory);
     return memory;
   }
 
-  #checkVerdicts(memory: Memory, state: DetectorState, event: ProcessEvent<DetectorMessage>): Found | null {
+  #checkVerdicts(
+    memory: NodeHistory,
+    state: DetectorState,
+    event: ProcessEvent<DetectorMessage>,
+  ): InvariantFinding | null {
     for (const [of, member] of Object.entries(state.members)) {
       const { status, incarnation, isOwnSuspicion } = member;
-      const known = memory.verdicts.get(of) ?? unheard;
+      const known = memory.verdicts.get(of) ?? initialStatus;
       const isSame = known.status === status && known.incarnation === incarnation;
       if (isSame && known.isOwnSuspicion === isOwnSuspicion) continue;
       if (!isSame && !isHigher(member, known)) {
-        const why = `${of}: from ${known.status} ${known.incarnation} to ${status} ${incarnation}`;
-        return ['newest-verdict-wins', why];
+        const reason = `${of}: from ${known.status} ${known.incarnation} to ${status} ${incarnation}`;
+        return ['status-monotonic', reason];
       }
       const used = this.#nodes.get(of)?.used ?? 0;
       if (incarnation > used) {
         return [
           'incarnation-is-own',
-          `${of} is held to be in incarnation ${incarnation}, and was in ${used}`,
+          `${of} is recorded with incarnation ${incarnation}, but has only used ${used}`,
         ];
       }
-      const found = checkAccusation(memory, state, event, of, known);
+      const found = checkSuspicion(memory, state, event, of, known);
       if (found !== null) return found;
     }
     return null;
   }
 }
 
-/** What a node finds by itself, not what others tell it. */
-function checkAccusation(
-  { probing }: Memory,
+/**
+ * Checks that a node did not suspect a peer, or confirm it as failed, too early. Returns the violation, or
+ * null.
+ */
+function checkSuspicion(
+  { probing }: NodeHistory,
   state: DetectorState,
   event: ProcessEvent<DetectorMessage>,
   of: NodeId,
-  known: Known,
-): Found | null {
+  known: ObservedStatus,
+): InvariantFinding | null {
   const { status, isOwnSuspicion } = state.members[of] ?? known;
   if (status === 'confirmed') {
     const forMs = event.now - known.since;
-    // Its timers keep to whole ms.
-    const hadTime = known.status === 'suspect' && forMs >= state.options.confirmAfterMs - 1;
-    return hadTime
+    // Timers are rounded to whole milliseconds.
+    const hadTimeToRefute = known.status === 'suspect' && forMs >= state.options.confirmAfterMs - 1;
+    return hadTimeToRefute
       ? null
       : ['refutation-has-time', `${of} is confirmed ${forMs} ms after it was ${known.status}`];
   }
   if (status !== 'suspect' || known.isOwnSuspicion || !isOwnSuspicion) return null;
-  if (!probing.hadTheirTime(state, of, event.now)) {
-    return ['helpers-before-suspicion', `${of} is suspected, and the helpers did not have their time`];
+  if (!probing.haveHelpersFinished(state, of, event.now)) {
+    return ['helpers-before-suspicion', `${of} is suspected before the helpers had time to probe it`];
   }
   const watch = state.watches[of];
   if (watch === undefined || probing.isCutOff(of)) return null;
   const silenceMs = probing.silenceMs(of);
   const { acceptablePauseMs, suspectPhiTenths } = state.options;
-  // A ms more, for timers keep to whole ones.
-  const reached = phi(silenceMs - acceptablePauseMs + 1, watch.rhythm);
+  // Allow one extra millisecond, because timers are rounded.
+  const reached = computePhi(silenceMs - acceptablePauseMs + 1, watch.intervalStats);
   if (10 * reached >= suspectPhiTenths - 0.01) return null;
-  const why = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
-  return ['silence-before-suspicion', why];
+  const reason = `${of} is suspected after at most ${silenceMs} ms, when phi is ${reached.toFixed(2)}`;
+  return ['silence-before-suspicion', reason];
 }
 
-/** The order of what can be held: by incarnation, then by weight. */
-function isHigher(one: Held, other: Held): boolean {
-  const weight = ({ status }: Held): number => ['alive', 'suspect', 'confirmed'].indexOf(status);
+/** Returns whether `one` supersedes `other`, comparing incarnation numbers first and then statuses. */
+function isHigher(one: MemberStatus, other: MemberStatus): boolean {
+  const weight = ({ status }: MemberStatus): number => ['alive', 'suspect', 'confirmed'].indexOf(status);
   if (one.incarnation === other.incarnation) return weight(one) > weight(other);
   return one.incarnation > other.incarnation;
 }
 
-function newMemory(): Memory {
+function createNodeHistory(): NodeHistory {
   return {
     used: 0,
     usedBefore: 0,
     reservedLimit: 0,
     writing: new Map(),
-    hasSpoken: false,
+    hasStarted: false,
     verdicts: new Map(),
-    told: new Map(),
+    indicated: new Map(),
     sent: new Map(),
-    probing: new Probing(),
+    probing: new ProbeTracker(),
   };
 }
 
 function followDisk(
-  memory: Memory,
+  memory: NodeHistory,
   event: ProcessEvent<DetectorMessage>,
   effects: readonly Effect<DetectorMessage>[],
 ): void {
@@ -214,32 +229,33 @@ function followDisk(
   for (const effect of effects) {
     if (effect.type !== 'persist') continue;
     for (const op of effect.ops) {
-      if (op.kind === 'set' && op.key === incarnationKey) memory.writing.set(effect.write, Number(op.value));
+      if (op.kind === 'set' && op.key === incarnationDiskKey)
+        memory.writing.set(effect.write, Number(op.value));
     }
   }
 }
 
-function checkIncarnation(memory: Memory, { incarnation }: DetectorState): Found | null {
+function checkIncarnation(memory: NodeHistory, { incarnation }: DetectorState): InvariantFinding | null {
   const { current } = incarnation;
-  const isFirst = !memory.hasSpoken && current > 0;
+  const isFirst = !memory.hasStarted && current > 0;
   const lowest = isFirst ? memory.usedBefore + 1 : memory.used;
   if (current > 0 && current < lowest) {
-    return ['incarnation-rises', `it is in incarnation ${current}, and was in ${memory.used}`];
+    return ['incarnation-rises', `it uses incarnation ${current} after using ${memory.used}`];
   }
-  if (current > 0) memory.hasSpoken = true;
+  if (current > 0) memory.hasStarted = true;
   memory.used = Math.max(memory.used, current);
   if (current <= memory.reservedLimit) return null;
   return [
     'incarnation-needs-disk',
-    `incarnation ${current} is in use, and reserved are ${memory.reservedLimit}`,
+    `incarnation ${current} is in use, but only ${memory.reservedLimit} is reserved`,
   ];
 }
 
 function checkSent(
-  { sent }: Memory,
+  { sent }: NodeHistory,
   state: DetectorState,
   effects: readonly Effect<DetectorMessage>[],
-): Found | null {
+): InvariantFinding | null {
   const nodes = Object.keys(state.members).length + 1;
   const most = Math.ceil(state.options.lambda * ln(nodes + 1));
   for (const effect of effects) {
@@ -252,28 +268,29 @@ function checkSent(
       const update = `${node} ${status} ${incarnation}`;
       const times = (sent.get(update) ?? 0) + 1;
       sent.set(update, times);
-      if (times > most) return ['bounded-dissemination', `${update} goes on ${times} messages of ${most}`];
+      if (times > most)
+        return ['bounded-dissemination', `${update} was sent on ${times} messages, but the limit is ${most}`];
     }
   }
   return null;
 }
 
-function checkTold(
-  { told }: Memory,
+function checkIndications(
+  { indicated }: NodeHistory,
   state: DetectorState,
   effects: readonly Effect<DetectorMessage>[],
-): Found | null {
+): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'indicate') continue;
-    const { type, node } = effect.output as Suspicion;
+    const { type, node } = effect.output as SuspicionChange;
     const isSuspected = type === 'suspect';
-    if ((told.get(node) ?? false) === isSuspected)
-      return ['indications-alternate', `${type} of ${node} again`];
-    told.set(node, isSuspected);
+    if ((indicated.get(node) ?? false) === isSuspected)
+      return ['indications-alternate', `${type} was indicated twice in a row for ${node}`];
+    indicated.set(node, isSuspected);
   }
   for (const [node, { isSuspected, status }] of Object.entries(state.members)) {
-    if (isSuspected !== (told.get(node) ?? false))
-      return ['indications-alternate', `${node}: not as indicated`];
+    if (isSuspected !== (indicated.get(node) ?? false))
+      return ['indications-alternate', `the state of ${node} does not match the last indication`];
     if (isSuspected && status === 'alive') return ['indications-alternate', `${node} is alive and suspected`];
     if (!isSuspected && status === 'confirmed')
       return ['indications-alternate', `${node} is confirmed and trusted`];
@@ -281,38 +298,47 @@ function checkTold(
   return null;
 }
 
-function checkHearsay(
-  { probing, verdicts }: Memory,
+function checkSecondHandSuspicion(
+  { probing, verdicts }: NodeHistory,
   state: DetectorState,
   { now }: ProcessEvent<DetectorMessage>,
   effects: readonly Effect<DetectorMessage>[],
-): Found | null {
+): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'indicate') continue;
-    const { type, node } = effect.output as Suspicion;
+    const { type, node } = effect.output as SuspicionChange;
     const member = state.members[node];
     if (type === 'trust' || member?.status !== 'suspect' || member.isOwnSuspicion || probing.isCutOff(node))
       continue;
     const watch = state.watches[node];
     const silenceMs =
       watch === undefined ? now - (verdicts.get(node)?.since ?? now) : probing.silenceMs(node);
-    // A ms more, for timers keep to whole ones.
-    const reached = phi(silenceMs + 1, (watch ?? newWatch(now, state.options)).rhythm);
+    // Allow one extra millisecond, because timers are rounded.
+    const reached = computePhi(
+      silenceMs + 1,
+      (watch ?? createMonitoredPeer(now, state.options)).intervalStats,
+    );
     if (10 * reached >= state.options.probePhiTenths - 0.01) continue;
-    return ['hearsay-needs-silence', `${node} is suspected on hearsay after ${silenceMs} ms of own silence`];
+    return [
+      'reported-suspicion-needs-silence',
+      `${node} is suspected on another node’s report after only ${silenceMs} ms of local silence`,
+    ];
   }
   return null;
 }
 
-function checkCaps({ watches, retried, members, options }: DetectorState): Found | null {
+function checkCaps({ watches, retried, members, options }: DetectorState): InvariantFinding | null {
   const { watchedMax, windowSize, helpers } = options;
   const watched = Object.values(watches);
-  if (watched.length > watchedMax) return ['caps', `${watched.length} are watched`];
-  if (retried.length > watchedMax) return ['caps', `${retried.length} are tried again`];
-  if (Object.keys(members).length > membersMax) return ['caps', `${Object.keys(members).length} members`];
+  if (watched.length > watchedMax) return ['within-limits', `${watched.length} are watched`];
+  if (retried.length > watchedMax) return ['within-limits', `${retried.length} are being retried`];
+  if (Object.keys(members).length > maxMembers)
+    return ['within-limits', `${Object.keys(members).length} members`];
   for (const { intervals, probe } of watched) {
-    if (intervals.length > windowSize) return ['caps', `a window of ${intervals.length}`];
-    if (probe !== null && probe.asked.length > helpers) return ['caps', `${probe.asked.length} helpers`];
+    if (intervals.length > windowSize)
+      return ['within-limits', `a sampling window has ${intervals.length} intervals`];
+    if (probe !== null && probe.asked.length > helpers)
+      return ['within-limits', `${probe.asked.length} helpers`];
   }
   return null;
 }

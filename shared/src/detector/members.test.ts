@@ -1,30 +1,30 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { detailLengthMax } from '../core/index.js';
-import { detector } from './detector.js';
-import { overrides } from './members.js';
-import { statuses, type Update } from './messages.js';
-import { ping, TestDetector } from './testing/index.js';
+import { maxObservationDetailLength } from '../core/index.js';
+import { failureDetector } from './detector.js';
+import { overridesStatus } from './members.js';
+import { type MemberUpdate, memberStatuses } from './messages.js';
+import { makePing, TestDetector } from './testing/index.js';
 
 const verdict = fc.record({
-  status: fc.constantFrom(...statuses),
+  status: fc.constantFrom(...memberStatuses),
   incarnation: fc.integer({ min: 0, max: 4 }),
 });
 const update = fc.record({
   node: fc.constantFrom('b', 'c', 'd'),
-  status: fc.constantFrom(...statuses),
+  status: fc.constantFrom(...memberStatuses),
   incarnation: fc.integer({ min: 1, max: 4 }),
 });
 
-/** What `a` holds of the others when `e` has told it this. */
-function told(updates: readonly Update[]): string[] {
-  const node = TestDetector.begun(['b', 'c', 'd', 'e']);
+/** Returns the statuses that `a` records for the other nodes after `e` sends it these updates. */
+function statusesAfter(updates: readonly MemberUpdate[]): string[] {
+  const node = TestDetector.createStarted(['b', 'c', 'd', 'e']);
   node.answering.clear();
-  for (const one of updates) node.hear('e', ping(0, { updates: [one] }));
-  return ['b', 'c', 'd'].map((other) => node.verdict(other));
+  for (const one of updates) node.receive('e', makePing(0, { updates: [one] }));
+  return ['b', 'c', 'd'].map((other) => node.statusOf(other));
 }
 
-describe('verdicts (SWIM 4.2)', () => {
+describe('status updates (SWIM section 4.2)', () => {
   it.each([
     ['suspect 3', 'alive 3', true],
     ['suspect 3', 'alive 4', false],
@@ -32,27 +32,32 @@ describe('verdicts (SWIM 4.2)', () => {
     ['alive 4', 'suspect 3', true],
     ['suspect 3', 'confirmed 3', false],
     ['suspect 4', 'suspect 3', true],
-    // Beyond the paper: the same node is back.
+    // Unlike in the paper, a node that is confirmed as failed can return.
     ['alive 4', 'confirmed 3', true],
     ['alive 3', 'confirmed 3', false],
-  ])('%s overrides %s: %s', (news, known, expected) => {
-    const read = (text: string) => {
-      const [status, incarnation] = text.split(' ');
-      return { status: status as 'alive' | 'suspect', incarnation: Number(incarnation) };
-    };
-    expect(overrides(read(news), read(known))).toBe(expected);
-  });
+  ])(
+    'given the received status "%s" and the recorded status "%s", `overridesStatus` returns %s',
+    (incoming, known, expected) => {
+      const read = (text: string) => {
+        const [status, incarnation] = text.split(' ');
+        return { status: status as 'alive' | 'suspect', incarnation: Number(incarnation) };
+      };
+      expect(overridesStatus(read(incoming), read(known))).toBe(expected);
+    },
+  );
 
-  it('are in one order: of two different ones exactly one overrides the other', () => {
+  it('orders statuses totally: of two different ones, exactly one overrides the other', () => {
     fc.assert(
       fc.property(verdict, verdict, (one, other) => {
         const isSame = one.status === other.status && one.incarnation === other.incarnation;
-        expect(Number(overrides(one, other)) + Number(overrides(other, one))).toBe(isSame ? 0 : 1);
+        expect(Number(overridesStatus(one, other)) + Number(overridesStatus(other, one))).toBe(
+          isSame ? 0 : 1,
+        );
       }),
     );
   });
 
-  it('come to the same in whatever order, and however often, they are told', () => {
+  it('reaches the same statuses regardless of the order or repetition of updates', () => {
     const shuffled = fc
       .array(update, { maxLength: 8 })
       .chain((updates) =>
@@ -63,69 +68,70 @@ describe('verdicts (SWIM 4.2)', () => {
       );
     fc.assert(
       fc.property(shuffled, ([updates, again]) => {
-        expect(told(again)).toEqual(told(updates));
+        expect(statusesAfter(again)).toEqual(statusesAfter(updates));
       }),
       { numRuns: 50 },
     );
   });
 });
 
-describe('members', () => {
-  it('are those that the run begins with, and all who speak or are spoken of', () => {
-    const node = TestDetector.begun(['b']);
-    node.hear('c', ping(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
-    expect(['b', 'c', 'd'].map((other) => node.verdict(other))).toEqual(['alive 1', 'alive 1', 'alive 2']);
+describe('membership', () => {
+  it('includes the initial nodes and any node that sends a message or is reported as alive', () => {
+    const node = TestDetector.createStarted(['b']);
+    node.receive('c', makePing(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
+    expect(['b', 'c', 'd'].map((other) => node.statusOf(other))).toEqual(['alive 1', 'alive 1', 'alive 2']);
   });
 
-  it('do not become those who are spoken of as dead', () => {
-    const node = TestDetector.begun(['b']);
-    node.hear('b', ping(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
-    expect(node.verdict('d')).toBe('unknown');
+  it('does not add an unknown node that is reported as suspect', () => {
+    const node = TestDetector.createStarted(['b']);
+    node.receive('b', makePing(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
+    expect(node.statusOf('d')).toBe('unknown');
   });
 
-  it('are bounded, whoever is invented', () => {
-    const node = TestDetector.begun(['b']);
+  it('stays bounded in size when a peer reports many invented nodes', () => {
+    const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 400; i++) {
-      node.hear('b', ping(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
+      node.receive('b', makePing(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
     }
     expect(Object.keys(node.state.members)).toHaveLength(256);
     expect(Object.keys(node.state.watches)).toHaveLength(11);
   });
 
-  it('that are suspected are shown as far as a screen reads, whoever is invented', () => {
-    const node = TestDetector.begun(['b']);
+  it('truncates the displayed list of suspects when a peer reports many invented nodes', () => {
+    const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 255; i++) {
       const invented = { node: `${i}`.padStart(64, 'x'), incarnation: 1 };
-      for (const status of statuses) node.hear('b', ping(0, { updates: [{ ...invented, status }] }));
+      for (const status of memberStatuses)
+        node.receive('b', makePing(0, { updates: [{ ...invented, status }] }));
     }
-    node.pass(3_000);
-    const shown = String(detector.observe(node.state).detail['suspected']);
-    expect(shown.length).toBeLessThanOrEqual(detailLengthMax);
+    node.advanceTime(3_000);
+    const shown = String(failureDetector.observe(node.state).detail['suspected']);
+    expect(shown.length).toBeLessThanOrEqual(maxObservationDetailLength);
     expect(shown).toMatch(/^x+\d+( x+\d+){60,}$/);
   });
 
-  it('are shown in order, those that are suspected, and those that are given up', () => {
-    const node = TestDetector.begun(['n10', 'n9', 'n2', 'n1']);
+  it('displays the suspected and confirmed members in sorted order', () => {
+    const node = TestDetector.createStarted(['n10', 'n9', 'n2', 'n1']);
     for (const gone of ['n10', 'n2']) node.answering.delete(gone);
-    node.pass(8_000);
+    node.advanceTime(8_000);
     node.answering.delete('n1');
-    node.pass(3_000);
-    const { detail } = detector.observe(node.state);
+    node.advanceTime(3_000);
+    const { detail } = failureDetector.observe(node.state);
     expect(detail).toMatchObject({ suspected: 'n1 n10 n2', confirmed: 'n10 n2', members: 4, watched: 2 });
   });
 
-  it('that are gone make room, whoever has been gone for longest first, and nobody who has a link', () => {
+  it('a full member table evicts the member that failed longest ago', () => {
     const others = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
-    const node = TestDetector.begun(others, { watchedMax: 1, confirmAfterMs: 100 });
+    const node = TestDetector.createStarted(others, { watchedMax: 1, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5', 'n3']) {
       if (gone !== 'n7') node.event({ type: 'peerDown', peer: gone });
-      node.hear('n1', ping(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
-      node.pass(600);
+      node.receive('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
+      node.advanceTime(600);
     }
-    node.hear('x', ping(1));
-    node.forget();
-    for (const comer of ['y', 'z', 'late']) node.hear(comer, ping(1));
-    expect(['n5', 'n3', 'n7', 'x', 'y', 'z', 'late'].map((other) => node.verdict(other))).toEqual([
+    node.receive('x', makePing(1));
+    node.clearEffects();
+    for (const comer of ['y', 'z', 'late']) node.receive(comer, makePing(1));
+    expect(['n5', 'n3', 'n7', 'x', 'y', 'z', 'late'].map((other) => node.statusOf(other))).toEqual([
       'unknown',
       'unknown',
       'confirmed 1',

@@ -1,78 +1,87 @@
-import { admitJump, type NodeId, note } from '../core/index.js';
-import { ping } from './heartbeat.js';
-import { defend } from './incarnation.js';
-import type { Update, Verdict } from './messages.js';
+import { addTraceNote, mayAdoptPeerCounter, type NodeId } from '../core/index.js';
+import { sendPing } from './heartbeat.js';
+import { refuteSuspicion } from './incarnation.js';
+import type { MemberStatusReport, MemberUpdate } from './messages.js';
 import {
+  computeProbeTimeoutMs,
+  createMember,
+  createMonitoredPeer,
   type DetectorState,
-  type Member,
-  membersMax,
-  newMember,
-  newWatch,
-  probeAfterMs,
-  restart,
+  type MemberState,
+  maxMembers,
+  resetSilenceTimer,
 } from './state.js';
-import { type Step, sendsOf } from './step.js';
-import { chooseWatched, unwish } from './watching.js';
+import { type DetectorStepContext, getPiggybackLimit } from './step.js';
+import { chooseNodesToMonitor, releaseLink } from './watching.js';
 
 /**
- * SWIM 4.2, with one change: a confirmed suspicion gives way to a higher incarnation, too, since a tab that was frozen, or closed
- * and opened again, is the same node. So verdicts are ordered, and what a node holds is the highest that it was told.
+ * Returns whether an update overrides a member's recorded status (SWIM section 4.2). Unlike in the paper, a
+ * higher incarnation number also overrides a confirmed failure, because a frozen browser tab can come back.
  */
-export function overrides(news: Verdict, known: Pick<Member, 'status' | 'incarnation'>): boolean {
-  if (news.incarnation !== known.incarnation) return news.incarnation > known.incarnation;
-  return news.status === 'suspect' && known.status === 'alive';
+export function overridesStatus(
+  update: MemberStatusReport,
+  known: Pick<MemberState, 'status' | 'incarnation'>,
+): boolean {
+  if (update.incarnation !== known.incarnation) return update.incarnation > known.incarnation;
+  return update.status === 'suspect' && known.status === 'alive';
 }
 
-/** Takes in what is said of a node: by itself (`alive`), by another, or by this node's own watch (`isOwn`). */
-export function learn(step: Step, update: Update, isOwn = false): void {
+/**
+ * Applies a status update for a node. It may come from that node, from another node, or from this node's own
+ * detection (`isOwn`).
+ */
+export function applyMemberUpdate(step: DetectorStepContext, update: MemberUpdate, isOwn = false): void {
   const { state, now } = step;
   const { node, status, incarnation } = update;
   if (node === state.self) {
-    if (status === 'suspect') defend(step, incarnation);
+    if (status === 'suspect') refuteSuspicion(step, incarnation);
     return;
   }
-  if (!admitJump(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
-  const member = state.members[node] ?? join(step, update);
-  if (member === null || !overrides(update, member)) return;
+  if (!mayAdoptPeerCounter(state, incarnation, state.members[node]?.incarnation ?? 0)) return;
+  const member = state.members[node] ?? addMember(step, update);
+  if (member === null || !overridesStatus(update, member)) return;
   const was = member.status;
   member.status = status;
   member.incarnation = incarnation;
-  member.toSend = sendsOf(state);
-  state.news = [...state.news.filter((other) => other !== node), node];
+  member.toSend = getPiggybackLimit(state);
+  state.pendingUpdates = [...state.pendingUpdates.filter((other) => other !== node), node];
   member.isOwnSuspicion = status === 'suspect' && (isOwn || member.isOwnSuspicion);
   member.since = now;
   const watch = state.watches[node];
-  if (status === 'alive' && watch !== undefined) restart(watch, now);
-  if (was === 'confirmed') chooseWatched(step);
-  tell(step, node, member);
-  // The accused hears of it at once, from whoever has just been told.
-  if (status === 'suspect' && !isOwn) ping(step, node, 0);
+  if (status === 'alive' && watch !== undefined) resetSilenceTimer(watch, now);
+  if (was === 'confirmed') chooseNodesToMonitor(step);
+  emitSuspicionIfChanged(step, node, member);
+  // Ping the suspect immediately, so that it learns of the suspicion and can refute it.
+  if (status === 'suspect' && !isOwn) sendPing(step, node, 0);
 }
 
-/** SWIM 4.2: the suspicion was not refuted in time. */
-export function confirm(step: Step, node: NodeId, member: Member): void {
+/** Confirms a member as failed because it did not refute the suspicion in time (SWIM section 4.2). */
+export function confirmFailure(step: DetectorStepContext, node: NodeId, member: MemberState): void {
   member.status = 'confirmed';
-  note(step, 'node-confirmed', { node, incarnation: member.incarnation });
-  chooseWatched(step);
-  tell(step, node, member);
+  addTraceNote(step, 'node-confirmed', { node, incarnation: member.incarnation });
+  chooseNodesToMonitor(step);
+  emitSuspicionIfChanged(step, node, member);
 }
 
-/** A node that speaks, or is said to live, becomes a member; null where there is no room. The dead are no news to anybody. */
-function join(step: Step, { node, status }: Update): Member | null {
+/**
+ * Adds a node that is reported as alive to the members. Returns null if the node is reported as suspect or
+ * the member table is full.
+ */
+function addMember(step: DetectorStepContext, { node, status }: MemberUpdate): MemberState | null {
   const { members } = step.state;
   if (status !== 'alive') return null;
-  if (Object.keys(members).length >= membersMax && !forgetOneGone(step)) return null;
-  const member = newMember();
+  if (Object.keys(members).length >= maxMembers && !evictFailedMember(step)) return null;
+  const member = createMember();
   members[node] = member;
-  chooseWatched(step);
+  chooseNodesToMonitor(step);
   return member;
 }
 
 /**
- * Forgets the node that has been gone for longest. The instances above are told to trust it, since this one holds nothing against it
- * any more; they know that it has no link. A node with a link, such as a frozen tab, is not forgotten.
+ * Evicts the disconnected member that failed longest ago, and returns whether there was one. It emits `trust`
+ * for that member, so that upper layers do not keep the suspicion forever.
  */
-function forgetOneGone(step: Step): boolean {
+function evictFailedMember(step: DetectorStepContext): boolean {
   const { state, effects } = step;
   const { members, linked } = state;
   const [gone] = Object.entries(members)
@@ -81,36 +90,45 @@ function forgetOneGone(step: Step): boolean {
   if (gone === undefined) return false;
   const [oldest] = gone;
   delete members[oldest];
-  if (state.retried.includes(oldest)) unwish(step, oldest);
+  if (state.retried.includes(oldest)) releaseLink(step, oldest);
   state.retried = state.retried.filter((node) => node !== oldest);
   effects.push({ type: 'indicate', output: { type: 'trust', node: oldest } });
   return true;
 }
 
-/** Indicates a change of what the instances above hold of a node. */
-export function tell(step: Step, node: NodeId, member: Member): void {
-  const isSuspected = mustSuspect(step, node, member);
+/** Emits a `suspect` or `trust` indication if the member's suspicion state has changed. */
+export function emitSuspicionIfChanged(step: DetectorStepContext, node: NodeId, member: MemberState): void {
+  const isSuspected = shouldIndicateSuspect(step, node, member);
   if (isSuspected === member.isSuspected) return;
   member.isSuspected = isSuspected;
-  note(step, isSuspected ? 'node-suspected' : 'node-trusted', {
+  addTraceNote(step, isSuspected ? 'node-suspected' : 'node-trusted', {
     node,
     incarnation: member.incarnation,
-    ...(isSuspected ? { hearsay: !member.isOwnSuspicion } : {}),
+    ...(isSuspected ? { isReported: !member.isOwnSuspicion } : {}),
   });
   step.effects.push({ type: 'indicate', output: { type: isSuspected ? 'suspect' : 'trust', node } });
 }
 
 /**
- * Hearsay alone is no reason: a tab that hears nobody would else make everybody suspect everybody. It counts once this node has heard
- * nothing itself for a while, or its own link has ended, or nobody has refuted in time.
+ * Returns whether to report the member as suspected to the layers above. A suspicion that comes from another
+ * node counts only if the member is also silent or disconnected here, or fails to refute it in time.
+ * Otherwise one isolated node could make all nodes suspect each other.
  */
-function mustSuspect({ state, now }: Step, node: NodeId, { status, isOwnSuspicion }: Member): boolean {
+function shouldIndicateSuspect(
+  { state, now }: DetectorStepContext,
+  node: NodeId,
+  { status, isOwnSuspicion }: MemberState,
+): boolean {
   if (status !== 'suspect' || isOwnSuspicion) return status !== 'alive';
-  return state.watches[node]?.probe?.isUrgent === true || now >= believedAt(state, node);
+  return state.watches[node]?.probe?.isUrgent === true || now >= getReportedSuspicionDeadline(state, node);
 }
 
-/** Hearsay is believed after as long a silence as helpers are asked after. A node that was not watched is silent from then on. */
-export function believedAt(state: DetectorState, node: NodeId): number {
-  const watch = state.watches[node] ?? newWatch(state.members[node]?.since ?? 0, state.options);
-  return watch.heardAt + probeAfterMs(state, watch);
+/**
+ * Returns the time at which this node accepts another node's suspicion of a member, if the member stays
+ * silent. The timeout is the same as for starting an indirect probe. It runs from the member's last response,
+ * or from the report if this node does not monitor the member.
+ */
+export function getReportedSuspicionDeadline(state: DetectorState, node: NodeId): number {
+  const watch = state.watches[node] ?? createMonitoredPeer(state.members[node]?.since ?? 0, state.options);
+  return watch.lastSeenAt + computeProbeTimeoutMs(state, watch);
 }

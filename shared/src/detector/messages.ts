@@ -1,69 +1,82 @@
 import * as v from 'valibot';
-import { CounterSchema, type MessageInfo, type NodeId } from '../core/index.js';
+import { CounterSchema, type MessageDisplayInfo, type NodeId } from '../core/index.js';
 
 /**
- * What nodes say of each other; at equal incarnations `suspect` outweighs `alive` (SWIM 4.2). Nobody says that a suspicion is confirmed:
- * a node that was cut off has confirmed everybody, and nobody had a chance to refute.
+ * The statuses that nodes gossip about each other. At equal incarnation numbers `suspect` overrides `alive`
+ * (SWIM section 4.2). Confirmed failures are never gossiped, because a partitioned node would declare all
+ * others failed without giving them a chance to refute it.
  */
-export const statuses = ['alive', 'suspect'] as const;
-export type Status = (typeof statuses)[number];
+export const memberStatuses = ['alive', 'suspect'] as const;
+export type MemberStatus = (typeof memberStatuses)[number];
 
-/** What is said of a node. The incarnation is that node's own: nobody else raises it. */
-export type Verdict = { readonly status: Status; readonly incarnation: number };
-/** A verdict that travels. */
-export type Update = Verdict & { readonly node: NodeId };
+/** A member's status at an incarnation number. Only the member itself can raise that number. */
+export type MemberStatusReport = { readonly status: MemberStatus; readonly incarnation: number };
+/** A status report about a named node, as piggybacked on messages. */
+export type MemberUpdate = MemberStatusReport & { readonly node: NodeId };
 
 /**
- * What every message carries. `incarnation` says that its sender is alive in it. `accuses` is the incarnation in which the sender
- * suspects the receiver, which can then refute; null when it does not. `updates` are others' news, piggybacked (SWIM 4.1).
+ * The fields that every detector message carries. `incarnation` is the sender's own number.
+ * `suspectedIncarnation` is the incarnation number at which the sender suspects the receiver, or null if it
+ * does not. `updates` are piggybacked reports about other nodes (SWIM section 4.1).
  */
-type Carried = {
+type PiggybackedFields = {
   readonly incarnation: number;
-  readonly accuses: number | null;
-  readonly updates: readonly Update[];
+  readonly suspectedIncarnation: number | null;
+  readonly updates: readonly MemberUpdate[];
 };
 
-/** Answered by `ack`. `onBehalfOf`: for whom a helper asks; null when for itself. Sequence 0 is no heartbeat. */
-export type Ping = Carried & {
+/**
+ * SWIM's PING, answered by an `ack`. `onBehalfOf` is the node that requested an indirect probe, or null for a
+ * direct one. Sequence number 0 marks a ping that is not a heartbeat.
+ */
+export type Ping = PiggybackedFields & {
   readonly type: 'ping';
   readonly sequence: number;
   readonly onBehalfOf: NodeId | null;
 };
-/** Repeats what it answers. */
-export type Ack = Carried & {
+/** SWIM's ACK, which echoes the `sequence` and `onBehalfOf` of the ping that it answers. */
+export type Ack = PiggybackedFields & {
   readonly type: 'ack';
   readonly sequence: number;
   readonly onBehalfOf: NodeId | null;
 };
-/** Asks a helper to ping `target` (SWIM 3.1). `held`: what the sender holds of the target, for a helper that knows better. */
-export type PingReq = Carried & {
+/**
+ * SWIM's PING-REQ, which asks a helper to ping `target` (section 3.1). `held` is the sender's recorded status
+ * for the target.
+ */
+export type PingReq = PiggybackedFields & {
   readonly type: 'pingReq';
   readonly sequence: number;
   readonly target: NodeId;
-  readonly held: Verdict;
+  readonly held: MemberStatusReport;
 };
-/** `reached` is true when the target has answered, false when the helper has no link to it. `held`: what the helper holds of it. */
-export type PingReqResponse = Carried & {
+/**
+ * The answer to SWIM's PING-REQ. `reached` is true if the target answered, and false if the responder has no
+ * link to it. `held` is the status that the responder has recorded for the target.
+ */
+export type PingReqResponse = PiggybackedFields & {
   readonly type: 'pingReqResponse';
   readonly sequence: number;
   readonly target: NodeId;
   readonly reached: boolean;
-  readonly held: Verdict;
+  readonly held: MemberStatusReport;
 };
 
 export type DetectorMessage = Ping | Ack | PingReq | PingReqResponse;
 
-/** The letters of a node's id. What every object has under a name, like `constructor`, is no member and overrides nothing. */
-const nodeId = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,64}$/i, 'no id of a node'));
-/** As many as options allow to send. */
-export const updatesReadMax = 32;
+/**
+ * Schema of a node id. An id that matches an Object property, such as `constructor`, never becomes a member.
+ */
+const nodeId = v.pipe(v.string(), v.regex(/^[a-z0-9-]{1,64}$/i, 'invalid node id'));
+/** Maximum number of updates in a received message. It equals the largest value that the options allow. */
+export const maxUpdatesPerMessage = 32;
 
-const verdict = { status: v.picklist(statuses), incarnation: CounterSchema };
+const verdict = { status: v.picklist(memberStatuses), incarnation: CounterSchema };
 const held = v.strictObject(verdict);
 const carried = {
   incarnation: CounterSchema,
-  accuses: v.nullable(CounterSchema),
-  updates: v.pipe(v.array(v.strictObject({ node: nodeId, ...verdict })), v.maxLength(updatesReadMax)),
+  suspectedIncarnation: v.nullable(CounterSchema),
+  updates: v.pipe(v.array(v.strictObject({ node: nodeId, ...verdict })), v.maxLength(maxUpdatesPerMessage)),
 };
 
 const schemas = {
@@ -96,16 +109,16 @@ const schemas = {
   }),
 } satisfies { readonly [type in DetectorMessage['type']]: v.GenericSchema<unknown, DetectorMessage> };
 
-/** A frame's body that is no message of the detector's. */
+/** Thrown when a received message is not a valid failure detector message. */
 export class DetectorMessageError extends Error {
   override readonly name = 'DetectorMessageError';
 }
 
-/** Checks a decoded frame's body. Throws `DetectorMessageError` with the reason when it is no message of the detector's. */
+/** Validates a decoded message. Throws a `DetectorMessageError` with the reason if it is invalid. */
 export function parseDetectorMessage(given: unknown): DetectorMessage {
   const type = typeof given === 'object' && given !== null && 'type' in given ? given.type : undefined;
   if (typeof type !== 'string' || !isMessageType(type)) {
-    throw new DetectorMessageError(`a message of the detector has a type it knows, not ${String(type)}`);
+    throw new DetectorMessageError(`unknown detector message type: ${String(type)}`);
   }
   const parsed = v.safeParse<v.GenericSchema<unknown, DetectorMessage>>(schemas[type], given, {
     abortEarly: true,
@@ -119,23 +132,23 @@ function isMessageType(type: string): type is DetectorMessage['type'] {
   return Object.hasOwn(schemas, type);
 }
 
-/** Whether a message of a union is the detector's: a protocol that stands on it tells its own apart. */
+/** Returns whether a message belongs to the failure detector, as opposed to the protocol that uses it. */
 export function isDetectorMessage(message: { readonly type: string }): message is DetectorMessage {
   return isMessageType(message.type);
 }
 
-/** What the screen shows of a message. */
-export function describeDetectorMessage(message: DetectorMessage): MessageInfo {
-  const { type, sequence, incarnation, accuses, updates } = message;
+/** Summarises a detector message for display in the UI. */
+export function describeDetectorMessage(message: DetectorMessage): MessageDisplayInfo {
+  const { type, sequence, incarnation, suspectedIncarnation, updates } = message;
   const summary = {
     sequence,
     incarnation,
-    ...(accuses === null ? {} : { accuses }),
+    ...(suspectedIncarnation === null ? {} : { suspectedIncarnation }),
     ...(updates.length === 0
       ? {}
       : { updates: updates.map(({ node, status }) => `${node} ${status}`).join(', ') }),
   };
-  const shown = { kind: type.charAt(0).toUpperCase() + type.slice(1), reign: 0, entries: 0 };
+  const shown = { kind: type.charAt(0).toUpperCase() + type.slice(1), epoch: 0, entries: 0 };
   switch (message.type) {
     case 'ping':
       return { ...shown, summary: { ...summary, onBehalfOf: message.onBehalfOf } };

@@ -1,98 +1,121 @@
 import {
-  type JumpGuard,
+  type CounterJumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
   seedRandom,
   type WriteId,
 } from '../core/index.js';
-import type { Status, Verdict } from './messages.js';
+import type { MemberStatus, MemberStatusReport } from './messages.js';
 import type { DetectorOptions } from './options.js';
-import { deviationsAt, firstIntervals, type Rhythm, rhythmOf } from './phi.js';
+import { computeIntervalStats, createInitialIntervals, deviationsForPhi, type IntervalStats } from './phi.js';
 
 /**
- * Times in a state are the node's awake time: its own clock, less what it has slept (`awake.ts`).
+ * This node's view of one member. Its times are on the local clock, excluding any time for which this node
+ * was paused.
  */
-export type Member = {
-  /** `confirmed`: a suspicion that nobody has refuted in time. */
-  status: Status | 'confirmed';
-  /** Of the node itself; 0 as long as nothing was heard of it. */
+export type MemberState = {
+  /** The member's status. `confirmed` means that a suspicion was not refuted in time. */
+  status: MemberStatus | 'confirmed';
+  /** The member's incarnation number, or 0 if no report about it has arrived yet. */
   incarnation: number;
-  /** On how many more messages this is to be piggybacked. */
+  /** The number of further messages on which this status is to be piggybacked. */
   toSend: number;
-  /** When this was learnt of it, from whomever. */
+  /** The time at which this status was learnt. */
   since: number;
-  /** This node itself has found it silent, or was told of its end by the link. */
+  /** True if this node itself found the member silent or disconnected, as opposed to receiving a report. */
   isOwnSuspicion: boolean;
-  /** What the instances above have been told. */
+  /** True if the member is currently reported as suspected to the layers above. */
   isSuspected: boolean;
-  /** Which of all turns its last one was to be watched or retried (SWIM 4.3); 0 when it had none. */
+  /**
+   * The round-robin counter's value when this member was last picked to be monitored or retried, or 0 if it
+   * never was. The member with the lowest value is picked next (SWIM section 4.3).
+   */
   turn: number;
 };
 
-/** One or more rounds of indirect probes (SWIM 3.1), until a sign of life ends them. */
-export type Probe = {
+/** An indirect probe of one node (SWIM section 3.1). It repeats in rounds until the node responds. */
+export type IndirectProbe = {
   readonly startedAt: number;
-  /** Its link has ended: no silence need be waited for. */
+  /**
+   * True if the link to the probed node has closed, so that the node can be suspected without first being
+   * silent for a timeout.
+   */
   isUrgent: boolean;
   nextRoundAt: number;
-  /** Of the last request before it: answers to later ones are about this silence. */
+  /**
+   * The last sequence number used before this probe started. Only responses with higher numbers belong to it.
+   */
   readonly after: number;
-  /** In the newest round. */
+  /** The nodes that were asked to ping the target in the latest round of this indirect probe. */
   asked: readonly NodeId[];
-  /** Helpers of any round that have no link to the node. */
+  /**
+   * The nodes that were asked to ping the target, in any round, and reported that they have no link to it.
+   */
   readonly refused: NodeId[];
 };
 
-/** What is kept of a node that this one pings. */
-export type Watch = {
-  /** The last sign of life: any message of its own, or a helper's word. */
-  heardAt: number;
-  /** The last heartbeat that it answered; null when the next interval would say nothing. */
-  beatAt: number | null;
-  /** Of the newest heartbeat answered. */
+/** The heartbeat history of a node that this node pings. */
+export type MonitoredPeerState = {
+  /** The time at which the peer last responded, directly or to an indirect probe. */
+  lastSeenAt: number;
+  /** The time of the last heartbeat ACK, or null if the next interval should not be sampled. */
+  lastHeartbeatAt: number | null;
+  /** The sequence number of the latest acknowledged heartbeat. */
   sequence: number;
   readonly intervals: number[];
-  rhythm: Rhythm;
-  probe: Probe | null;
+  intervalStats: IntervalStats;
+  probe: IndirectProbe | null;
 };
 
-export type Incarnation = {
-  /** The one in use; 0 until the first reservation is on disk. */
+export type IncarnationNumberReservation = {
+  /**
+   * The node's current SWIM incarnation number. It is 0 after a start, until a number has been reserved on
+   * disk.
+   */
   current: number;
-  /** Up to here the disk promises that no later life uses them. */
+  /** The highest incarnation number reserved on disk. After a restart the node uses only higher ones. */
   durableLimit: number;
-  /** The reservation being written, and the incarnation to take up then. */
+  /**
+   * The disk write in progress that reserves incarnation numbers up to `limit`, or null. The node adopts the
+   * number `wanted` once the write completes.
+   */
   writing: { readonly limit: number; readonly wanted: number } | null;
   lastWrite: WriteId;
 };
 
-export type Awake = {
-  /** How much of the own clock was slept. */
+export type PauseTrackingState = {
+  /** The total time for which this node was paused, by its local clock. */
   sleptMs: number;
-  /** When the heartbeat timer is due; null before the first. */
+  /** The time at which the heartbeat timer is due, or null before it is first set. */
   tickDueAt: number | null;
-  /** No grace begins before. */
+  /**
+   * The earliest time of the next grace period, in which all peers get a fresh timeout because this node was
+   * paused.
+   */
   graceFrom: number;
 };
 
-/** Plain data. */
-export type DetectorState = JumpGuard & {
+/** The state of a failure detector, as plain serializable data. */
+export type DetectorState = CounterJumpGuard & {
   readonly self: NodeId;
   readonly options: DetectorOptions;
-  /** Deviations above the mean at which φ reaches the thresholds. */
+  /**
+   * How many standard deviations above the mean heartbeat interval a silence must last to trigger an indirect
+   * probe. `suspectDeviations` is the same for a suspicion.
+   */
   readonly probeDeviations: number;
   readonly suspectDeviations: number;
   readonly random: RandomState;
-  readonly incarnation: Incarnation;
-  readonly awake: Awake;
-  readonly members: { [node: NodeId]: Member };
-  readonly watches: { [node: NodeId]: Watch };
-  /** Confirmed nodes that are tried now and then: one may come back. */
+  readonly incarnation: IncarnationNumberReservation;
+  readonly awake: PauseTrackingState;
+  readonly members: { [node: NodeId]: MemberState };
+  readonly watches: { [node: NodeId]: MonitoredPeerState };
+  /** The confirmed-failed nodes that are pinged periodically in case they return. */
   retried: NodeId[];
-  /** Members of whom something is still to be piggybacked, in the order in which it was learnt. */
-  news: NodeId[];
-  /** Nodes to which there is a link now. */
+  /** The members whose status is still to be piggybacked, in the order in which it was learnt. */
+  pendingUpdates: NodeId[];
+  /** The peers that this node is currently connected to. */
   readonly linked: { [node: NodeId]: true };
   sequence: number;
   ticks: number;
@@ -100,21 +123,26 @@ export type DetectorState = JumpGuard & {
   rotateAt: number;
 };
 
-export function createState({ self, voters, options, seed }: ProcessInit<DetectorOptions>): DetectorState {
+export function createDetectorState({
+  self,
+  voters,
+  options,
+  seed,
+}: ProcessInit<DetectorOptions>): DetectorState {
   const others = voters.filter((node) => node !== self);
   return {
     self,
     rejectedJumps: 0,
     options,
-    probeDeviations: deviationsAt(options.probePhiTenths),
-    suspectDeviations: deviationsAt(options.suspectPhiTenths),
+    probeDeviations: deviationsForPhi(options.probePhiTenths),
+    suspectDeviations: deviationsForPhi(options.suspectPhiTenths),
     random: seedRandom(seed, 'detector'),
     incarnation: { current: 0, durableLimit: 0, writing: null, lastWrite: 0 },
     awake: { sleptMs: 0, tickDueAt: null, graceFrom: 0 },
-    members: Object.fromEntries(others.map((node) => [node, newMember()])),
+    members: Object.fromEntries(others.map((node) => [node, createMember()])),
     watches: {},
     retried: [],
-    news: [],
+    pendingUpdates: [],
     linked: {},
     sequence: 0,
     ticks: 0,
@@ -123,8 +151,8 @@ export function createState({ self, voters, options, seed }: ProcessInit<Detecto
   };
 }
 
-/** Alive, as far as anybody knows. */
-export function newMember(): Member {
+/** Creates a member that is assumed to be alive. */
+export function createMember(): MemberState {
   return {
     status: 'alive',
     incarnation: 0,
@@ -136,41 +164,59 @@ export function newMember(): Member {
   };
 }
 
-export function newWatch(at: number, options: DetectorOptions): Watch {
-  const intervals = firstIntervals(options);
-  const rhythm = rhythmOf(intervals, options);
-  return { heardAt: at, beatAt: null, sequence: 0, intervals, rhythm, probe: null };
+export function createMonitoredPeer(at: number, options: DetectorOptions): MonitoredPeerState {
+  const intervals = createInitialIntervals(options);
+  const intervalStats = computeIntervalStats(intervals, options);
+  return { lastSeenAt: at, lastHeartbeatAt: null, sequence: 0, intervals, intervalStats, probe: null };
 }
 
-/** The silence begins anew; the time until the next heartbeat says nothing of the node's rhythm. */
-export function restart(watch: Watch, at: number): void {
-  watch.heardAt = at;
-  watch.beatAt = null;
+/**
+ * Restarts the measurement of how long a monitored peer has been silent. The interval until its next
+ * heartbeat is left out of the statistics.
+ */
+export function resetSilenceTimer(watch: MonitoredPeerState, at: number): void {
+  watch.lastSeenAt = at;
+  watch.lastHeartbeatAt = null;
   watch.probe = null;
 }
 
-/** Members that a node keeps: beyond, those that are gone make room. */
-export const membersMax = 256;
+/** Maximum number of members that a node tracks. Beyond this, failed members are evicted. */
+export const maxMembers = 256;
 
-/** What others are told of a member. */
-export function verdictOn({ members }: DetectorState, node: NodeId): Verdict {
-  const { status, incarnation } = members[node] ?? newMember();
+/**
+ * Returns the status of a member as it is reported to other nodes. A confirmed failure is reported as
+ * `suspect`.
+ */
+export function getMemberStatusReport({ members }: DetectorState, node: NodeId): MemberStatusReport {
+  const { status, incarnation } = members[node] ?? createMember();
   return { status: status === 'alive' ? 'alive' : 'suspect', incarnation };
 }
 
-/** After so long a silence helpers are asked. */
-export function probeAfterMs({ probeDeviations }: DetectorState, { rhythm }: Watch): number {
-  return rhythm.meanMs + probeDeviations * rhythm.deviationMs;
+/** Returns the length of silence after which a watched node is probed indirectly. */
+export function computeProbeTimeoutMs(
+  { probeDeviations }: DetectorState,
+  { intervalStats }: MonitoredPeerState,
+): number {
+  return intervalStats.meanMs + probeDeviations * intervalStats.deviationMs;
 }
 
-/** A node that is gone is suspected after so long a silence at the latest, however slow and uneven its rhythm was. */
-export function silenceMaxMs(options: DetectorOptions): number {
+/**
+ * Returns the longest silence before a failed node is suspected, however slow or irregular its heartbeats
+ * were.
+ */
+export function maxDetectionTimeMs(options: DetectorOptions): number {
   const { intervalMaxMs, deviationMinMs, suspectPhiTenths, acceptablePauseMs } = options;
   const deviationMs = Math.max(deviationMinMs, intervalMaxMs / 2);
-  return intervalMaxMs + deviationsAt(suspectPhiTenths) * deviationMs + acceptablePauseMs;
+  return intervalMaxMs + deviationsForPhi(suspectPhiTenths) * deviationMs + acceptablePauseMs;
 }
 
-/** After so long a silence, unless a helper knows better, the node is suspected. */
-export function suspectAfterMs({ options, suspectDeviations }: DetectorState, { rhythm }: Watch): number {
-  return rhythm.meanMs + suspectDeviations * rhythm.deviationMs + options.acceptablePauseMs;
+/**
+ * Returns the length of silence after which a monitored node is suspected, unless an indirect probe reaches
+ * it.
+ */
+export function computeSuspectTimeoutMs(
+  { options, suspectDeviations }: DetectorState,
+  { intervalStats }: MonitoredPeerState,
+): number {
+  return intervalStats.meanMs + suspectDeviations * intervalStats.deviationMs + options.acceptablePauseMs;
 }

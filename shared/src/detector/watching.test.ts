@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { ack, ping, TestDetector } from './testing/index.js';
+import { makeAck, makePing, TestDetector } from './testing/index.js';
 
 const others = ['b', 'c', 'd', 'e', 'f', 'g'];
 
-/** Links that are asked for and were not let go. */
-function wished(node: TestDetector): string[] {
-  const wishes = new Set<string>();
+/** Returns the links that were requested and not released. */
+function requestedLinks(node: TestDetector): string[] {
+  const requested = new Set<string>();
   for (const effect of node.effects) {
-    if (effect.type === 'connect') wishes.add(effect.peer);
-    if (effect.type === 'disconnect') wishes.delete(effect.peer);
+    if (effect.type === 'connect') requested.add(effect.peer);
+    if (effect.type === 'disconnect') requested.delete(effect.peer);
   }
-  return [...wishes].sort();
+  return [...requested].sort();
 }
 
-function looksAt({ state }: TestDetector): string[] {
+function watchedOrRetried({ state }: TestDetector): string[] {
   return [...Object.keys(state.watches), ...state.retried].sort();
 }
 
-describe('where not all are watched', () => {
-  it('links are wished for to those that are watched, or tried again, and to no others', () => {
-    const node = TestDetector.begun(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
+describe('a detector that monitors only a subset of the nodes', () => {
+  it('requests links only to monitored nodes and to failed nodes that it is retrying', () => {
+    const node = TestDetector.createStarted(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     for (const gone of [['b'], ['b', 'c', 'd'], ['b', 'c', 'd', 'e', 'f', 'g'], ['g'], []]) {
       for (const other of others) {
         node.incarnations[other] = (node.incarnations[other] ?? 1) + 1;
@@ -27,8 +27,8 @@ describe('where not all are watched', () => {
         else node.answering.add(other);
       }
       for (let i = 0; i < 30; i++) {
-        node.pass(500);
-        expect(wished(node)).toEqual(looksAt(node));
+        node.advanceTime(500);
+        expect(requestedLinks(node)).toEqual(watchedOrRetried(node));
         expect(Object.keys(node.state.watches).length).toBeLessThanOrEqual(2);
         expect(node.state.retried.length).toBeLessThanOrEqual(2);
       }
@@ -36,133 +36,137 @@ describe('where not all are watched', () => {
     expect(Object.keys(node.state.watches)).toHaveLength(2);
   });
 
-  it('each of those that are gone is tried again in its turn', () => {
-    const node = TestDetector.begun(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
+  it('tries to reach every failed node again, one after another', () => {
+    const node = TestDetector.createStarted(others, { watchedMax: 2, rotateMs: 1_000, confirmAfterMs: 500 });
     node.answering.clear();
-    node.pass(30_000);
-    expect(others.map((other) => node.verdict(other).split(' ')[0])).toEqual(others.map(() => 'confirmed'));
-    node.forget();
-    node.pass(30_000);
+    node.advanceTime(30_000);
+    expect(others.map((other) => node.statusOf(other).split(' ')[0])).toEqual(others.map(() => 'confirmed'));
+    node.clearEffects();
+    node.advanceTime(30_000);
     expect(new Set(node.sent('ping').map(({ to }) => to))).toEqual(new Set(others));
   });
 
-  it('nobody makes room while there are no others to watch, or to try again', () => {
-    const node = TestDetector.begun(['b', 'c'], { watchedMax: 2, rotateMs: 100, confirmAfterMs: 100 });
-    node.forget();
+  it('keeps monitoring the same nodes when there are no others to switch to', () => {
+    const node = TestDetector.createStarted(['b', 'c'], {
+      watchedMax: 2,
+      rotateMs: 100,
+      confirmAfterMs: 100,
+    });
+    node.clearEffects();
     for (const alive of [['b', 'c'], ['b'], [], ['b'], ['b', 'c']]) {
       node.answering.clear();
       for (const other of alive) {
         node.answering.add(other);
         node.incarnations[other] = (node.incarnations[other] ?? 1) + 1;
       }
-      node.pass(10_000);
+      node.advanceTime(10_000);
       expect(Object.keys(node.state.watches).sort()).toEqual(alive);
     }
     expect(node.effects.filter(({ type }) => type === 'connect' || type === 'disconnect')).toEqual([]);
   });
 
-  it('one makes room at each turn, and nobody has a second before all had one', () => {
+  it('monitors every node once before it monitors any node a second time', () => {
     const many = Array.from({ length: 40 }, (_, i) => `n${i + 1}`);
-    const node = TestDetector.begun(many, { watchedMax: 1, rotateMs: 1_000 });
+    const node = TestDetector.createStarted(many, { watchedMax: 1, rotateMs: 1_000 });
     const seen = Array.from({ length: 80 }, () => {
       const [watched = ''] = Object.keys(node.state.watches);
-      node.pass(500);
+      node.advanceTime(500);
       return watched;
     });
     expect(new Set(seen).size).toBe(40);
-    // Two heartbeats each.
+    // Each node is watched for two heartbeats.
     expect(seen.filter((one, i) => one === seen[i - 1])).toHaveLength(40);
   });
 
-  it('who is accused, cut off or has not answered yet keeps its place', () => {
+  it('keeps monitoring a node that is suspected, is disconnected or has not answered yet', () => {
     for (const what of ['accused', 'cut off', 'new']) {
-      const node = TestDetector.begun(others, { watchedMax: 1, rotateMs: 1_000 });
+      const node = TestDetector.createStarted(others, { watchedMax: 1, rotateMs: 1_000 });
       if (what === 'new') {
         node.answering.clear();
-        node.pass(1_000);
+        node.advanceTime(1_000);
         node.state.rotateAt = 0;
       }
       const watched = Object.keys(node.state.watches);
       const [one = ''] = watched;
       const [other = ''] = others.filter((node) => node !== one);
-      node.pass(999);
+      node.advanceTime(999);
       if (what === 'accused')
-        node.hear(other, ping(1, { updates: [{ node: one, status: 'suspect', incarnation: 1 }] }));
+        node.receive(other, makePing(1, { updates: [{ node: one, status: 'suspect', incarnation: 1 }] }));
       if (what === 'cut off') {
         node.answering.delete(one);
         node.event({ type: 'peerDown', peer: one });
       }
-      node.pass(1);
+      node.advanceTime(1);
       expect(Object.keys(node.state.watches), what).toEqual(watched);
     }
   });
 
-  it('who is forgotten is tried no more', () => {
+  it('stops pinging a failed member once it is evicted from the member table', () => {
     const many = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
-    const node = TestDetector.begun(many, { watchedMax: 2, confirmAfterMs: 100 });
+    const node = TestDetector.createStarted(many, { watchedMax: 2, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5']) {
       node.event({ type: 'peerDown', peer: gone });
-      node.hear('n1', ping(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
-      node.pass(1_000);
+      node.receive('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
+      node.advanceTime(1_000);
     }
     expect(node.state.retried).toEqual(['n7', 'n5']);
-    for (const comer of ['x', 'y']) node.hear(comer, ping(1));
+    for (const comer of ['x', 'y']) node.receive(comer, makePing(1));
     expect(node.state.retried).toEqual(['n5']);
-    expect(wished(node)).toEqual(looksAt(node));
+    expect(requestedLinks(node)).toEqual(watchedOrRetried(node));
   });
 });
 
-describe('the rhythm of a node', () => {
+describe('sampling heartbeat intervals', () => {
   const intervals = (node: TestDetector): number => node.state.watches['b']?.intervals.length ?? 0;
 
-  it('is that of its first answers: none that comes twice, late, or to a ping that was never sent', () => {
-    const node = TestDetector.begun(['b', 'c']);
-    node.pass(2_000);
+  it('ignores duplicate ACKs, late ACKs and ACKs for pings that were never sent', () => {
+    const node = TestDetector.createStarted(['b', 'c']);
+    node.advanceTime(2_000);
     node.answering.delete('b');
-    node.pass(1_000);
+    node.advanceTime(1_000);
     const before = intervals(node);
     const { sequence } = node.state;
-    node.hear('b', ack(sequence + 1));
+    node.receive('b', makeAck(sequence + 1));
     expect(intervals(node)).toBe(before);
-    node.hear('b', ack(sequence));
-    node.hear('b', ack(sequence));
-    node.hear('b', ack(sequence - 1));
+    node.receive('b', makeAck(sequence));
+    node.receive('b', makeAck(sequence));
+    node.receive('b', makeAck(sequence - 1));
     expect(intervals(node)).toBe(before + 1);
   });
 
-  it('is no longer what it was when the node comes back: the time that it was suspected is no interval', () => {
-    const node = TestDetector.begun(['b', 'c', 'd']);
-    node.pass(5_000);
+  it('does not sample the time during which a node was suspected', () => {
+    const node = TestDetector.createStarted(['b', 'c', 'd']);
+    node.advanceTime(5_000);
     node.answering.delete('b');
-    node.pass(3_000);
+    node.advanceTime(3_000);
     expect(node.indicated()).toEqual(['suspect b']);
     const before = intervals(node);
-    node.hear('b', ack(node.state.sequence, { incarnation: 2 }));
+    node.receive('b', makeAck(node.state.sequence, { incarnation: 2 }));
     expect(intervals(node)).toBe(before);
     expect(node.indicated()).toEqual(['suspect b', 'trust b']);
   });
 });
 
-describe('a link', () => {
-  it('that comes up makes an unknown node speak, and one that is suspected refute; others are left alone', () => {
-    const node = TestDetector.begun(['b', 'c', 'd'], { watchedMax: 1 });
-    node.hear('d', ping(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
+describe('link changes', () => {
+  it('pings a newly connected peer only if it is unknown or suspected', () => {
+    const node = TestDetector.createStarted(['b', 'c', 'd'], { watchedMax: 1 });
+    node.receive('d', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
     node.answering.clear();
-    node.forget();
+    node.clearEffects();
     for (const peer of ['b', 'c', 'stranger']) node.event({ type: 'peerUp', peer });
-    expect(node.sent('ping').map(({ to, message }) => [to, message.accuses])).toEqual([
+    expect(node.sent('ping').map(({ to, message }) => [to, message.suspectedIncarnation])).toEqual([
       ['c', 1],
       ['stranger', null],
     ]);
   });
 
-  it('that has ended makes hearsay enough', () => {
-    const node = TestDetector.begun(['b', 'c', 'd', 'e']);
-    node.pass(5_000);
+  it('accepts another node’s suspicion immediately if the link to the suspect has closed', () => {
+    const node = TestDetector.createStarted(['b', 'c', 'd', 'e']);
+    node.advanceTime(5_000);
     node.answering.delete('b');
     node.event({ type: 'peerDown', peer: 'b' });
     expect(node.indicated()).toEqual([]);
-    node.hear('c', ping(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
     expect(node.indicated()).toEqual(['suspect b']);
   });
 });

@@ -1,3 +1,3 @@
-export { type Contradicting, Contradictions, type Hearing } from './hearsay.js';
-export { type ClaimedEvidence, type ReadStatement, readEvidence } from './signed.js';
-export { readStatement, statementBytes } from './statement.js';
+export { type DecodedStatement, parseEvidence, type UnverifiedEvidence } from './signed.js';
+export { decodeStatement, encodeStatement } from './statement.js';
+export { type ClaimConflict, type ReceivedClaim, UnsignedEquivocationDetector } from './unsigned-claims.js';

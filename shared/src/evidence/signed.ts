@@ -1,37 +1,46 @@
 import { hexToBytes } from '@noble/hashes/utils.js';
-import type { AnyFacts, NodeId, RunId, Signed } from '../core/index.js';
-import type { SignedBytes, TraceBody } from '../trace/index.js';
-import { readStatement } from './statement.js';
+import type { AnyProtocolManifest, NodeId, RunId, Signed } from '../core/index.js';
+import type { SignedBytes, TraceEventBody } from '../trace/index.js';
+import { decodeStatement } from './statement.js';
 
-/** One of two statements: what was signed, by which signature, and what it says. */
-export type ReadStatement = {
+/**
+ * One of two conflicting signed statements that prove equivocation: its signed bytes, its signature, the node
+ * that delivered it, and its decoded contents.
+ */
+export type DecodedStatement = {
   readonly bytes: Uint8Array;
   readonly signature: Uint8Array;
   readonly from: NodeId;
-  readonly says: Signed<unknown>;
+  readonly decoded: Signed<unknown>;
 };
 
-/** Two statements that exclude each other, whose signatures have yet to be checked: with `publicKey`, of which the signer's id is the hash. */
-export type ClaimedEvidence = {
+/**
+ * Two conflicting statements whose signatures have not been verified yet. Verify them with `publicKey`, whose
+ * hash must be the signer's id.
+ */
+export type UnverifiedEvidence = {
   readonly signer: NodeId;
   readonly slot: string;
   readonly publicKey: Uint8Array;
-  readonly statements: readonly [ReadStatement, ReadStatement];
+  readonly statements: readonly [DecodedStatement, DecodedStatement];
 };
 
-/** Where evidence must come from to count: a statement of another room or run excludes nothing here. */
+/** The room and run to which evidence must belong. Statements from another room or run do not count. */
 export type EvidenceScope = {
   readonly room: string;
   readonly run: RunId;
-  readonly protocol: AnyFacts;
+  readonly protocol: AnyProtocolManifest;
   readonly voters: readonly NodeId[];
 };
 
-/** Reads what a node tells as evidence, of which nothing is believed. Null where the statements would not exclude each other. */
-export function readEvidence(
-  event: Extract<TraceBody, { type: 'evidence' }>,
+/**
+ * Decodes another node's untrusted evidence of equivocation, which consists of two signed statements. Returns
+ * null unless they conflict. It does not verify their signatures.
+ */
+export function parseEvidence(
+  event: Extract<TraceEventBody, { type: 'evidence' }>,
   scope: EvidenceScope,
-): ClaimedEvidence | null {
+): UnverifiedEvidence | null {
   const { signer, slot, publicKey } = event;
   const [first, second] = event.statements.map((each) => read(each, signer, slot, scope));
   if (first === undefined || second === undefined || first === null || second === null) return null;
@@ -49,11 +58,11 @@ function read(
   signer: NodeId,
   slot: string,
   { room, run, protocol, voters }: EvidenceScope,
-): { readonly what: string; readonly statement: ReadStatement } | null {
+): { readonly what: string; readonly statement: DecodedStatement } | null {
   const bytes = hexToBytes(hex);
-  const says = readStatement(bytes, room, run);
-  if (says === null || says.signer !== signer) return null;
-  const said = protocol.signed?.exclusive?.(says, voters) ?? null;
+  const decoded = decodeStatement(bytes, room, run);
+  if (decoded === null || decoded.signer !== signer) return null;
+  const said = protocol.signed?.claimOf?.(decoded, voters) ?? null;
   if (said === null || said.slot !== slot) return null;
-  return { what: said.what, statement: { bytes, signature: hexToBytes(signature), from, says } };
+  return { what: said.what, statement: { bytes, signature: hexToBytes(signature), from, decoded } };
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { concerns, FaultError, FaultTable, parseFault } from './index.js';
+import { affectsLink, FaultError, FaultTable, parseFault } from './index.js';
 
-describe('parsing a fault', () => {
-  it('fills in what was left out', () => {
+describe('parseFault', () => {
+  it('fills in defaults for omitted fields', () => {
     expect(parseFault({ kind: 'drop', from: 'a', to: '*' })).toEqual({
       kind: 'drop',
       from: 'a',
@@ -24,54 +24,54 @@ describe('parsing a fault', () => {
     ['a rate above 1', { kind: 'drop', from: 'a', to: 'b', rate: 1.5 }, 'rate'],
     ['a negative delay', { kind: 'delay', from: 'a', to: 'b', ms: -1 }, 'ms'],
     ['a missing node', { kind: 'cut', from: 'a' }, 'to'],
-    ['a field it does not have', { kind: 'cut', from: 'a', to: 'b', rate: 1 }, 'rate'],
-    ['an empty node', { kind: 'cut', from: '', to: 'b' }, 'from'],
-    ['no object at all', 'cut', 'fault'],
-  ])('refuses %s with the field and what to give instead', (_name, given, field) => {
+    ['an unknown field', { kind: 'cut', from: 'a', to: 'b', rate: 1 }, 'rate'],
+    ['an empty node id', { kind: 'cut', from: '', to: 'b' }, 'from'],
+    ['a non-object', 'cut', 'fault'],
+  ])('rejects %s with an error that names the field and the expected form', (_name, given, field) => {
     expect(() => parseFault(given)).toThrow(FaultError);
     expect(() => parseFault(given)).toThrow(new RegExp(`^${field}: .*Give \\{kind:`));
   });
 
-  it('concerns a direction, and with * every node', () => {
+  it('applies a link fault in one direction only, and treats * as any node', () => {
     const oneWay = parseFault({ kind: 'cut', from: 'a', to: 'b' });
-    expect(concerns(oneWay, 'a', 'b')).toBe(true);
-    expect(concerns(oneWay, 'b', 'a')).toBe(false);
+    expect(affectsLink(oneWay, 'a', 'b')).toBe(true);
+    expect(affectsLink(oneWay, 'b', 'a')).toBe(false);
     const all = parseFault({ kind: 'cut', from: '*', to: 'b' });
-    expect(concerns(all, 'c', 'b')).toBe(true);
-    expect(concerns(all, 'b', 'c')).toBe(false);
+    expect(affectsLink(all, 'c', 'b')).toBe(true);
+    expect(affectsLink(all, 'b', 'c')).toBe(false);
   });
 });
 
-describe('the fault table', () => {
+describe('FaultTable', () => {
   const drop = { id: 'f1', fault: parseFault({ kind: 'drop', from: 'a', to: '*' }) };
   const cut = { id: 'f2', fault: parseFault({ kind: 'cut', from: 'a', to: 'b' }) };
 
-  it('answers with the faults on a link, in the order in which they were set', () => {
+  it('returns the faults on a link in the order in which they were set', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
-    expect(table.on('a', 'b')).toEqual([drop, cut]);
-    expect(table.on('a', 'c')).toEqual([drop]);
-    expect(table.on('b', 'a')).toEqual([]);
+    expect(table.faultsOnLink('a', 'b')).toEqual([drop, cut]);
+    expect(table.faultsOnLink('a', 'c')).toEqual([drop]);
+    expect(table.faultsOnLink('b', 'a')).toEqual([]);
     expect(table.find('cut', 'a', 'b')).toBe(cut);
     expect(table.find('cut', 'a', 'c')).toBeUndefined();
   });
 
-  it('has forgotten what it answered before once the faults are replaced', () => {
+  it('invalidates cached lookups when the faults are replaced', () => {
     const table = new FaultTable();
     table.replace([drop]);
-    table.on('a', 'b');
+    table.faultsOnLink('a', 'b');
     table.replace([cut]);
-    expect(table.on('a', 'b')).toEqual([cut]);
+    expect(table.faultsOnLink('a', 'b')).toEqual([cut]);
     table.replace([]);
-    expect(table.on('a', 'b')).toEqual([]);
+    expect(table.faultsOnLink('a', 'b')).toEqual([]);
   });
 
-  it('counts the messages that each fault touched, and keeps the counts of those that stay', () => {
+  it('keeps a fault’s count of affected messages when other faults are added or removed', () => {
     const table = new FaultTable();
     table.replace([drop, cut]);
-    table.touch(drop);
-    table.touch(drop);
-    table.touch(cut);
+    table.recordHit(drop);
+    table.recordHit(drop);
+    table.recordHit(cut);
     expect(table.counts()).toEqual({ f1: 2, f2: 1 });
     table.replace([drop]);
     expect(table.counts()).toEqual({ f1: 2 });

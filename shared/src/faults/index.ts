@@ -1,5 +1,15 @@
 export * from './byzantine.js';
+export {
+  ByzantineAdversary,
+  type ByzantineAdversaryOptions,
+  type DelayedMessage,
+  type InjectedMessage,
+} from './byzantine-adversary.js';
 export * from './faults.js';
-export { Liar, type LiarOptions, type Remark, type Uttered } from './liar.js';
-export { type LiarSpec, type Strategy, strategies, strategiesIn } from './strategies.js';
+export {
+  type ByzantineSpec,
+  type ByzantineStrategy,
+  byzantineStrategies,
+  getSupportedStrategies,
+} from './strategies.js';
 export * from './table.js';

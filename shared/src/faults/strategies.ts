@@ -1,7 +1,7 @@
-import { type Forgery, forgedStrategies } from '../core/index.js';
+import { type MessageMutator, mutationStrategies } from '../core/index.js';
 
-/** How a node lies; by these names everywhere. */
-export const strategies = [
+/** The names of all Byzantine strategies, as used in the API, in scenarios and in the UI. */
+export const byzantineStrategies = [
   'silent',
   'delaying',
   'equivocating',
@@ -9,30 +9,38 @@ export const strategies = [
   'vote-for-all',
   'forge-votes',
   'replay',
-  'lie-in-view-change',
-  'lie-in-checkpoint',
-  'lie-to-clients',
+  'corrupt-view-change',
+  'corrupt-checkpoint',
+  'corrupt-replies',
   'targeted',
   'colluding',
   'random',
 ] as const;
-export type Strategy = (typeof strategies)[number];
+export type ByzantineStrategy = (typeof byzantineStrategies)[number];
 
-/** The ways to lie that mean something in a protocol; `forgery` is its own, undefined where nobody has said how its messages are forged. */
-export function strategiesIn(forgery: Pick<Forgery<never>, 'strategies'> | undefined): readonly Strategy[] {
-  const forged: readonly string[] = forgery === undefined ? [] : (forgery.strategies ?? forgedStrategies);
-  return strategies.filter((strategy) => !isForged(strategy) || forged.includes(strategy));
+/**
+ * Returns the Byzantine strategies that apply to a protocol, given its message mutator. Without a mutator,
+ * only the strategies that do not alter messages apply.
+ */
+export function getSupportedStrategies(
+  mutator: Pick<MessageMutator<never>, 'strategies'> | undefined,
+): readonly ByzantineStrategy[] {
+  const forged: readonly string[] = mutator === undefined ? [] : (mutator.strategies ?? mutationStrategies);
+  return byzantineStrategies.filter((strategy) => !needsMutator(strategy) || forged.includes(strategy));
 }
 
-function isForged(strategy: Strategy): boolean {
-  return forgedStrategies.some((forged) => forged === strategy);
+function needsMutator(strategy: ByzantineStrategy): boolean {
+  return mutationStrategies.some((forged) => forged === strategy);
 }
 
-/** Who lies, and how. Liars with equal `plan`s and one `club` act together. */
-export type LiarSpec = {
-  /** At least one, each once. Each lies about what those before it let through. */
-  readonly strategies: readonly Strategy[];
+/**
+ * Describes a node's Byzantine behaviour. Colluding nodes coordinate by sharing the same `colluders` list and
+ * the same random seed, `plan`.
+ */
+export type ByzantineSpec = {
+  /** At least one strategy, without duplicates. Each is applied to the output of the previous one. */
+  readonly strategies: readonly ByzantineStrategy[];
   readonly plan: number;
-  /** All that share the plan, this node included. */
-  readonly club: readonly string[];
+  /** The ids of all Byzantine nodes that act together, including this one. */
+  readonly colluders: readonly string[];
 };

@@ -1,4 +1,4 @@
 export { mutateBytes, randomBytes } from './bytes.js';
-export { fuzzBytes } from './inputs.js';
-export { isRefusal } from './refusal.js';
-export { mutateValue, sizeOf } from './values.js';
+export { generateMalformedBytes } from './inputs.js';
+export { isValidationError } from './validation-error.js';
+export { countNestedValues, mutateValue } from './values.js';

@@ -1,33 +1,34 @@
-import { nextFloat, pick, type RandomState } from '../core/index.js';
+import { nextFloat, pickRandom, type RandomState } from '../core/index.js';
 import { decodeValue, encodeValue } from '../wire/index.js';
 import { mutateBytes, randomBytes } from './bytes.js';
 import { mutateValue } from './values.js';
 
 /**
- * Hostile bytes in the place of `valid`, which are `headBytes` of head and a value of the codec: a fifth of anything, two
- * fifths of changed bytes, and two fifths of the value changed and encoded again.
+ * Generates a malformed input from `valid` samples, each of which is `headerBytes` of header and an encoded
+ * value. One fifth of the outputs are random bytes, two fifths are byte mutations, and two fifths are
+ * re-encoded value mutations.
  */
-export function fuzzBytes(
+export function generateMalformedBytes(
   random: RandomState,
   valid: readonly Uint8Array[],
-  headBytes = 0,
+  headerBytes = 0,
 ): Uint8Array<ArrayBuffer> {
   const kind = nextFloat(random);
   if (kind < 0.2) return randomBytes(random, 200);
-  const base = pick(random, valid);
-  const other = pick(random, valid);
+  const base = pickRandom(random, valid);
+  const other = pickRandom(random, valid);
   if (kind < 0.6) return mutateBytes(random, base, other);
-  const value = decodeValue(base.subarray(headBytes));
-  const changed = mutateValue(random, value, decodeValue(other.subarray(headBytes)));
-  const body = encoded(changed) ?? mutateBytes(random, base.subarray(headBytes), other);
-  const bytes = new Uint8Array(headBytes + body.length);
-  bytes.set(base.subarray(0, headBytes));
-  bytes.set(body, headBytes);
+  const value = decodeValue(base.subarray(headerBytes));
+  const changed = mutateValue(random, value, decodeValue(other.subarray(headerBytes)));
+  const body = tryEncode(changed) ?? mutateBytes(random, base.subarray(headerBytes), other);
+  const bytes = new Uint8Array(headerBytes + body.length);
+  bytes.set(base.subarray(0, headerBytes));
+  bytes.set(body, headerBytes);
   return bytes;
 }
 
-/** Null for what our own encoder refuses to make: it is nested too deeply. */
-function encoded(value: unknown): Uint8Array | null {
+/** Encodes a value, or returns null if the encoder rejects it for being nested too deeply. */
+function tryEncode(value: unknown): Uint8Array | null {
   try {
     return encodeValue(value);
   } catch (error) {

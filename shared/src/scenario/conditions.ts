@@ -1,58 +1,69 @@
 import { type NodeId, type Observation, unreachable } from '../core/index.js';
 import type { Json } from '../store/index.js';
-import { type Cast, NobodyError } from './cast.js';
-import { type NodeView, type Stage, type StageAnswer, StageError } from './stage.js';
-import type { Condition, ExpectedAnswer } from './steps.js';
+import {
+  type ObservableNodeState,
+  type ScenarioDriver,
+  ScenarioDriverError,
+  type ScenarioRequestAnswer,
+} from './driver.js';
+import { type NodeResolver, NoMatchingNodeError } from './node-resolver.js';
+import type { ExpectedAnswer, ScenarioCondition } from './steps.js';
 
-/** What conditions are asked of. A request's answer is null until it comes. */
-export type Scene = {
-  readonly stage: Stage;
-  readonly cast: Cast;
-  readonly answers: ReadonlyMap<string, StageAnswer | null>;
+/** The state against which conditions are evaluated. A request's answer is null until it arrives. */
+export type ConditionEvaluationContext = {
+  readonly driver: ScenarioDriver;
+  readonly resolver: NodeResolver;
+  readonly answers: ReadonlyMap<string, ScenarioRequestAnswer | null>;
 };
 
-/** Whether a condition holds, and what was found: a sentence for whoever expected something else. */
-export type Verdict = { readonly holds: boolean; readonly found: string };
+/** Whether a condition holds, and a description of the actual state for failure messages. */
+export type ConditionResult = { readonly holds: boolean; readonly found: string };
 
-/** Asks the cluster as it is now. Throws `StageError` for a question that no cluster could answer. */
-export function judge(condition: Condition, scene: Scene): Verdict {
+/**
+ * Evaluates a condition against the current cluster. Throws a `ScenarioDriverError` if the condition is
+ * invalid for this cluster.
+ */
+export function evaluateCondition(
+  condition: ScenarioCondition,
+  context: ConditionEvaluationContext,
+): ConditionResult {
   try {
-    return ask(condition, scene);
+    return evaluate(condition, context);
   } catch (error) {
-    // Who leads now, say, may be nobody for a while: then nothing holds of the leader.
-    if (error instanceof NobodyError) return { holds: false, found: error.message };
+    // A role such as `leader` may temporarily match no node. The condition is then false.
+    if (error instanceof NoMatchingNodeError) return { holds: false, found: error.message };
     throw error;
   }
 }
 
-function ask(condition: Condition, scene: Scene): Verdict {
+function evaluate(condition: ScenarioCondition, context: ConditionEvaluationContext): ConditionResult {
   switch (condition.type) {
     case 'not': {
-      const { holds, found } = judge(condition.condition, scene);
+      const { holds, found } = evaluateCondition(condition.condition, context);
       return { holds: !holds, found };
     }
     case 'leads':
-      return judgeLeads(
-        condition.among === null ? scene.cast.ids : scene.cast.resolve(condition.among),
-        scene,
+      return evaluateLeads(
+        condition.among === null ? context.resolver.ids : context.resolver.resolve(condition.among),
+        context,
       );
     case 'is': {
-      const nodes = scene.cast.resolve(condition.nodes);
-      return every(nodes, scene, (view, id) => ({
+      const nodes = context.resolver.resolve(condition.nodes);
+      return every(nodes, context, (view, id) => ({
         holds: isIn(condition.role, view),
         found: `${id} is ${roleOf(view)}`,
       }));
     }
     case 'follows': {
-      const leader = scene.cast.resolveOne(condition.leader);
-      return every(scene.cast.resolve(condition.nodes), scene, ({ observation }, id) => ({
+      const leader = context.resolver.resolveOne(condition.leader);
+      return every(context.resolver.resolve(condition.nodes), context, ({ observation }, id) => ({
         holds: observation !== null && observation.leader === leader,
-        found: `${id} follows ${observation?.leader ?? 'nobody'}`,
+        found: `${id} follows ${observation?.leader ?? 'no leader'}`,
       }));
     }
     case 'has': {
       const { field, value } = condition;
-      return every(scene.cast.resolve(condition.nodes), scene, (view, id) => {
+      return every(context.resolver.resolve(condition.nodes), context, (view, id) => {
         const actual = view.observation === null ? undefined : fieldOf(view.observation, field);
         const found =
           actual === undefined ? `${id} is ${roleOf(view)}` : `${id} has ${field} ${actual ?? 'none'}`;
@@ -61,7 +72,7 @@ function ask(condition: Condition, scene: Scene): Verdict {
     }
     case 'holds': {
       const { path, value, version } = condition;
-      return every(scene.cast.resolveOrUp(condition.nodes), scene, (view, id) => {
+      return every(context.resolver.resolveOrUp(condition.nodes), context, (view, id) => {
         const held = view.value(path);
         const isValue = held !== null && held.version > 0 && isSame(held.value, value);
         const holds = isValue && (version === null || held.version === version);
@@ -70,17 +81,17 @@ function ask(condition: Condition, scene: Scene): Verdict {
     }
     case 'lacks': {
       const { path } = condition;
-      return every(scene.cast.resolveOrUp(condition.nodes), scene, (view, id) => {
+      return every(context.resolver.resolveOrUp(condition.nodes), context, (view, id) => {
         const held = view.value(path);
         return { holds: held?.version === 0, found: `${id} ${describeHeld(path, held)}` };
       });
     }
     case 'same':
-      return judgeSame(condition.what, scene.cast.resolveOrUp(condition.nodes), scene);
+      return evaluateSame(condition.what, context.resolver.resolveOrUp(condition.nodes), context);
     case 'answered':
-      return judgeAnswered(condition.request, condition.expected, scene);
+      return evaluateAnswered(condition.request, condition.expected, context);
     case 'refused': {
-      const answer = answerTo(condition.request, scene);
+      const answer = answerTo(condition.request, context);
       return { holds: answer?.ok === false, found: describeAnswerTo(condition.request, answer) };
     }
     default:
@@ -88,13 +99,13 @@ function ask(condition: Condition, scene: Scene): Verdict {
   }
 }
 
-/** A request's answer, in words. */
-export function describeAnswer(answer: StageAnswer): string {
+/** Formats the answer to a client request as text for a scenario's output. */
+export function describeRequestAnswer(answer: ScenarioRequestAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
-  if (result === null) return 'taken on';
+  if (result === null) return 'accepted';
   if (!result.ok) {
-    return `not done: ${result.reason}, ${JSON.stringify(result.value)} at version ${result.version}`;
+    return `condition failed: ${result.reason}, ${JSON.stringify(result.value)} at version ${result.version}`;
   }
   switch (result.op) {
     case 'get':
@@ -104,11 +115,11 @@ export function describeAnswer(answer: StageAnswer): string {
     case 'sync':
       return 'synchronized';
     case 'delete':
-      return result.existed ? 'deleted' : 'there was none';
+      return result.existed ? 'deleted' : 'not found';
     case 'propose':
       return `${JSON.stringify(result.value)} is chosen, proposed by ${result.by}`;
     case 'watch':
-      return 'watches';
+      return 'watch set';
     default:
       return `version ${result.version}`;
   }
@@ -116,33 +127,33 @@ export function describeAnswer(answer: StageAnswer): string {
 
 function every(
   nodes: readonly NodeId[],
-  { stage }: Scene,
-  askOne: (view: NodeView, id: NodeId) => Verdict,
-): Verdict {
-  const verdicts = nodes.map((id) => askOne(stage.look(id), id));
-  const failed = verdicts.filter(({ holds }) => !holds);
-  const told = failed.length === 0 ? verdicts : failed;
-  return { holds: failed.length === 0, found: told.map(({ found }) => found).join(', ') };
+  { driver }: ConditionEvaluationContext,
+  evaluateOne: (view: ObservableNodeState, id: NodeId) => ConditionResult,
+): ConditionResult {
+  const results = nodes.map((id) => evaluateOne(driver.inspect(id), id));
+  const failed = results.filter(({ holds }) => !holds);
+  const reported = failed.length === 0 ? results : failed;
+  return { holds: failed.length === 0, found: reported.map(({ found }) => found).join(', ') };
 }
 
-function judgeLeads(among: readonly NodeId[], { cast }: Scene): Verdict {
-  const leaders = cast.leaders().filter((id) => among.includes(id));
+function evaluateLeads(among: readonly NodeId[], { resolver }: ConditionEvaluationContext): ConditionResult {
+  const leaders = resolver.leaders().filter((id) => among.includes(id));
   return {
     holds: leaders.length > 0,
-    found: `${leaders.length === 0 ? 'nobody' : leaders.join(', ')} leads`,
+    found: `${leaders.length === 0 ? 'no node' : leaders.join(', ')} leads`,
   };
 }
 
-function roleOf({ up, observation }: NodeView): string {
+function roleOf({ up, observation }: ObservableNodeState): string {
   if (!up) return 'down';
   return observation?.role ?? 'starting';
 }
 
-function isIn(role: string, view: NodeView): boolean {
+function isIn(role: string, view: ObservableNodeState): boolean {
   return role === 'up' ? view.up : roleOf(view) === role;
 }
 
-const fields = ['reign', 'leader', 'firstIndex', 'lastIndex', 'commitIndex', 'appliedIndex'] as const;
+const fields = ['epoch', 'leader', 'firstIndex', 'lastIndex', 'commitIndex', 'appliedIndex'] as const;
 
 function fieldOf(observation: Observation, field: string): string | number | boolean | null {
   const known = fields.find((name) => name === field);
@@ -150,53 +161,66 @@ function fieldOf(observation: Observation, field: string): string | number | boo
   const value = observation.detail[field];
   if (value !== undefined) return value;
   const names = [...fields, ...Object.keys(observation.detail)].join(', ');
-  throw new StageError(`nodes of this protocol have no ${field}: write ${names}`);
+  throw new ScenarioDriverError(`nodes of this protocol have no ${field}: write ${names}`);
 }
 
-function describeHeld(path: string, held: ReturnType<NodeView['value']>): string {
+function describeHeld(path: string, held: ReturnType<ObservableNodeState['value']>): string {
   if (held === null) return 'is down';
   if (held.version === 0) return `has no ${path}`;
   return `has ${path} = ${JSON.stringify(held.value)} version ${held.version}`;
 }
 
-/** Equal as JSON; the order of an object's keys counts, as it does on the wire. */
+/** Compares values as JSON text. Key order matters, as it does on the wire. */
 function isSame(a: Json, b: Json): boolean {
   return JSON.stringify(a) === JSON.stringify(b);
 }
 
-function judgeSame(what: 'log' | 'store', nodes: readonly NodeId[], { stage }: Scene): Verdict {
-  const views = nodes.map((id) => ({ id, ...stage.look(id) }));
-  // How far back a log reaches differs, since each node compacts its own: compared is what all of them still have.
+function evaluateSame(
+  what: 'log' | 'store',
+  nodes: readonly NodeId[],
+  { driver }: ConditionEvaluationContext,
+): ConditionResult {
+  const views = nodes.map((id) => ({ id, ...driver.inspect(id) }));
+  // Each node compacts its log independently, so compare only the range that all of them still have.
   const fromIndex = Math.max(1, ...views.map(({ observation }) => observation?.firstIndex ?? 1));
-  const told = views.map(({ id, observation, digest }) => {
-    if (observation === null) return { id, tells: 'nothing: it is not running' };
-    return { id, tells: what === 'store' ? (digest ?? 'nothing') : tellLog(observation, fromIndex) };
+  const summaries = views.map(({ id, observation, digest }) => {
+    if (observation === null) return { id, summary: 'nothing: it is not running' };
+    return { id, summary: what === 'store' ? (digest ?? 'nothing') : describeLog(observation, fromIndex) };
   });
-  const holds = told.every(({ tells }) => tells === told[0]?.tells);
-  return { holds, found: told.map(({ id, tells }) => `${id} holds ${tells}`).join('; ') };
+  const holds = summaries.every(({ summary }) => summary === summaries[0]?.summary);
+  return { holds, found: summaries.map(({ id, summary }) => `${id} holds ${summary}`).join('; ') };
 }
 
-/** Two logs whose entries have the same reigns at the same indexes are equal: what log matching says. */
-function tellLog({ lastIndex, logReigns }: Observation, fromIndex: number): string {
-  const runs = logReigns.flatMap(([first, reign], at) => {
-    const last = (logReigns[at + 1]?.[0] ?? lastIndex + 1) - 1;
-    return last < fromIndex ? [] : [`${Math.max(first, fromIndex)} to ${last} of reign ${reign}`];
+/**
+ * Describes a log as ranges of indices, each with the epoch (term) of its entries. By the Log Matching
+ * property, equal descriptions mean equal logs.
+ */
+function describeLog({ lastIndex, logEpochs }: Observation, fromIndex: number): string {
+  const runs = logEpochs.flatMap(([first, epoch], at) => {
+    const last = (logEpochs[at + 1]?.[0] ?? lastIndex + 1) - 1;
+    return last < fromIndex ? [] : [`${Math.max(first, fromIndex)} to ${last} of epoch ${epoch}`];
   });
   return runs.length === 0 ? `no entries beyond ${lastIndex}` : `entries ${runs.join(', ')}`;
 }
 
-function answerTo(request: string, { answers }: Scene): StageAnswer | null {
+function answerTo(request: string, { answers }: ConditionEvaluationContext): ScenarioRequestAnswer | null {
   const answer = answers.get(request);
   if (answer !== undefined) return answer;
-  throw new StageError(`no request is called ${request}: write as ${request} after one`);
+  throw new ScenarioDriverError(`no request is called ${request}: write as ${request} after one`);
 }
 
-function describeAnswerTo(request: string, answer: StageAnswer | null): string {
-  return answer === null ? `${request} is not answered` : `${request} is answered: ${describeAnswer(answer)}`;
+function describeAnswerTo(request: string, answer: ScenarioRequestAnswer | null): string {
+  return answer === null
+    ? `${request} is not answered`
+    : `${request} is answered: ${describeRequestAnswer(answer)}`;
 }
 
-function judgeAnswered(request: string, expected: ExpectedAnswer | null, scene: Scene): Verdict {
-  const answer = answerTo(request, scene);
+function evaluateAnswered(
+  request: string,
+  expected: ExpectedAnswer | null,
+  context: ConditionEvaluationContext,
+): ConditionResult {
+  const answer = answerTo(request, context);
   const found = describeAnswerTo(request, answer);
   if (answer === null || !answer.ok) return { holds: false, found };
   const { result } = answer;

@@ -1,21 +1,27 @@
-import type { MessageInfo } from '../core/index.js';
+import type { MessageDisplayInfo } from '../core/index.js';
 import type { TraceEvent } from '../trace/index.js';
 
 /**
- * What a transcript says of a trace event; null for what it leaves out. `to` is set for a message that was sent: lines that
- * differ in it alone fold into one.
+ * One line of a scenario's output, describing a trace event. `to` is the receiver if the event is a sent
+ * message, so that sends to several nodes can be merged into one line.
  */
-export type EventLine = { readonly text: string; readonly to: string | null };
+export type TranscriptEventLine = { readonly text: string; readonly to: string | null };
 
-/** The line of an event of a server; of the messages only those whose kind is in `kinds`. */
-export function eventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventLine | null {
+/**
+ * Returns the transcript line for a server's trace event, or null if it is omitted. Sent messages are
+ * included only if their kind is in `kinds`.
+ */
+export function toTranscriptEventLine(
+  event: TraceEvent,
+  kinds: ReadonlySet<string>,
+): TranscriptEventLine | null {
   switch (event.type) {
     case 'started':
-      return event.recovered ? line('starts again with what its disk holds') : null;
+      return event.recovered ? line('recovers from its disk') : null;
     case 'crashed':
       return line(`crashes: ${event.why}`);
     case 'role':
-      return line(`is ${event.role}${ledBy(event)}, reign ${event.reign}`);
+      return line(`is ${event.role}${ledBy(event)}, epoch ${event.epoch}`);
     case 'applied':
       return line(
         event.first === event.last ? `applies ${event.last}` : `applies ${event.first} to ${event.last}`,
@@ -34,29 +40,32 @@ export function eventLine(event: TraceEvent, kinds: ReadonlySet<string>): EventL
       return kinds.has(event.info.kind) ? { text: formatMessage(event.info), to: event.to } : null;
     case 'lost':
       return event.reason === 'invalid' || event.reason === 'forged'
-        ? line(`refuses a message: ${event.reason}`)
+        ? line(`rejects a message: ${event.reason}`)
         : null;
     default:
       return null;
   }
 }
 
-/** `AppendEntries, reign 2, 3 entries`. */
-export function formatMessage({ kind, reign, entries, answer }: MessageInfo): string {
+/**
+ * Formats a message for a scenario's output: its kind, its yes or no answer if any, its epoch and its number
+ * of entries.
+ */
+export function formatMessage({ kind, epoch, entries, answer }: MessageDisplayInfo): string {
   const parts = [
     kind,
     ...(answer === undefined ? [] : [answer]),
-    ...(reign === 0 ? [] : [`reign ${reign}`]),
+    ...(epoch === 0 ? [] : [`epoch ${epoch}`]),
     ...(entries === 0 ? [] : [`${entries} ${entries === 1 ? 'entry' : 'entries'}`]),
   ];
   return parts.join(', ');
 }
 
-/** `delivers "hello" (1/1 of n1)`. */
+/** Formats a delivered broadcast for a scenario's output, with its value, its id and its sender. */
 function deliveryText(event: Extract<TraceEvent, { type: 'delivery' }>): string {
-  const { origin, incarnation, sequence, preview, isRecovered } = event;
+  const { origin, originIncarnation, sequence, preview, isRecovered } = event;
   const when = isRecovered ? 'had delivered' : 'delivers';
-  return `${when} ${JSON.stringify(preview)} (${incarnation}/${sequence} of ${origin})`;
+  return `${when} ${JSON.stringify(preview)} (${originIncarnation}/${sequence} of ${origin})`;
 }
 
 function ledBy({ node, leader }: { readonly node: string; readonly leader: string | null }): string {
@@ -68,6 +77,6 @@ function formatFields(data: { readonly [name: string]: string | number | boolean
   return fields.length === 0 ? '' : ` (${fields.join(', ')})`;
 }
 
-function line(text: string): EventLine {
+function line(text: string): TranscriptEventLine {
   return { text, to: null };
 }

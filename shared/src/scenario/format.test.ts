@@ -1,25 +1,25 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { formatStep } from './format.js';
-import { parseStep } from './parse-step.js';
+import { formatScenarioStep } from './format.js';
+import { parseScenarioStep } from './parse-step.js';
 import {
-  type Condition,
+  type BasicScenarioStep,
   type ExpectedAnswer,
-  type Nodes,
-  type PlainStep,
-  roleWords,
-  type Selection,
-  type Step,
-  type Target,
+  type MessageSelector,
+  type NodeRef,
+  type NodeSelector,
+  nodeSelectorKeywords,
+  type ScenarioCondition,
+  type ScenarioStep,
 } from './steps.js';
 
 const name = fc.constantFrom('old', 'new-one', 'boss');
-const target: fc.Arbitrary<Target> = fc.oneof(
+const target: fc.Arbitrary<NodeRef> = fc.oneof(
   fc.record({ kind: fc.constant('node' as const), number: fc.integer({ min: 1, max: 9 }) }),
-  fc.record({ kind: fc.constant('role' as const), role: fc.constantFrom(...roleWords) }),
+  fc.record({ kind: fc.constant('role' as const), role: fc.constantFrom(...nodeSelectorKeywords) }),
   fc.record({ kind: fc.constant('name' as const), name }),
 );
-const nodes: fc.Arbitrary<Nodes> = fc.record({
+const nodes: fc.Arbitrary<NodeSelector> = fc.record({
   of: fc
     .tuple(target, fc.array(target, { maxLength: 2 }))
     .map(([first, others]) => [first, ...others] as const),
@@ -27,28 +27,28 @@ const nodes: fc.Arbitrary<Nodes> = fc.record({
 });
 const somewhere = fc.option(nodes);
 const kinds = fc.array(fc.constantFrom('AppendEntries', 'RequestVote', 'NEW-LEADER'), { maxLength: 2 });
-const selection: fc.Arbitrary<Selection> = fc.record({
+const selection: fc.Arbitrary<MessageSelector> = fc.record({
   kinds,
   from: somewhere,
   to: somewhere,
 });
 const path = fc.constantFrom('/x', '/class/a', '/ä.b_c-1');
 const count = fc.integer({ min: 1, max: 1_000 });
-/** As the store takes it. */
+/** JSON values that the store accepts. */
 const json = fc
   .jsonValue({ maxDepth: 2 })
   .map((value) => JSON.parse(JSON.stringify(value)))
   .filter((value) => !JSON.stringify(value).includes('__proto__'));
 const type = <T extends string>(...types: T[]) => fc.constantFrom(...types);
 
-const plainCondition: fc.Arbitrary<Condition> = fc.oneof(
+const plainCondition: fc.Arbitrary<ScenarioCondition> = fc.oneof(
   fc.record({ type: type('leads'), among: somewhere }),
   fc.record({ type: type('is'), nodes, role: fc.constantFrom('leader', 'pre-candidate', 'down') }),
   fc.record({ type: type('follows'), nodes, leader: nodes }),
   fc.record({
     type: type('has'),
     nodes,
-    field: fc.constantFrom('reign', 'votedFor'),
+    field: fc.constantFrom('epoch', 'votedFor'),
     value: fc.constantFrom(3, -1, 'n2', true, false, null),
   }),
   fc.record({ type: type('holds'), path, value: json, version: fc.option(count), nodes: somewhere }),
@@ -85,7 +85,7 @@ const command = fc.oneof(
   }),
 );
 
-const plainStep: fc.Arbitrary<PlainStep> = fc.oneof(
+const plainStep: fc.Arbitrary<BasicScenarioStep> = fc.oneof(
   fc.record({
     type: type('cluster'),
     nodes: fc.integer({ min: 1, max: 9 }),
@@ -113,15 +113,15 @@ const plainStep: fc.Arbitrary<PlainStep> = fc.oneof(
   fc.record({ type: type('broadcast', 'propose'), value: json, at: nodes, name: fc.option(name) }),
   fc.record({ type: type('show'), kinds }),
 );
-const step: fc.Arbitrary<Step> = fc.oneof(
+const step: fc.Arbitrary<ScenarioStep> = fc.oneof(
   plainStep,
   plainStep.map((quiet) => ({ type: 'quietly' as const, step: quiet })),
 );
 
-test('every step is written as a command that is read as this very step', () => {
+test('parses every formatted step back to the same step', () => {
   fc.assert(
     fc.property(step, (built) => {
-      expect(parseStep(formatStep(built))).toEqual(built);
+      expect(parseScenarioStep(formatScenarioStep(built))).toEqual(built);
     }),
     { numRuns: 1_000 },
   );

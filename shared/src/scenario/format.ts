@@ -1,16 +1,16 @@
 import { unreachable } from '../core/index.js';
-import type { Json, PlainCommand } from '../store/index.js';
+import type { BasicStoreCommand, Json } from '../store/index.js';
 import {
-  type Condition,
-  type Nodes,
-  type Selection,
-  type Step,
-  type Target,
-  withinMsDefault,
+  defaultRunUntilTimeoutMs,
+  type MessageSelector,
+  type NodeRef,
+  type NodeSelector,
+  type ScenarioCondition,
+  type ScenarioStep,
 } from './steps.js';
 
-/** The command that `parseStep` reads as this step. */
-export function formatStep(step: Step): string {
+/** Formats a step as a scenario command. The inverse of `parseScenarioStep`. */
+export function formatScenarioStep(step: ScenarioStep): string {
   switch (step.type) {
     case 'cluster': {
       const options = JSON.stringify(step.options);
@@ -18,58 +18,58 @@ export function formatStep(step: Step): string {
       return `cluster ${step.nodes} ${step.protocol}${seed}${options === '{}' ? '' : ` ${options}`}`;
     }
     case 'call':
-      return `call ${formatNodes(step.node)} as ${step.name}`;
+      return `call ${formatNodeSelector(step.node)} as ${step.name}`;
     case 'run': {
-      const condition = step.while === null ? '' : ` while ${formatCondition(step.while)}`;
+      const condition = step.while === null ? '' : ` while ${formatScenarioCondition(step.while)}`;
       return `run ${formatMs(step.forMs)}${condition}`;
     }
     case 'runUntil': {
-      const within = step.withinMs === withinMsDefault ? '' : ` within ${formatMs(step.withinMs)}`;
-      return `run until ${formatCondition(step.condition)}${within}`;
+      const within = step.withinMs === defaultRunUntilTimeoutMs ? '' : ` within ${formatMs(step.withinMs)}`;
+      return `run until ${formatScenarioCondition(step.condition)}${within}`;
     }
     case 'settle':
     case 'heal':
       return step.type;
     case 'expect':
-      return `expect ${formatCondition(step.condition)}`;
+      return `expect ${formatScenarioCondition(step.condition)}`;
     case 'crash': {
       const { survivingWrites: kept } = step;
       const keeping = kept === 0 ? '' : ` keeping ${kept} ${kept === 1 ? 'write' : 'writes'}`;
-      return `crash ${formatNodes(step.nodes)}${keeping}`;
+      return `crash ${formatNodeSelector(step.nodes)}${keeping}`;
     }
     case 'restart':
     case 'isolate':
-      return `${step.type} ${formatNodes(step.nodes)}`;
+      return `${step.type} ${formatNodeSelector(step.nodes)}`;
     case 'cut':
-      return `cut ${formatNodes(step.from)} ${step.bothWays ? '<->' : '->'} ${formatNodes(step.to)}`;
+      return `cut ${formatNodeSelector(step.from)} ${step.bothWays ? '<->' : '->'} ${formatNodeSelector(step.to)}`;
     case 'partition':
-      return `partition ${step.sides.map(formatNodes).join(' | ')}`;
+      return `partition ${step.sides.map(formatNodeSelector).join(' | ')}`;
     case 'hold':
     case 'release':
-      return `${step.type} ${formatSelection(step.messages)}`;
+      return `${step.type} ${formatMessageSelector(step.messages)}`;
     case 'deliver':
     case 'copy':
     case 'drop':
-      return `${step.type}${step.first ? ' first' : ''} ${formatSelection(step.messages)}`;
+      return `${step.type}${step.first ? ' first' : ''} ${formatMessageSelector(step.messages)}`;
     case 'fire':
-      return `fire ${step.timer} at ${formatNodes(step.nodes)}`;
+      return `fire ${step.timer} at ${formatNodeSelector(step.nodes)}`;
     case 'slowClock':
-      return `slow clock at ${formatNodes(step.nodes)} to ${step.percent} percent`;
+      return `slow clock at ${formatNodeSelector(step.nodes)} to ${step.percent} percent`;
     case 'slowDisk':
-      return `slow disk at ${formatNodes(step.nodes)} to ${formatMs(step.writeMs)}`;
+      return `slow disk at ${formatNodeSelector(step.nodes)} to ${formatMs(step.writeMs)}`;
     case 'failWrite':
-      return `fail write at ${formatNodes(step.nodes)}`;
+      return `fail write at ${formatNodeSelector(step.nodes)}`;
     case 'request': {
       const name = step.name === null ? '' : ` as ${step.name}`;
-      return `${formatCommand(step.command)} at ${formatNodes(step.at)}${name}`;
+      return `${formatStoreCommand(step.command)} at ${formatNodeSelector(step.at)}${name}`;
     }
     case 'broadcast':
     case 'propose': {
       const name = step.name === null ? '' : ` as ${step.name}`;
-      return `${formatGiven(step.type, step.value)} at ${formatNodes(step.at)}${name}`;
+      return `${formatBroadcastOrPropose(step.type, step.value)} at ${formatNodeSelector(step.at)}${name}`;
     }
     case 'quietly':
-      return `quietly ${formatStep(step.step)}`;
+      return `quietly ${formatScenarioStep(step.step)}`;
     case 'show':
       return `show ${step.kinds.length === 0 ? 'nothing' : step.kinds.join(' ')}`;
     default:
@@ -77,8 +77,8 @@ export function formatStep(step: Step): string {
   }
 }
 
-/** A request as it is written in a scenario. */
-export function formatCommand(command: PlainCommand): string {
+/** Formats a store command in scenario syntax. */
+export function formatStoreCommand(command: BasicStoreCommand): string {
   switch (command.op) {
     case 'put':
       return `put ${command.path} ${JSON.stringify(command.value)}${formatIfVersion(command)}`;
@@ -95,8 +95,8 @@ export function formatCommand(command: PlainCommand): string {
   }
 }
 
-/** What a node is given to broadcast, or to propose, as it is written in a scenario. */
-export function formatGiven(what: 'broadcast' | 'propose', value: Json): string {
+/** Formats a `broadcast` or `propose` command in scenario syntax. */
+export function formatBroadcastOrPropose(what: 'broadcast' | 'propose', value: Json): string {
   return `${what} ${JSON.stringify(value)}`;
 }
 
@@ -104,33 +104,34 @@ function formatIfVersion({ ifVersion }: { readonly ifVersion?: number }): string
   return ifVersion === undefined ? '' : ` if version ${ifVersion}`;
 }
 
-export function formatNodes({ of, but }: Nodes): string {
-  const list = (targets: readonly Target[]): string => targets.map(formatTarget).join(' ');
+export function formatNodeSelector({ of, but }: NodeSelector): string {
+  const list = (targets: readonly NodeRef[]): string => targets.map(formatTarget).join(' ');
   return but.length === 0 ? list(of) : `${list(of)} but ${list(but)}`;
 }
 
-export function formatSelection({ kinds, from, to }: Selection): string {
+export function formatMessageSelector({ kinds, from, to }: MessageSelector): string {
   const words = [
     ...(kinds.length === 0 ? ['messages'] : kinds),
-    ...(from === null ? [] : ['from', formatNodes(from)]),
-    ...(to === null ? [] : ['to', formatNodes(to)]),
+    ...(from === null ? [] : ['from', formatNodeSelector(from)]),
+    ...(to === null ? [] : ['to', formatNodeSelector(to)]),
   ];
   return words.join(' ');
 }
 
-export function formatCondition(condition: Condition): string {
-  const at = (nodes: Nodes | null): string => (nodes === null ? '' : ` at ${formatNodes(nodes)}`);
+export function formatScenarioCondition(condition: ScenarioCondition): string {
+  const at = (nodes: NodeSelector | null): string =>
+    nodes === null ? '' : ` at ${formatNodeSelector(nodes)}`;
   switch (condition.type) {
     case 'not':
-      return `not ${formatCondition(condition.condition)}`;
+      return `not ${formatScenarioCondition(condition.condition)}`;
     case 'leads':
-      return condition.among === null ? 'leader' : `leader among ${formatNodes(condition.among)}`;
+      return condition.among === null ? 'leader' : `leader among ${formatNodeSelector(condition.among)}`;
     case 'is':
-      return `${formatNodes(condition.nodes)} is ${condition.role}`;
+      return `${formatNodeSelector(condition.nodes)} is ${condition.role}`;
     case 'follows':
-      return `${formatNodes(condition.nodes)} follows ${formatNodes(condition.leader)}`;
+      return `${formatNodeSelector(condition.nodes)} follows ${formatNodeSelector(condition.leader)}`;
     case 'has':
-      return `${formatNodes(condition.nodes)} has ${condition.field} ${condition.value ?? 'none'}`;
+      return `${formatNodeSelector(condition.nodes)} has ${condition.field} ${condition.value ?? 'none'}`;
     case 'holds': {
       const version = condition.version === null ? '' : ` version ${condition.version}`;
       return `${condition.path} = ${JSON.stringify(condition.value)}${version}${at(condition.nodes)}`;
@@ -157,7 +158,7 @@ function formatMs(ms: number): string {
   return `${ms}ms`;
 }
 
-function formatTarget(target: Target): string {
+function formatTarget(target: NodeRef): string {
   switch (target.kind) {
     case 'node':
       return String(target.number);

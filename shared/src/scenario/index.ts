@@ -1,26 +1,26 @@
-export { formatStep } from './format.js';
-export { parseStep } from './parse-step.js';
-export { type Played, Player, play, type Taken } from './play.js';
 export {
-  describeDifference,
-  formatScript,
-  parseScript,
-  rewriteScript,
-  type ScriptStep,
-} from './script.js';
-export {
-  type Action,
-  type Choice,
-  type ClusterSpec,
-  type Fall,
-  type Filter,
+  type ChosenValue,
   type HeldMessage,
-  type Link,
-  type NodeView,
-  type Seen,
-  type Stage,
-  type StageAnswer,
-  StageError,
-} from './stage.js';
+  type MessageFilter,
+  type ObservableNodeState,
+  type ScenarioClusterSpec,
+  type ScenarioDriver,
+  type ScenarioDriverAction,
+  ScenarioDriverError,
+  type ScenarioLink,
+  type ScenarioRequestAnswer,
+  type ScenarioViolation,
+  type TimedTraceEvent,
+} from './driver.js';
+export { formatScenarioStep } from './format.js';
+export { parseScenarioStep } from './parse-step.js';
+export { runScenario, type ScenarioResult, ScenarioRunner, type ScenarioStepResult } from './runner.js';
+export {
+  describeTranscriptDifference,
+  formatScenarioFile,
+  parseScenarioFile,
+  type ScenarioFileStep,
+  updateExpectedOutput,
+} from './script.js';
 export * from './steps.js';
-export { ScenarioError } from './words.js';
+export { ScenarioError } from './tokenizer.js';

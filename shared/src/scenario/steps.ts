@@ -1,12 +1,12 @@
-import type { Json, PlainCommand } from '../store/index.js';
+import type { BasicStoreCommand, Json } from '../store/index.js';
 
 type NonEmpty<T> = readonly [T, ...T[]];
 
-/** Nodes in one cluster: `1` to `9`, or `n1` to `n9`. */
-export const nodesMax = 9;
+/** Maximum number of nodes in a scenario. They are written `1` to `9`, or `n1` to `n9`. */
+export const maxScenarioNodes = 9;
 
-/** Words that stand for nodes by what they do at the moment the step is taken. */
-export const roleWords = [
+/** Keywords that select nodes by their role or state at the time a step runs. */
+export const nodeSelectorKeywords = [
   'leader',
   'follower',
   'followers',
@@ -16,51 +16,56 @@ export const roleWords = [
   'majority',
   'minority',
 ] as const;
-export type RoleWord = (typeof roleWords)[number];
+export type NodeSelectorKeyword = (typeof nodeSelectorKeywords)[number];
 
-export type Target =
+export type NodeRef =
   | { readonly kind: 'node'; readonly number: number }
-  | { readonly kind: 'role'; readonly role: RoleWord }
-  /** Given by an earlier `call`. */
+  | { readonly kind: 'role'; readonly role: NodeSelectorKeyword }
+  /** Refers to a node by the name that an earlier `call` step gave it. */
   | { readonly kind: 'name'; readonly name: string };
 
-/** Whom a step is about: all of `of`, without those of `but`. */
-export type Nodes = { readonly of: NonEmpty<Target>; readonly but: readonly Target[] };
+/** Selects the nodes in `of`, except those in `but`. */
+export type NodeSelector = { readonly of: NonEmpty<NodeRef>; readonly but: readonly NodeRef[] };
 
-/** Which messages a step is about. No `kinds`: of any kind; null: from, or to, anybody. */
-export type Selection = {
+/**
+ * Selects messages by kind, sender and receiver. Empty `kinds` matches any kind, and null matches any node.
+ */
+export type MessageSelector = {
   readonly kinds: readonly string[];
-  readonly from: Nodes | null;
-  readonly to: Nodes | null;
+  readonly from: NodeSelector | null;
+  readonly to: NodeSelector | null;
 };
 
-/** What may be asked about the cluster at any moment. */
-export type Condition =
-  | { readonly type: 'not'; readonly condition: Condition }
-  /** One of `among` leads. */
-  | { readonly type: 'leads'; readonly among: Nodes | null }
-  /** Each of them is in this role (the protocol's own word), or `up`, or `down`. */
-  | { readonly type: 'is'; readonly nodes: Nodes; readonly role: string }
-  /** Each of them takes `leader` for the leader. */
-  | { readonly type: 'follows'; readonly nodes: Nodes; readonly leader: Nodes }
-  /** Each of them shows this value: a field of the observation, or of its detail. */
+/** A condition on the cluster's state that can be evaluated at any time. */
+export type ScenarioCondition =
+  | { readonly type: 'not'; readonly condition: ScenarioCondition }
+  /** One of the nodes in `among` is the leader. */
+  | { readonly type: 'leads'; readonly among: NodeSelector | null }
+  /** Each node has this protocol-specific role, or is `up` or `down`. */
+  | { readonly type: 'is'; readonly nodes: NodeSelector; readonly role: string }
+  /** Each node regards `leader` as the leader. */
+  | { readonly type: 'follows'; readonly nodes: NodeSelector; readonly leader: NodeSelector }
+  /**
+   * A condition that holds if, on each selected node, the named field of the node's reported state has the
+   * given value.
+   */
   | {
       readonly type: 'has';
-      readonly nodes: Nodes;
+      readonly nodes: NodeSelector;
       readonly field: string;
       readonly value: string | number | boolean | null;
     }
-  /** Each one's store has applied it. Without `nodes`: of all that are up. */
+  /** Each node's store has this value at the path. Without `nodes`, applies to all running nodes. */
   | {
       readonly type: 'holds';
       readonly path: string;
       readonly value: Json;
       readonly version: number | null;
-      readonly nodes: Nodes | null;
+      readonly nodes: NodeSelector | null;
     }
-  | { readonly type: 'lacks'; readonly path: string; readonly nodes: Nodes | null }
-  | { readonly type: 'same'; readonly what: 'log' | 'store'; readonly nodes: Nodes | null }
-  /** The request of that name has its result; `expected` null: any. */
+  | { readonly type: 'lacks'; readonly path: string; readonly nodes: NodeSelector | null }
+  | { readonly type: 'same'; readonly what: 'log' | 'store'; readonly nodes: NodeSelector | null }
+  /** The named request has been answered. If `expected` is null, any result matches. */
   | { readonly type: 'answered'; readonly request: string; readonly expected: ExpectedAnswer | null }
   | { readonly type: 'refused'; readonly request: string };
 
@@ -68,11 +73,11 @@ export type ExpectedAnswer =
   | { readonly kind: 'value'; readonly value: Json }
   | { readonly kind: 'version'; readonly version: number };
 
-/** One step of a scenario; `quietly`: with nothing of it in the transcript. */
-export type Step = PlainStep | { readonly type: 'quietly'; readonly step: PlainStep };
+/** One step of a scenario. `quietly` omits the step's events from the transcript. */
+export type ScenarioStep = BasicScenarioStep | { readonly type: 'quietly'; readonly step: BasicScenarioStep };
 
-/** What is done or asked. Times are in ms of the stage's clock. */
-export type PlainStep =
+/** A scenario action or assertion. Times are in ms on the driver's clock. */
+export type BasicScenarioStep =
   | {
       readonly type: 'cluster';
       readonly nodes: number;
@@ -80,79 +85,101 @@ export type PlainStep =
       readonly seed: number;
       readonly options: Json;
     }
-  /** From here on `name` is this very node, whatever becomes of it. */
-  | { readonly type: 'call'; readonly node: Nodes; readonly name: string }
-  | { readonly type: 'run'; readonly forMs: number; readonly while: Condition | null }
-  | { readonly type: 'runUntil'; readonly condition: Condition; readonly withinMs: number }
-  /** Until no message and no write is under way; held messages wait. */
+  /** Binds `name` to this node for the rest of the scenario, even if its role changes. */
+  | { readonly type: 'call'; readonly node: NodeSelector; readonly name: string }
+  | { readonly type: 'run'; readonly forMs: number; readonly while: ScenarioCondition | null }
+  | { readonly type: 'runUntil'; readonly condition: ScenarioCondition; readonly withinMs: number }
+  /** Runs until no message or write is pending, ignoring held messages. */
   | { readonly type: 'settle' }
-  | { readonly type: 'expect'; readonly condition: Condition }
-  /** `survivingWrites` of those under way reach the disk, though nobody is told. */
-  | { readonly type: 'crash'; readonly nodes: Nodes; readonly survivingWrites: number }
-  | { readonly type: 'restart'; readonly nodes: Nodes }
-  | { readonly type: 'cut'; readonly from: Nodes; readonly to: Nodes; readonly bothWays: boolean }
-  /** Cuts the sides off from each other; who is on none of them is on one more side. */
-  | { readonly type: 'partition'; readonly sides: NonEmpty<Nodes> }
-  | { readonly type: 'isolate'; readonly nodes: Nodes }
+  | { readonly type: 'expect'; readonly condition: ScenarioCondition }
+  /**
+   * Crashes the nodes. Of each node's pending disk writes, the first `survivingWrites` still reach the disk
+   * and the rest are lost.
+   */
+  | { readonly type: 'crash'; readonly nodes: NodeSelector; readonly survivingWrites: number }
+  | { readonly type: 'restart'; readonly nodes: NodeSelector }
+  | {
+      readonly type: 'cut';
+      readonly from: NodeSelector;
+      readonly to: NodeSelector;
+      readonly bothWays: boolean;
+    }
+  /** Cuts all links between the sides. Nodes that are not listed form one more side. */
+  | { readonly type: 'partition'; readonly sides: NonEmpty<NodeSelector> }
+  | { readonly type: 'isolate'; readonly nodes: NodeSelector }
   | { readonly type: 'heal' }
-  /** Messages sent from now on wait, until they are delivered, dropped or released. */
-  | { readonly type: 'hold'; readonly messages: Selection }
-  | { readonly type: 'release'; readonly messages: Selection }
-  /** `copy` hands over a copy; the message itself stays held. `first`: the oldest alone. */
-  | { readonly type: 'deliver' | 'copy' | 'drop'; readonly first: boolean; readonly messages: Selection }
-  | { readonly type: 'fire'; readonly timer: string; readonly nodes: Nodes }
-  | { readonly type: 'slowDisk'; readonly nodes: Nodes; readonly writeMs: number }
-  | { readonly type: 'slowClock'; readonly nodes: Nodes; readonly percent: number }
-  | { readonly type: 'failWrite'; readonly nodes: Nodes }
+  /** Holds matching messages sent from now on until they are delivered, dropped or released. */
+  | { readonly type: 'hold'; readonly messages: MessageSelector }
+  | { readonly type: 'release'; readonly messages: MessageSelector }
+  /**
+   * Delivers, duplicates (`copy`) or drops messages that an earlier `hold` step held back. If `first` is set,
+   * only the oldest matching message is affected.
+   */
+  | {
+      readonly type: 'deliver' | 'copy' | 'drop';
+      readonly first: boolean;
+      readonly messages: MessageSelector;
+    }
+  | { readonly type: 'fire'; readonly timer: string; readonly nodes: NodeSelector }
+  | { readonly type: 'slowDisk'; readonly nodes: NodeSelector; readonly writeMs: number }
+  | { readonly type: 'slowClock'; readonly nodes: NodeSelector; readonly percent: number }
+  | { readonly type: 'failWrite'; readonly nodes: NodeSelector }
   | {
       readonly type: 'request';
-      readonly command: PlainCommand;
-      readonly at: Nodes;
+      readonly command: BasicStoreCommand;
+      readonly at: NodeSelector;
       readonly name: string | null;
     }
-  /** Hands a node a value for all nodes, or to choose from. */
+  /** Gives a node a value to broadcast or propose. */
   | {
       readonly type: 'broadcast' | 'propose';
       readonly value: Json;
-      readonly at: Nodes;
+      readonly at: NodeSelector;
       readonly name: string | null;
     }
-  /** Sends of these kinds are in the transcript from now on, and no others. */
+  /** Chooses the kinds of message that appear in the scenario's output from now on. */
   | { readonly type: 'show'; readonly kinds: readonly string[] };
 
-/** How long `run until` waits without a `within`. */
-export const withinMsDefault = 10_000;
-/** A virtual hour: longer than any story. */
-export const durationMsMax = 3_600_000;
+/** The timeout of a `run until` step that has no `within` clause, in ms. */
+export const defaultRunUntilTimeoutMs = 10_000;
+/** Maximum duration of a step: one hour of virtual time. */
+export const maxStepDurationMs = 3_600_000;
 
-/** What a step does, told or not. */
-export function plain(step: Step): PlainStep {
+/** Returns the step without its `quietly` wrapper. */
+export function stripQuietlyModifier(step: ScenarioStep): BasicScenarioStep {
   return step.type === 'quietly' ? step.step : step;
 }
 
-/** Nodes by number, role or name: `nodes('leader', 3)`. Throws `RangeError` for a number that no node has. */
-export function nodes(first: number | string, ...others: readonly (number | string)[]): Nodes {
+/**
+ * Builds a node selector from numbers, roles or names, as in `selectNodes('leader', 3)`. Throws a
+ * `RangeError` for an invalid number.
+ */
+export function selectNodes(first: number | string, ...others: readonly (number | string)[]): NodeSelector {
   return { of: [target(first), ...others.map(target)], but: [] };
 }
 
-/** Those of `of` that are not in `but`. */
-export function except(of: Nodes, but: Nodes): Nodes {
+/** Builds a selector for the nodes of `of` that are not in `but`. */
+export function excludeNodes(of: NodeSelector, but: NodeSelector): NodeSelector {
   return { of: of.of, but: [...of.but, ...but.of] };
 }
 
-/** All messages, or those of some kinds; narrowed by `route`. */
-export function messages(
+/**
+ * Builds a selector for messages of the given kinds (by default all), optionally limited by sender and
+ * receiver.
+ */
+export function selectMessages(
   kinds: readonly string[] = [],
-  route: { readonly from?: Nodes; readonly to?: Nodes } = {},
-): Selection {
+  route: { readonly from?: NodeSelector; readonly to?: NodeSelector } = {},
+): MessageSelector {
   return { kinds, from: route.from ?? null, to: route.to ?? null };
 }
 
-function target(item: number | string): Target {
+function target(item: number | string): NodeRef {
   if (typeof item === 'number') {
-    if (Number.isInteger(item) && item >= 1 && item <= nodesMax) return { kind: 'node', number: item };
-    throw new RangeError(`there is no node ${item}: give 1 to ${nodesMax}`);
+    if (Number.isInteger(item) && item >= 1 && item <= maxScenarioNodes)
+      return { kind: 'node', number: item };
+    throw new RangeError(`there is no node ${item}: give 1 to ${maxScenarioNodes}`);
   }
-  const role = roleWords.find((word) => word === item);
+  const role = nodeSelectorKeywords.find((word) => word === item);
   return role === undefined ? { kind: 'name', name: item } : { kind: 'role', role };
 }

@@ -1,24 +1,28 @@
 import type { NodeId } from '../core/index.js';
 
-/** What is told of one step at most: whoever reads a transcript wants a story, not a log. */
-export const linesPerStepMax = 200;
-/** The same at several nodes within this time is one line: an answer of each takes about so long. */
-const foldWithinMs = 5;
+/** Maximum number of transcript lines per step, which keeps transcripts readable. */
+export const maxLinesPerStep = 200;
+/**
+ * Identical events that occur on several nodes within this many ms (about one round trip) are merged into one
+ * transcript line.
+ */
+const mergeWindowMs = 5;
 
 type Line = { readonly atMs: number; readonly nodes: NodeId[]; readonly to: NodeId[]; readonly text: string };
 
-/** Collects what happens in one step, and folds what says the same. */
+/** Collects the events of one scenario step as lines of text. Repeated events are merged into one line. */
 export class StepTranscript {
   readonly #lines: Line[] = [];
   #more = 0;
 
-  /** Something that happened at a node; `to`: a message that it sent there. */
+  /** Adds an event at a node. `to` is the receiver if the event is a sent message. */
   add(atMs: number, node: NodeId, text: string, to: NodeId | null = null): void {
-    const folds = to === null ? this.#sameElsewhere(atMs, node, text) : this.#sentBefore(node, to, text);
-    if (folds !== undefined) {
-      if (!folds.nodes.includes(node)) folds.nodes.push(node);
-      if (to !== null && !folds.to.includes(to)) folds.to.push(to);
-    } else if (this.#lines.length >= linesPerStepMax) this.#more += 1;
+    const existing =
+      to === null ? this.#findMergeableEvent(atMs, node, text) : this.#findMergeableSend(node, to, text);
+    if (existing !== undefined) {
+      if (!existing.nodes.includes(node)) existing.nodes.push(node);
+      if (to !== null && !existing.to.includes(to)) existing.to.push(to);
+    } else if (this.#lines.length >= maxLinesPerStep) this.#more += 1;
     else this.#lines.push({ atMs, nodes: [node], to: to === null ? [] : [to], text });
   }
 
@@ -30,16 +34,22 @@ export class StepTranscript {
     return this.#more === 0 ? lines : [...lines, `and ${this.#more} more`];
   }
 
-  /** A line that another node may join: what happened at that node stays in its order. */
-  #sameElsewhere(atMs: number, node: NodeId, text: string): Line | undefined {
+  /**
+   * Finds a recent line with the same text into which this node's event can be merged. Merging must not
+   * reorder the node's events.
+   */
+  #findMergeableEvent(atMs: number, node: NodeId, text: string): Line | undefined {
     const at = this.#lines.findLastIndex((line) => line.text === text && line.to.length === 0);
     const line = this.#lines[at];
-    if (line === undefined || atMs - line.atMs > foldWithinMs || line.nodes.includes(node)) return undefined;
+    if (line === undefined || atMs - line.atMs > mergeWindowMs || line.nodes.includes(node)) return undefined;
     return this.#lines.slice(at + 1).some(({ nodes }) => nodes.includes(node)) ? undefined : line;
   }
 
-  /** Heartbeats and repetitions are told once a step: one line for what goes to several, or comes from several. */
-  #sentBefore(node: NodeId, to: NodeId, text: string): Line | undefined {
+  /**
+   * Finds an earlier line for the same message with the same sender or receiver. Merging with it keeps
+   * heartbeats and retries from filling the transcript.
+   */
+  #findMergeableSend(node: NodeId, to: NodeId, text: string): Line | undefined {
     const isOnly = (ids: readonly NodeId[], id: NodeId): boolean => ids.length === 1 && ids[0] === id;
     const sent = this.#lines.filter((line) => line.to.length > 0 && line.text === text);
     return sent.find((line) => isOnly(line.nodes, node) || isOnly(line.to, to));

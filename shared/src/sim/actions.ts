@@ -1,37 +1,48 @@
 import type { NodeId } from '../core/index.js';
-import type { LinkName, PartitionShape } from './partitions.js';
+import type { DirectedLink, PartitionShape } from './partitions.js';
 
-/** What the nemesis does once; times in ms of the world's time. What lasts, ends by itself after `forMs`. */
-export type FaultDeed =
+/** A single fault injected by the nemesis. Times are in simulated ms. A lasting fault ends after `forMs`. */
+export type InjectedFault =
   | {
       readonly type: 'cut';
       readonly shape: PartitionShape;
-      readonly links: readonly LinkName[];
+      readonly links: readonly DirectedLink[];
       readonly forMs: number;
     }
-  /** Whoever leads then can't be reached, and reaches nobody: it may believe for a while that it still leads. */
+  /** Isolates the current leader, which may continue to act as leader for a while. */
   | { readonly type: 'cut-leader'; readonly forMs: number }
-  /** Whoever leads then is asked to hand over to `to`, or to the next, and is cut off as soon as that one begins a reign. */
-  | { readonly type: 'hand-over'; readonly to: NodeId; readonly forMs: number }
-  /** The link delivers nothing, and then everything. */
+  /**
+   * Asks the leader to transfer leadership to `to`, or to the next node if `to` is the leader. Isolates the
+   * old leader as soon as its successor starts a new epoch.
+   */
+  | { readonly type: 'transfer-leadership'; readonly to: NodeId; readonly forMs: number }
+  /** The link buffers all messages and then delivers them at once. */
   | { readonly type: 'clog'; readonly from: NodeId; readonly to: NodeId; readonly forMs: number }
-  /** Of the writes under way the first `survivingWrites` are there after the restart, though nobody was told. */
+  /**
+   * Crashes a node. Its first `survivingWrites` pending disk writes survive the crash without having been
+   * acknowledged.
+   */
   | {
       readonly type: 'crash';
       readonly node: NodeId;
       readonly survivingWrites: number;
       readonly downMs: number;
     }
-  /** The next flush fails after its first `survivingWrites` writes; the host crashes then, and is down for `downMs`. */
+  /**
+   * The next flush fails after `survivingWrites` writes. The node then crashes and stays down for `downMs`.
+   */
   | {
       readonly type: 'fail-write';
       readonly node: NodeId;
       readonly survivingWrites: number;
       readonly downMs: number;
     }
-  /** Nothing reaches the disk until the time is over. */
+  /** No write reaches the disk until the stall ends. */
   | { readonly type: 'stall-disk'; readonly node: NodeId; readonly forMs: number }
-  /** The node's clock runs at `rate`, 1 being true, and its later lives begin `offsetMs` ahead. */
+  /**
+   * Makes the node's clock run at `rate` (1 is correct). If the node restarts during the fault, its clock
+   * starts `offsetMs` ahead.
+   */
   | {
       readonly type: 'drift-clock';
       readonly node: NodeId;
@@ -40,15 +51,15 @@ export type FaultDeed =
       readonly forMs: number;
     }
   | { readonly type: 'jump-clock'; readonly node: NodeId; readonly byMs: number }
-  /** The lab's pause, on this node alone: its clock stands still, its messages wait. */
+  /** Pauses a single node: its protocol clock stops and its incoming messages wait. */
   | { readonly type: 'pause'; readonly node: NodeId; readonly forMs: number }
-  /** Whatever happens to the node it notices late, at every `everyMs`, all at once: a hidden tab. */
+  /** The node handles its events in bursts, once every `everyMs`, like a hidden tab. */
   | { readonly type: 'throttle'; readonly node: NodeId; readonly everyMs: number; readonly forMs: number }
-  /** Nothing runs at all; then everything has arrived, and the time has passed. */
+  /** The node runs nothing while its clock continues, then handles everything that has accumulated. */
   | { readonly type: 'freeze'; readonly node: NodeId; readonly forMs: number }
   /**
-   * The same, while the machine's clock stands still: only its date goes on. Its network comes back `offlineMs` after it has woken up.
-   * Null for whoever leads then.
+   * Puts a node's machine to sleep, like a closed laptop. Its monotonic clock stops while its wall clock
+   * advances. Its network returns `offlineMs` after it wakes. A null node means the current leader.
    */
   | {
       readonly type: 'sleep';
@@ -56,69 +67,76 @@ export type FaultDeed =
       readonly forMs: number;
       readonly offlineMs: number;
     }
-  /** A command to all nodes, reverted after `forMs`. `seed` decides which nodes receive each of the two late or never; see `Controls`. */
+  /**
+   * Changes the cluster's speed, pauses it or stops it for `forMs`. Some nodes, chosen by `seed`, receive the
+   * command late or never; see `PlaybackFaultInjector`.
+   */
   | {
       readonly type: 'control';
       readonly command: 'speed' | 'pause' | 'stop';
-      /** The fraction of real time that a `speed` command sets. */
+      /** For a `speed` command, the new rate of cluster time as a fraction of real time. */
       readonly speed: number;
       readonly forMs: number;
       readonly seed: number;
     }
-  /** The node and its disk are gone. It never comes back: with amnesia it must not. */
+  /** Permanently removes the node and its disk. A node that has lost its state must not rejoin. */
   | { readonly type: 'lose-disk'; readonly node: NodeId }
-  /** The node crashes and is not started again. */
+  /** The node crashes and is never restarted. */
   | { readonly type: 'leave-down'; readonly node: NodeId }
-  /** As many nodes as it takes are left in peace until they have answered; `seed` draws which, and what is cut around them. */
-  | { readonly type: 'lull'; readonly seed: number };
+  /**
+   * Starts a fault-free period in which one quorum must answer test requests. `seed` selects the quorum, and
+   * the links outside it that are cut.
+   */
+  | { readonly type: 'stable-period'; readonly seed: number };
 
-/** A deed, when it is done, and the name by which a run can be told to do it or leave it: `crashes-3`. */
-export type FaultAction = { readonly id: string; readonly atMs: number; readonly deed: FaultDeed };
+/** A scheduled fault. Its `id`, such as `crashes-3`, can be used to include it in a run or exclude it. */
+export type ScheduledFault = { readonly id: string; readonly atMs: number; readonly fault: InjectedFault };
 
-/** An action as a line for people. */
-export function actionText({ id, deed }: FaultAction): string {
-  return `${id}: ${deedText(deed)}`;
+/** Formats a fault action as one human-readable line. */
+export function formatScheduledFault({ id, fault }: ScheduledFault): string {
+  return `${id}: ${formatFault(fault)}`;
 }
 
-function deedText(deed: FaultDeed): string {
-  switch (deed.type) {
+function formatFault(fault: InjectedFault): string {
+  switch (fault.type) {
     case 'cut': {
-      const links = deed.links.map(([from, to]) => `${from}>${to}`).join(' ');
-      return `cut (${deed.shape}) ${links} for ${ms(deed.forMs)}`;
+      const links = fault.links.map(([from, to]) => `${from}>${to}`).join(' ');
+      return `cut (${fault.shape}) ${links} for ${ms(fault.forMs)}`;
     }
     case 'cut-leader':
-      return `cut off whoever leads for ${ms(deed.forMs)}`;
-    case 'hand-over':
-      return `let whoever leads hand over to ${deed.to}, and cut it off for ${ms(deed.forMs)}`;
+      return `isolate the leader for ${ms(fault.forMs)}`;
+    case 'transfer-leadership':
+      return `transfer leadership to ${fault.to} and isolate the old leader for ${ms(fault.forMs)}`;
     case 'clog':
-      return `clog ${deed.from}>${deed.to} for ${ms(deed.forMs)}`;
+      return `clog ${fault.from}>${fault.to} for ${ms(fault.forMs)}`;
     case 'crash':
-      return `crash ${deed.node}${surviving(deed)}, down for ${ms(deed.downMs)}`;
+      return `crash ${fault.node}${surviving(fault)}, down for ${ms(fault.downMs)}`;
     case 'fail-write':
-      return `fail the next write of ${deed.node}${surviving(deed)}, down for ${ms(deed.downMs)}`;
+      return `fail the next write of ${fault.node}${surviving(fault)}, down for ${ms(fault.downMs)}`;
     case 'stall-disk':
-      return `stall the disk of ${deed.node} for ${ms(deed.forMs)}`;
+      return `stall the disk of ${fault.node} for ${ms(fault.forMs)}`;
     case 'drift-clock':
-      return `let the clock of ${deed.node} run at ${deed.rate.toFixed(3)}, ${ms(deed.offsetMs)} ahead, for ${ms(deed.forMs)}`;
+      return `run the clock of ${fault.node} at rate ${fault.rate.toFixed(3)}, ${ms(fault.offsetMs)} ahead, for ${ms(fault.forMs)}`;
     case 'jump-clock':
-      return `move the clock of ${deed.node} forward by ${ms(deed.byMs)}`;
+      return `move the clock of ${fault.node} forward by ${ms(fault.byMs)}`;
     case 'throttle':
-      return `throttle ${deed.node} to one turn in ${ms(deed.everyMs)} for ${ms(deed.forMs)}`;
+      return `throttle ${fault.node} to one turn in ${ms(fault.everyMs)} for ${ms(fault.forMs)}`;
     case 'sleep':
-      return `let ${deed.node ?? 'whoever leads'} sleep for ${ms(deed.forMs)}, and be cut off for ${ms(deed.offlineMs)} more`;
+      return `put ${fault.node ?? 'the leader'} to sleep for ${ms(fault.forMs)}, offline for ${ms(fault.offlineMs)} more`;
     case 'pause':
     case 'freeze':
-      return `${deed.type} ${deed.node} for ${ms(deed.forMs)}`;
+      return `${fault.type} ${fault.node} for ${ms(fault.forMs)}`;
     case 'control': {
-      const command = deed.command === 'speed' ? `set the speed to ${deed.speed}` : `${deed.command} the run`;
-      return `${command} for ${ms(deed.forMs)}; some nodes may miss it`;
+      const command =
+        fault.command === 'speed' ? `set the speed to ${fault.speed}` : `${fault.command} the run`;
+      return `${command} for ${ms(fault.forMs)}; some nodes may miss it`;
     }
     case 'lose-disk':
-      return `lose the disk of ${deed.node} for good`;
+      return `lose the disk of ${fault.node} permanently`;
     case 'leave-down':
-      return `crash ${deed.node} for good`;
-    case 'lull':
-      return 'leave as many nodes in peace as it takes';
+      return `crash ${fault.node} permanently`;
+    case 'stable-period':
+      return 'start a stable period for a quorum';
   }
 }
 

@@ -1,58 +1,62 @@
 import {
-  type ClockBound,
-  crashesTolerated,
+  type ClockAssumptions,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
-  pick,
+  pickRandom,
   seedRandom,
   shuffled,
 } from '../core/index.js';
-import { type FinalKind, finalKinds } from './fault-kinds.js';
+import { type PermanentFaultKind, permanentFaultKinds } from './fault-kinds.js';
 
-/**
- * What a run may take away for good, and how far its clocks may go wrong, drawn before anything else happens. A run with
- * liars will have them counted here too, with an expectation of its own.
- */
+/** The permanent node losses and clock errors that a simulation may contain, sampled before it starts. */
 export type FaultBudget = {
-  /** How many nodes may be gone for good while the others must go on. */
+  /** Number of nodes that may be lost permanently while the rest must still make progress. */
   readonly tolerated: number;
-  /** Who goes, and how. Longer than `tolerated` in few runs, of which only safety is expected then. */
-  readonly gone: readonly { readonly node: NodeId; readonly how: FinalKind }[];
-  /** What the protocol assumes of clocks; null where that is nothing. */
-  readonly clockBound: ClockBound | null;
-  /** Whether clocks keep to it. In few runs they need not: stale reads are expected then. */
-  readonly keepsClocks: boolean;
+  /**
+   * The nodes that are lost, and how. In a few runs there are more than `tolerated`, and only safety is
+   * checked.
+   */
+  readonly gone: readonly { readonly node: NodeId; readonly how: PermanentFaultKind }[];
+  /** The protocol's assumption about clocks, or null if it makes none. */
+  readonly clockBound: ClockAssumptions | null;
+  /**
+   * Whether clock faults stay within the clock error that the protocol assumes. If not, stale reads are
+   * expected.
+   */
+  readonly respectsClockBound: boolean;
 };
 
 /**
- * What a run has to show once its faults have ended: `progress`, or, with too few nodes left, safety alone, which is no
- * pass of the rule that a healed cluster goes on.
+ * What a simulation must achieve after its faults have ended. `progress`: the cluster must answer requests
+ * again. `too-few-nodes`: no quorum remains, so only safety is checked.
  */
-export type Expectation = 'progress' | 'too-few-nodes';
+export type LivenessExpectation = 'progress' | 'too-few-nodes';
 
-const goneChance = 0.4;
-const beyondChance = 0.04;
-const beyondClocksChance = 0.1;
+const permanentFaultChance = 0.4;
+const overBudgetChance = 0.04;
+const overClockBoundChance = 0.1;
 
-export function drawBudget(
+export function sampleFaultBudget(
   seed: number,
   nodes: readonly NodeId[],
-  clockBound: ClockBound | null = null,
-  tolerated: number = crashesTolerated(nodes.length),
+  clockBound: ClockAssumptions | null = null,
+  tolerated: number = maxToleratedCrashes(nodes.length),
 ): FaultBudget {
   const random = seedRandom(seed, 'budget');
-  const isBeyond = nextChance(random, beyondChance);
-  const within = nextChance(random, goneChance) ? nextInt(random, 0, tolerated) : 0;
-  const count = isBeyond ? nextInt(random, tolerated + 1, nodes.length) : within;
+  const isOverBudget = nextBoolean(random, overBudgetChance);
+  const within = nextBoolean(random, permanentFaultChance) ? nextInt(random, 0, tolerated) : 0;
+  const count = isOverBudget ? nextInt(random, tolerated + 1, nodes.length) : within;
   const victims = shuffled(random, nodes).slice(0, count);
-  const gone = victims.map((node) => ({ node, how: pick(random, finalKinds) }));
-  // One expectation a run: what too few nodes do with clocks beyond their bound would be no test of either.
-  const keepsClocks = isBeyond || !nextChance(seedRandom(seed, 'clock budget'), beyondClocksChance);
-  return { tolerated, gone, clockBound, keepsClocks };
+  const gone = victims.map((node) => ({ node, how: pickRandom(random, permanentFaultKinds) }));
+  // Exceed at most one assumption per run. Exceeding both would test neither.
+  const respectsClockBound =
+    isOverBudget || !nextBoolean(seedRandom(seed, 'clock budget'), overClockBoundChance);
+  return { tolerated, gone, clockBound, respectsClockBound };
 }
 
-/** What is expected of a run in which so many nodes are gone for good. */
-export function expectationOf({ tolerated }: FaultBudget, goneCount: number): Expectation {
+/** Returns what is expected of a run that permanently loses `goneCount` nodes. */
+export function getLivenessExpectation({ tolerated }: FaultBudget, goneCount: number): LivenessExpectation {
   return goneCount > tolerated ? 'too-few-nodes' : 'progress';
 }

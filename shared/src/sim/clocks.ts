@@ -1,25 +1,32 @@
-import { type ClockBound, nextChance, pick, type RandomState } from '../core/index.js';
-import type { FaultDeed } from './actions.js';
-import { acrossMagnitudes, between } from './draw.js';
+import { type ClockAssumptions, nextBoolean, pickRandom, type RandomState } from '../core/index.js';
+import type { InjectedFault } from './actions.js';
+import { sampleLogUniform, sampleUniform } from './sampling.js';
 
-/** The slowest and the fastest rate, 1 being true, so that no two clocks within them differ by more than the bound. */
-function ratesWithin({ driftPercent }: ClockBound): readonly [slowest: number, fastest: number] {
+/**
+ * Returns the slowest and fastest clock rates that the protocol's drift assumption allows. A rate of 1 means
+ * no drift.
+ */
+function ratesWithin({ driftPercent }: ClockAssumptions): readonly [slowest: number, fastest: number] {
   const fastest = Math.sqrt(1 + driftPercent / 100);
   return [1 / fastest, fastest];
 }
 
-/** The rate of a clock that drifts: any, or one that keeps to a bound, its ends being drawn often. */
-export function drawRate(random: RandomState, bound: ClockBound | null): number {
-  const isSlight = nextChance(random, 0.6);
-  if (bound === null) return isSlight ? between(random, 0.95, 1.05) : acrossMagnitudes(random, 0.4, 2.5);
+/**
+ * Samples the rate of a drifting clock. If `bound` limits the drift, the rate is within that limit and often
+ * exactly at it.
+ */
+export function sampleClockRate(random: RandomState, bound: ClockAssumptions | null): number {
+  const isSlight = nextBoolean(random, 0.6);
+  if (bound === null)
+    return isSlight ? sampleUniform(random, 0.95, 1.05) : sampleLogUniform(random, 0.4, 2.5);
   const rates = ratesWithin(bound);
-  return isSlight ? between(random, ...rates) : pick(random, rates);
+  return isSlight ? sampleUniform(random, ...rates) : pickRandom(random, rates);
 }
 
-/** Whether what the nemesis does to a clock is more than a protocol's bound allows for. */
-export function goesBeyond(deed: FaultDeed, bound: ClockBound): boolean {
-  if (deed.type === 'jump-clock') return !bound.jumps;
-  if (deed.type !== 'drift-clock') return false;
+/** Returns whether a clock fault causes more clock error than the protocol assumes for its safety. */
+export function exceedsClockBound(fault: InjectedFault, bound: ClockAssumptions): boolean {
+  if (fault.type === 'jump-clock') return !bound.jumps;
+  if (fault.type !== 'drift-clock') return false;
   const [slowest, fastest] = ratesWithin(bound);
-  return deed.rate < slowest || deed.rate > fastest;
+  return fault.rate < slowest || fault.rate > fastest;
 }

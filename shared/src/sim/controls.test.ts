@@ -1,29 +1,32 @@
 import { describe, expect, test } from 'vitest';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
-import { type AnyProtocol, assert, serverInstance } from '../core/index.js';
+import { type AnyProtocol, assert, serverInstanceName } from '../core/index.js';
 import { parseFault } from '../faults/index.js';
-import { decodeResult, encodeOperation, type Json, type PlainCommand } from '../store/index.js';
-import { Controls } from './controls.js';
+import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
+import { PlaybackFaultInjector } from './controls.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 const slow = 1 / 20;
 const path = '/x';
 
 type Request = { value: Json | undefined; isDone: boolean };
 
-/** Three servers with leases and a client without a vote. The leader holds a lease, and the stored value is "old". */
+/**
+ * A test cluster of three servers with leases and one non-voting client. The leader holds a lease, and the
+ * stored value is "old".
+ */
 class Cluster {
-  readonly world: World;
+  readonly world: SimulatedCluster;
   readonly leader: VirtualNode;
   readonly followers: readonly [VirtualNode, VirtualNode];
   readonly client: VirtualNode;
 
   constructor(protocol: AnyProtocol, speed = 1) {
-    const nodes = nodeIds(3);
-    this.world = new World({
+    const nodes = createSimulatedNodeIds(3);
+    this.world = new SimulatedCluster({
       protocol,
       nodes,
       voters: nodes,
@@ -46,12 +49,12 @@ class Cluster {
     this.run(500 / speed);
   }
 
-  /** Advances real time, and fails on any violated invariant. */
+  /** Advances the simulation by `ms`, and fails on any violated invariant. */
   run(ms: number, isDone?: () => boolean): void {
     const { scheduler } = this.world;
     scheduler.schedule(ms, () => undefined);
     this.world.run(scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
-    expect(this.world.fall).toBeNull();
+    expect(this.world.violation).toBeNull();
   }
 
   setSpeed(nodes: readonly VirtualNode[], speed: number, isPaused = false): void {
@@ -65,12 +68,12 @@ class Cluster {
     }
   }
 
-  submit(node: VirtualNode, command: PlainCommand): Request {
+  submit(node: VirtualNode, command: BasicStoreCommand): Request {
     const request: Request = { value: undefined, isDone: false };
     node.request(
       command.op === 'get' ? 'read' : 'propose',
       encodeOperation(command),
-      simulatedRun,
+      simulatedRunId,
       (answer) => {
         const result = answer.ok ? decodeResult(answer.result) : null;
         request.isDone = answer.ok;
@@ -80,7 +83,9 @@ class Cluster {
     return request;
   }
 
-  /** Returns the real time that the write took. */
+  /**
+   * Writes `value` through `node` and waits for the answer. Returns the simulated time that this took, in ms.
+   */
   write(node: VirtualNode, value: string): number {
     const startMs = this.world.scheduler.nowMs;
     const request = this.submit(node, { op: 'put', path, value });
@@ -89,7 +94,10 @@ class Cluster {
     return this.world.scheduler.nowMs - startMs;
   }
 
-  /** Returns what the first leader reads without waiting for any message; undefined if it has to wait. */
+  /**
+   * Reads the value at the original leader without delivering any messages. Returns undefined if the leader
+   * cannot answer from its lease alone.
+   */
   readLocally(): Json | undefined {
     const request = this.submit(this.leader, { op: 'get', path });
     this.run(0);
@@ -106,13 +114,13 @@ class Cluster {
 
 describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
   describe('serves no stale read when', () => {
-    test('the leader misses a speed-up', () => {
+    test("the leader misses a command to speed up the cluster's clocks", () => {
       const cluster = new Cluster(protocol, slow);
       cluster.setSpeed(cluster.followers, 1);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the leader misses a speed-up and keeps renewing its lease', () => {
+    test("the leader misses a command to speed up the cluster's clocks and keeps renewing its lease", () => {
       const cluster = new Cluster(protocol, slow);
       cluster.setSpeed(cluster.followers, 1);
       cluster.run(10_000);
@@ -120,7 +128,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the leader misses several changes in a row', () => {
+    test('the leader misses several changes of clock speed in a row', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       for (const speed of [1 / 2, 1 / 1000, 1 / 5, 1]) {
@@ -130,14 +138,14 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the followers miss a slowdown', () => {
+    test("the followers miss a command to slow down the cluster's clocks", () => {
       const cluster = new Cluster(protocol);
       cluster.setSpeed([cluster.leader], slow);
       cluster.run(5_000);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('the followers restart at a higher speed with their grants outstanding', () => {
+    test('the followers restart at a higher clock speed while the lease that they granted is still valid', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       for (const node of cluster.followers) cluster.world.crash(node, 0);
@@ -146,49 +154,55 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
 
-    test('only the leader is paused, and a read is delivered to it by hand', () => {
+    test('only the leader is paused, and a user delivers a read request to it by hand', () => {
       const cluster = new Cluster(protocol);
       cluster.setSpeed([cluster.leader], 1, true);
       cluster.isolateLeader();
       cluster.write(cluster.followers[0], 'new');
       const request = cluster.submit(cluster.client, { op: 'get', path });
       cluster.run(20);
-      const { host } = cluster.leader;
-      const waiting = host?.run(simulatedRun)?.waitingMessages() ?? [];
-      expect(waiting.map((message) => host?.step(simulatedRun, { kind: 'deliver', message }))).toContain(
+      const { runtime } = cluster.leader;
+      const waiting = runtime?.run(simulatedRunId)?.waitingMessages() ?? [];
+      expect(waiting.map((message) => runtime?.step(simulatedRunId, { kind: 'deliver', message }))).toContain(
         null,
       );
       cluster.run(20);
       expect(request.value).toBeUndefined();
     });
 
-    test.each([1, 0.95, 2])('the leader resumes late, with a clock fault of rate %d', (rate) => {
-      const cluster = new Cluster(protocol);
-      const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
-      cluster.leader.host?.setFaults(simulatedRun, [{ id: 'f', fault }]);
-      cluster.setSpeed([cluster.leader], 1, true);
-      cluster.isolateLeader();
-      cluster.write(cluster.followers[0], 'new');
-      cluster.setSpeed([cluster.leader], 1);
-      expect(cluster.readLocally()).toBeUndefined();
-    });
+    test.each([1, 0.95, 2])(
+      'the leader resumes later than its followers and its clock runs at rate %d',
+      (rate) => {
+        const cluster = new Cluster(protocol);
+        const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
+        cluster.leader.runtime?.setFaults(simulatedRunId, [{ id: 'f', fault }]);
+        cluster.setSpeed([cluster.leader], 1, true);
+        cluster.isolateLeader();
+        cluster.write(cluster.followers[0], 'new');
+        cluster.setSpeed([cluster.leader], 1);
+        expect(cluster.readLocally()).toBeUndefined();
+      },
+    );
 
-    test('paused followers have their election timers fired by hand', () => {
+    test('a user fires the election timers of paused followers by hand', () => {
       const cluster = new Cluster(protocol, slow);
       cluster.isolateLeader();
       cluster.setSpeed(cluster.followers, 1, true);
-      const step = { kind: 'fire', instance: serverInstance, timer: 'election' } as const;
-      for (const { host } of cluster.followers) expect(host?.step(simulatedRun, step)).toBeNull();
+      const step = { kind: 'fire', instance: serverInstanceName, timer: 'election' } as const;
+      for (const { runtime } of cluster.followers) expect(runtime?.step(simulatedRunId, step)).toBeNull();
       cluster.setSpeed(cluster.followers, 1);
       expect(cluster.readAfterFailover()).toBeUndefined();
     });
   });
 
-  test.each([1, slow, 1 / 1000])('serves local reads at speed %d', (speed) => {
-    expect(new Cluster(protocol, speed).readLocally()).toBe('old');
-  });
+  test.each([1, slow, 1 / 1000])(
+    "serves reads from the leader's lease, without messages, at clock speed %d",
+    (speed) => {
+      expect(new Cluster(protocol, speed).readLocally()).toBe('old');
+    },
+  );
 
-  test('fails over at the usual speed once the leader has applied a speed-up', () => {
+  test('recovers from a crash of all nodes within the usual time after their clocks were sped up', () => {
     const cluster = new Cluster(protocol, 1 / 1000);
     cluster.setSpeed(cluster.world.nodes, 1);
     expect(cluster.write(cluster.followers[0], 'newer')).toBeLessThan(100);
@@ -198,7 +212,7 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
     expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
   });
 
-  test("waits for a missing leader's lease only once, however often the cluster is paused", () => {
+  test("does not restart the wait for an old leader's lease to expire each time the cluster is paused", () => {
     const cluster = new Cluster(protocol, slow);
     cluster.isolateLeader();
     for (let i = 0; i < 30; i++) {
@@ -210,18 +224,24 @@ describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
   });
 });
 
-describe('the controls fault', () => {
-  const stateOf = ({ host }: VirtualNode): string =>
-    host === null ? 'stop' : host.paused ? 'pause' : host.parts.context.clock.pace < 1 ? 'speed' : 'normal';
+describe('speed, pause and stop commands injected as faults', () => {
+  const stateOf = ({ runtime }: VirtualNode): string =>
+    runtime === null
+      ? 'stop'
+      : runtime.paused
+        ? 'pause'
+        : runtime.internals.context.clock.timeScale < 1
+          ? 'speed'
+          : 'normal';
 
   test.each(['speed', 'pause', 'stop'] as const)(
-    'sends %s to some nodes only, until the others catch up',
+    'a `%s` command at first reaches only some nodes, and the others catch up later',
     (command) => {
       const cluster = new Cluster(multiPaxos);
       const { world } = cluster;
       const later = (afterMs: number, callback: () => void): void =>
         void world.scheduler.schedule(afterMs, callback);
-      const controls = new Controls({ world, later, isolate: () => undefined });
+      const controls = new PlaybackFaultInjector({ world, later, isolate: () => undefined });
       const seen = new Set<string>();
       for (let seed = 1; seed <= 5; seed++) {
         controls.operate({ type: 'control', command, speed: slow, forMs: 200, seed });

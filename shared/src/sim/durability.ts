@@ -1,5 +1,5 @@
 import {
-  type DiskImage,
+  type DiskContents,
   type DiskOp,
   type Effect,
   equalBytes,
@@ -10,7 +10,9 @@ import {
 } from '../core/index.js';
 import { encodeCanonical } from '../wire/index.js';
 
-/** A write that has been asked for and not been reported as durable; `id` is what its report goes by. */
+/**
+ * A write that has been issued but not yet acknowledged as durable. `id` matches it to its acknowledgement.
+ */
 type PendingWrite = {
   readonly id: string;
   readonly ops: readonly DiskOp[];
@@ -18,13 +20,16 @@ type PendingWrite = {
 };
 
 /**
- * Holds every disk to its word: what was reported as durable is there when the node starts again, and besides it at most a
- * beginning of the writes that were under way, each of them whole.
+ * Checks durability on every restart. The disk must contain all acknowledged writes, plus at most a prefix of
+ * the pending writes, each of them complete.
  */
-export class DurabilityWatch {
-  readonly #disks = new Map<string, WatchedDisk>();
+export class DurabilityChecker {
+  readonly #disks = new Map<string, DiskModel>();
 
-  /** After each step of any instance. Answers what a disk has lost or made up, or null. */
+  /**
+   * Checks one step of a protocol process. Returns a violation if its disk has lost data or holds data that
+   * was never written, and otherwise null.
+   */
   afterStep(
     node: NodeId,
     instance: string,
@@ -32,51 +37,59 @@ export class DurabilityWatch {
     effects: readonly Effect<unknown>[],
   ): Violation | null {
     const key = `${node} ${instance}`;
-    const disk = this.#disks.get(key) ?? new WatchedDisk();
+    const disk = this.#disks.get(key) ?? new DiskModel();
     this.#disks.set(key, disk);
-    const why = event.type === 'start' ? disk.restart(event.disk) : null;
-    disk.note(event);
-    for (const effect of effects) disk.ask(effect);
-    return why === null ? null : { rule: 'durable-stays', node, why: `the disk of its ${instance} ${why}` };
+    const reason = event.type === 'start' ? disk.restart(event.disk) : null;
+    disk.onEvent(event);
+    for (const effect of effects) disk.onEffect(effect);
+    return reason === null
+      ? null
+      : { invariant: 'durability', node, reason: `the disk of its ${instance} ${reason}` };
   }
 }
 
-/** What one instance's disk must hold, and what may be there besides. */
-class WatchedDisk {
+/**
+ * Models what one protocol process's disk must contain (acknowledged writes) and what it may contain (pending
+ * writes).
+ */
+class DiskModel {
   #values = new Map<string, unknown>();
   #log: { readonly index: Index; readonly value: unknown }[] = [];
   #snapshot: PendingWrite['snapshot'] = null;
   readonly #pending: PendingWrite[] = [];
 
-  /** Goes on with what was found; answers why that can't be, or null. */
-  restart(found: DiskImage): string | null {
+  /**
+   * Checks the disk contents found after a restart against the writes made before it. Returns a description
+   * of any mismatch, or null. Later checks start from these contents.
+   */
+  restart(found: DiskContents): string | null {
     const pending = this.#pending.splice(0);
     const promised = this.#text();
-    let holds = this.#equals(found);
+    let matches = this.#equals(found);
     for (const write of pending) {
-      if (holds) break;
+      if (matches) break;
       this.#apply(write);
-      holds = this.#equals(found);
+      matches = this.#equals(found);
     }
     this.#values = new Map(Object.entries(found.values));
     this.#log = [...found.log];
     this.#snapshot = found.snapshot;
-    if (holds) return null;
-    return `holds ${this.#text()}, where ${promised} was durable and ${pending.length} writes were under way`;
+    if (matches) return null;
+    return `holds ${this.#text()}, but ${promised} was durable and ${pending.length} writes were pending`;
   }
 
-  note(event: ProcessEvent<unknown>): void {
+  onEvent(event: ProcessEvent<unknown>): void {
     if (event.type === 'persisted') this.#settle(`write ${event.write}`);
     else if (event.type === 'snapshotTaken' || event.type === 'snapshotInstalled') {
       this.#settle(`${event.type} ${event.index}`);
     } else if (event.type === 'snapshotRejected') {
-      // Rejected within the step that asked for it, before anything is written.
+      // The snapshot was rejected in the step that requested its installation, so nothing was written.
       const at = this.#pending.findLastIndex(({ id }) => id.startsWith('snapshotInstalled'));
       if (at >= 0) this.#pending.splice(at, 1);
     }
   }
 
-  ask(effect: Effect<unknown>): void {
+  onEffect(effect: Effect<unknown>): void {
     if (effect.type === 'persist') {
       this.#pending.push({ id: `write ${effect.write}`, ops: effect.ops, snapshot: null });
     } else if (effect.type === 'takeSnapshot' || effect.type === 'installSnapshot') {
@@ -86,7 +99,7 @@ class WatchedDisk {
     }
   }
 
-  /** A disk reports in the order in which it was asked: with one write all before it are durable. */
+  /** Marks the write `id` as durable, together with all earlier ones, because writes complete in order. */
   #settle(id: string): void {
     const last = this.#pending.findIndex((write) => write.id === id);
     for (const write of this.#pending.splice(0, last + 1)) this.#apply(write);
@@ -102,7 +115,7 @@ class WatchedDisk {
     }
   }
 
-  #equals(found: DiskImage): boolean {
+  #equals(found: DiskContents): boolean {
     const entries = Object.entries(found.values);
     const snapshot = this.#snapshot;
     return (

@@ -1,7 +1,14 @@
-/** Faults that go on in the background, each message or write by chance. */
-export const backgroundKinds = ['loss', 'delay', 'duplication', 'reordering', 'slow-disk', 'torn'] as const;
-/** Faults that are actions of the nemesis, at moments of their own. */
-export const actionKinds = [
+/** Fault kinds that affect each message or write with some probability. */
+export const probabilisticFaultKinds = [
+  'loss',
+  'delay',
+  'duplication',
+  'reordering',
+  'slow-disk',
+  'torn',
+] as const;
+/** Fault kinds that the nemesis injects at scheduled times. */
+export const scheduledFaultKinds = [
   'partitions',
   'leader-cuts',
   'clogging',
@@ -15,23 +22,23 @@ export const actionKinds = [
   'freezing',
   'sleeping',
   'controls',
-  'lulls',
+  'stable-periods',
 ] as const;
-/** Faults that nothing heals: the nodes they hit are gone for good, and counted in the fault budget. */
-export const finalKinds = ['lost-disks', 'left-down'] as const;
-/** Nodes that lie, from the start to the end. */
-export const liarKinds = ['liars'] as const;
-/** Tabs without a vote whose users and frames mean harm, for as long as there are faults. */
-export const clientKinds = ['hostile-clients'] as const;
+/** Fault kinds that remove a node permanently. A protocol tolerates only a limited number of them. */
+export const permanentFaultKinds = ['lost-disks', 'left-down'] as const;
+/** Fault kinds that make nodes Byzantine for the whole run. */
+export const byzantineFaultKinds = ['byzantine'] as const;
+/** Fault kinds in which a non-voting tab sends malicious commands and frames until the faults end. */
+export const hostileClientFaultKinds = ['hostile-clients'] as const;
 export const faultKinds = [
-  ...backgroundKinds,
-  ...actionKinds,
-  ...finalKinds,
-  ...liarKinds,
-  ...clientKinds,
+  ...probabilisticFaultKinds,
+  ...scheduledFaultKinds,
+  ...permanentFaultKinds,
+  ...byzantineFaultKinds,
+  ...hostileClientFaultKinds,
 ] as const;
 
-export type BackgroundKind = (typeof backgroundKinds)[number];
-export type ActionKind = (typeof actionKinds)[number];
-export type FinalKind = (typeof finalKinds)[number];
+export type ProbabilisticFaultKind = (typeof probabilisticFaultKinds)[number];
+export type ScheduledFaultKind = (typeof scheduledFaultKinds)[number];
+export type PermanentFaultKind = (typeof permanentFaultKinds)[number];
 export type FaultKind = (typeof faultKinds)[number];

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import type { AnyProtocol } from '../core/index.js';
-import { runnableProtocols } from '../facts.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
 import { decodeLogCommand } from '../store/index.js';
 import { HostileClient } from './hostile-client.js';
 import { perfectNetwork } from './network.js';
-import { runSeed } from './run-seed.js';
-import { withProcess } from './testing/index.js';
-import { nodeIds, World } from './world.js';
+import { runSeedSimulation } from './run-seed.js';
+import { withPatchedProtocolRole } from './testing/index.js';
+import { createSimulatedNodeIds, SimulatedCluster } from './world.js';
 
 function known(name: string): AnyProtocol {
   const protocol = findProtocol(name);
@@ -15,7 +15,7 @@ function known(name: string): AnyProtocol {
   return protocol;
 }
 
-/** Whether an entry holds what no client of ours puts there. */
+/** Returns whether a log entry holds something that no correct client submits. */
 function isOdd(command: Uint8Array | null): boolean {
   try {
     return command !== null && decodeLogCommand(command) === null;
@@ -24,10 +24,10 @@ function isOdd(command: Uint8Array | null): boolean {
   }
 }
 
-/** Four nodes that a hostile client has had to itself for some seconds. */
-function attacked(protocol: AnyProtocol, seed: number): World {
-  const nodes = nodeIds(4);
-  const world = new World({
+/** Runs four nodes under attack from a hostile client for a few seconds. */
+function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
+  const nodes = createSimulatedNodeIds(4);
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -36,7 +36,7 @@ function attacked(protocol: AnyProtocol, seed: number): World {
     diskLatencyMaxMs: 1,
     protocolOptions: protocol.parseOptions({}),
     transcript: null,
-    hearsHostile: true,
+    expectsHostileFrames: true,
   });
   for (const node of world.nodes) node.start();
   new HostileClient(world, protocol, seed);
@@ -44,41 +44,46 @@ function attacked(protocol: AnyProtocol, seed: number): World {
   return world;
 }
 
-test.each(runnableProtocols('log'))('%s: a hostile tab gets into the log what is no command', (name) => {
-  let odd = 0;
-  const watched = withProcess(known(name), 'server', (server) => ({
-    step: (state, event) => {
-      const effects = server.step(state, event);
-      for (const effect of effects)
-        if (effect.type === 'commit') odd += effect.entries.filter(({ command }) => isOdd(command)).length;
-      return effects;
-    },
-  }));
-  for (const seed of [1, 2, 3, 4, 5, 6]) expect(attacked(watched, seed).fall).toBeNull();
-  expect(odd).toBeGreaterThan(0);
-});
+test.each(listProtocolNames('log'))(
+  '%s: survives a hostile client that gets malformed entries committed',
+  (name) => {
+    let odd = 0;
+    const watched = withPatchedProtocolRole(known(name), 'server', (server) => ({
+      step: (state, event) => {
+        const effects = server.step(state, event);
+        for (const effect of effects)
+          if (effect.type === 'commit') odd += effect.entries.filter(({ command }) => isOdd(command)).length;
+        return effects;
+      },
+    }));
+    for (const seed of [1, 2, 3, 4, 5, 6]) expect(attacked(watched, seed).violation).toBeNull();
+    expect(odd).toBeGreaterThan(0);
+  },
+);
 
-test('a node that ends by what a hostile tab sends breaks a rule', () => {
-  const fragile = withProcess(known('raft'), 'server', (server) => ({
+test('reports a violation if hostile input crashes a node', () => {
+  const fragile = withPatchedProtocolRole(known('raft'), 'server', (server) => ({
     step: (state, event) => {
       const effects = server.step(state, event);
       const ends = effects.some(
         (effect) => effect.type === 'commit' && effect.entries.some(({ command }) => isOdd(command)),
       );
-      if (ends) throw new Error('nobody thought of that');
+      if (ends) throw new Error('unhandled input');
       return effects;
     },
   }));
-  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).fall?.rule)).toContain('own-code');
+  expect([1, 2, 3, 4, 5, 6].map((seed) => attacked(fragile, seed).violation?.invariant)).toContain(
+    'node-assertion',
+  );
 });
 
-test.each(['raft', 'gossip', 'paxos'])('%s: equal seeds have equal hostile clients', (name) => {
+test.each(['raft', 'gossip', 'paxos'])('%s: runs the hostile client deterministically for a seed', (name) => {
   const hash = (): string => attacked(known(name), 5).hash.digest();
   expect(hash()).toBe(hash());
 });
 
-test('asks nothing in the name of another, whose own question would have its answer', () => {
+test('a hostile client that impersonates another client avoids the request ids which that client uses', () => {
   const seed = { protocol: known('pbft'), nodes: 5, seed: 495, steps: 1_500, untilMs: 1_558 };
   const faults = new Set(['loss', 'hostile-clients'] as const);
-  expect(runSeed({ ...seed, faults, actions: new Set(), images: true }).verdict).toBe('clean');
+  expect(runSeedSimulation({ ...seed, faults, actions: new Set(), checkpoints: true }).verdict).toBe('clean');
 });

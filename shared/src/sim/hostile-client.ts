@@ -1,47 +1,57 @@
 import {
   type AnyProtocol,
-  clientInstance,
+  clientInstanceName,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
 } from '../core/index.js';
-import { fuzzBytes, isRefusal, mutateBytes, mutateValue, randomBytes } from '../fuzz/index.js';
-import { decodeLogCommand, encodeClaim, encodeEnvelope, encodeOpenSession } from '../store/index.js';
+import {
+  generateMalformedBytes,
+  isValidationError,
+  mutateBytes,
+  mutateValue,
+  randomBytes,
+} from '../fuzz/index.js';
+import {
+  decodeLogCommand,
+  encodeEnvelope,
+  encodeOpenSession,
+  encodeSessionExpiryClaim,
+} from '../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../wire/index.js';
-import { around } from './draw.js';
-import { Impostor, signedBy } from './impostor.js';
+import { ServerImpostor, signMessagePartsAs } from './impostor.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type World } from './world.js';
+import { sampleExponential } from './sampling.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
 const guestId: NodeId = 'guest';
-/** The newest of its own frames, which are changed. */
-const corpusMax = 30;
-const commandBytesMax = 64 * 1024;
-/** No honest client has asked so often. */
-const unusedRequests = 1_000_000;
+/** Number of recently sent frames that the hostile client keeps as input for random mutation. */
+const maxCorpusSize = 30;
+const maxCommandBytes = 64 * 1024;
+/** Offset added to forged request ids. It is higher than any request id that a correct client reaches. */
+const unusedRequestOffset = 1_000_000;
 
 type Message = Extract<Frame, { kind: 'message' }>;
 
 /**
- * A tab without a vote that means harm. Its users ask for anything, as those at other tabs may; what its client sends is changed, and signed
- * anew; and it sends bytes that are no message, and snapshots that nobody asked for, some of them in a voter's name. Under a
- * consensus protocol it also poses as a server (`Impostor`).
+ * Simulates a malicious client. It submits arbitrary operations, altered messages, random bytes and forged
+ * snapshots. In a consensus protocol it also poses as a server (`ServerImpostor`).
  */
 export class HostileClient {
-  readonly #world: World;
+  readonly #world: SimulatedCluster;
   readonly #protocol: AnyProtocol;
   readonly #random: RandomState;
-  /** Null where every node that takes part is a server. */
+  /** The client-only node through which the attacker sends requests. Null if the protocol has no clients. */
   readonly #guest: VirtualNode | null;
   readonly #corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
-  readonly #said: Message[] = [];
+  readonly #sentMessages: Message[] = [];
   #active = true;
   #transfers = 0;
 
-  constructor(world: World, protocol: AnyProtocol, seed: number) {
+  constructor(world: SimulatedCluster, protocol: AnyProtocol, seed: number) {
     this.#world = world;
     this.#protocol = protocol;
     this.#random = seedRandom(seed, 'hostile client');
@@ -51,14 +61,14 @@ export class HostileClient {
     // Every participant of a broadcast is a server, and is trusted.
     if (protocol.kind === 'broadcast') return;
     const random = seedRandom(seed, 'impostor');
-    const impostor = new Impostor(world, protocol, guestId, random);
+    const impostor = new ServerImpostor(world, protocol, guestId, random);
     this.#repeat(random, () => impostor.attack());
   }
 
   #repeat(random: RandomState, attack: () => void): void {
-    const meanMs = pick(random, [10, 50, 200]);
+    const meanMs = pickRandom(random, [10, 50, 200]);
     const attackLater = (): void =>
-      void this.#world.scheduler.schedule(around(random, meanMs), () => {
+      void this.#world.scheduler.schedule(sampleExponential(random, meanMs), () => {
         if (!this.#active) return;
         attack();
         attackLater();
@@ -71,78 +81,82 @@ export class HostileClient {
   }
 
   #attack(): void {
-    const to = pick(this.#random, this.#world.nodes);
+    const to = pickRandom(this.#random, this.#world.nodes);
     switch (nextInt(this.#random, 0, 3)) {
       case 0:
-        return this.#give(to, this.#garbage());
+        return this.#inject(to, this.#garbage());
       case 1:
         return this.#announce(to);
       default: {
-        const asked = this.#guest !== null && nextChance(this.#random, 0.7) ? this.#guest : to;
-        // A broadcast hands on whatever its users give it, so that there is nothing to attack.
+        const target = this.#guest !== null && nextBoolean(this.#random, 0.7) ? this.#guest : to;
+        // A broadcast protocol treats payloads as opaque, so there is nothing to attack.
         if (this.#protocol.kind !== 'log') return;
-        if (this.#protocol.voters.canChange && nextChance(this.#random, 0.2)) return this.#takeOver();
-        const kind = nextChance(this.#random, 0.7) ? 'propose' : 'read';
-        return asked.request(kind, hostileOperation(this.#random), simulatedRun, () => undefined);
+        if (this.#protocol.voters.canChange && nextBoolean(this.#random, 0.2)) return this.#requestTakeover();
+        const kind = nextBoolean(this.#random, 0.7) ? 'propose' : 'read';
+        return target.request(kind, hostileOperation(this.#random), simulatedRunId, () => undefined);
       }
     }
   }
 
-  /** Asks for what only an administrator may have: a run of one voter, or another leader. */
-  #takeOver(): void {
-    const { id } = pick(this.#random, this.#world.nodes);
-    const action = pick(this.#random, [
+  /** Attempts an administrator-only request: to make one node the only voter, or to transfer leadership. */
+  #requestTakeover(): void {
+    const { id } = pickRandom(this.#random, this.#world.nodes);
+    const action = pickRandom(this.#random, [
       { kind: 'reconfigure', voters: [id] },
       { kind: 'transferLeadership', to: id },
     ] as const);
-    this.#guest?.control(action, simulatedRun, () => undefined);
+    this.#guest?.control(action, simulatedRunId, () => undefined);
   }
 
-  /** In its own name alone: what it announces with a snapshot is a message, and links prove whose it is. */
+  /**
+   * Sends a forged snapshot to `node`. It uses the attacker's own id, because real links authenticate the
+   * sender.
+   */
   #announce(node: VirtualNode): void {
     const frame = this.#snapshot();
     if (frame !== null) node.receive(guestId, frame);
   }
 
-  #give(node: VirtualNode, frame: Uint8Array | null): void {
-    const from = nextChance(this.#random, 0.5) ? guestId : pick(this.#random, this.#world.nodes).id;
+  #inject(node: VirtualNode, frame: Uint8Array | null): void {
+    const from = nextBoolean(this.#random, 0.5) ? guestId : pickRandom(this.#random, this.#world.nodes).id;
     if (frame !== null) node.receive(from, frame);
   }
 
-  /** Its own client's frame, or a changed one in its place. */
+  /** Sends a frame that the attacker's protocol client produced, or a randomly mutated version of it. */
   #send(to: NodeId, frame: Uint8Array): void {
     const { network } = this.#world;
     this.#corpus.push(frame);
-    if (this.#corpus.length > corpusMax) this.#corpus.shift();
+    if (this.#corpus.length > maxCorpusSize) this.#corpus.shift();
     const message = decodeFrame(frame);
     if (message.kind !== 'message') return network.send(guestId, to, frame);
-    this.#said.push(message);
-    if (this.#said.length > corpusMax) this.#said.shift();
-    const isChanged = this.#active && nextChance(this.#random, 0.5);
-    network.send(guestId, to, isChanged ? encodeFrame(this.#changed(message)) : frame);
+    this.#sentMessages.push(message);
+    if (this.#sentMessages.length > maxCorpusSize) this.#sentMessages.shift();
+    const isChanged = this.#active && nextBoolean(this.#random, 0.5);
+    network.send(guestId, to, isChanged ? encodeFrame(this.#mutate(message)) : frame);
   }
 
-  /** Another message that can be read, where a few tries find one. */
-  #changed(message: Message): Message {
+  /** Returns a mutated message that still parses, or the original if five attempts find none. */
+  #mutate(message: Message): Message {
     for (let tries = 0; tries < 5; tries++) {
-      const as = nextChance(this.#random, 0.2) ? pick(this.#random, this.#world.nodes).id : guestId;
-      const body = nextChance(this.#random, 0.5)
-        ? mutateValue(this.#random, message.body, pick(this.#random, this.#said).body)
+      const as = nextBoolean(this.#random, 0.2) ? pickRandom(this.#random, this.#world.nodes).id : guestId;
+      const body = nextBoolean(this.#random, 0.5)
+        ? mutateValue(this.#random, message.body, pickRandom(this.#random, this.#sentMessages).body)
         : this.#withOtherCommands(message.body, as);
       const read = this.#read({ ...message, body });
-      if (read !== null) return { ...message, body: signedBy(guestId, this.#protocol, read) };
+      if (read !== null) return { ...message, body: signMessagePartsAs(guestId, this.#protocol, read) };
     }
     return message;
   }
 
   /**
-   * The same with other bytes wherever there are some: what a client says holds commands, and no other data. In another's name it asks under a number
-   * that this one has not come to: the answer goes there, and where nobody signs nobody could tell.
+   * Returns a copy of a client message with every command replaced by a malicious one. The copy appears to
+   * come from the node `as`. A forged request gets an unused id, so that this node cannot mistake the answer
+   * for its own.
    */
   #withOtherCommands(value: unknown, as: NodeId): unknown {
     if (value instanceof Uint8Array) {
-      const owner = pick(this.#random, this.#world.nodes);
-      const inTheNameOf = nextChance(this.#random, 0.5) ? guestId : owner.id;
+      const owner = pickRandom(this.#random, this.#world.nodes);
+      const inTheNameOf = nextBoolean(this.#random, 0.5) ? guestId : owner.id;
       return otherCommand(this.#random, value, inTheNameOf, sessionOf(owner));
     }
     if (value === guestId) return as;
@@ -152,39 +166,42 @@ export class HostileClient {
       Object.entries(value).map(([name, held]) => [
         name,
         name === 'request' && typeof held === 'number' && as !== guestId
-          ? held + unusedRequests
+          ? held + unusedRequestOffset
           : this.#withOtherCommands(held, as),
       ]),
     );
   }
 
-  /** Null where it happens to be a message. */
+  /** Returns fuzzed bytes, or null if they happen to be a valid message. */
   #garbage(): Uint8Array | null {
-    const bytes = fuzzBytes(this.#random, this.#corpus, 1);
+    const bytes = generateMalformedBytes(this.#random, this.#corpus, 1);
     try {
       const frame = decodeFrame(bytes);
       return frame.kind === 'message' && this.#read(frame) !== null ? null : bytes;
     } catch (error) {
-      if (isRefusal(error)) return bytes;
+      if (isValidationError(error)) return bytes;
       throw error;
     }
   }
 
-  /** A whole snapshot of few bytes, announced by what announces none. */
+  /**
+   * Returns a frame with a forged snapshot of random bytes. Its header is copied from one of the attacker's
+   * earlier messages, so the result is null until one has been sent.
+   */
   #snapshot(): Uint8Array | null {
-    const said = this.#said.filter(({ to }) => to === 'server');
-    if (said.length === 0) return null;
+    const messages = this.#sentMessages.filter(({ to }) => to === 'server');
+    if (messages.length === 0) return null;
     this.#transfers += 1;
     const data = randomBytes(this.#random, 50);
     return encodeFrame({
       kind: 'snapshotChunk',
-      run: simulatedRun,
+      run: simulatedRunId,
       to: 'server',
       transfer: this.#transfers,
       offset: 0,
       total: data.length,
       data,
-      announcement: pick(this.#random, said).body,
+      announcement: pickRandom(this.#random, messages).body,
     });
   }
 
@@ -192,25 +209,25 @@ export class HostileClient {
     try {
       return this.#protocol.parseMessage(body, to);
     } catch (error) {
-      if (isRefusal(error)) return null;
+      if (isValidationError(error)) return null;
       throw error;
     }
   }
 }
 
-/** What no store expects, and what it does, all of it about paths that nobody else uses. */
+/** Returns a valid or malformed store operation that writes only to paths that other clients do not use. */
 function hostileOperation(random: RandomState): Uint8Array {
-  const path = pick(random, [
+  const path = pickRandom(random, [
     '/chat/guest',
     '/guest',
     '/guest/a',
     `/guest/${'x'.repeat(nextInt(random, 1, 300))}`,
   ]);
-  const value = pick(random, [
+  const value = pickRandom(random, [
     1,
     'text',
-    { from: 'guest', said: 'hi' },
-    { from: '', said: [[[null]]] },
+    { from: 'guest', messages: 'hi' },
+    { from: '', messages: [[[null]]] },
     [{}],
   ]);
   const operations = [
@@ -220,32 +237,35 @@ function hostileOperation(random: RandomState): Uint8Array {
     encodeValue({ op: 'delete', path }),
     encodeValue({ op: 'create', path, value, ephemeral: true, sequential: true }),
     encodeValue({ op: 'watch', path: '/watched/1', of: 'value' }),
-    // Only a server may say so.
-    encodeClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
+    // Only a server may submit this.
+    encodeSessionExpiryClaim({ session: nextInt(random, 1, 20), lastUse: nextInt(random, 1, 200) }),
   ];
   const kind = nextInt(random, 0, 9);
-  if (kind === 0) return new Uint8Array(nextInt(random, 0, commandBytesMax));
-  if (kind < 4) return pick(random, operations);
-  return mutateBytes(random, pick(random, operations), pick(random, operations));
+  if (kind === 0) return new Uint8Array(nextInt(random, 0, maxCommandBytes));
+  if (kind < 4) return pickRandom(random, operations);
+  return mutateBytes(random, pickRandom(random, operations), pickRandom(random, operations));
 }
 
-/** The session of a node's client, as anybody can read it off the log; null for none. */
-function sessionOf({ host }: VirtualNode): number | null {
-  const session = host?.run(simulatedRun)?.instance(clientInstance)?.observe().detail['session'];
+/** Returns the session id of a node's client, which any node could read from the log, or null. */
+function sessionOf({ runtime }: VirtualNode): number | null {
+  const session = runtime?.run(simulatedRunId)?.instance(clientInstanceName)?.observe().detail['session'];
   return typeof session === 'number' ? session : null;
 }
 
-/** In the place of a log's command: in another client's session, too, whose numbers it would use up. */
+/**
+ * Returns a malicious replacement for a command. Sometimes it uses another client's session, in an attempt to
+ * use up that session's sequence numbers.
+ */
 function otherCommand(
   random: RandomState,
   command: Uint8Array,
   client: NodeId,
   session: number | null,
 ): Uint8Array {
-  // Often in another's session, which must not heed it.
-  if (nextChance(random, 0.3)) return inAnotherSession(random, command, client, session);
-  return pick(random, [
-    () => encodePlain(pick(random, ['/chat/', '', '/'])),
+  // Often use another client's session, which must ignore the command.
+  if (nextBoolean(random, 0.3)) return inAnotherSession(random, command, client, session);
+  return pickRandom(random, [
+    () => encodePlain(pickRandom(random, ['/chat/', '', '/'])),
     () => randomBytes(random, 40),
     () => encodeOpenSession(guestId, 'guest'.repeat(nextInt(random, 0, 9))),
     () => mutateBytes(random, command, hostileOperation(random)),
@@ -260,8 +280,8 @@ function inAnotherSession(
 ): Uint8Array {
   const read = decodeLogCommand(command);
   if (read?.kind !== 'command' || session === null) return command;
-  // The last one uses up all its numbers.
-  const sequence = pick(random, [1, 2, 2 ** 50]);
+  // The last value would use up all of the session's sequence numbers.
+  const sequence = pickRandom(random, [1, 2, 2 ** 50]);
   return encodeEnvelope({ ...read, client, session, sequence, firstUnanswered: sequence });
 }
 

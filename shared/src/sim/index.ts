@@ -1,31 +1,42 @@
-export { actionText, type FaultAction, type FaultDeed } from './actions.js';
-export { fixedTimeout } from './detector/fixed-timeout.js';
+export { formatScheduledFault, type InjectedFault, type ScheduledFault } from './actions.js';
+export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
 export {
-  type Condition,
-  type Contender,
-  type Ending,
-  measureEnding,
-  measureQuiet,
+  type DetectorUnderTest,
+  type MeasurementConditions,
+  measureFailureDetectionTimes,
+  measureFalseSuspicions,
+  type TabFailure,
 } from './detector/measure.js';
 export {
   createMemoryDisk,
+  type DurableDiskAreas,
   type MemoryDisk,
   type MemoryDiskOptions,
-  type Platter,
 } from './disk/memory-disk.js';
-export { measureDowntime } from './downtime.js';
+export { measureLeaderlessTime } from './downtime.js';
+export { type CommandCost, expectedMessageCounts, measureSingleCommandCost } from './driver/cost.js';
+export { measureCommandCostUnderLoad } from './driver/load-cost.js';
+export { SimulatedScenarioDriver } from './driver/virtual-driver.js';
 export { type FaultKind, faultKinds } from './fault-kinds.js';
-export { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
-export { faultyMsMax } from './schedule.js';
+export { describeInvariant } from './invariant-descriptions.js';
+export { runSeedSimulation, type SeedSimulationOptions, type SeedSimulationReport } from './run-seed.js';
+export { maxFaultPhaseMs } from './schedule.js';
 export { Scheduler } from './scheduler.js';
-export { readSeedQuery, type SeedTask, seedMax, seedOptions, seedQuery } from './seed-task.js';
-export { sentenceOf } from './sentences.js';
-export { type Shrunk, shrink } from './shrink.js';
-export { findSimulated, simulated } from './simulated.js';
-export { type Cost, measureCost, messagesOnPaper } from './stage/cost.js';
-export { measureLoad } from './stage/load-cost.js';
-export { VirtualStage } from './stage/virtual-stage.js';
-export { lineOf, messageText, transcriptLine, transcriptText } from './transcript.js';
+export {
+  createSeedOptions,
+  formatSeedQuery,
+  maxSeed,
+  parseSeedQuery,
+  type SimulationTask,
+} from './seed-task.js';
+export { type ShrinkResult, shrinkFailingFaults } from './shrink.js';
+export { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
+export {
+  describeTraceEventBody,
+  formatTraceEventLine,
+  formatTranscriptLine,
+  formatTranscriptMessage,
+} from './transcript.js';
 export { TranscriptLog } from './transcript-log.js';
-export type { SeedVerdict } from './trial.js';
-export { simulatedRun } from './world.js';
+export type { SeedVerdict } from './workload-types.js';
+export { simulatedRunId } from './world.js';

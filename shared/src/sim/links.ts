@@ -1,33 +1,36 @@
 import { type NodeId, nextFloat, type RandomState } from '../core/index.js';
 import type { Scheduler } from './scheduler.js';
 
-/** What a link needs to know of a node, and tells it. */
-export type LinkEnd = {
+/** A node as seen by its links: its id, whether it is up, and a callback for link changes. */
+export type LinkEndpoint = {
   readonly id: NodeId;
   readonly up: boolean;
   readonly link: (peer: NodeId, up: boolean) => void;
 };
 
-/** How long it takes at most until an end notices that its link has ended or come up, ms. */
-const noticeMaxMs = 60;
+/** Maximum delay before a node notices that a link has gone up or down, in ms. */
+const maxNoticeDelayMs = 60;
 
 /**
- * Which nodes have a link: those that are both up, unless both directions are cut, as a real connection ends. Each end
- * learns of it a little later than it happens, and not both at once.
+ * Simulates connections. Two nodes are linked while both are up and at least one direction is not cut. Each
+ * end notices a change after its own random delay.
  */
 export class VirtualLinks {
   readonly #scheduler: Scheduler;
   readonly #random: RandomState;
-  readonly #ends: () => readonly LinkEnd[];
+  readonly #ends: () => readonly LinkEndpoint[];
   readonly #isCut: (from: NodeId, to: NodeId) => boolean;
-  readonly #joined = new Set<string>();
-  /** When the newest notice of an end is due: an end learns of things in their order. */
+  readonly #connected = new Set<string>();
+  /**
+   * For each end of a link, the time at which its latest up or down notification is due. Used to keep
+   * notifications in order.
+   */
   readonly #dueMs = new Map<string, number>();
 
   constructor(
     scheduler: Scheduler,
     random: RandomState,
-    ends: () => readonly LinkEnd[],
+    ends: () => readonly LinkEndpoint[],
     isCut: (from: NodeId, to: NodeId) => boolean,
   ) {
     this.#scheduler = scheduler;
@@ -36,7 +39,7 @@ export class VirtualLinks {
     this.#isCut = isCut;
   }
 
-  /** Looks at every pair; called after each change of a node or of a cut. */
+  /** Re-evaluates every pair of nodes. Call it whenever a node or a cut changes. */
   update(): void {
     const ends = this.#ends();
     ends.forEach((a, i) => {
@@ -44,20 +47,20 @@ export class VirtualLinks {
     });
   }
 
-  #updatePair(a: LinkEnd, b: LinkEnd): void {
+  #updatePair(a: LinkEndpoint, b: LinkEndpoint): void {
     const pair = `${a.id} ${b.id}`;
-    const joined = a.up && b.up && !(this.#isCut(a.id, b.id) && this.#isCut(b.id, a.id));
-    if (joined === this.#joined.has(pair)) return;
-    if (joined) this.#joined.add(pair);
-    else this.#joined.delete(pair);
-    this.#notice(a, b.id, joined);
-    this.#notice(b, a.id, joined);
+    const isConnected = a.up && b.up && !(this.#isCut(a.id, b.id) && this.#isCut(b.id, a.id));
+    if (isConnected === this.#connected.has(pair)) return;
+    if (isConnected) this.#connected.add(pair);
+    else this.#connected.delete(pair);
+    this.#notice(a, b.id, isConnected);
+    this.#notice(b, a.id, isConnected);
   }
 
-  #notice(end: LinkEnd, peer: NodeId, up: boolean): void {
+  #notice(end: LinkEndpoint, peer: NodeId, up: boolean): void {
     const key = `${end.id} ${peer}`;
     const { nowMs } = this.#scheduler;
-    const dueMs = Math.max(nowMs + nextFloat(this.#random) * noticeMaxMs, this.#dueMs.get(key) ?? 0);
+    const dueMs = Math.max(nowMs + nextFloat(this.#random) * maxNoticeDelayMs, this.#dueMs.get(key) ?? 0);
     this.#dueMs.set(key, dueMs);
     this.#scheduler.schedule(dueMs - nowMs, () => end.link(peer, up));
   }

@@ -1,49 +1,53 @@
-import type { Clock, Disk } from '../host/index.js';
+import type { Clock, Disk } from '../runtime/index.js';
 import type { Scheduler } from './scheduler.js';
 
 type Turn = { readonly run: () => void; readonly dropped: () => void };
 
-const nothing = (): void => undefined;
+const noop = (): void => undefined;
 
 /**
- * Gives one node's host its turns: frames, timers, completions of its disk, requests. A frozen machine gives none until
- * it thaws; a throttled one gives all that has come up at once, every so many ms of the world's time. Order is kept. The clock of one that
- * sleeps stands still.
+ * Simulates the event loop of one node, which runs tasks one at a time. It can be frozen (no tasks run),
+ * throttled (tasks run in periodic bursts) or asleep (frozen, with its clock stopped).
  */
-export class Machine {
+export class SimulatedMachine {
   readonly #scheduler: Scheduler;
   #waiting: Turn[] = [];
-  /** 0 when it is not frozen, or not throttled. */
+  /** The simulated time until which the machine runs no tasks, or 0 if it is not frozen. */
   #frozenUntilMs = 0;
   #throttledUntilMs = 0;
   #everyMs = 1;
-  /** 0 when timers fire when they are due. */
+  /** Timers fire only at multiples of this many ms, as in a hidden tab. 0 if they fire on time. */
   #timersEveryMs = 0;
-  /** When a throttled machine last ran: whatever comes up in that very moment runs too. */
+  /**
+   * When a throttled machine last ran a burst of tasks. Tasks queued at that same instant run immediately.
+   */
   #awakeAtMs = -1;
-  /** When it fell asleep; null while its clock goes on. */
+  /** When the machine fell asleep, or null while its clock is running. */
   #asleepAtMs: number | null = null;
-  /** How long its clock has stood still in earlier sleeps. */
-  #stoodStillMs = 0;
-  #wakes = false;
+  /** Total duration of earlier sleeps. */
+  #previousSleepMs = 0;
+  #isWakeScheduled = false;
   #draining = false;
 
   constructor(scheduler: Scheduler) {
     this.#scheduler = scheduler;
   }
 
-  /** How many turns wait. */
+  /** Number of event-loop tasks that are waiting to run. */
   get waiting(): number {
     return this.#waiting.length;
   }
 
-  /** How long its clock has stood still while it slept, all in all. */
+  /** Total time for which the clock has been stopped by sleep. */
   get sleptMs(): number {
-    return this.#stoodStillMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
+    return this.#previousSleepMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
   }
 
-  /** Runs `run` now, or once the machine runs again; `dropped` is called instead when it is switched off before. */
-  turn(run: () => void, dropped: () => void = nothing): void {
+  /**
+   * Runs `run` as an event-loop task: now, or later if the machine is frozen or throttled. Calls `dropped`
+   * instead if the machine is reset first.
+   */
+  turn(run: () => void, dropped: () => void = noop): void {
     const runs =
       this.#frozenUntilMs === 0 &&
       (this.#throttledUntilMs === 0 || this.#scheduler.nowMs === this.#awakeAtMs);
@@ -52,7 +56,7 @@ export class Machine {
     if (!runs) this.#wakeLater();
   }
 
-  /** Nothing runs before `untilMs` of the world's time. */
+  /** Runs no event-loop tasks until `untilMs` of simulated time. */
   freeze(untilMs: number): void {
     if (untilMs <= this.#frozenUntilMs) return;
     this.#frozenUntilMs = untilMs;
@@ -63,13 +67,13 @@ export class Machine {
     });
   }
 
-  /** Frozen until `untilMs`, or for as long as it is anyway; of the time that passes only the date tells. */
+  /** Freezes the machine until at least `untilMs` and stops its monotonic clock. Only the date advances. */
   sleep(untilMs: number): void {
     this.#asleepAtMs ??= this.#scheduler.nowMs;
     this.freeze(untilMs);
   }
 
-  /** Until `untilMs` of the world's time, things run only at multiples of `everyMs`. */
+  /** Runs event-loop tasks only at multiples of `everyMs`, until `untilMs` of simulated time. */
   throttle(everyMs: number, untilMs: number): void {
     this.#everyMs = everyMs;
     if (untilMs <= this.#throttledUntilMs) return;
@@ -81,21 +85,24 @@ export class Machine {
     });
   }
 
-  /** From now on timers fire only at multiples of `everyMs`, and frames are handled as they come: a hidden page. 0 ends it. */
+  /**
+   * Makes timers fire only at multiples of `everyMs`, as in a hidden page. Frames are still handled
+   * immediately. 0 turns this off.
+   */
   clampTimers(everyMs: number): void {
     this.#timersEveryMs = everyMs;
   }
 
-  /** Neither frozen nor throttled any more: what waits runs now. */
+  /** Ends any freeze or throttling and runs the queued tasks. */
   release(): void {
-    // No machine sleeps for so short a time as may have passed: it was frozen, and its clock has gone on.
+    // A sleep cut short may be too brief to be realistic, so treat it as a freeze during which the clock ran.
     this.#asleepAtMs = null;
     this.#thaw();
     this.#throttledUntilMs = 0;
     this.#wake();
   }
 
-  /** The machine was switched off: what waits is dropped, and it will start neither frozen nor throttled. */
+  /** Simulates switching the machine off: drops queued tasks and ends any freeze or throttling. */
   reset(): void {
     const dropped = this.#waiting;
     this.#waiting = [];
@@ -104,7 +111,7 @@ export class Machine {
     for (const turn of dropped) turn.dropped();
   }
 
-  /** The world's time as this machine's clock; `alive` false: nothing is called any more. */
+  /** Returns this machine's clock. Its timers stop firing once `alive` returns false. */
   clock(alive: () => boolean): Clock {
     return {
       nowMs: () => this.#nowMs(),
@@ -113,15 +120,15 @@ export class Machine {
     };
   }
 
-  /** By a clock that stood still meanwhile it is not yet time. */
+  /** Schedules a timer, and postpones it if the clock was stopped by sleep in the meantime. */
   #schedule(afterMs: number, alive: () => boolean, callback: () => void): () => void {
-    const stoodStillMs = this.#stoodStillMs;
+    const previousSleepMs = this.#previousSleepMs;
     const dueMs = this.#nowMs() + afterMs;
     let cancelled = false;
     let cancel = this.#scheduler.schedule(afterMs, () =>
       this.turn(() => {
         if (cancelled || !alive()) return;
-        const leftMs = this.#stoodStillMs === stoodStillMs ? 0 : dueMs - this.#nowMs();
+        const leftMs = this.#previousSleepMs === previousSleepMs ? 0 : dueMs - this.#nowMs();
         if (leftMs > 0) cancel = this.#schedule(leftMs, alive, callback);
         else callback();
       }),
@@ -132,7 +139,10 @@ export class Machine {
     };
   }
 
-  /** The disk as this machine's host sees it: it works on while the machine stands still, the answers come later. */
+  /**
+   * Wraps a disk so that its completion callbacks run on this machine's event loop. The disk itself keeps
+   * working while the machine is frozen.
+   */
   disk(disk: Disk): Disk {
     return {
       open: (area, done) => disk.open(area, (error, image) => this.turn(() => done(error, image))),
@@ -144,7 +154,7 @@ export class Machine {
   }
 
   #nowMs(): number {
-    return (this.#asleepAtMs ?? this.#scheduler.nowMs) - this.#stoodStillMs;
+    return (this.#asleepAtMs ?? this.#scheduler.nowMs) - this.#previousSleepMs;
   }
 
   #clamped(afterMs: number): number {
@@ -157,17 +167,17 @@ export class Machine {
   #thaw(): void {
     this.#frozenUntilMs = 0;
     if (this.#asleepAtMs === null) return;
-    this.#stoodStillMs += this.#scheduler.nowMs - this.#asleepAtMs;
+    this.#previousSleepMs += this.#scheduler.nowMs - this.#asleepAtMs;
     this.#asleepAtMs = null;
   }
 
   #wakeLater(): void {
-    // A frozen machine has its thaw scheduled.
-    if (this.#wakes || this.#frozenUntilMs !== 0) return;
-    this.#wakes = true;
+    // A frozen machine already has its thaw scheduled.
+    if (this.#isWakeScheduled || this.#frozenUntilMs !== 0) return;
+    this.#isWakeScheduled = true;
     const { nowMs } = this.#scheduler;
     this.#at((Math.floor(nowMs / this.#everyMs) + 1) * this.#everyMs, () => {
-      this.#wakes = false;
+      this.#isWakeScheduled = false;
       this.#wake();
     });
   }

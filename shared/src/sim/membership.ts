@@ -1,50 +1,53 @@
 import {
+  type AdminAction,
   type AnyProtocol,
-  type ControlAction,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextFloat,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   seedRandom,
 } from '../core/index.js';
 import type { FaultBudget } from './budget.js';
-import { around } from './draw.js';
 import type { VirtualNode } from './node.js';
-import { simulatedRun, type World } from './world.js';
+import { sampleExponential } from './sampling.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
-/** What one seed does to who votes and who leads. */
+/** A seed's plan for membership changes and leadership transfers. */
 export type MembershipPlan = {
-  /** Whom the run begins with; the other nodes wait to be made voters. */
+  /** The initial voters. The other nodes wait to be added. */
   readonly voters: readonly NodeId[];
-  /** Mean time between an administrator's requests, ms; 0 for none. */
+  /** Mean time between administrator requests in ms, or 0 for none. */
   readonly changeEveryMs: number;
   readonly transferChance: number;
-  /** Whether voters go one by one until one is left, and come back one by one; else any are asked for. */
+  /**
+   * Whether voters are removed one at a time until one is left and then added back. Otherwise random sets are
+   * requested.
+   */
   readonly isStepwise: boolean;
 };
 
 /**
- * Whom a run could begin with: everybody, but that in a third of the seeds some take part without a vote, where a protocol has something for them
- * to do: of a broadcast, and where any server answers reads.
+ * Randomly selects the initial voters. A third of the seeds leave some nodes out, if the protocol supports
+ * non-voting nodes. Otherwise all nodes vote.
  */
-export function drawVoters(
+export function sampleVoters(
   { kind, voters }: AnyProtocol,
   options: unknown,
   nodes: readonly NodeId[],
   seed: number,
 ): readonly NodeId[] {
-  if (nodes.length <= voters.min || (kind === 'log' && !voters.observe?.(options))) return nodes;
+  if (nodes.length <= voters.min || (kind === 'log' && !voters.allowsObservers?.(options))) return nodes;
   const random = seedRandom(seed, 'voters');
-  return nextChance(random, 1 / 3) ? nodes.slice(0, nextInt(random, voters.min, nodes.length - 1)) : nodes;
+  return nextBoolean(random, 1 / 3) ? nodes.slice(0, nextInt(random, voters.min, nodes.length - 1)) : nodes;
 }
 
 /**
- * Half of the seeds of a protocol that can do it change voters and leaders under way; not where nodes go for good, since
- * they might be the majority of the few that vote just then.
+ * Randomly decides whether and how often a run changes its voters and leader. A run that loses nodes
+ * permanently makes no changes, because a smaller voter set could lose its majority.
  */
-export function drawMembership(
+export function sampleMembershipPlan(
   protocol: AnyProtocol,
   nodes: readonly NodeId[],
   seed: number,
@@ -52,7 +55,7 @@ export function drawMembership(
 ): MembershipPlan {
   const random = seedRandom(seed, 'membership');
   const changes =
-    protocol.voters.canChange && nodes.length > 1 && gone.length === 0 && nextChance(random, 0.5);
+    protocol.voters.canChange && nodes.length > 1 && gone.length === 0 && nextBoolean(random, 0.5);
   if (!changes) {
     return { voters: nodes, changeEveryMs: 0, transferChance: 0, isStepwise: false };
   }
@@ -61,27 +64,30 @@ export function drawMembership(
     voters,
     changeEveryMs: 100 + nextFloat(random) * 2_000,
     transferChance: nextFloat(random) * 0.6,
-    isStepwise: nextChance(random, 0.5),
+    isStepwise: nextBoolean(random, 0.5),
   };
 }
 
-/** An administrator who wants other voters, or another leader, again and again, whatever became of the last wish. */
-export class MembershipChanges {
-  readonly #world: World;
+/**
+ * Simulates an administrator who keeps requesting reconfigurations and leadership transfers, regardless of
+ * earlier results.
+ */
+export class MembershipChangeDriver {
+  readonly #world: SimulatedCluster;
   readonly #plan: MembershipPlan;
   readonly #random: RandomState;
   #active = true;
   #isGrowing = false;
   #done = 0;
 
-  constructor(world: World, plan: MembershipPlan, random: RandomState) {
+  constructor(world: SimulatedCluster, plan: MembershipPlan, random: RandomState) {
     this.#world = world;
     this.#plan = plan;
     this.#random = random;
-    if (plan.changeEveryMs > 0) this.#later();
+    if (plan.changeEveryMs > 0) this.#scheduleNext();
   }
 
-  /** Requests that were answered as done. */
+  /** Number of requests that succeeded. */
   get done(): number {
     return this.#done;
   }
@@ -90,30 +96,33 @@ export class MembershipChanges {
     this.#active = false;
   }
 
-  #later(): void {
-    this.#world.scheduler.schedule(around(this.#random, this.#plan.changeEveryMs), () => {
+  #scheduleNext(): void {
+    this.#world.scheduler.schedule(sampleExponential(this.#random, this.#plan.changeEveryMs), () => {
       if (!this.#active) return;
-      const node: VirtualNode = pick(this.#random, this.#world.nodes);
-      node.control(this.#draw(), simulatedRun, (answer) => {
+      const node: VirtualNode = pickRandom(this.#random, this.#world.nodes);
+      node.control(this.#sampleAction(), simulatedRunId, (answer) => {
         if (answer.ok) this.#done += 1;
       });
-      this.#later();
+      this.#scheduleNext();
     });
   }
 
-  #draw(): ControlAction {
+  #sampleAction(): AdminAction {
     const ids = this.#world.nodes.map(({ id }) => id);
-    if (nextChance(this.#random, this.#plan.transferChance)) {
-      return { kind: 'transferLeadership', to: pick(this.#random, ids) };
+    if (nextBoolean(this.#random, this.#plan.transferChance)) {
+      return { kind: 'transferLeadership', to: pickRandom(this.#random, ids) };
     }
     const voters = this.#plan.isStepwise
-      ? this.#drawStep(ids)
-      : ids.filter(() => nextChance(this.#random, 0.6));
-    return { kind: 'reconfigure', voters: voters.length === 0 ? [pick(this.#random, ids)] : voters };
+      ? this.#sampleStep(ids)
+      : ids.filter(() => nextBoolean(this.#random, 0.6));
+    return { kind: 'reconfigure', voters: voters.length === 0 ? [pickRandom(this.#random, ids)] : voters };
   }
 
-  /** One more than vote now, or one less: mostly not the leader, who is to be the last. */
-  #drawStep(ids: readonly NodeId[]): readonly NodeId[] {
+  /**
+   * Returns the current voters with one node added or removed. Usually does not remove the leader, so that
+   * the leader ends up as the only voter.
+   */
+  #sampleStep(ids: readonly NodeId[]): readonly NodeId[] {
     const { leader } = this.#world;
     const now = (leader === null ? null : this.#world.observed(leader.id)?.voters) ?? ids;
     if (now.length <= 1) this.#isGrowing = true;
@@ -121,13 +130,16 @@ export class MembershipChanges {
     if (this.#isGrowing)
       return [
         ...now,
-        pick(
+        pickRandom(
           this.#random,
           ids.filter((id) => !now.includes(id)),
         ),
       ];
     const others = now.filter((id) => id !== leader?.id);
-    const leaving = pick(this.#random, nextChance(this.#random, 0.8) && others.length > 0 ? others : now);
+    const leaving = pickRandom(
+      this.#random,
+      nextBoolean(this.#random, 0.8) && others.length > 0 ? others : now,
+    );
     return now.filter((id) => id !== leaving);
   }
 }

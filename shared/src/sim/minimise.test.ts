@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { minimise } from './minimise.js';
+import { minimiseFailingInput } from './minimise.js';
 
-describe('the smallest part that fails', () => {
-  test('is exactly what the failure needs, in its order, whatever lies between', () => {
+describe('minimiseFailingInput', () => {
+  test('returns exactly the items that the failure needs, in order', () => {
     fc.assert(
       fc.property(
         fc.uniqueArray(fc.nat(60), { maxLength: 8 }),
@@ -11,13 +11,13 @@ describe('the smallest part that fails', () => {
         (needed, size) => {
           const items = Array.from({ length: size }, (_, i) => i);
           const fails = (part: readonly number[]): boolean => needed.every((item) => part.includes(item));
-          expect(minimise(items, fails)).toEqual(needed.toSorted((a, b) => a - b));
+          expect(minimiseFailingInput(items, fails)).toEqual(needed.toSorted((a, b) => a - b));
         },
       ),
     );
   });
 
-  test('has nothing that could be left out singly, even when leaving out more makes it fail again', () => {
+  test('returns a list from which no single item can be removed, even if adding items can hide the failure', () => {
     fc.assert(
       fc.property(
         fc.array(fc.nat(9), { minLength: 1, maxLength: 30 }),
@@ -26,7 +26,7 @@ describe('the smallest part that fails', () => {
           const sum = (part: readonly number[]): number => part.reduce((total, item) => total + item, 0);
           const fails = (part: readonly number[]): boolean =>
             part.length > 0 && sum(part) % by === sum(items) % by;
-          const left = minimise(items, fails);
+          const left = minimiseFailingInput(items, fails);
           expect(fails(left)).toBe(true);
           left.forEach((_, at) => {
             expect(fails(left.toSpliced(at, 1))).toBe(false);
@@ -36,11 +36,11 @@ describe('the smallest part that fails', () => {
     );
   });
 
-  test('is nothing when nothing is needed', () => {
-    expect(minimise([1, 2, 3], () => true)).toEqual([]);
+  test('returns an empty list if the failure needs no item', () => {
+    expect(minimiseFailingInput([1, 2, 3], () => true)).toEqual([]);
   });
 
-  test('is all there was when the runs are used up', () => {
-    expect(minimise([1, 2, 3], () => false)).toEqual([1, 2, 3]);
+  test('returns all items if no subset fails', () => {
+    expect(minimiseFailingInput([1, 2, 3], () => false)).toEqual([1, 2, 3]);
   });
 });

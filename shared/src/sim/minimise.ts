@@ -1,8 +1,8 @@
 /**
- * A part of `items` that still `fails` and of which nothing can be left out singly, in their order: Zeller's ddmin. `items`
- * as a whole must fail. Asks less when `fails` answers false from some point on, and the part is larger then.
+ * Shrinks a failing list of items until removing any single item would make it pass (Zeller's delta
+ * debugging). `fails` must return true for the full list. The order of items is preserved.
  */
-export function minimise<Item>(
+export function minimiseFailingInput<Item>(
   items: readonly Item[],
   fails: (items: readonly Item[]) => boolean,
 ): readonly Item[] {
@@ -19,7 +19,10 @@ export function minimise<Item>(
   return left;
 }
 
-/** `items` without one of so many parts of about the same size, if that still fails; else null. */
+/**
+ * Splits `items` into `parts` chunks and tries leaving out each chunk in turn. Returns the first shortened
+ * list that still fails, or null.
+ */
 function withoutAPart<Item>(
   items: readonly Item[],
   parts: number,

@@ -1,45 +1,64 @@
 import type { NodeId } from '../core/index.js';
 import { encodeOperation } from '../store/index.js';
-import type { FaultAction, FaultDeed } from './actions.js';
-import { Controls } from './controls.js';
+import type { InjectedFault, ScheduledFault } from './actions.js';
+import { PlaybackFaultInjector } from './controls.js';
 import type { VirtualNode } from './node.js';
-import type { LinkName } from './partitions.js';
-import { simulatedRun, type World } from './world.js';
+import type { DirectedLink } from './partitions.js';
+import { type SimulatedCluster, simulatedRunId } from './world.js';
 
-/** So long a leader that was asked to hand over is watched, and so often: the cut comes before the news. */
-const handOverMaxMs = 500;
-const lookEveryMs = 0.5;
-/** Of a leader that is cut off: one write for each so long. */
-const inVainEveryMs = 100;
-/** What share of the time for which the old leader is cut off passes before the others restart: some election timeouts at most. */
-const usurpedAfter = 8;
+/**
+ * Maximum time to wait for a leadership transfer to start a new epoch, at which point the old leader is
+ * isolated.
+ */
+const maxHandOverMs = 500;
+const pollIntervalMs = 0.5;
+/** Interval between the writes that are submitted to an isolated leader, in ms. */
+const isolatedWriteIntervalMs = 100;
+/**
+ * Determines when followers are restarted in the fault that tests leases. The delay is the fault's duration
+ * divided by this number.
+ */
+const restartDelayDivisor = 8;
 
-/** Begins a lull, or answers false where none can be; `ended` is called at its end, never at once. */
-export type BeginLull = (seed: number, ended: () => void) => boolean;
+/**
+ * Starts a period without faults in which liveness is checked, or returns false if none is possible. Calls
+ * `ended` asynchronously when it is over.
+ */
+export type StablePeriodStarter = (seed: number, ended: () => void) => boolean;
 
-/** Carries out a schedule of fault actions on a world, until it is called off. While a lull lasts, its time stands still. */
+/**
+ * Injects scheduled faults into a simulation. The schedule is suspended during the fault-free periods in
+ * which liveness is checked.
+ */
 export class Nemesis {
-  /** What has been done so far, in order. */
-  readonly done: FaultAction[] = [];
-  readonly #world: World;
-  readonly #actions: readonly FaultAction[];
-  readonly #beginLull: BeginLull;
-  readonly #controls: Controls;
+  /** The scheduled faults that have been injected so far, in order. */
+  readonly done: ScheduledFault[] = [];
+  readonly #world: SimulatedCluster;
+  readonly #actions: readonly ScheduledFault[];
+  readonly #beginStablePeriod: StablePeriodStarter;
+  readonly #controls: PlaybackFaultInjector;
   #next = 0;
   #active = true;
-  /** When the lull under way began; null for none. */
-  #lullAtMs: number | null = null;
-  /** What earlier lulls took. */
-  #lullsMs = 0;
-  /** What was due during the lull, each so long after its begin. */
+  /** Start time of the current fault-free (stable) period, or null if none is in progress. */
+  #stableSinceMs: number | null = null;
+  /** Total duration of the fault-free (stable) periods that have ended. */
+  #totalStableMs = 0;
+  /**
+   * Callbacks postponed because they fell due during the current fault-free period, each with its offset from
+   * the period's start.
+   */
   readonly #waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
 
-  /** `actions` in the order of time. */
-  constructor(world: World, actions: readonly FaultAction[], beginLull: BeginLull = () => false) {
+  /** Creates a fault injector for the scheduled faults in `actions`, which must be sorted by time. */
+  constructor(
+    world: SimulatedCluster,
+    actions: readonly ScheduledFault[],
+    beginStablePeriod: StablePeriodStarter = () => false,
+  ) {
     this.#world = world;
     this.#actions = actions;
-    this.#beginLull = beginLull;
-    this.#controls = new Controls({
+    this.#beginStablePeriod = beginStablePeriod;
+    this.#controls = new PlaybackFaultInjector({
       world,
       later: (afterMs, callback) => this.#later(afterMs, callback),
       isolate: (node, forMs) => this.#cut(this.#linksOf(node), forMs),
@@ -47,26 +66,29 @@ export class Nemesis {
     this.#waitForNext();
   }
 
-  get isLull(): boolean {
-    return this.#lullAtMs !== null;
+  get isStable(): boolean {
+    return this.#stableSinceMs !== null;
   }
 
-  /** Leaves as many nodes in peace as it takes, and does nothing until they have answered. */
-  lull(seed: number): void {
+  /** Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. */
+  startStablePeriod(seed: number): void {
     const { scheduler } = this.#world;
-    if (this.isLull || !this.#beginLull(seed, () => this.#goOn())) return;
-    this.#lullAtMs = scheduler.nowMs;
+    if (this.isStable || !this.#beginStablePeriod(seed, () => this.#resume())) return;
+    this.#stableSinceMs = scheduler.nowMs;
     // A slow leader outside the stable set would hold back the nodes inside it.
     this.#controls.reset();
   }
 
-  #goOn(): void {
-    this.#lullsMs += this.#world.scheduler.nowMs - (this.#lullAtMs ?? 0);
-    this.#lullAtMs = null;
+  #resume(): void {
+    this.#totalStableMs += this.#world.scheduler.nowMs - (this.#stableSinceMs ?? 0);
+    this.#stableSinceMs = null;
     for (const { afterMs, act } of this.#waiting.splice(0)) this.#later(afterMs, act);
   }
 
-  /** No more faults: what is cut is mended, who stands still goes on, who is down and not gone for good comes back. */
+  /**
+   * Ends all faults: heals links, resumes paused nodes, and restarts crashed nodes that are not lost
+   * permanently.
+   */
   stop(): void {
     this.#active = false;
     this.#controls.reset();
@@ -77,10 +99,10 @@ export class Nemesis {
     const action = this.#actions[this.#next];
     if (action === undefined) return;
     this.#next += 1;
-    this.#later(action.atMs + this.#lullsMs - this.#world.scheduler.nowMs, () => {
+    this.#later(action.atMs + this.#totalStableMs - this.#world.scheduler.nowMs, () => {
       this.done.push(action);
       this.#world.noteAction(action);
-      this.#carryOut(action.deed);
+      this.#inject(action.fault);
       this.#waitForNext();
     });
   }
@@ -89,148 +111,154 @@ export class Nemesis {
     const { scheduler } = this.#world;
     scheduler.schedule(afterMs, () => {
       if (!this.#active) return;
-      if (this.#lullAtMs === null) act();
-      else this.#waiting.push({ afterMs: scheduler.nowMs - this.#lullAtMs, act });
+      if (this.#stableSinceMs === null) act();
+      else this.#waiting.push({ afterMs: scheduler.nowMs - this.#stableSinceMs, act });
     });
   }
 
-  #carryOut(deed: FaultDeed): void {
+  #inject(fault: InjectedFault): void {
     const { network, leader } = this.#world;
-    switch (deed.type) {
+    switch (fault.type) {
       case 'cut':
-        return this.#cut(deed.links, deed.forMs);
+        return this.#cut(fault.links, fault.forMs);
       case 'cut-leader':
-        return leader === null ? undefined : this.#cutLeader(leader, deed.forMs);
-      case 'hand-over':
-        return this.#handOver(deed);
+        return leader === null ? undefined : this.#cutLeader(leader, fault.forMs);
+      case 'transfer-leadership':
+        return this.#transferLeadership(fault);
       case 'clog':
-        network.clog(deed.from, deed.to);
-        return this.#later(deed.forMs, () => network.unclog(deed.from, deed.to));
+        network.clog(fault.from, fault.to);
+        return this.#later(fault.forMs, () => network.unclog(fault.from, fault.to));
       case 'sleep':
-        return this.#sleep(deed.node === null ? leader : this.#world.node(deed.node), deed);
+        return this.#sleep(fault.node === null ? leader : this.#world.node(fault.node), fault);
       case 'control':
-        return this.#controls.operate(deed);
-      case 'lull':
-        return this.lull(deed.seed);
+        return this.#controls.operate(fault);
+      case 'stable-period':
+        return this.startStablePeriod(fault.seed);
       default:
-        return this.#strike(this.#world.node(deed.node), deed);
+        return this.#injectAtNode(this.#world.node(fault.node), fault);
     }
   }
 
-  #cut(links: readonly LinkName[], forMs: number): void {
+  #cut(links: readonly DirectedLink[], forMs: number): void {
     const { network } = this.#world;
     for (const [from, to] of links) network.cut(from, to);
     this.#later(forMs, () => {
-      for (const [from, to] of links) network.mend(from, to);
+      for (const [from, to] of links) network.uncut(from, to);
     });
   }
 
-  /** Its user writes on, though nobody answers: the old leader's log grows past those of the others, who go on without it. */
+  /**
+   * Isolates the leader and keeps submitting writes to it, so that its log grows past those of the other
+   * nodes.
+   */
   #cutLeader(leader: VirtualNode, forMs: number): void {
     this.#cut(this.#linksOf(leader), forMs);
     if (!this.#world.hasLog) return;
-    for (let value = 0; value < forMs / inVainEveryMs; value += 1) {
-      const write = encodeOperation({ op: 'put', path: '/in-vain', value });
-      leader.request('propose', write, simulatedRun, () => {
-        // What becomes of it is for the checkers to judge.
+    for (let value = 0; value < forMs / isolatedWriteIntervalMs; value += 1) {
+      const write = encodeOperation({ op: 'put', path: '/pending', value });
+      leader.request('propose', write, simulatedRunId, () => {
+        // The invariant checkers verify the outcome.
       });
     }
   }
 
   #sleep(
     node: VirtualNode | null,
-    { forMs, offlineMs }: Extract<FaultDeed, { readonly type: 'sleep' }>,
+    { forMs, offlineMs }: Extract<InjectedFault, { readonly type: 'sleep' }>,
   ): void {
     if (node === null) return;
     this.#cut(this.#linksOf(node), forMs + offlineMs);
     node.machine.sleep(this.#world.scheduler.nowMs + forMs);
   }
 
-  /** Nothing while nobody leads. Where leaders hold leases and hand nothing over, somebody else tries to take it. */
-  #handOver({ to, forMs }: Extract<FaultDeed, { readonly type: 'hand-over' }>): void {
+  /**
+   * Starts a leadership transfer, if there is a leader. For a protocol that has leases but no transfer, calls
+   * `#challengeLease` instead.
+   */
+  #transferLeadership({ to, forMs }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
     const { leader, nodes, scheduler } = this.#world;
     const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
-    const heir = leader?.id === to ? next : this.#world.node(to);
-    if (leader === null || heir === undefined) return;
-    const reign = this.#world.observed(leader.id)?.reign ?? 0;
-    if (this.#world.isTakenOver) return this.#usurp(leader, heir, reign, forMs);
-    leader.control({ kind: 'transferLeadership', to: heir.id }, simulatedRun, () => {
-      // Whether it came to that is for the checkers to judge.
+    const successor = leader?.id === to ? next : this.#world.node(to);
+    if (leader === null || successor === undefined) return;
+    const epoch = this.#world.observed(leader.id)?.epoch ?? 0;
+    if (this.#world.hasLeasesWithoutTransfer) return this.#challengeLease(leader, successor, epoch, forMs);
+    leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
+      // The invariant checkers verify the outcome.
     });
-    const untilMs = scheduler.nowMs + handOverMaxMs;
-    const look = (): void => {
-      const isOver = (this.#world.observed(heir.id)?.reign ?? 0) > reign;
+    const untilMs = scheduler.nowMs + maxHandOverMs;
+    const poll = (): void => {
+      const isOver = (this.#world.observed(successor.id)?.epoch ?? 0) > epoch;
       if (isOver) this.#cut(this.#linksOf(leader), forMs);
-      else if (scheduler.nowMs < untilMs) this.#later(lookEveryMs, look);
+      else if (scheduler.nowMs < untilMs) this.#later(pollIntervalMs, poll);
     };
-    look();
+    poll();
   }
 
   /**
-   * The heir no longer hears the leader, whom the others help. Some time after it has begun a reign in vain they all restart, and hear the leader
-   * no more either: what they had promised it they must keep all the same.
+   * Tests that followers still honour the leader's lease after a restart. It makes `successor` start an
+   * election, isolates the leader, and restarts the other nodes.
    */
-  #usurp(leader: VirtualNode, heir: VirtualNode, reign: number, forMs: number): void {
+  #challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
     const { nodes, scheduler } = this.#world;
     this.#cut(
       [
-        [leader.id, heir.id],
-        [heir.id, leader.id],
+        [leader.id, successor.id],
+        [successor.id, leader.id],
       ],
-      handOverMaxMs,
+      maxHandOverMs,
     );
-    const untilMs = scheduler.nowMs + handOverMaxMs;
+    const untilMs = scheduler.nowMs + maxHandOverMs;
     const restartOthers = (): void => {
       this.#cut(this.#linksOf(leader), forMs);
       for (const node of nodes) {
-        if (node === leader || node === heir || !node.up) continue;
+        if (node === leader || node === successor || !node.up) continue;
         this.#world.crash(node, 0);
         node.start();
       }
     };
-    const look = (): void => {
-      const hasTried = (this.#world.observed(heir.id)?.reign ?? 0) > reign;
-      if (hasTried) this.#later(forMs / usurpedAfter, restartOthers);
-      else if (scheduler.nowMs < untilMs) this.#later(lookEveryMs, look);
+    const poll = (): void => {
+      const hasTried = (this.#world.observed(successor.id)?.epoch ?? 0) > epoch;
+      if (hasTried) this.#later(forMs / restartDelayDivisor, restartOthers);
+      else if (scheduler.nowMs < untilMs) this.#later(pollIntervalMs, poll);
     };
-    look();
+    poll();
   }
 
-  /** In both directions. */
-  #linksOf(node: VirtualNode): LinkName[] {
+  /** Returns all links to and from the node. */
+  #linksOf(node: VirtualNode): DirectedLink[] {
     const others = this.#world.nodes.filter((other) => other !== node);
-    return others.flatMap(({ id }): LinkName[] => [
+    return others.flatMap(({ id }): DirectedLink[] => [
       [node.id, id],
       [id, node.id],
     ]);
   }
 
-  #strike(node: VirtualNode, deed: Extract<FaultDeed, { readonly node: NodeId }>): void {
+  #injectAtNode(node: VirtualNode, fault: Extract<InjectedFault, { readonly node: NodeId }>): void {
     const world = this.#world;
-    const untilMs = world.scheduler.nowMs + ('forMs' in deed ? deed.forMs : 0);
-    switch (deed.type) {
+    const untilMs = world.scheduler.nowMs + ('forMs' in fault ? fault.forMs : 0);
+    switch (fault.type) {
       case 'crash':
         if (!node.up) return;
-        world.crash(node, deed.survivingWrites);
-        return this.#later(deed.downMs, () => node.start());
+        world.crash(node, fault.survivingWrites);
+        return this.#later(fault.downMs, () => node.start());
       case 'fail-write':
-        node.failNextWrite(deed.survivingWrites, () => this.#later(deed.downMs, () => node.start()));
+        node.failNextWrite(fault.survivingWrites, () => this.#later(fault.downMs, () => node.start()));
         return;
       case 'stall-disk':
         return node.stallDisk(untilMs);
       case 'drift-clock':
-        return node.driftClock(deed.rate, deed.offsetMs, untilMs);
+        return node.driftClock(fault.rate, fault.offsetMs, untilMs);
       case 'jump-clock':
-        return node.jumpClock(deed.byMs);
+        return node.jumpClock(fault.byMs);
       case 'pause':
         return node.pause(untilMs);
       case 'throttle':
-        return node.machine.throttle(deed.everyMs, untilMs);
+        return node.machine.throttle(fault.everyMs, untilMs);
       case 'freeze':
         return node.machine.freeze(untilMs);
       case 'lose-disk':
       case 'leave-down':
-        return world.remove(node, deed.type === 'lose-disk');
+        return world.remove(node, fault.type === 'lose-disk');
     }
   }
 }

@@ -1,17 +1,17 @@
-import { type NodeId, nextChance, nextFloat, type RandomState } from '../core/index.js';
-import { isBetweenHosts } from '../wire/index.js';
-import { between } from './draw.js';
+import { type NodeId, nextBoolean, nextFloat, type RandomState } from '../core/index.js';
+import { isRuntimeFrame } from '../wire/index.js';
+import { sampleUniform } from './sampling.js';
 import type { Scheduler } from './scheduler.js';
 
-/** How the virtual network treats each frame. Chances from 0 to 1, times in ms. */
+/** The fault model of the virtual network. Probabilities are from 0 to 1 and times are in ms. */
 export type NetworkConditions = {
   readonly lossChance: number;
   readonly duplicateChance: number;
   readonly delayMinMs: number;
   readonly delayMaxMs: number;
-  /** Chance that a frame takes ten times as long, so that later ones overtake it. */
+  /** Probability that a frame takes ten times as long, so that later frames overtake it. */
   readonly straggleChance: number;
-  /** No frame overtakes another of the same link, as on a data channel. */
+  /** If set, frames on a link stay in order, as on a data channel. */
   readonly isOrdered?: true;
 };
 
@@ -23,44 +23,53 @@ export const perfectNetwork: NetworkConditions = {
   straggleChance: 0,
 };
 
-/** Why a frame was not delivered: by chance, by a cut, because nobody was there, or for want of room. */
-export type FrameLoss = 'drop' | 'cut' | 'no-link' | 'overflow';
+/**
+ * The reason why a frame was not delivered: random loss, a cut link, a receiver that is down, or a full
+ * buffer.
+ */
+export type FrameLossReason = 'drop' | 'cut' | 'no-link' | 'overflow';
 
-/** Frames that a clogged link keeps; more are lost, as in a full send buffer. */
-const cloggedFramesMax = 10_000;
+/** Maximum number of frames that a stalled (clogged) link buffers. Further frames are dropped. */
+const maxCloggedFrames = 10_000;
 
-/** One direction between two nodes. */
+/** A directed link between two nodes. */
 type Link = {
-  /** Faults of the same link may overlap: how many cuts and clogs it has. */
+  /** Number of faults that currently cut this link. It is a count because faults can overlap. */
   cuts: number;
   clogs: number;
   readonly held: Uint8Array[];
-  /** Frames that were given to it so far. */
+  /** Number of frames sent on the link so far. */
   sent: number;
-  /** When the last of those arrives that keep their order. */
+  /** Arrival time of the latest frame sent on this link, used to keep frames in order. */
   lastAtMs: number;
-  /** How much worse or better than the others it is: what conditions of all links are multiplied with, 0 to 2. */
+  /** A factor from 0 to 2 that scales this link's loss probability and delay. */
   readonly quality: number;
 };
 
 export type NetworkOptions = {
   readonly scheduler: Scheduler;
   readonly random: RandomState;
-  /** For what hosts say to hosts, so that what Processes go through in a seed does not depend on it; `random` without it. */
-  readonly besideRandom?: RandomState;
+  /**
+   * A separate random generator for frames that are not protocol messages. With it, sending such frames does
+   * not change which protocol messages are lost or delayed. Defaults to `random`.
+   */
+  readonly auxiliaryRandom?: RandomState;
   readonly nodes: readonly NodeId[];
-  /** Answers false when the frame found nobody, or no room. */
+  /** Passes a frame to its receiver. Returns false if the receiver is down or its buffer is full. */
   readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
   readonly onCutsChange: () => void;
-  readonly onLoss: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLoss) => void;
+  readonly onLoss: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLossReason) => void;
 };
 
-/** Links between the nodes of one world. Frames may be lost, doubled, delayed, overtaken, held back; all go one way. */
+/**
+ * Simulates the directed links between nodes. Frames may be lost, duplicated, delayed, reordered or held
+ * back.
+ */
 export class VirtualNetwork {
   conditions: NetworkConditions = perfectNetwork;
   readonly #options: NetworkOptions;
-  /** Says which links are cut, in the place of the cuts that there are; null for those. */
-  #cutInstead: ((from: NodeId, to: NodeId) => boolean) | null = null;
+  /** If set, this predicate alone decides which links are cut, and cuts made with `cut` are ignored. */
+  #cutOverride: ((from: NodeId, to: NodeId) => boolean) | null = null;
   readonly #links = new Map<NodeId, Map<NodeId, Link>>();
 
   constructor(options: NetworkOptions) {
@@ -74,13 +83,13 @@ export class VirtualNetwork {
     }
   }
 
-  /** One more node, with links to and from all others. */
+  /** Adds a node with links to and from all others. */
   join(node: NodeId): void {
-    const { besideRandom = this.#options.random } = this.#options;
+    const { auxiliaryRandom = this.#options.random } = this.#options;
     const own = new Map<NodeId, Link>();
     for (const [other, links] of this.#links) {
-      links.set(node, newLink(besideRandom));
-      own.set(other, newLink(besideRandom));
+      links.set(node, newLink(auxiliaryRandom));
+      own.set(other, newLink(auxiliaryRandom));
     }
     this.#links.set(node, own);
   }
@@ -91,9 +100,9 @@ export class VirtualNetwork {
     const { onLoss } = this.#options;
     const random = this.#randomFor(frame);
     const { lossChance, duplicateChance } = this.conditions;
-    if (nextChance(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
-    this.#carry(link, from, to, frame);
-    if (nextChance(random, duplicateChance)) this.#carry(link, from, to, frame);
+    if (nextBoolean(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
+    this.#scheduleArrival(link, from, to, frame);
+    if (nextBoolean(random, duplicateChance)) this.#scheduleArrival(link, from, to, frame);
   }
 
   cut(from: NodeId, to: NodeId): void {
@@ -101,35 +110,38 @@ export class VirtualNetwork {
     this.#options.onCutsChange();
   }
 
-  /** Takes one cut back. */
-  mend(from: NodeId, to: NodeId): void {
+  /** Undoes one call of `cut`. The link works again once all of its cuts are undone. */
+  uncut(from: NodeId, to: NodeId): void {
     const link = this.#link(from, to);
     link.cuts = Math.max(0, link.cuts - 1);
     this.#options.onCutsChange();
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
-    return this.#cutInstead?.(from, to) ?? this.#link(from, to).cuts > 0;
+    return this.#cutOverride?.(from, to) ?? this.#link(from, to).cuts > 0;
   }
 
-  /** Whether each hears the other. */
-  isWhole(a: NodeId, b: NodeId): boolean {
+  /** Returns whether neither direction between two nodes is cut. */
+  isConnected(a: NodeId, b: NodeId): boolean {
     return a === b || !(this.isCut(a, b) || this.isCut(b, a));
   }
 
-  /** Until it is called with null, `isCut` alone says which links are cut, and none is clogged; then all cuts are as they were. */
-  cutInstead(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
-    this.#cutInstead = isCut;
+  /**
+   * Lets `isCut` alone decide which links are cut, and releases the frames buffered on stalled links. Passing
+   * null restores the cuts made with `cut`.
+   */
+  overrideCuts(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
+    this.#cutOverride = isCut;
     if (isCut !== null) this.#unclogAll();
     this.#options.onCutsChange();
   }
 
-  /** How many frames were given to a link so far, lost ones among them. */
+  /** Returns the number of frames sent on a link so far, including lost ones. */
   sent(from: NodeId, to: NodeId): number {
     return this.#link(from, to).sent;
   }
 
-  /** The link delivers nothing until it is unclogged, and then everything at once. */
+  /** Makes the link buffer all frames until it is unclogged, when they are delivered at once. */
   clog(from: NodeId, to: NodeId): void {
     this.#link(from, to).clogs += 1;
   }
@@ -141,10 +153,10 @@ export class VirtualNetwork {
     for (const frame of link.held.splice(0)) this.#arrive(link, from, to, frame);
   }
 
-  /** Mends and unclogs every link, and makes the conditions perfect. */
+  /** Ends all network faults: no link is cut or stalled, and no frame is lost or duplicated. */
   heal(): void {
     this.conditions = perfectNetwork;
-    this.#cutInstead = null;
+    this.#cutOverride = null;
     for (const links of this.#links.values()) for (const link of links.values()) link.cuts = 0;
     this.#unclogAll();
     this.#options.onCutsChange();
@@ -166,16 +178,16 @@ export class VirtualNetwork {
   }
 
   #randomFor(frame: Uint8Array): RandomState {
-    const { random, besideRandom = random } = this.#options;
-    return isBetweenHosts(frame) ? besideRandom : random;
+    const { random, auxiliaryRandom = random } = this.#options;
+    return isRuntimeFrame(frame) ? auxiliaryRandom : random;
   }
 
-  #carry(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
+  #scheduleArrival(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
     const { scheduler } = this.#options;
     const random = this.#randomFor(frame);
     const { delayMinMs, delayMaxMs, straggleChance, isOrdered = false } = this.conditions;
     const delayMs = delayMinMs + nextFloat(random) * (delayMaxMs - delayMinMs) * link.quality;
-    const straggles = nextChance(random, straggleChance);
+    const straggles = nextBoolean(random, straggleChance);
     const freeMs = straggles ? delayMs * 10 : delayMs;
     const afterMs = isOrdered ? Math.max(freeMs, link.lastAtMs - scheduler.nowMs) : freeMs;
     if (isOrdered) link.lastAtMs = scheduler.nowMs + afterMs;
@@ -184,15 +196,15 @@ export class VirtualNetwork {
 
   #arrive(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
     const { deliver, onLoss } = this.#options;
-    // A cut takes what is under way, too.
+    // A cut also drops the frames in transit.
     if (this.isCut(from, to)) onLoss(from, to, frame, 'cut');
     else if (link.clogs === 0) {
       if (!deliver(from, to, frame)) onLoss(from, to, frame, 'no-link');
-    } else if (link.held.length < cloggedFramesMax) link.held.push(frame);
+    } else if (link.held.length < maxCloggedFrames) link.held.push(frame);
     else onLoss(from, to, frame, 'overflow');
   }
 }
 
 function newLink(random: RandomState): Link {
-  return { cuts: 0, clogs: 0, held: [], sent: 0, lastAtMs: 0, quality: between(random, 0, 2) };
+  return { cuts: 0, clogs: 0, held: [], sent: 0, lastAtMs: 0, quality: sampleUniform(random, 0, 2) };
 }

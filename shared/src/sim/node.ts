@@ -1,63 +1,72 @@
 import {
+  type AdminAction,
   type AnyProtocol,
-  type ControlAction,
+  type ClientNotification,
   type Effect,
-  instancesAt,
+  getProcessNamesForNode,
   type NodeId,
-  type Notice,
   type ProcessEvent,
   type RequestId,
 } from '../core/index.js';
-import type { LiarSpec } from '../faults/index.js';
-import { isRefusal } from '../fuzz/index.js';
+import type { ByzantineSpec } from '../faults/index.js';
+import { isValidationError } from '../fuzz/index.js';
 import {
-  type Contradiction,
+  type ClusterClock,
   createRun,
   DiskError,
-  Host,
-  type HostOptions,
-  imageOf,
-  type LabClock,
-  type LabStep,
+  type EquivocationProof,
   LinkRequests,
+  type ManualStep,
   type Network,
-  type RequestAnswer,
+  parseCheckpoint,
+  type RequestResult,
   type Run,
   type RunSpec,
-  readImage,
-  restoreHost,
-} from '../host/index.js';
-import { everything, type TraceEvent } from '../trace/index.js';
+  Runtime,
+  type RuntimeOptions,
+  restoreRuntime,
+  takeCheckpoint,
+} from '../runtime/index.js';
+import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { createMemoryDisk, type MemoryDisk } from './disk/memory-disk.js';
-import { Machine } from './machine.js';
-import { oracle } from './oracle.js';
+import { SimulatedMachine } from './machine.js';
+import { createIdealisedCrypto } from './oracle.js';
 import type { Scheduler } from './scheduler.js';
 
-/** How long an instance's try to get a link lasts until it has failed, unless a world says otherwise, ms. */
-export const linkTryMs = 1_000;
+/** Default time after which a connection attempt fails, in ms. */
+export const connectTimeoutMs = 1_000;
 
-/** Turns that a machine that stands still keeps; frames beyond are lost, as in a full socket buffer. */
-const turnsMax = 20_000;
+/**
+ * Maximum number of event-loop tasks queued on a frozen machine. Further frames are dropped, as by a full
+ * socket buffer.
+ */
+const maxQueuedTurns = 20_000;
 
 export type VirtualNodeOptions = {
   readonly id: NodeId;
   readonly seed: number;
   readonly scheduler: Scheduler;
   readonly spec: (node: NodeId) => RunSpec;
-  /** How this node lies; null for the truth. */
-  readonly liar?: LiarSpec | null;
+  /** The node's Byzantine behaviour, or null if it is correct. */
+  readonly byzantineSpec?: ByzantineSpec | null;
   readonly flushMs: () => number;
-  /** How long a try to get a link lasts until it has failed; 0: it fails at once, as where the page knows that nobody is there. */
-  readonly linkTryMs?: number;
+  /**
+   * Time after which a connection attempt fails. With 0 it fails immediately, as when a page knows that the
+   * peer is absent.
+   */
+  readonly connectTimeoutMs?: number;
   readonly send: (to: NodeId, frame: Uint8Array) => void;
-  /** Whether some frames are no honest node's: that they can't be read is no failure then. */
-  readonly hearsHostile?: boolean;
-  /** Whether another node may ask this one for other voters or another leader. */
+  /**
+   * Whether the simulation includes a malicious client. If so, receiving an unparsable frame does not fail
+   * the run.
+   */
+  readonly expectsHostileFrames?: boolean;
+  /** Returns whether another node may request a change of voters or leader. */
   readonly isAdministrator?: (node: NodeId) => boolean;
-  /** The nodes that have a server. Defaults to the initial voters. */
+  /** The nodes that run the protocol's server role. Defaults to the initial voters. */
   readonly servers?: readonly NodeId[];
-  /** This node holds two statements of one signer that exclude each other. */
-  readonly onEvidence?: (node: NodeId, contradiction: Contradiction) => void;
+  /** Called when this node holds two conflicting statements from one signer. */
+  readonly onEvidence?: (node: NodeId, contradiction: EquivocationProof) => void;
   readonly onStep: (
     node: NodeId,
     instance: string,
@@ -65,37 +74,40 @@ export type VirtualNodeOptions = {
     event: ProcessEvent<unknown>,
     effects: readonly Effect<unknown>[],
   ) => void;
-  /** A write failed, as its disk was told to; the node has crashed. */
+  /** Called after an injected write failure has crashed the node. */
   readonly onDiskFailure: (node: NodeId) => void;
-  /** The host ended itself for a reason of its own: a rule of its code that broke. */
+  /** Called when the runtime fails for any other reason, such as a failed assertion. */
   readonly onFailure: (node: NodeId, why: string, cause: Error) => void;
-  /** It has started or crashed. */
-  readonly onLife: () => void;
-  /** Its client tells its users something unasked. */
-  readonly onNotice?: (notice: Notice) => void;
-  /** The host's trace; null where nobody reads it. */
+  /** Called when the node starts or crashes. */
+  readonly onStartOrCrash: () => void;
+  /** Called when the node's store client emits a notification, such as a watch event. */
+  readonly onNotice?: (notice: ClientNotification) => void;
+  /** Receives the runtime's trace. Null disables tracing. */
   readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
 };
 
-/** One machine of the world: a disk that outlives its hosts, and the production host while it is up. */
+/** A simulated node: a disk that survives crashes and, while the node is up, the production `Runtime`. */
 export class VirtualNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
-  readonly machine: Machine;
+  readonly machine: SimulatedMachine;
   readonly #options: VirtualNodeOptions;
   readonly #peersUp = new Set<NodeId>();
   readonly #linkRequests = new LinkRequests();
-  /** Who has asked what in this life, for a host that goes on from an image. */
-  readonly #asked = new Map<RequestId, (answer: RequestAnswer) => void>();
-  #host: Host | null = null;
-  #clock: LabClock | undefined;
-  #life = 0;
+  /**
+   * The callbacks of the requests submitted since the node last started, kept so that they can be reattached
+   * after a checkpoint is restored.
+   */
+  readonly #pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
+  #runtime: Runtime | null = null;
+  #clock: ClusterClock | undefined;
+  #incarnation = 0;
   #gone = false;
   #stalledUntilMs = 0;
   #pausedUntilMs = 0;
-  /** Whether `pause` has paused this incarnation. */
+  /** Whether a `pause` fault has paused this node alone, as opposed to the whole cluster being paused. */
   #isPausedAlone = false;
-  /** What the run's controls last set here. It outlives a crash, as it does in a tab. */
+  /** The speed and pause settings that the node last received. They survive a simulated crash. */
   #controls = { speed: 1, isPaused: false };
   #clockRate = 1;
   #clockOffsetMs = 0;
@@ -106,7 +118,7 @@ export class VirtualNode {
     this.#options = options;
     const { id, scheduler, flushMs } = options;
     this.id = id;
-    this.machine = new Machine(scheduler);
+    this.machine = new SimulatedMachine(scheduler);
     this.disk = createMemoryDisk({
       schedule: (afterMs, callback) => void scheduler.schedule(afterMs, callback),
       flushMs: () => Math.max(flushMs(), this.#stalledUntilMs - scheduler.nowMs),
@@ -114,88 +126,99 @@ export class VirtualNode {
   }
 
   get up(): boolean {
-    return this.#host !== null;
+    return this.#runtime !== null;
   }
 
-  /** It is down, and never comes back. */
+  /** Whether the node has been removed permanently. */
   get gone(): boolean {
     return this.#gone;
   }
 
-  /** Names the time from its last start to its next crash; null while it is down. */
-  get life(): string | null {
-    return this.#host === null ? null : `${this.id}.${this.#life}`;
+  /**
+   * The name that identifies the node's current incarnation (the period since its last start), or null while
+   * the node is down.
+   */
+  get incarnation(): string | null {
+    return this.#runtime === null ? null : `${this.id}.${this.#incarnation}`;
   }
 
-  get host(): Host | null {
-    return this.#host;
+  get runtime(): Runtime | null {
+    return this.#runtime;
   }
 
-  /** Its own clock, in the run that it takes part in; undefined while it is down. */
-  get clock(): LabClock | undefined {
-    return this.#host === null ? undefined : this.#clock;
+  /** The clock that the protocol sees on this node, or undefined while the node is down. */
+  get clock(): ClusterClock | undefined {
+    return this.#runtime === null ? undefined : this.#clock;
   }
 
-  /** Starts a new host on the disk as it is. A node that is up, or gone for good, stays as it is. */
+  /** Starts a new runtime on the existing disk. Does nothing if the node is up or permanently removed. */
   start(): void {
-    if (this.#host !== null || this.#gone) return;
-    const { id, spec, liar = null, onLife } = this.#options;
-    this.#life += 1;
-    const host = new Host({ self: id, life: this.#life, ...this.#hostOptions() });
-    this.#host = host;
+    if (this.#runtime !== null || this.#gone) return;
+    const { id, spec, byzantineSpec = null, onStartOrCrash } = this.#options;
+    this.#incarnation += 1;
+    const runtime = new Runtime({ self: id, incarnation: this.#incarnation, ...this.#runtimeOptions() });
+    this.#runtime = runtime;
     this.#isPausedAlone = false;
-    host.setPace(this.#controls.speed, this.#controls.isPaused);
+    runtime.setTimeScale(this.#controls.speed, this.#controls.isPaused);
     const runSpec = spec(id);
-    host.startRun(runSpec);
-    this.#clock = host.run(runSpec.run)?.clock;
+    runtime.startRun(runSpec);
+    this.#clock = runtime.run(runSpec.run)?.clock;
     if (this.#clockOffsetMs > 0) this.clock?.move(this.#clockOffsetMs);
-    if (this.#clockRate !== 1) this.clock?.setPace(this.#clockRate);
-    host.lie(runSpec.run, liar);
-    onLife();
+    if (this.#clockRate !== 1) this.clock?.setTimeScale(this.#clockRate);
+    runtime.setByzantine(runSpec.run, byzantineSpec);
+    onStartOrCrash();
   }
 
-  /** All that its host holds, as bytes; null while it is down, goes on, or is not quiet yet. */
-  image(): Uint8Array | null {
-    return this.#host && imageOf(this.#host);
+  /** Returns a checkpoint of the runtime, or null unless it is up, paused and idle. */
+  checkpoint(): Uint8Array | null {
+    return this.#runtime && takeCheckpoint(this.#runtime);
   }
 
-  /** Another host goes on from an image that was taken at this very moment. The one before it stands still, and nothing calls it any more. */
-  takeUp(bytes: Uint8Array): void {
+  /**
+   * Replaces the runtime with one restored from a checkpoint taken at this instant. The old runtime stays
+   * paused and is never called again.
+   */
+  restoreFromCheckpoint(bytes: Uint8Array): void {
     const { id, spec } = this.#options;
     const { run, protocol } = spec(id);
-    // The world has answered what its instances have asked for.
-    this.#host = null;
-    const image = readImage(bytes);
-    const host = new Host({ ...this.#hostOptions(), self: image.self, life: image.life });
-    restoreHost(host, image, () => protocol);
-    this.#host = host;
-    this.#clock = host.run(run)?.clock;
-    for (const [request, done] of this.#asked) host.run(run)?.hear(request, done);
+    // The old runtime has no pending operations, so it can simply be dropped.
+    this.#runtime = null;
+    const checkpoint = parseCheckpoint(bytes);
+    const runtime = new Runtime({
+      ...this.#runtimeOptions(),
+      self: checkpoint.self,
+      incarnation: checkpoint.incarnation,
+    });
+    restoreRuntime(runtime, checkpoint, () => protocol);
+    this.#runtime = runtime;
+    this.#clock = runtime.run(run)?.clock;
+    for (const [request, done] of this.#pendingRequests) runtime.run(run)?.reattachRequest(request, done);
   }
 
-  #hostOptions(): Omit<HostOptions, 'self' | 'life'> {
+  #runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
     const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.#options;
-    const { onEvidence, onStep, onFailure, onNotice, hearsHostile = false, servers } = this.#options;
+    const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.#options;
     const membership = servers === undefined ? null : { servers, isGroup: false, removed: [] };
-    const life = this.#life;
-    const alive = (): boolean => this.#life === life && this.#host !== null;
+    const incarnation = this.#incarnation;
+    const alive = (): boolean => this.#incarnation === incarnation && this.#runtime !== null;
     return {
       createRun,
-      seed: (seed + Math.imul(life, 0x9e3779b9)) >>> 0,
+      seed: (seed + Math.imul(incarnation, 0x9e3779b9)) >>> 0,
       ports: {
         disk: this.machine.disk(this.disk),
         network: this.#network(alive),
         clock: this.machine.clock(alive),
-        crypto: oracle(id),
+        crypto: createIdealisedCrypto(id),
       },
       wallMs: () => scheduler.nowMs,
       onTrace,
-      // At once: a crash takes with it what has not been handed on.
+      // Flush immediately, because a crash discards unflushed events.
       traceEveryMs: 0,
-      traceLimits: everything,
+      traceLimits: unlimitedTraceLimits,
       onFailure: (why, cause) => this.#onFailure(why, cause),
       onViolation: (_from, cause) => {
-        if (!(hearsHostile && isRefusal(cause))) onFailure(id, 'a frame could not be read', cause);
+        if (!(expectsHostileFrames && isValidationError(cause)))
+          onFailure(id, 'a frame could not be read', cause);
       },
       onEvidence: (_run, contradiction) => onEvidence?.(id, contradiction),
       onStep: (_run, instance, state, event, effects) => onStep(id, instance, state, event, effects),
@@ -205,35 +228,35 @@ export class VirtualNode {
     };
   }
 
-  /** This node's end of a link has come up or ended; a node that is down has none. */
+  /** Notifies the node that a link went up or down. Ignored while the node is down. */
   link(peer: NodeId, up: boolean): void {
-    if (this.#host === null) return;
+    if (this.#runtime === null) return;
     this.machine.turn(() => this.#linked(peer, up));
   }
 
-  /** The process is gone, and with it what had not reached the disk, save the first `survivingWrites` of it. */
+  /** Crashes the node. Pending writes are lost, except for the first `survivingWrites`. */
   crash(survivingWrites = 0): void {
-    this.#host?.close();
-    this.#host = null;
-    this.#asked.clear();
+    this.#runtime?.close();
+    this.#runtime = null;
+    this.#pendingRequests.clear();
     this.#peersUp.clear();
     this.#linkRequests.clear();
     this.machine.reset();
     this.disk.crash(survivingWrites);
-    this.#options.onLife();
+    this.#options.onStartOrCrash();
   }
 
-  /** It crashes and never comes back; `isDiskLost` empties its disk. */
-  leave(isDiskLost: boolean): void {
+  /** Crashes the node permanently, and erases its disk if `isDiskLost` is set. */
+  removePermanently(isDiskLost: boolean): void {
     this.#gone = true;
     this.crash();
     if (isDiskLost) this.disk.lose();
   }
 
-  /** Answers false for a frame that a machine which stands still has no room for. */
+  /** Queues a frame. Returns false if the node is down or its queue is full. */
   receive(from: NodeId, frame: Uint8Array): boolean {
-    if (this.#host === null || this.machine.waiting >= turnsMax) return false;
-    this.machine.turn(() => this.#host?.receive(from, frame));
+    if (this.#runtime === null || this.machine.waiting >= maxQueuedTurns) return false;
+    this.machine.turn(() => this.#runtime?.receive(from, frame));
     return true;
   }
 
@@ -241,44 +264,50 @@ export class VirtualNode {
     kind: 'propose' | 'read',
     operation: Uint8Array,
     run: string,
-    done: (answer: RequestAnswer) => void,
+    done: (answer: RequestResult) => void,
   ): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
-    if (this.#host === null) return stopped();
+    if (this.#runtime === null) return stopped();
     this.machine.turn(() => {
-      if (this.#host === null) stopped();
-      else this.#keep(this.#host.request(run, kind, operation, done), done);
+      if (this.#runtime === null) stopped();
+      else this.#trackRequest(this.#runtime.request(run, kind, operation, done), done);
     }, stopped);
   }
 
-  /** Makes an administrator's request here; `stopped` where the node is down. */
-  control(action: ControlAction, run: string, done: (answer: RequestAnswer) => void): void {
+  /**
+   * Submits a request to change the voters or the leader. It fails with a `stopped` error if the node is
+   * down.
+   */
+  control(action: AdminAction, run: string, done: (answer: RequestResult) => void): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     this.machine.turn(() => {
-      if (this.#host === null) stopped();
-      else this.#keep(this.#host.control(run, action, done), done);
+      if (this.#runtime === null) stopped();
+      else this.#trackRequest(this.#runtime.control(run, action, done), done);
     }, stopped);
   }
 
-  #keep(request: RequestId | null, done: (answer: RequestAnswer) => void): void {
-    if (request !== null) this.#asked.set(request, done);
+  #trackRequest(request: RequestId | null, done: (answer: RequestResult) => void): void {
+    if (request !== null) this.#pendingRequests.set(request, done);
   }
 
-  /** The next flush fails, and with it the host; `crashed` is called then. Forgotten when the node crashes before. */
+  /**
+   * Makes the next flush fail, which crashes the node and then calls `crashed`. Cancelled if the node crashes
+   * first.
+   */
   failNextWrite(survivingWrites: number, crashed: () => void): void {
-    if (this.#host === null) return;
+    if (this.#runtime === null) return;
     this.#afterDiskFailure = crashed;
     this.disk.failNext(survivingWrites);
   }
 
-  /** No flush completes before `untilMs` of the world's time. */
+  /** Prevents any flush from completing before `untilMs` of simulated time. */
   stallDisk(untilMs: number): void {
     this.#stalledUntilMs = Math.max(this.#stalledUntilMs, untilMs);
   }
 
-  /** The lab's pause, until `untilMs` of the world's time. */
+  /** Pauses the runtime until `untilMs` of simulated time. */
   pause(untilMs: number): void {
-    if (this.#host === null) return;
+    if (this.#runtime === null) return;
     this.#pausedUntilMs = Math.max(this.#pausedUntilMs, untilMs);
     this.#setPaused(true);
     this.#at(this.#pausedUntilMs, (atMs) => {
@@ -286,29 +315,38 @@ export class VirtualNode {
     });
   }
 
-  /** Applies the run's speed and pause controls, now and after a restart. */
+  /**
+   * Sets the speed of the node's cluster time and whether it is paused. The settings also apply after a
+   * restart.
+   */
   setSpeed(speed: number, isPaused: boolean): void {
     this.#controls = { speed, isPaused };
-    this.machine.turn(() => this.#host?.setPace(speed, isPaused || this.#isPausedAlone));
+    this.machine.turn(() => this.#runtime?.setTimeScale(speed, isPaused || this.#isPausedAlone));
   }
 
-  /** Takes the manual step that `choose` returns, if the controls have paused this node. Checkpoints use `pause`, which allows no steps. */
-  step(id: string, choose: (run: Run) => LabStep | null): void {
+  /**
+   * Performs one manual step on a paused node, such as delivering a message. `choose` selects the step. Does
+   * nothing unless the node was paused with `setSpeed`.
+   */
+  step(id: string, choose: (run: Run) => ManualStep | null): void {
     this.machine.turn(() => {
-      const run = this.#isPausedAlone ? undefined : this.#host?.run(id);
+      const run = this.#isPausedAlone ? undefined : this.#runtime?.run(id);
       const step = run === undefined ? null : choose(run);
-      if (step !== null) this.#host?.step(id, step);
+      if (step !== null) this.#runtime?.step(id, step);
     });
   }
 
-  /** The clock runs at `rate` until `untilMs` of the world's time; lives that begin meanwhile begin `offsetMs` ahead. */
+  /**
+   * Runs the clock at `rate` until `untilMs` of simulated time. If the node restarts in the meantime, its
+   * clock starts `offsetMs` ahead.
+   */
   driftClock(rate: number, offsetMs: number, untilMs: number): void {
     this.#clockRate = rate;
     this.#clockOffsetMs = offsetMs;
     this.#driftsUntilMs = untilMs;
-    this.clock?.setPace(rate);
+    this.clock?.setTimeScale(rate);
     this.#at(untilMs, (atMs) => {
-      if (atMs === this.#driftsUntilMs) this.#trueClock();
+      if (atMs === this.#driftsUntilMs) this.#resetClock();
     });
   }
 
@@ -316,11 +354,11 @@ export class VirtualNode {
     this.machine.turn(() => this.clock?.move(byMs));
   }
 
-  /** Nothing is wrong with it any more but what it went through; one that is down starts, unless it is gone for good. */
+  /** Ends all of the node's faults and starts it if it is down, unless it was removed permanently. */
   heal(): void {
-    this.disk.mend();
+    this.disk.cancelFailure();
     this.#stalledUntilMs = 0;
-    this.#trueClock();
+    this.#resetClock();
     this.machine.release();
     this.#setPaused(false);
     this.start();
@@ -332,37 +370,37 @@ export class VirtualNode {
         this.#options.send(to, frame);
         return true;
       },
-      // Every link of this world comes up by itself when it can: a try is to wait for it.
+      // Simulated links come up automatically, so connecting only means waiting for the link.
       connect: (peer, owner, done) => {
-        if (this.#host === null) return;
-        const { scheduler, linkTryMs: lastsMs = linkTryMs } = this.#options;
+        if (this.#runtime === null) return;
+        const { scheduler, connectTimeoutMs: timeoutMs = connectTimeoutMs } = this.#options;
         this.#linkRequests.add(peer, owner, done);
-        const triesMs = this.#peersUp.has(peer) ? 0 : lastsMs;
-        scheduler.schedule(triesMs, () =>
+        const delayMs = this.#peersUp.has(peer) ? 0 : timeoutMs;
+        scheduler.schedule(delayMs, () =>
           this.machine.turn(() => {
             if (alive()) this.#linkRequests.settle(peer, this.#peersUp.has(peer));
           }),
         );
       },
-      // And stays up: an overlay's choice of links is a matter of what it sends.
+      // Links also stay up. An overlay's topology shows only in where it sends messages.
       disconnect: (peer, owner) => this.#linkRequests.drop(peer, owner),
     };
   }
 
   #linked(peer: NodeId, up: boolean): void {
-    if (this.#host === null || up === this.#peersUp.has(peer)) return;
+    if (this.#runtime === null || up === this.#peersUp.has(peer)) return;
     if (up) {
       this.#peersUp.add(peer);
-      this.#host.peerUp(peer);
+      this.#runtime.peerUp(peer);
       this.#linkRequests.settle(peer, true);
     } else {
       this.#peersUp.delete(peer);
-      this.#host.peerDown(peer);
+      this.#runtime.peerDown(peer);
     }
   }
 
   #onFailure(why: string, cause: Error): void {
-    // The only faults of input and output in this world are those that a disk was told to have.
+    // The only I/O errors in a simulation are injected ones.
     const isDisk = cause instanceof DiskError && cause.code === 'io';
     this.crash();
     if (!isDisk) return this.#options.onFailure(this.id, why, cause);
@@ -370,20 +408,22 @@ export class VirtualNode {
     this.#afterDiskFailure?.();
   }
 
-  /** A frozen tab hears of it when it thaws. */
+  /**
+   * Pauses or resumes the runtime. If the machine is frozen, the change takes effect when the freeze ends.
+   */
   #setPaused(paused: boolean): void {
     this.machine.turn(() => {
       if (this.#isPausedAlone === paused) return;
       this.#isPausedAlone = paused;
-      this.#host?.setPace(this.#controls.speed, paused || this.#controls.isPaused);
+      this.#runtime?.setTimeScale(this.#controls.speed, paused || this.#controls.isPaused);
     });
   }
 
-  #trueClock(): void {
+  #resetClock(): void {
     this.#clockOffsetMs = 0;
     if (this.#clockRate === 1) return;
     this.#clockRate = 1;
-    this.clock?.setPace(1);
+    this.clock?.setTimeScale(1);
   }
 
   #at(untilMs: number, callback: (untilMs: number) => void): void {
@@ -392,13 +432,16 @@ export class VirtualNode {
   }
 }
 
-/** How a node of a world takes part: all may ask, and all but guests have a server. */
-export function specOf(
+/**
+ * Builds the configuration with which a simulated node runs the protocol. The node always runs a client, and
+ * also a server if `hasServer` is set.
+ */
+export function createSimulatedRunSpec(
   run: string,
   protocol: AnyProtocol,
   voters: readonly NodeId[],
   options: unknown,
-  serves = true,
+  hasServer = true,
 ): RunSpec {
-  return { run, protocol, voters, options, instances: instancesAt(protocol, serves) };
+  return { run, protocol, voters, options, instances: getProcessNamesForNode(protocol, hasServer) };
 }

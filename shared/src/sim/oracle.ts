@@ -1,18 +1,18 @@
 import { equalBytes, type NodeId } from '../core/index.js';
-import type { Crypto } from '../host/index.js';
+import type { Crypto } from '../runtime/index.js';
 
 /**
- * Ideal signatures: what a node signed with its own port is its signature of exactly these bytes, and nobody else has a port
- * that makes it. A keyed hash that is fast rather than strong: nothing in a simulated world looks for collisions.
+ * Creates a fast fake `Crypto` for one simulated node. It signs with a non-cryptographic keyed hash. That is
+ * enough because simulated attackers never try to break the hash.
  */
-export function oracle(self: NodeId): Crypto {
+export function createIdealisedCrypto(self: NodeId): Crypto {
   return {
-    sign: (bytes, done) => done(seal(self, bytes)),
-    verify: (signer, bytes, signature, done) => done(equalBytes(signature, seal(signer, bytes))),
+    sign: (bytes, done) => done(keyedHash(self, bytes)),
+    verify: (signer, bytes, signature, done) => done(equalBytes(signature, keyedHash(signer, bytes))),
   };
 }
 
-function seal(signer: NodeId, bytes: Uint8Array): Uint8Array {
+function keyedHash(signer: NodeId, bytes: Uint8Array): Uint8Array {
   let [a, b] = [0x811c9dc5, 0x9e3779b9];
   for (let i = 0; i < signer.length; i++) {
     a = Math.imul(a ^ signer.charCodeAt(i), 0x01000193);

@@ -1,9 +1,9 @@
 import {
-  crashesTolerated,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
-  pick,
+  pickRandom,
   type RandomState,
   shuffled,
 } from '../core/index.js';
@@ -17,32 +17,35 @@ export const partitionShapes = [
   'single-links',
 ] as const;
 export type PartitionShape = (typeof partitionShapes)[number];
-/** A link in one direction. */
-export type LinkName = readonly [from: NodeId, to: NodeId];
+/** A directed link between two nodes. */
+export type DirectedLink = readonly [from: NodeId, to: NodeId];
 
 /**
- * The links that a partition of a shape cuts; `isOneWay` cuts each pair in one direction alone. With `nodes` in an order
- * drawn anew:
- * - `split`: two sides of any size; `isolated-node`: one against all; `minority`: as many as may fail, against the rest
- * - `bridge`: two sides that only one node sees both of
- * - `ring`: each sees the node before it and the one after it
- * - `single-links`: any pairs
+ * Samples the links that a partition cuts. With `isOneWay`, each pair is cut in one direction only. The nodes
+ * are shuffled and then arranged by shape:
+ *
+ * - `split`: two sides of any size
+ * - `isolated-node`: one node against the rest
+ * - `minority`: as many nodes as may fail against the rest
+ * - `bridge`: two sides and one node that reaches both
+ * - `ring`: each node reaches only its two neighbours
+ * - `single-links`: random pairs
  */
-export function drawPartition(
+export function samplePartition(
   random: RandomState,
   nodes: readonly NodeId[],
   shape: PartitionShape,
   isOneWay: boolean,
-): LinkName[] {
+): DirectedLink[] {
   const order = shuffled(random, nodes);
   const separates = separation(random, order.length, shape);
-  const towardsSecond = nextChance(random, 0.5);
-  const cuts: LinkName[] = [];
+  const towardsSecond = nextBoolean(random, 0.5);
+  const cuts: DirectedLink[] = [];
   order.forEach((first, i) => {
     order.slice(i + 1).forEach((second, k) => {
       if (!separates(i, i + 1 + k)) return;
-      // Sides are apart in the same direction; links that were drawn singly, each in its own.
-      const forward = shape === 'single-links' ? nextChance(random, 0.5) : towardsSecond;
+      // Sides are cut in the same direction, but single links each get their own.
+      const forward = shape === 'single-links' ? nextBoolean(random, 0.5) : towardsSecond;
       if (!isOneWay || forward) cuts.push([first, second]);
       if (!isOneWay || !forward) cuts.push([second, first]);
     });
@@ -50,7 +53,10 @@ export function drawPartition(
   return cuts;
 }
 
-/** Whether the nodes at two places of the order, the first before the second, are apart. */
+/**
+ * Returns a function that tells whether the partition separates two nodes, given their positions in the node
+ * list (lower position first).
+ */
 function separation(
   random: RandomState,
   count: number,
@@ -62,7 +68,7 @@ function separation(
     case 'isolated-node':
       return apart(1);
     case 'minority':
-      return apart(Math.max(1, crashesTolerated(count)));
+      return apart(Math.max(1, maxToleratedCrashes(count)));
     case 'bridge': {
       const bridge = Math.floor(count / 2);
       return (first, second) => first < bridge && second > bridge;
@@ -70,8 +76,8 @@ function separation(
     case 'ring':
       return (first, second) => second - first > 1 && !(first === 0 && second === count - 1);
     case 'single-links': {
-      const chance = pick(random, [0.1, 0.3, 0.6]);
-      return () => nextChance(random, chance);
+      const chance = pickRandom(random, [0.1, 0.3, 0.6]);
+      return () => nextBoolean(random, chance);
     }
   }
 }

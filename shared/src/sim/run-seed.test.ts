@@ -4,12 +4,12 @@ import { type AnyProtocol, type Effect, nextInt, seedRandom } from '../core/inde
 import { findProtocol } from '../registry.js';
 import { decodeOperation } from '../store/index.js';
 import { encodeValue } from '../wire/index.js';
-import { drawBudget } from './budget.js';
+import { sampleFaultBudget } from './budget.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
-import { runSeed, type SeedReport } from './run-seed.js';
-import { withProcess } from './testing/index.js';
+import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+import { withPatchedProtocolRole } from './testing/index.js';
 import { TranscriptLog } from './transcript-log.js';
-import { nodeIds } from './world.js';
+import { createSimulatedNodeIds } from './world.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
 const none: ReadonlySet<FaultKind> = new Set();
@@ -24,47 +24,49 @@ function known(name: string): AnyProtocol {
 const raft = known('raft');
 const pbft = known('pbft');
 
-/** The protocol with its server's effects changed on their way to the host: a rule broken without a switch in its code. */
+/**
+ * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
+ */
 function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
-  return withProcess(raft, 'server', (server) => ({
+  return withPatchedProtocolRole(raft, 'server', (server) => ({
     step: (state, event) => change(server.step(state, event)),
   }));
 }
 
-/** Runs seeds from 1 until one is violated. */
-function firstFall(protocol: AnyProtocol, seedsMax: number): SeedReport | null {
-  for (let seed = 1; seed <= seedsMax; seed++) {
-    const report = runSeed({ protocol, nodes: 3, seed, steps, faults: swarm });
+/** Runs seeds from 1 upwards and returns the first report with a violation. */
+function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedSimulationReport | null {
+  for (let seed = 1; seed <= maxSeeds; seed++) {
+    const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults: swarm });
     if (report.verdict === 'violated') return report;
   }
   return null;
 }
 
-describe('a seed', () => {
-  test('gives the same run twice, to the last step, with every kind of fault', () => {
+describe('runSeedSimulation', () => {
+  test('is deterministic under every kind of fault', () => {
     const kinds = new Set<string>();
     for (let seed = 9; kinds.size < 12; seed++) {
       expect(seed).toBeLessThan(60);
       const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
-      const report = runSeed(options);
-      // Again only where something new happens.
-      if (report.schedule.every(({ deed }) => kinds.has(deed.type))) continue;
-      expect(runSeed(options)).toEqual(report);
-      for (const { deed } of report.schedule) kinds.add(deed.type);
+      const report = runSeedSimulation(options);
+      // Repeat only the seeds that contain a new kind of fault.
+      if (report.schedule.every(({ fault }) => kinds.has(fault.type))) continue;
+      expect(runSeedSimulation(options)).toEqual(report);
+      for (const { fault } of report.schedule) kinds.add(fault.type);
     }
   });
 
-  test('gives the same run when its transcript is kept', () => {
+  test('executes identically whether or not a transcript is recorded', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
     const transcript = new TranscriptLog();
-    expect(runSeed({ ...options, transcript })).toEqual(runSeed(options));
+    expect(runSeedSimulation({ ...options, transcript })).toEqual(runSeedSimulation(options));
     const lines = transcript.lines();
     for (const part of [
       'nemesis',
       'sends AppendEntries(',
-      'gets ',
+      'receives ',
       'is lost: ',
-      'is leader in reign',
+      'is leader in epoch',
       '/user',
     ])
       expect(
@@ -75,53 +77,55 @@ describe('a seed', () => {
     expect(times).toEqual(times.toSorted((a, b) => a - b));
   });
 
-  test('gives the same run when its hosts are traced, with a hostile client or without', () => {
+  test('executes identically whether or not tracing is on, even with a hostile client', () => {
     for (const seed of [8, 9]) {
       const options = { protocol: raft, nodes: 3, seed, steps: 400, faults: swarm };
-      expect(runSeed({ ...options, onTrace: () => undefined })).toEqual(runSeed(options));
+      expect(runSeedSimulation({ ...options, onTrace: () => undefined })).toEqual(runSeedSimulation(options));
     }
   });
 
-  test('looks once more at what was changed, after all faults have ended', () => {
+  test('reads back the written paths after all faults have ended', () => {
     const transcript = new TranscriptLog();
-    runSeed({ protocol: raft, nodes: 3, seed: 1, steps, faults: swarm, transcript });
+    runSeedSimulation({ protocol: raft, nodes: 3, seed: 1, steps, faults: swarm, transcript });
     const lines = transcript.lines();
     const after = lines.slice(lines.findIndex((line) => line.includes('all faults end')));
     const readers = new Set(after.flatMap((line) => /(node\d)\/user +ok of get/.exec(line)?.[1] ?? []));
     expect(readers).toEqual(new Set(['node1', 'node2', 'node3']));
   });
 
-  test('ends its faults after its steps, or at the time that it is given', () => {
+  test('stops injecting faults when the step limit or the time limit is reached', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, faults: swarm };
-    const bySteps = runSeed({ ...options, steps });
+    const bySteps = runSeedSimulation({ ...options, steps });
     expect(bySteps.steps).toBeGreaterThanOrEqual(steps);
     expect(bySteps.faultyMs).toBeGreaterThan(700);
-    const byTime = runSeed({ ...options, steps, untilMs: 700 });
+    const byTime = runSeedSimulation({ ...options, steps, untilMs: 700 });
     expect(byTime.faultyMs).toBeLessThanOrEqual(700);
     expect(byTime.schedule.every(({ atMs }) => atMs <= 700)).toBe(true);
   });
 
-  test('does only those of its actions that it is told to', () => {
+  test('injects only the scheduled faults whose ids are given', () => {
     const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
-    const [first, , third] = runSeed(options).schedule;
+    const [first, , third] = runSeedSimulation(options).schedule;
     const actions = new Set([first?.id ?? '', third?.id ?? '']);
-    expect(runSeed({ ...options, actions }).schedule).toEqual([first, third]);
+    expect(runSeedSimulation({ ...options, actions }).schedule).toEqual([first, third]);
   });
 
-  test('differs from another', () => {
+  test('gives different runs for different seeds', () => {
     const options = { protocol: raft, nodes: 3, steps, faults: swarm };
-    expect(runSeed({ ...options, seed: 1 }).hash).not.toBe(runSeed({ ...options, seed: 2 }).hash);
+    expect(runSeedSimulation({ ...options, seed: 1 }).hash).not.toBe(
+      runSeedSimulation({ ...options, seed: 2 }).hash,
+    );
   });
 
-  test('commits in a world without faults', () => {
-    const report = runSeed({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
-    expect(report).toMatchObject({ verdict: 'clean', fall: null });
+  test('commits writes when there are no faults', () => {
+    const report = runSeedSimulation({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
+    expect(report).toMatchObject({ verdict: 'clean', violation: null });
     expect(report.acknowledged).toBeGreaterThan(5);
   });
 
-  test('tells leaders and followers of links that end and come back', () => {
+  test('notifies leaders and followers when links go down and up', () => {
     const seen = new Set<string>();
-    const watched = withProcess(raft, 'server', (server) => ({
+    const watched = withPatchedProtocolRole(raft, 'server', (server) => ({
       step: (state, event) => {
         if (event.type === 'peerUp' || event.type === 'peerDown')
           seen.add(`${server.observe(state).role} ${event.type}`);
@@ -129,7 +133,7 @@ describe('a seed', () => {
       },
     }));
     for (let seed = 1; seed <= 6; seed++) {
-      runSeed({ protocol: watched, nodes: 3, seed, steps, faults: swarm });
+      runSeedSimulation({ protocol: watched, nodes: 3, seed, steps, faults: swarm });
     }
     for (const role of ['leader', 'follower']) {
       expect(seen).toContain(`${role} peerDown`);
@@ -137,16 +141,24 @@ describe('a seed', () => {
     }
   });
 
-  test('runs a cluster of one', () => {
-    expect(runSeed({ protocol: raft, nodes: 1, seed: 1, steps, faults: swarm }).verdict).toBe('clean');
+  test('runs a single-node cluster', () => {
+    expect(runSeedSimulation({ protocol: raft, nodes: 1, seed: 1, steps, faults: swarm }).verdict).toBe(
+      'clean',
+    );
   });
 
-  test('that takes more nodes away than the cluster can do without is never called clean', () => {
+  test('never reports a run as passed if it loses more nodes than the cluster tolerates', () => {
     const verdicts = new Set<string>();
-    // About one in twenty-five draws a loss of two, or of all, and not each lives to see it.
+    // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
     for (let seed = 95; seed <= 115 || (verdicts.size < 2 && seed <= 400); seed++) {
       const faults = new Set(['lost-disks', 'left-down'] as const);
-      const { verdict, schedule } = runSeed({ protocol: raft, nodes: 3, seed, steps: 2_000, faults });
+      const { verdict, schedule } = runSeedSimulation({
+        protocol: raft,
+        nodes: 3,
+        seed,
+        steps: 2_000,
+        faults,
+      });
       expect(verdict).toBe(schedule.length > 1 ? 'too-few-nodes' : 'clean');
       verdicts.add(verdict);
     }
@@ -154,53 +166,59 @@ describe('a seed', () => {
   });
 });
 
-/** A report as far as tests compare it: clean, or as safe as too few nodes can be, has no why. */
-function fine({ seed, why }: SeedReport): { seed: number; why: string } {
-  return { seed, why };
+/** Reduces a report to what tests compare. `reason` is empty if there was no violation. */
+function summarise({ seed, reason }: SeedSimulationReport): { seed: number; reason: string } {
+  return { seed, reason };
 }
 
-/** Times as many seeds in the full run. */
-const more = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
+/** Multiplier for the number of seeds: 5 in the full test suite, and otherwise 1. */
+const seedFactor = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
 
-describe('raft under a swarm of faults', () => {
-  test.each([3, 4, 5, 7])('keeps its rules over fixed seeds with %i nodes', (nodes) => {
-    for (let seed = 1; seed <= 6 * more; seed++) {
-      expect(fine(runSeed({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
+describe('Raft under all fault kinds', () => {
+  test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
+    for (let seed = 1; seed <= 6 * seedFactor; seed++) {
+      expect(summarise(runSeedSimulation({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        reason: '',
+      });
     }
   });
 
-  test('keeps its rules over seeds of the day', () => {
-    // Another slice each day finds over months what one slice never would; the day repeats it.
+  test("keeps its invariants on seeds derived from today's date", () => {
+    // New seeds each day cover more over time than a fixed set, and the date makes them reproducible.
     const day = Math.floor(Date.now() / 86_400_000);
     const random = seedRandom(day, 'seeds of the day');
     const seeds = Array.from({ length: 8 }, () => nextInt(random, 1, 1_000_000_000));
     console.info(
-      `raft: seeds 1 to ${6 * more} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
+      `raft: seeds 1 to ${6 * seedFactor} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
     );
     for (const seed of seeds) {
-      expect(fine(runSeed({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
+      expect(summarise(runSeedSimulation({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
         seed,
-        why: '',
+        reason: '',
       });
     }
   });
 });
 
-describe('pbft under a swarm of faults, liars among them', () => {
+describe('PBFT under all fault kinds, including Byzantine nodes', () => {
   test.each([
     [4, 4],
     [5, 2],
     [7, 2],
     [10, 1],
-  ])('keeps its rules over fixed seeds with %i nodes', (nodes, seeds) => {
-    for (let seed = 1; seed <= seeds * more; seed++) {
-      expect(fine(runSeed({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({ seed, why: '' });
+  ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
+    for (let seed = 1; seed <= seeds * seedFactor; seed++) {
+      expect(summarise(runSeedSimulation({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        reason: '',
+      });
     }
   });
 });
 
-describe('the checkers', () => {
-  test('find a node that promises before its write is durable', () => {
+describe('the invariant checkers', () => {
+  test('detect a node that replies before its write is durable', () => {
     const eager = broken((effects) =>
       effects.map((effect) => {
         if (effect.type !== 'send') return effect;
@@ -208,26 +226,26 @@ describe('the checkers', () => {
         return send;
       }),
     );
-    expect(firstFall(eager, 20)?.fall).not.toBeNull();
+    expect(firstViolation(eager, 20)?.violation).not.toBeNull();
   });
 
-  test('find a node that forgets its term and vote', () => {
+  test('detect a node that does not persist its term and vote', () => {
     const forgetful = broken((effects) =>
       effects.map((effect) =>
         effect.type === 'persist' ? { ...effect, ops: effect.ops.filter((op) => op.kind !== 'set') } : effect,
       ),
     );
-    expect(firstFall(forgetful, 60)?.verdict).toBe('violated');
+    expect(firstViolation(forgetful, 60)?.verdict).toBe('violated');
   });
 
-  test('find a cluster that never answers once all faults have ended', () => {
+  test('detect a cluster that never answers after all faults have ended', () => {
     const mute = broken((effects) => effects.filter((effect) => effect.type !== 'commit'));
-    expect(firstFall(mute, 3)?.rule).toBe('progress');
+    expect(firstViolation(mute, 3)?.invariant).toBe('progress');
   });
 
-  test('report stale reads as expected, and never as clean, where clocks went beyond what the protocol assumes', () => {
+  test('excuse stale reads only if clocks drifted more than the protocol assumes', () => {
     const nothing = encodeValue({ ok: true, op: 'get', path: '/', value: 'old', version: 1 });
-    const lying = withProcess(raft, 'client', (client) => ({
+    const lying = withPatchedProtocolRole(raft, 'client', (client) => ({
       step: (state, event) => {
         if (event.type !== 'read') return client.step(state, event);
         const { request } = event;
@@ -238,23 +256,29 @@ describe('the checkers', () => {
     }));
     const stale: AnyProtocol = {
       ...lying,
-      bears: { ...lying.bears, clocks: () => ({ driftPercent: 10, jumps: false }) },
+      faultModel: { ...lying.faultModel, clocks: () => ({ driftPercent: 10, jumps: false }) },
     };
     const seen = new Set<string>();
-    // Few seeds draw a jump: these are near one that does.
+    // Few seeds include a clock jump, so start near one that does.
     for (let seed = 200; seed <= 1_200 && seen.size < 2; seed++) {
       const faults = new Set(['clock-jumps'] as const);
-      const { verdict, rule, schedule } = runSeed({ protocol: stale, nodes: 3, seed, steps: 300, faults });
-      if (rule !== 'linearizability') continue;
+      const { verdict, invariant, schedule } = runSeedSimulation({
+        protocol: stale,
+        nodes: 3,
+        seed,
+        steps: 300,
+        faults,
+      });
+      if (invariant !== 'linearizability') continue;
       expect(verdict).toBe(schedule.length > 0 ? 'beyond-clock-bound' : 'violated');
       seen.add(verdict);
     }
     expect(seen.size).toBe(2);
   });
 
-  test('find a cluster that answers with too few nodes to have agreed on anything', () => {
+  test('detect a cluster that answers a write without a quorum', () => {
     const result = { ok: false, op: 'put', path: '/', reason: 'full', value: null, version: 0 };
-    const hasty = withProcess(raft, 'client', () => ({
+    const hasty = withPatchedProtocolRole(raft, 'client', () => ({
       step: (_state, event) => {
         if (event.type === 'propose')
           return [{ type: 'reply', request: event.request, result: encodeValue(result) }];
@@ -264,11 +288,11 @@ describe('the checkers', () => {
     const faults = new Set(['left-down', 'lost-disks'] as const);
     let beyond = 0;
     for (let seed = 91; seed <= 120; seed++) {
-      // With all three gone there is nobody to answer.
-      if (drawBudget(seed, nodeIds(3)).gone.length !== 2) continue;
-      const { rule, schedule } = runSeed({ protocol: hasty, nodes: 3, seed, steps, faults });
+      // If all three nodes are lost, none can answer.
+      if (sampleFaultBudget(seed, createSimulatedNodeIds(3)).gone.length !== 2) continue;
+      const { invariant, schedule } = runSeedSimulation({ protocol: hasty, nodes: 3, seed, steps, faults });
       if (schedule.length < 2) continue;
-      expect(rule).toBe('no-quorum');
+      expect(invariant).toBe('no-quorum');
       beyond += 1;
     }
     expect(beyond).toBeGreaterThan(0);

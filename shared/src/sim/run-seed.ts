@@ -1,199 +1,257 @@
 import {
   type AnyProtocol,
-  crashesTolerated,
+  maxToleratedCrashes,
   type NodeId,
-  nextChance,
+  nextBoolean,
   nextInt,
   nextUint32,
-  pick,
+  pickRandom,
   seedRandom,
 } from '../core/index.js';
-import type { Strategy } from '../faults/index.js';
+import type { ByzantineStrategy } from '../faults/index.js';
 import type { TraceEvent } from '../trace/index.js';
-import type { FaultAction } from './actions.js';
-import { drawBudget, type FaultBudget } from './budget.js';
-import { detectorAlone } from './detector/alone.js';
-import { runDetectorSeed } from './detector/run-seed.js';
+import type { ScheduledFault } from './actions.js';
+import { type FaultBudget, sampleFaultBudget } from './budget.js';
+import {
+  type ByzantineNodes,
+  exceedsByzantineBound,
+  noByzantineNodes,
+  sampleByzantineNodes,
+  sampleExcessByzantineNodes,
+} from './byzantine-nodes.js';
+import { takeRuntimeCheckpoints } from './checkpoints.js';
+import { simulateFailureDetector } from './detector/run-seed.js';
+import { standaloneDetector } from './detector/standalone.js';
 import type { FaultKind } from './fault-kinds.js';
 import { HostileClient } from './hostile-client.js';
-import { takeImages } from './images.js';
-import { drawLiars, drawLiarsBeyond, isBeyondLiars, type Liars, nobodyLies } from './liars.js';
-import { LogTrial } from './log-trial.js';
-import { Lull } from './lull.js';
-import { drawMembership, drawVoters, MembershipChanges } from './membership.js';
+import { LogWorkload } from './log-workload.js';
+import { MembershipChangeDriver, sampleMembershipPlan, sampleVoters } from './membership.js';
 import { Nemesis } from './nemesis.js';
-import { Owners } from './owners.js';
-import { PayloadTrial } from './payload-trial.js';
-import { drawSchedule, faultyMsMax } from './schedule.js';
-import { drawPlan } from './swarm.js';
+import { BroadcastOrProposeWorkload } from './payload-workload.js';
+import { maxFaultPhaseMs, sampleFaultSchedule } from './schedule.js';
+import { WatchAndEphemeralClients } from './session-clients.js';
+import { StablePeriod } from './stable-period.js';
+import { sampleFaultAndLoadPlan } from './swarm.js';
 import { TraceHash } from './trace-hash.js';
 import type { TranscriptLog } from './transcript-log.js';
-import { type Outcome, type SeedVerdict, type Trial, violated } from './trial.js';
-import { type Fall, nodeIds, World } from './world.js';
+import {
+  createViolationOutcome,
+  type SeedOutcome,
+  type SeedVerdict,
+  type Workload,
+} from './workload-types.js';
+import { createSimulatedNodeIds, SimulatedCluster, type SimulationViolation } from './world.js';
 
-/** How long what has prepared twice when the faults end may take to be executed. */
-const misleadingMs = 5_000;
-/** A decision begins up to so much before a fault: some round trips, and what users think. */
-const beforeFaultMsMax = 200;
-/** One seed in so many is traced, as a live host's runs are; nothing else differs. */
+/**
+ * How long a run with too many Byzantine nodes continues after its first violation. This gives the replicas
+ * time to execute conflicting requests, so that their states visibly diverge.
+ */
+const divergenceWaitMs = 5_000;
+/**
+ * How long before a fault the proposals of a single-decree run may start, at most. It is short so that the
+ * fault strikes while they are in progress.
+ */
+const maxLeadTimeMs = 200;
+/** Tracing is enabled for one in this many seeds, so that simulations also exercise the tracing code. */
 const tracedEvery = 10;
 const hostileChance = 0.25;
-/** The rules by which honest nodes have executed, or taken for chosen, different things. */
-const disagreement: ReadonlySet<string> = new Set(['agreement', 'equal-stores', 'one-value-chosen']);
+/** The invariants that are violated when correct nodes execute or choose different values. */
+const disagreementInvariants: ReadonlySet<string> = new Set([
+  'agreement',
+  'equal-stores',
+  'one-value-chosen',
+]);
 
-/** In so many runs users watch and own things in the store; in the others nothing wakes its servers that nobody asked for. */
-const ownersChance = 0.3;
+/**
+ * Fraction of runs whose clients also use watches and ephemeral entries. The other runs omit them, because
+ * their keep-alive traffic could hide a stalled server.
+ */
+const sessionClientsChance = 0.3;
 
-export type SeedOptions = {
+export type SeedSimulationOptions = {
   readonly protocol: AnyProtocol;
   readonly nodes: number;
   readonly seed: number;
-  /** Steps of Processes with faults on; the healing phase comes on top. */
+  /**
+   * Number of protocol steps to simulate while faults are injected. The fault-free phase that follows is not
+   * counted.
+   */
   readonly steps: number;
-  /** The faults end at this virtual time even when steps are left; after a minute without it, and at the latest. */
+  /** Virtual time at which the faults end even if steps remain. The default and maximum is one minute. */
   readonly untilMs?: number | undefined;
   readonly faults: ReadonlySet<FaultKind>;
-  /** Of the actions that the seed draws, do only these, by their ids; all without it. */
+  /** Ids of the scheduled faults to inject. By default all are injected. */
   readonly actions?: ReadonlySet<string> | undefined;
   readonly transcript?: TranscriptLog | undefined;
-  /** Reads the hosts' traces as they come. */
-  readonly onTrace?: ((events: readonly TraceEvent[], world: World) => void) | undefined;
+  /** Receives the runtimes' trace events as they are emitted. */
+  readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
   /**
-   * Who lies, in the place of those that the seed draws; `beyond` for one more than the protocol bears, all colluding. Then the run goes on
-   * until two honest nodes have executed different things, or to its end.
+   * The Byzantine nodes to use instead of randomly chosen ones. `beyond` selects one more colluding node than
+   * the protocol tolerates.
    */
-  readonly liars?: Liars | 'beyond' | undefined;
-  /** Whether images of all hosts are taken in the middle, to see whether others go on from them in the same way. */
-  readonly images?: boolean | undefined;
+  readonly byzantineNodes?: ByzantineNodes | 'beyond' | undefined;
+  /** Whether to checkpoint all runtimes mid-run and verify that restored ones behave identically. */
+  readonly checkpoints?: boolean | undefined;
 };
 
-export type SeedReport = {
+export type SeedSimulationReport = {
   readonly seed: number;
   readonly verdict: SeedVerdict;
-  /** The rule that fell: of the protocol, or `own-code`, `equal-stores`, `false-evidence`, `progress`, `no-quorum`, `fresh-reads`, `leads-alone`, `linearizability`, `event-first`, `event-once`, `owned-stays`, `session-lives`, `images`. */
-  readonly rule: string | null;
-  readonly fall: Fall | null;
-  /** All rules that fell, the first first: more than one only where more lie than the protocol bears. */
-  readonly fallen: readonly string[];
-  readonly why: string;
+  /**
+   * The name of the violated invariant, or null if there is none. It is one of the protocol's or one of the
+   * simulator's own (see `describeInvariant`).
+   */
+  readonly invariant: string | null;
+  readonly violation: SimulationViolation | null;
+  /**
+   * All violated invariants in order. There can be several only if more nodes were Byzantine than the
+   * protocol tolerates.
+   */
+  readonly violatedInvariants: readonly string[];
+  readonly reason: string;
   readonly steps: number;
   readonly virtualMs: number;
-  /** When the faults ended. */
+  /** The time at which the faults ended. */
   readonly faultyMs: number;
   readonly operations: number;
-  /** Writes that were answered; of a broadcast protocol, broadcasts that were taken on. */
+  /** Number of writes that were answered, or of broadcasts that were accepted. */
   readonly acknowledged: number;
-  /** What the nemesis did, in order. */
-  readonly schedule: readonly FaultAction[];
-  /** Who lied, and how. */
-  readonly liars: { readonly [node: NodeId]: readonly Strategy[] };
-  /** Those of whom some node holds two signed statements that exclude each other. */
-  readonly proven: readonly NodeId[];
-  /** Changes of voters and of the leader that were asked for and done. */
+  /** The scheduled faults that were injected, in order. */
+  readonly schedule: readonly ScheduledFault[];
+  /** The Byzantine nodes and their strategies. */
+  readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineStrategy[] };
+  /** The nodes against which some node holds proof of equivocation. */
+  readonly provenByzantine: readonly NodeId[];
+  /** Number of successful reconfigurations and leadership transfers. */
   readonly changes: number;
-  /** Hosts of which an image was taken. */
-  readonly images: number;
+  /** Number of nodes whose runtime state was saved to a checkpoint during the run. */
+  readonly checkpoints: number;
   readonly hash: string;
 };
 
 /**
- * Runs one seed; with `images` twice, and the second time other hosts go on from the images. Then nobody lies, and both have to go through the same
- * and tell the same. Throws as `runOnce` does.
+ * Runs the simulation that one random seed determines. If `checkpoints` is set, it also checks that saving
+ * and restoring the nodes mid-run does not change the execution. Throws the same errors as `runOnce`.
  */
-export function runSeed(options: SeedOptions): SeedReport {
-  if (options.images !== true) return runOnce(options, null);
-  if (options.protocol === detectorAlone)
-    throw new RangeError('images are taken of runs of a protocol: the detector alone has none');
-  const run = (takesUp: boolean): { readonly report: SeedReport; readonly told: string } => {
-    const told = new TraceHash();
-    const onTrace = (events: readonly TraceEvent[]): void => told.add(JSON.stringify(events));
+export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulationReport {
+  if (options.checkpoints !== true) return runOnce(options, null);
+  if (options.protocol === standaloneDetector)
+    throw new RangeError('checkpoints need a protocol run: the detector alone has none');
+  const run = (
+    shouldRestore: boolean,
+  ): { readonly report: SeedSimulationReport; readonly traceHash: string } => {
+    const traceHash = new TraceHash();
+    const onTrace = (events: readonly TraceEvent[]): void => traceHash.add(JSON.stringify(events));
     const isTraced = options.seed % tracedEvery === 0;
-    const honest = { ...options, liars: nobodyLies, onTrace: isTraced ? onTrace : undefined };
-    return { report: runOnce(honest, takesUp), told: told.digest() };
+    const correctOptions = {
+      ...options,
+      byzantineNodes: noByzantineNodes,
+      onTrace: isTraced ? onTrace : undefined,
+    };
+    return { report: runOnce(correctOptions, shouldRestore), traceHash: traceHash.digest() };
   };
   const before = run(false);
   const after = run(true);
-  const isSame = before.report.hash === after.report.hash && before.told === after.told;
-  const why = 'hosts that went on from their images did, or told, something else';
-  return isSame ? after.report : { ...after.report, ...violated('images', why) };
+  const isSame = before.report.hash === after.report.hash && before.traceHash === after.traceHash;
+  const reason = 'runtimes restored from checkpoints behaved or traced differently';
+  return isSame ? after.report : { ...after.report, ...createViolationOutcome('checkpoints', reason) };
 }
 
 /**
- * Runs one seed: faults and load, then healing, after which what the protocol promises must come about, and the check of
- * what users saw. Throws `RangeError` when it is told to do an action that the seed does not draw, or of liars whom the protocol knows no lies for.
+ * Runs one simulation: injects faults under client load, ends the faults, and checks liveness and the
+ * clients' history. Throws a `RangeError` for an unknown fault id, or if the protocol does not support the
+ * requested Byzantine nodes.
  */
-function runOnce(options: SeedOptions, takesUp: boolean | null): SeedReport {
-  if (options.liars === 'beyond' && options.protocol.forgery === undefined) {
-    throw new RangeError(`nobody can lie here: the protocol does not say how its messages are forged`);
+function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null): SeedSimulationReport {
+  if (options.byzantineNodes === 'beyond' && options.protocol.mutator === undefined) {
+    throw new RangeError('this protocol does not support Byzantine nodes: it has no message mutator');
   }
-  if (options.protocol === detectorAlone) return runDetectorSeed(options);
-  const run = drawRun(options);
+  if (options.protocol === standaloneDetector) return simulateFailureDetector(options);
+  const run = sampleRun(options);
   const { protocol, seed, steps } = options;
-  const { world, budget, liars } = run;
+  const { world, budget, byzantineNodes } = run;
   for (const node of world.nodes) node.start();
-  const trial = beginLoad(options, run);
+  const workload = startWorkload(options, run);
   const hostile = run.isHostile ? new HostileClient(world, protocol, seed) : null;
   let isLast = false;
   const nemesis = new Nemesis(
     world,
-    chosen(run.drawn, options.actions),
-    (lull, ended) => Lull.begin({ ...run, protocol, trial, seed: lull, isLast, ended }) !== null,
+    selectActions(run.sampled, options.actions),
+    (periodSeed, ended) =>
+      StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
   );
-  const changes = new MembershipChanges(world, run.membership, seedRandom(seed, 'changes'));
-  const images = takesUp === null ? 0 : takeImages(world, seed, steps, takesUp);
-  world.run(Math.min(options.untilMs ?? faultyMsMax, faultyMsMax), steps);
+  const changes = new MembershipChangeDriver(world, run.membership, seedRandom(seed, 'changes'));
+  const checkpoints = shouldRestore === null ? 0 : takeRuntimeCheckpoints(world, seed, steps, shouldRestore);
+  world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
   const faultyMs = world.scheduler.nowMs;
-  for (const those of [trial, changes, hostile]) those?.stop();
-  awaitLull(world, nemesis);
+  for (const activity of [workload, changes, hostile]) activity?.stop();
+  awaitStablePeriod(world, nemesis);
   isLast = true;
-  if (endsWithLull(options)) nemesis.lull(nextUint32(seedRandom(seed, 'last lull')));
-  awaitLull(world, nemesis);
+  if (endsWithStablePeriod(options)) nemesis.startStablePeriod(nextUint32(seedRandom(seed, 'last lull')));
+  awaitStablePeriod(world, nemesis);
   nemesis.stop();
   const goneCount = world.nodes.length - world.remaining.length;
-  const isMisled = options.liars === 'beyond' && world.fall !== null;
-  if (isMisled) world.run(world.scheduler.nowMs + misleadingMs, Number.POSITIVE_INFINITY);
-  const judged = (isMisled ? world.fallen : null) ?? trial.judge(budget, nemesis.done);
-  const isBeyond = isBeyondLiars(protocol, run.protocolOptions, run.begun, liars, goneCount);
-  const outcome: Outcome = isBeyond ? { ...judged, verdict: 'too-many-liars' } : judged;
-  const report: SeedReport = {
+  const hasViolation = options.byzantineNodes === 'beyond' && world.violation !== null;
+  if (hasViolation) world.run(world.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
+  const checked = (hasViolation ? world.violationOutcome : null) ?? workload.check(budget, nemesis.done);
+  const exceedsBound = exceedsByzantineBound(
+    protocol,
+    run.protocolOptions,
+    run.initialVoters,
+    byzantineNodes,
+    goneCount,
+  );
+  const outcome: SeedOutcome = exceedsBound ? { ...checked, verdict: 'too-many-byzantine' } : checked;
+  const report: SeedSimulationReport = {
     seed,
     ...outcome,
-    fall: world.fall,
-    fallen: [...new Set([...world.rulesFallen, ...(outcome.rule === null ? [] : [outcome.rule])])],
+    violation: world.violation,
+    violatedInvariants: [
+      ...new Set([...world.violatedInvariants, ...(outcome.invariant === null ? [] : [outcome.invariant])]),
+    ],
     steps: world.steps,
     virtualMs: world.scheduler.nowMs,
     faultyMs,
-    operations: trial.operations,
-    acknowledged: trial.acknowledged,
+    operations: workload.operations,
+    acknowledged: workload.acknowledged,
     schedule: nemesis.done,
-    liars: Object.fromEntries([...liars].map(([node, { strategies }]) => [node, strategies])),
-    proven: world.proven,
+    byzantineNodes: Object.fromEntries(
+      [...byzantineNodes].map(([node, { strategies }]) => [node, strategies]),
+    ),
+    provenByzantine: world.provenByzantine,
     changes: changes.done,
-    images,
+    checkpoints,
     hash: world.hash.digest(),
   };
-  if (options.onTrace !== undefined) world.hearOut();
+  if (options.onTrace !== undefined) world.drainTraces();
   return report;
 }
 
-/** All that a seed says of its run, and its world, in which nobody has started yet. */
-function drawRun(options: SeedOptions) {
+/** Samples a seed's configuration and creates its simulation, with no node started yet. */
+function sampleRun(options: SeedSimulationOptions) {
   const { protocol, seed, faults, transcript = null, onTrace } = options;
-  const nodes = nodeIds(options.nodes);
-  const { network, diskLatencyMaxMs, ...load } = drawPlan(seed, faults);
-  const protocolOptions = protocol.bears.drawOptions(seedRandom(seed, 'options'));
-  const begun = drawVoters(protocol, protocolOptions, nodes, seed);
-  const tolerated = protocol.bears.crashes?.(begun.length, protocolOptions) ?? crashesTolerated(begun.length);
-  // A log can do without any number of observers: of those nobody has to go.
-  const needed = protocol.kind === 'log' ? begun : nodes;
-  const budget = drawBudget(seed, needed, protocol.bears.clocks?.(protocolOptions) ?? null, tolerated);
-  const drawn = drawSchedule(seed, nodes, budget, faults);
-  const liars = liarsOf(options, protocolOptions, begun, budget);
-  const membership = drawMembership(protocol, begun, seed, budget);
+  const nodes = createSimulatedNodeIds(options.nodes);
+  const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
+  const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
+  const initialVoters = sampleVoters(protocol, protocolOptions, nodes, seed);
+  const tolerated =
+    protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
+    maxToleratedCrashes(initialVoters.length);
+  // A log protocol does not depend on its observers, so only voters are lost permanently.
+  const needed = protocol.kind === 'log' ? initialVoters : nodes;
+  const budget = sampleFaultBudget(
+    seed,
+    needed,
+    protocol.faultModel.clocks?.(protocolOptions) ?? null,
+    tolerated,
+  );
+  const sampled = sampleFaultSchedule(seed, nodes, budget, faults);
+  const byzantineNodes = selectByzantineNodes(options, protocolOptions, initialVoters, budget);
+  const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
   const { voters } = membership;
   const isHostile =
-    faults.has('hostile-clients') && nextChance(seedRandom(seed, 'hostile clients'), hostileChance);
-  const world = new World({
+    faults.has('hostile-clients') && nextBoolean(seedRandom(seed, 'hostile clients'), hostileChance);
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters,
@@ -203,64 +261,93 @@ function drawRun(options: SeedOptions) {
     protocolOptions,
     transcript,
     onTrace: onTrace ?? (seed % tracedEvery === 0 ? () => undefined : undefined),
-    liars,
-    keepsClocks: budget.keepsClocks,
-    hearsHostile: isHostile,
-    goesOnUntil: options.liars === 'beyond' ? disagreement : null,
+    byzantineNodes,
+    respectsClockBound: budget.respectsClockBound,
+    expectsHostileFrames: isHostile,
+    stopOnInvariants: options.byzantineNodes === 'beyond' ? disagreementInvariants : null,
   });
-  const drawnRun = { world, protocolOptions, begun, voters, budget, drawn, liars, membership };
-  return { ...drawnRun, load, isHostile, diskLatencyMaxMs };
+  const sampledRun = {
+    world,
+    protocolOptions,
+    initialVoters,
+    voters,
+    budget,
+    sampled,
+    byzantineNodes,
+    membership,
+  };
+  return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
 }
 
-function beginLoad(options: SeedOptions, run: ReturnType<typeof drawRun>): Trial {
-  const { world, load, drawn, protocolOptions, membership } = run;
-  const { kind, bears } = options.protocol;
+function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {
+  const { world, load, sampled, protocolOptions, membership } = run;
+  const { kind, faultModel } = options.protocol;
   const users = seedRandom(options.seed, 'workload');
   if (kind === 'log') {
     const owners = seedRandom(options.seed, 'owners');
-    if (!nextChance(owners, ownersChance)) return new LogTrial(world, load, users);
-    // Raft's dissertation, 4.2.3: a server that was voted out and has not heard of it may depose one leader after the other.
-    const areMissed = membership.changeEveryMs === 0 || bears.links?.(protocolOptions).halfLinks !== false;
-    return new LogTrial(world, load, users, new Owners(world, owners, areMissed));
+    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(world, load, users);
+    // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
+    // after another.
+    const expectsExpiry =
+      membership.changeEveryMs === 0 ||
+      faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
+    return new LogWorkload(world, load, users, new WatchAndEphemeralClients(world, owners, expectsExpiry));
   }
-  return new PayloadTrial(world, load, users, { kind, fromMs: firstAskMs(options, drawn) });
+  return new BroadcastOrProposeWorkload(world, load, users, {
+    kind,
+    fromMs: firstRequestMs(options, sampled),
+  });
 }
 
 /**
- * When users begin. What takes a few round trips would hardly ever meet a fault by chance, so a decision begins just before one; everything
- * else at once.
+ * Returns the time at which the simulated users start submitting. Single-decree consensus finishes so quickly
+ * that it would rarely meet a fault, so its users start just before one. Other workloads start immediately.
  */
-function firstAskMs({ protocol, seed }: SeedOptions, drawn: readonly FaultAction[]): number {
-  if (protocol.kind !== 'decision' || drawn.length === 0) return 0;
+function firstRequestMs(
+  { protocol, seed }: SeedSimulationOptions,
+  sampled: readonly ScheduledFault[],
+): number {
+  if (protocol.kind !== 'decision' || sampled.length === 0) return 0;
   const random = seedRandom(seed, 'first request');
-  return Math.max(0, pick(random, drawn).atMs - nextInt(random, 0, beforeFaultMsMax));
+  return Math.max(0, pickRandom(random, sampled).atMs - nextInt(random, 0, maxLeadTimeMs));
 }
 
-/** Every run but half of the decisions: what was under way must come to its end there without anybody asking. */
-function endsWithLull({ protocol, seed, faults }: SeedOptions): boolean {
-  return faults.has('lulls') && (protocol.kind !== 'decision' || nextChance(seedRandom(seed, 'lull'), 0.5));
+/**
+ * Returns whether the run ends by submitting test requests to check liveness. Half of the single-decree runs
+ * do not, to check that pending proposals finish without the help of new requests.
+ */
+function endsWithStablePeriod({ protocol, seed, faults }: SeedSimulationOptions): boolean {
+  return (
+    faults.has('stable-periods') &&
+    (protocol.kind !== 'decision' || nextBoolean(seedRandom(seed, 'lull'), 0.5))
+  );
 }
 
-function awaitLull(world: World, nemesis: Nemesis): void {
-  world.run(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, () => !nemesis.isLull);
+function awaitStablePeriod(world: SimulatedCluster, nemesis: Nemesis): void {
+  world.run(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, () => !nemesis.isStable);
 }
 
-function liarsOf(
-  { protocol, seed, faults, liars }: SeedOptions,
+function selectByzantineNodes(
+  { protocol, seed, faults, byzantineNodes }: SeedSimulationOptions,
   protocolOptions: unknown,
   voters: readonly NodeId[],
   budget: FaultBudget,
-): Liars {
-  if (liars === 'beyond') return drawLiarsBeyond(seed, protocol, voters, budget);
-  if (liars !== undefined) return liars;
-  return faults.has('liars') ? drawLiars(seed, protocol, protocolOptions, voters, budget) : nobodyLies;
+): ByzantineNodes {
+  if (byzantineNodes === 'beyond') return sampleExcessByzantineNodes(seed, protocol, voters, budget);
+  if (byzantineNodes !== undefined) return byzantineNodes;
+  return faults.has('byzantine')
+    ? sampleByzantineNodes(seed, protocol, protocolOptions, voters, budget)
+    : noByzantineNodes;
 }
 
-function chosen(drawn: readonly FaultAction[], ids: ReadonlySet<string> | undefined): readonly FaultAction[] {
-  if (ids === undefined) return drawn;
-  const known = new Set(drawn.map(({ id }) => id));
+function selectActions(
+  sampled: readonly ScheduledFault[],
+  ids: ReadonlySet<string> | undefined,
+): readonly ScheduledFault[] {
+  if (ids === undefined) return sampled;
+  const known = new Set(sampled.map(({ id }) => id));
   for (const id of ids) {
-    if (!known.has(id)) throw new RangeError(`with these faults the seed draws no action ${id}`);
+    if (!known.has(id)) throw new RangeError(`with these faults, the seed's schedule has no action ${id}`);
   }
-  return drawn.filter(({ id }) => ids.has(id));
+  return sampled.filter(({ id }) => ids.has(id));
 }

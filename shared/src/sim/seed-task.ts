@@ -1,29 +1,37 @@
 import { quorateVersion } from '../core/index.js';
 import { type FaultKind, faultKinds } from './fault-kinds.js';
-import type { SeedOptions, SeedReport } from './run-seed.js';
-import { faultyMsMax } from './schedule.js';
-import { findSimulated, simulated } from './simulated.js';
+import type { SeedSimulationOptions, SeedSimulationReport } from './run-seed.js';
+import { maxFaultPhaseMs } from './schedule.js';
+import { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
 
-/** What the runs of all its seeds depend on beside the code: plain data, for another thread or an address. */
-export type SeedTask = {
+/**
+ * The parameters of a batch of simulations that differ only in their random seed. They are plain data, so
+ * they can be sent to another thread or put in a URL.
+ */
+export type SimulationTask = {
   readonly protocol: string;
   readonly nodes: number;
   readonly steps: number;
   readonly until: number;
   readonly faults: ReadonlySet<FaultKind>;
-  readonly liars: 'drawn' | 'beyond';
-  /** Of the actions that a seed draws only these; null for all. */
+  readonly byzantineNodes: 'sampled' | 'beyond';
+  /** Ids of the scheduled faults to inject, or null for all. */
   readonly actions: ReadonlySet<string> | null;
-  readonly images: boolean;
+  readonly checkpoints: boolean;
 };
 
-/** The task's options for one seed. Throws `RangeError` for a protocol that there is not. */
-export function seedOptions(task: SeedTask, seed: number): SeedOptions {
-  const { nodes, steps, until, faults, actions, images } = task;
-  const liars = task.liars === 'beyond' ? task.liars : undefined;
-  const protocol = findSimulated(task.protocol);
+/**
+ * Returns the options for simulating `task` with one random seed. Throws a `RangeError` for an unknown
+ * protocol.
+ */
+export function createSeedOptions(task: SimulationTask, seed: number): SeedSimulationOptions {
+  const { nodes, steps, until, faults, actions, checkpoints } = task;
+  const byzantineNodes = task.byzantineNodes === 'beyond' ? task.byzantineNodes : undefined;
+  const protocol = findSimulatedProtocol(task.protocol);
   if (protocol === null)
-    throw new RangeError(`there is no protocol ${task.protocol}: write ${simulated().join(' or ')}`);
+    throw new RangeError(
+      `there is no protocol ${task.protocol}: write ${listSimulatedProtocolNames().join(' or ')}`,
+    );
   return {
     protocol,
     nodes,
@@ -31,23 +39,29 @@ export function seedOptions(task: SeedTask, seed: number): SeedOptions {
     steps,
     untilMs: until,
     faults,
-    liars,
+    byzantineNodes,
     actions: actions ?? undefined,
-    images,
+    checkpoints,
   };
 }
 
-/** A run of one seed as the query of an address. `hash`: what it came to, so that other code is noticed. */
-export function seedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport, 'seed' | 'hash'>): string {
-  const { protocol, nodes, steps, until, faults, liars, actions } = task;
+/**
+ * Formats the parameters of one simulation as a URL query string, from which it can be replayed. It includes
+ * a hash of the execution, so that a replay can detect that it ran differently.
+ */
+export function formatSeedQuery(
+  task: SimulationTask,
+  { seed, hash }: Pick<SeedSimulationReport, 'seed' | 'hash'>,
+): string {
+  const { protocol, nodes, steps, until, faults, byzantineNodes, actions } = task;
   const fields = [
     ['protocol', protocol],
     ['nodes', nodes],
     ['seed', seed],
     ['steps', steps],
-    ...(until < faultyMsMax ? [['until', until]] : []),
+    ...(until < maxFaultPhaseMs ? [['until', until]] : []),
     ...(faults.size < faultKinds.length ? [['faults', [...faults].join()]] : []),
-    ...(liars === 'beyond' ? [['liars', liars]] : []),
+    ...(byzantineNodes === 'beyond' ? [['byzantine', byzantineNodes]] : []),
     ...(actions === null ? [] : [['actions', [...actions].join()]]),
     ['hash', hash],
     ['version', quorateVersion],
@@ -55,44 +69,44 @@ export function seedQuery(task: SeedTask, { seed, hash }: Pick<SeedReport, 'seed
   return fields.map(([name, value]) => `${name}=${value}`).join('&');
 }
 
-/** Reads what `seedQuery` wrote. Throws `RangeError` with a sentence where it can't have. */
-export function readSeedQuery(get: (name: string) => string | null): {
-  readonly task: SeedTask;
+/** Parses the output of `formatSeedQuery`. Throws a `RangeError` with a readable message if it is invalid. */
+export function parseSeedQuery(get: (name: string) => string | null): {
+  readonly task: SimulationTask;
   readonly seed: number;
   readonly hash: string | null;
 } {
-  const number = (name: string, most: number, otherwise?: number): number => {
+  const number = (name: string, max: number, fallback?: number): number => {
     const given = get(name);
-    const value = given === null && otherwise !== undefined ? otherwise : Number(given ?? Number.NaN);
-    if (Number.isSafeInteger(value) && value >= 0 && value <= most) return value;
-    throw new RangeError(`${name} has to be a whole number up to ${most}, and is ${given ?? 'not there'}`);
+    const value = given === null && fallback !== undefined ? fallback : Number(given ?? Number.NaN);
+    if (Number.isSafeInteger(value) && value >= 0 && value <= max) return value;
+    throw new RangeError(`${name} has to be a whole number up to ${max}, but is ${given ?? 'missing'}`);
   };
-  const words = (name: string): readonly string[] | null =>
+  const list = (name: string): readonly string[] | null =>
     get(name)
       ?.split(',')
       .filter((word) => word !== '') ?? null;
-  const faults = words('faults')?.map((word) => {
+  const faults = list('faults')?.map((word) => {
     const kind = faultKinds.find((known) => known === word);
     if (kind === undefined) throw new RangeError(`there is no fault ${word}`);
     return kind;
   });
-  const actions = words('actions');
+  const actions = list('actions');
   return {
     task: {
       protocol: get('protocol') ?? '',
-      nodes: Math.max(1, number('nodes', nodesMax)),
-      steps: number('steps', stepsMax),
-      until: number('until', faultyMsMax, faultyMsMax),
+      nodes: Math.max(1, number('nodes', maxSimulatedNodes)),
+      steps: number('steps', maxSimulatedSteps),
+      until: number('until', maxFaultPhaseMs, maxFaultPhaseMs),
       faults: new Set(faults ?? faultKinds),
-      liars: get('liars') === 'beyond' ? 'beyond' : 'drawn',
+      byzantineNodes: get('byzantine') === 'beyond' ? 'beyond' : 'sampled',
       actions: actions === null ? null : new Set(actions),
-      images: false,
+      checkpoints: false,
     },
-    seed: number('seed', seedMax),
+    seed: number('seed', maxSeed),
     hash: get('hash'),
   };
 }
 
-export const seedMax = 0xffffffff;
-export const nodesMax = 16;
-export const stepsMax = 10_000_000;
+export const maxSeed = 0xffffffff;
+export const maxSimulatedNodes = 16;
+export const maxSimulatedSteps = 10_000_000;

@@ -1,66 +1,77 @@
-import type { FaultAction } from './actions.js';
-import { actionKinds, type FaultKind } from './fault-kinds.js';
-import { minimise } from './minimise.js';
-import { runSeed, type SeedOptions, type SeedReport } from './run-seed.js';
+import type { ScheduledFault } from './actions.js';
+import { type FaultKind, scheduledFaultKinds } from './fault-kinds.js';
+import { minimiseFailingInput } from './minimise.js';
+import { runSeedSimulation, type SeedSimulationOptions, type SeedSimulationReport } from './run-seed.js';
 
-/** What is left of a violated seed's faults when all that the violation does not need is taken away. */
-export type Shrunk = {
+/** A minimal set of faults that still reproduces a seed's violation. */
+export type ShrinkResult = {
   readonly faults: ReadonlySet<FaultKind>;
-  readonly actions: readonly FaultAction[];
-  /** The bounds of the faults' time, as `SeedOptions` has them. */
+  readonly actions: readonly ScheduledFault[];
+  /** The number of protocol steps after which no more faults are injected. */
   readonly steps: number;
   readonly untilMs: number | undefined;
-  /** The run with these faults alone: it breaks the same rule. */
-  readonly report: SeedReport;
-  /** How many runs it took to find out. */
+  /** The report of the run with only these faults, which violates the same invariant. */
+  readonly report: SeedSimulationReport;
+  /** Number of runs that shrinking took. */
   readonly runs: number;
 };
 
-/** Some seconds' work with runs of the usual length. */
-const runsMaxDefault = 300;
-/** More than a run takes in the time that it has. */
-const stepsUnbounded = 10_000_000;
+/**
+ * Default limit on the number of trial simulations while shrinking. It amounts to a few seconds for runs of
+ * typical length.
+ */
+const defaultMaxRuns = 300;
+/** A step limit so high that every run reaches its time limit first. */
+const unboundedSteps = 10_000_000;
 
 /**
- * Looks for the smallest part of a violated seed's faults that breaks the same rule: first whole kinds of fault, then
- * single actions. Runs the seed at most `runsMax` times; what it has come to by then is as good as it gets.
+ * Searches for a minimal subset of a failing seed's faults that violates the same invariant, removing whole
+ * fault kinds first and then single actions. Returns the best result found within `maxRuns` runs.
  */
-export function shrink(options: SeedOptions, report: SeedReport, runsMax = runsMaxDefault): Shrunk {
-  const shrinker = new Shrinker({ ...options, transcript: undefined }, report, runsMax);
+export function shrinkFailingFaults(
+  options: SeedSimulationOptions,
+  report: SeedSimulationReport,
+  maxRuns = defaultMaxRuns,
+): ShrinkResult {
+  const shrinker = new Shrinker({ ...options, transcript: undefined }, report, maxRuns);
   shrinker.boundByTime();
   shrinker.withoutKinds();
   shrinker.withoutActions();
   shrinker.withoutBackground();
-  return shrinker.shrunk();
+  return shrinker.result();
 }
 
 class Shrinker {
-  #options: SeedOptions;
-  readonly #runsMax: number;
-  #report: SeedReport;
-  /** Kinds that have no actions, liars and hostile clients among them. */
+  #options: SeedSimulationOptions;
+  readonly #maxRuns: number;
+  #report: SeedSimulationReport;
+  /**
+   * The enabled fault kinds that are not scheduled at specific times, such as message loss, Byzantine nodes
+   * and hostile clients.
+   */
   #background: ReadonlySet<FaultKind>;
-  #actions: readonly FaultAction[];
+  #actions: readonly ScheduledFault[];
   #runs = 0;
 
-  constructor(options: SeedOptions, report: SeedReport, runsMax: number) {
+  constructor(options: SeedSimulationOptions, report: SeedSimulationReport, maxRuns: number) {
     this.#options = options;
     this.#report = report;
-    this.#runsMax = runsMax;
-    const withActions: ReadonlySet<FaultKind> = new Set(actionKinds);
+    this.#maxRuns = maxRuns;
+    const withActions: ReadonlySet<FaultKind> = new Set(scheduledFaultKinds);
     this.#background = new Set([...options.faults].filter((kind) => !withActions.has(kind)));
     this.#actions = report.schedule;
   }
 
   /**
-   * Ends the faults by time instead of by steps, right after the fall where there was one: nodes that are not kept still
-   * take more steps, and would come to the end before what breaks the rule.
+   * Makes later trial runs stop injecting faults just after the time of the violation, instead of after a
+   * number of steps. A step limit could end a trial too early, because nodes take more steps when there are
+   * fewer faults.
    */
   boundByTime(): void {
-    const { fall, faultyMs } = this.#report;
+    const { violation, faultyMs } = this.#report;
     const { steps, untilMs } = this.#options;
-    const endMs = Math.ceil(fall === null ? faultyMs : Math.min(fall.atMs, faultyMs) + 1);
-    this.#options = { ...this.#options, steps: stepsUnbounded, untilMs: endMs };
+    const endMs = Math.ceil(violation === null ? faultyMs : Math.min(violation.atMs, faultyMs) + 1);
+    this.#options = { ...this.#options, steps: unboundedSteps, untilMs: endMs };
     if (!this.#fails(this.#background, this.#actions)) this.#options = { ...this.#options, steps, untilMs };
   }
 
@@ -80,36 +91,36 @@ class Shrinker {
   }
 
   withoutActions(): void {
-    this.#actions = minimise(this.#actions, (actions) => this.#fails(this.#background, actions));
+    this.#actions = minimiseFailingInput(this.#actions, (actions) => this.#fails(this.#background, actions));
   }
 
-  shrunk(): Shrunk {
+  result(): ShrinkResult {
     const faults = this.#faults(this.#background, this.#actions);
     const { steps, untilMs } = this.#options;
     return { faults, actions: this.#actions, steps, untilMs, report: this.#report, runs: this.#runs };
   }
 
-  #faults(background: ReadonlySet<FaultKind>, actions: readonly FaultAction[]): ReadonlySet<FaultKind> {
+  #faults(background: ReadonlySet<FaultKind>, actions: readonly ScheduledFault[]): ReadonlySet<FaultKind> {
     const kinds = new Set<string>([...background, ...actions.map(kindOf)]);
     return new Set([...this.#options.faults].filter((kind) => kinds.has(kind)));
   }
 
-  /** Whether the same rule falls with these faults alone; remembers the run if so. */
-  #fails(background: ReadonlySet<FaultKind>, actions: readonly FaultAction[]): boolean {
-    if (this.#runs >= this.#runsMax) return false;
+  /** Returns whether these faults alone violate the same invariant, and saves the report if so. */
+  #fails(background: ReadonlySet<FaultKind>, actions: readonly ScheduledFault[]): boolean {
+    if (this.#runs >= this.#maxRuns) return false;
     this.#runs += 1;
-    const report = runSeed({
+    const report = runSeedSimulation({
       ...this.#options,
       faults: this.#faults(background, actions),
       actions: new Set(actions.map(({ id }) => id)),
     });
-    const isSame = report.verdict === 'violated' && report.rule === this.#report.rule;
+    const isSame = report.verdict === 'violated' && report.invariant === this.#report.invariant;
     if (isSame) this.#report = report;
     return isSame;
   }
 }
 
-/** The kind of fault that an action's id begins with. */
-function kindOf({ id }: FaultAction): string {
+/** Returns a scheduled fault's kind, which is the prefix of its id: `crashes` for `crashes-3`. */
+function kindOf({ id }: ScheduledFault): string {
   return id.slice(0, id.lastIndexOf('-'));
 }

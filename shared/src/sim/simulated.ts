@@ -1,17 +1,20 @@
 import type { AnyProtocol } from '../core/index.js';
-import { runnableProtocols } from '../facts.js';
+import { listProtocolNames } from '../manifest.js';
 import { findProtocol } from '../registry.js';
-import { detectorAlone } from './detector/alone.js';
+import { standaloneDetector } from './detector/standalone.js';
 
-/** What protocols stand on, each alone: it can be simulated, and not started. */
-const foundations: { readonly [name: string]: AnyProtocol } = { detector: detectorAlone };
+/** Components that protocols build on. They can be simulated alone but not started in a room. */
+const buildingBlocks: { readonly [name: string]: AnyProtocol } = { detector: standaloneDetector };
 
-/** What can be simulated by that name: a protocol, or what protocols stand on. Null where there is none. */
-export function findSimulated(name: string): AnyProtocol | null {
-  return findProtocol(name) ?? (Object.hasOwn(foundations, name) ? (foundations[name] ?? null) : null);
+/**
+ * Returns the protocol, or the protocol component such as the failure detector, that has this name. Returns
+ * null if there is none.
+ */
+export function findSimulatedProtocol(name: string): AnyProtocol | null {
+  return findProtocol(name) ?? (Object.hasOwn(buildingBlocks, name) ? (buildingBlocks[name] ?? null) : null);
 }
 
-/** Names that `findSimulated` knows. */
-export function simulated(): readonly string[] {
-  return [...runnableProtocols(), ...Object.keys(foundations)];
+/** Returns the names that `findSimulatedProtocol` accepts. */
+export function listSimulatedProtocolNames(): readonly string[] {
+  return [...listProtocolNames(), ...Object.keys(buildingBlocks)];
 }

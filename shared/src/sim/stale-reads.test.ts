@@ -1,21 +1,24 @@
 import process from 'node:process';
 import { describe, expect, test } from 'vitest';
-import { checkLinearizability, type OperationLine } from '../check/index.js';
+import { checkLinearizability, type HistoryLine } from '../check/index.js';
 import { multiPaxos } from '../consensus/multi-paxos/index.js';
 import { raft } from '../consensus/raft/index.js';
 import type { AnyProtocol } from '../core/index.js';
-import { decodeResult, encodeOperation, type Json, type PlainCommand } from '../store/index.js';
+import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../store/index.js';
 import { perfectNetwork } from './network.js';
 import type { VirtualNode } from './node.js';
-import { nodeIds, simulatedRun, World } from './world.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from './world.js';
 
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
 
-/** The holder of a lease is cut off, its clock goes at `rate`, the others change a value, and readers ask at the holder all the time. */
-function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
-  const nodes = nodeIds(5);
-  const world = new World({
+/**
+ * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
+ * keeps reading at the holder.
+ */
+function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
+  const nodes = createSimulatedNodeIds(5);
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -24,12 +27,12 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
     diskLatencyMaxMs: 1,
     protocolOptions: protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 }),
     transcript: null,
-    keepsClocks: false,
+    respectsClockBound: false,
   });
-  const lines: OperationLine[] = [];
+  const lines: HistoryLine[] = [];
   const ask = (
     node: VirtualNode,
-    command: PlainCommand,
+    command: BasicStoreCommand,
     value: Json,
     answered = (): void => undefined,
   ): void => {
@@ -37,7 +40,7 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
     const about = { op, process: node.id, f: command.op, key: path } as const;
     lines.push({ ...about, type: 'invoke', value, timeMs: world.scheduler.nowMs });
     const kind = command.op === 'get' ? 'read' : 'propose';
-    node.request(kind, encodeOperation(command), simulatedRun, (answer) => {
+    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       const timeMs = world.scheduler.nowMs;
       if (!answer.ok) return void lines.push({ ...about, type: 'info', value, timeMs });
       const result = decodeResult(answer.result);
@@ -51,7 +54,7 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
   for (const node of world.nodes) node.start();
   run(5_000, () => world.leader !== null);
   const holder = world.leader;
-  if (holder === null) throw new Error('nobody leads');
+  if (holder === null) throw new Error('there is no leader');
   ask(holder, { op: 'put', path, value: 'pizza' }, 'pizza');
   run(500);
   holder.driftClock(rate, 0, 100_000);
@@ -66,21 +69,21 @@ function staged(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'f
   run(3_000);
   world.heal();
   run(10_000);
-  expect(world.fall).toBeNull();
+  expect(world.violation).toBeNull();
   return checkLinearizability(lines, { order: 'lines' }).verdict === 'violated' ? 'stale' : 'fresh';
 }
 
-describe.each([multiPaxos, raft])('$name: readers at a holder that is cut off', (protocol) => {
+describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
   const stale = (rate: number): number =>
-    Array.from({ length: seeds }, (_, i) => staged(protocol, i + 1, rate)).filter(
+    Array.from({ length: seeds }, (_, i) => runScenario(protocol, i + 1, rate)).filter(
       (found) => found === 'stale',
     ).length;
 
-  test('read old values where its clock goes ten times too slow, and each is found', () => {
+  test("are stale, and detected as stale, if the lease holder's clock is ten times too slow", () => {
     expect(stale(0.1)).toBeGreaterThanOrEqual(0.9 * seeds);
   });
 
-  test('read none while its clock keeps to the bound', () => {
+  test("are never stale while the lease holder's clock stays within the drift bound", () => {
     expect(stale(1 / 2)).toBe(0);
   });
 });

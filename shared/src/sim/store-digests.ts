@@ -1,6 +1,9 @@
 import type { NodeId, ProcessEvent, Violation } from '../core/index.js';
 
-/** Checks the `equal-stores` invariant: nodes that have applied the same log prefix have the same store digest. */
+/**
+ * Checks the `equal-stores` invariant: nodes that have applied the same log prefix have the same store
+ * digest.
+ */
 export class StoreDigestChecker {
   /** The digest that was first reported for each applied index. */
   readonly #digests = new Map<number, string>();
@@ -14,7 +17,7 @@ export class StoreDigestChecker {
     const first = this.#digests.get(index) ?? event.digest;
     this.#digests.set(index, first);
     if (first === event.digest) return null;
-    const why = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
-    return { rule: 'equal-stores', node, why };
+    const reason = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
+    return { invariant: 'equal-stores', node, reason };
   }
 }

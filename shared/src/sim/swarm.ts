@@ -1,66 +1,75 @@
-import { nextChance, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
-import { between, drawHarshness } from './draw.js';
-import type { BackgroundKind, FaultKind } from './fault-kinds.js';
+import { nextBoolean, nextFloat, nextInt, type RandomState, seedRandom } from '../core/index.js';
+import type { FaultKind, ProbabilisticFaultKind } from './fault-kinds.js';
 import { type NetworkConditions, perfectNetwork } from './network.js';
+import { sampleFaultIntensity, sampleUniform } from './sampling.js';
 
 /**
- * What goes on in one seed's world besides the nemesis' actions. Each kind of fault is on or off, and as strong as drawn,
- * so that a thousand seeds differ more than a thousand runs of one mixture would.
+ * The probabilistic faults and the client load of one simulation. Each fault kind is randomly enabled and
+ * given a random intensity, so that runs differ widely (swarm testing).
  */
-export type SwarmPlan = {
+export type FaultAndLoadPlan = {
   readonly network: NetworkConditions;
   readonly diskLatencyMaxMs: number;
   readonly clients: number;
   readonly keys: number;
   readonly thinkMs: number;
   readonly readChance: number;
-  /** Each client asks at a node of its own, as people do at their tabs: some go on wherever a partition runs. */
-  readonly staysAtHome: boolean;
   /**
-   * Clients that only read, at whoever believes that it leads, the one who has believed it longest first: what a leader
-   * answers that is none any more would else hardly ever be seen. The others write elsewhere then.
+   * Whether each client always uses the same node, as users do, so that every side of a partition keeps some
+   * clients.
+   */
+  readonly usesHomeNode: boolean;
+  /**
+   * Number of read-only clients. They prefer a deposed leader that still considers itself leader, because it
+   * is the most likely to serve stale reads.
    */
   readonly readers: number;
   readonly readerThinkMs: number;
 };
 
-/** Draws the plan of a seed, among the kinds of fault that are allowed. VOPR's ranges where it has them. */
-export function drawPlan(seed: number, allowed: ReadonlySet<FaultKind>): SwarmPlan {
-  const harshness = drawHarshness(seed);
-  // A generator for each kind: what is drawn for one does not change when another is not allowed.
+/**
+ * Randomly selects a seed's probabilistic faults and client load from the allowed fault kinds. Where
+ * possible, the parameter ranges are those of TigerBeetle's simulator (VOPR).
+ */
+export function sampleFaultAndLoadPlan(seed: number, allowed: ReadonlySet<FaultKind>): FaultAndLoadPlan {
+  const intensity = sampleFaultIntensity(seed);
+  // Each kind has its own generator, so that disabling one does not change the others.
   const strength = (
-    kind: BackgroundKind,
+    kind: ProbabilisticFaultKind,
     chance: number,
-    draw: (random: RandomState) => number,
+    sample: (random: RandomState) => number,
     none: number,
   ): number => {
     const random = seedRandom(seed, `swarm ${kind}`);
-    return nextChance(random, chance * harshness) && allowed.has(kind) ? draw(random) : none;
+    return nextBoolean(random, chance * intensity) && allowed.has(kind) ? sample(random) : none;
   };
   const random = seedRandom(seed, 'swarm workload');
   return {
     network: {
-      lossChance: strength('loss', 0.6, (of) => between(of, 0, 0.3), 0),
-      duplicateChance: strength('duplication', 0.6, (of) => between(of, 0, 0.5), 0),
+      lossChance: strength('loss', 0.6, (of) => sampleUniform(of, 0, 0.3), 0),
+      duplicateChance: strength('duplication', 0.6, (of) => sampleUniform(of, 0, 0.5), 0),
       delayMinMs: perfectNetwork.delayMinMs,
-      delayMaxMs: strength('delay', 0.6, (of) => between(of, 2, 60), perfectNetwork.delayMaxMs),
-      straggleChance: strength('reordering', 0.6, (of) => between(of, 0, 0.1), 0),
+      delayMaxMs: strength('delay', 0.6, (of) => sampleUniform(of, 2, 60), perfectNetwork.delayMaxMs),
+      straggleChance: strength('reordering', 0.6, (of) => sampleUniform(of, 0, 0.1), 0),
     },
-    diskLatencyMaxMs: strength('slow-disk', 0.5, (of) => between(of, 1, 50), 1),
-    ...drawLoad(random),
+    diskLatencyMaxMs: strength('slow-disk', 0.5, (of) => sampleUniform(of, 1, 50), 1),
+    ...sampleLoad(random),
   };
 }
 
-/** Half of the loads watch: some clients only read, and the others hardly do, all of them few keys. */
-function drawLoad(random: RandomState): Omit<SwarmPlan, 'network' | 'diskLatencyMaxMs'> {
-  const watches = nextChance(random, 0.5);
+/**
+ * Randomly selects the client load. In half of the runs, some clients only read, the others mostly write, and
+ * all share a few keys.
+ */
+function sampleLoad(random: RandomState): Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'> {
+  const hasReaders = nextBoolean(random, 0.5);
   return {
     clients: nextInt(random, 1, 4),
-    keys: nextInt(random, 1, watches ? 2 : 5),
-    thinkMs: nextFloat(random) * (watches ? 40 : 100),
-    readChance: watches ? 0.1 : between(random, 0.1, 0.7),
-    staysAtHome: nextChance(random, 0.5),
-    readers: watches ? nextInt(random, 1, 3) : 0,
-    readerThinkMs: between(random, 5, 80),
+    keys: nextInt(random, 1, hasReaders ? 2 : 5),
+    thinkMs: nextFloat(random) * (hasReaders ? 40 : 100),
+    readChance: hasReaders ? 0.1 : sampleUniform(random, 0.1, 0.7),
+    usesHomeNode: nextBoolean(random, 0.5),
+    readers: hasReaders ? nextInt(random, 1, 3) : 0,
+    readerThinkMs: sampleUniform(random, 5, 80),
   };
 }

@@ -1,31 +1,36 @@
-import { broadcastName, type MessageInfo, type NodeId, serverInstance } from '../core/index.js';
-import type { TraceBody, TraceEvent } from '../trace/index.js';
+import {
+  formatBroadcastId,
+  type MessageDisplayInfo,
+  type NodeId,
+  serverInstanceName,
+} from '../core/index.js';
+import type { TraceEvent, TraceEventBody } from '../trace/index.js';
 
 /**
- * One trace event as a line for people, `TIME WHO what happened`, with the machine's time in ms; null for what a reader
- * does not miss (whole states, and what other events tell again).
+ * Formats a trace event as a transcript line with its time in ms, node and description. Returns null for
+ * state dumps and redundant events.
  */
-export function transcriptLine(event: TraceEvent): string | null {
-  const text = transcriptText(event);
-  return text === null ? null : lineOf(event.wallMs, nameOf(event.node, event.instance), text);
+export function formatTraceEventLine(event: TraceEvent): string | null {
+  const text = describeTraceEventBody(event);
+  return text === null ? null : formatTranscriptLine(event.wallMs, nameOf(event.node, event.instance), text);
 }
 
-/** A line of a transcript: virtual time in ms, who, and what happened. */
-export function lineOf(atMs: number, who: string, text: string): string {
+/** Formats a transcript line from a virtual time in ms, a source and a description. */
+export function formatTranscriptLine(atMs: number, who: string, text: string): string {
   return `${atMs.toFixed(3).padStart(10)}  ${who.padEnd(12)}  ${text}`;
 }
 
-/** What happened, without who and when; null for what a reader does not miss. */
-export function transcriptText(event: TraceBody): string | null {
+/** Describes a trace event without its node and time. Returns null for events that transcripts omit. */
+export function describeTraceEventBody(event: TraceEventBody): string | null {
   switch (event.type) {
     case 'sent':
-      return `sends ${messageText(event.info)} to ${event.to}`;
+      return `sends ${formatTranscriptMessage(event.info)} to ${event.to}`;
     case 'delivered':
-      return `gets ${messageText(event.info)} from ${event.from}`;
+      return `receives ${formatTranscriptMessage(event.info)} from ${event.from}`;
     case 'lost':
       return `message ${event.message} from ${event.from} to ${event.to} is lost: ${event.reason}`;
-    case 'touched':
-      return `fault ${event.fault} meets message ${event.message}: ${event.by}`;
+    case 'faultApplied':
+      return `fault ${event.fault} affects message ${event.message}: ${event.by}`;
     case 'timerFired':
       return `timer ${event.timer} fires`;
     case 'persisted':
@@ -43,14 +48,23 @@ export function transcriptText(event: TraceBody): string | null {
     case 'note':
       return `notes ${event.code}${fields(event.data)}`;
     default:
-      return lifeText(event);
+      return lifecycleText(event);
   }
 }
 
-/** A message as a transcript names it: its kind, then in brackets its reign, its entries, its answer and its summary. */
-export function messageText({ kind, reign, entries, answer, summary }: MessageInfo): string {
+/**
+ * Formats a message for a transcript as its kind followed by its details, for example
+ * `RequestVoteResponse(epoch=2 no)`.
+ */
+export function formatTranscriptMessage({
+  kind,
+  epoch,
+  entries,
+  answer,
+  summary,
+}: MessageDisplayInfo): string {
   const parts = [
-    ...(reign === 0 ? [] : [`reign=${reign}`]),
+    ...(epoch === 0 ? [] : [`epoch=${epoch}`]),
     ...(entries === 0 ? [] : [`entries=${entries}`]),
     ...(answer === undefined ? [] : [answer]),
     ...Object.entries(summary).map(([name, value]) => `${name}=${value}`),
@@ -59,39 +73,39 @@ export function messageText({ kind, reign, entries, answer, summary }: MessageIn
 }
 
 function nameOf(node: NodeId, instance: string): string {
-  if (instance === serverInstance || instance === '') return node;
+  if (instance === serverInstanceName || instance === '') return node;
   return `${node}/${instance}`;
 }
 
-function deliveryText(event: Extract<TraceBody, { type: 'delivery' }>): string {
-  const when = event.isRecovered ? 'has delivered in an earlier life' : 'delivers';
-  return `${when} ${broadcastName(event)}, ${event.bytes} bytes: ${event.preview}`;
+function deliveryText(event: Extract<TraceEventBody, { type: 'delivery' }>): string {
+  const when = event.isRecovered ? 'delivered in an earlier incarnation' : 'delivers';
+  return `${when} ${formatBroadcastId(event)}, ${event.bytes} bytes: ${event.preview}`;
 }
 
-function roleText({ role, reign, leader }: Extract<TraceBody, { type: 'role' }>): string {
-  return `is ${role} in reign ${reign}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
+function roleText({ role, epoch, leader }: Extract<TraceEventBody, { type: 'role' }>): string {
+  return `is ${role} in epoch ${epoch}, ${leader === null ? 'knows no leader' : `led by ${leader}`}`;
 }
 
-function snapshotText({ phase, index, peer, bytes }: Extract<TraceBody, { type: 'snapshot' }>): string {
+function snapshotText({ phase, index, peer, bytes }: Extract<TraceEventBody, { type: 'snapshot' }>): string {
   const upTo = index === 0 ? '' : ` up to ${index}`;
   const who = peer === null ? '' : phase === 'receiving' ? ` from ${peer}` : ` to ${peer}`;
   return `snapshot${upTo} ${phase}${who}, ${bytes} bytes`;
 }
 
-function lifeText(event: TraceBody): string | null {
+function lifecycleText(event: TraceEventBody): string | null {
   switch (event.type) {
     case 'started':
-      return event.recovered ? 'starts from what its disk held' : 'starts with an empty disk';
+      return event.recovered ? 'recovers from its disk' : 'starts with an empty disk';
     case 'stopped':
       return 'stops';
     case 'crashed':
       return `crashes: ${event.why}`;
     case 'peer':
-      return `link to ${event.peer} ${event.up ? 'is up' : 'has ended'}`;
+      return `link to ${event.peer} ${event.up ? 'is up' : 'is down'}`;
     case 'pace':
-      return event.paused ? 'is paused' : `goes on at pace ${event.pace}`;
+      return event.paused ? 'is paused' : `runs at speed ${event.timeScale}`;
     case 'gap':
-      return `(${event.missing} events are left out, ${event.reports} of them reports)`;
+      return `(${event.missing} events omitted, ${event.reports} of them reports)`;
     default:
       return null;
   }

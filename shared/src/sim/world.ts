@@ -1,125 +1,140 @@
 import {
   type AnyProtocol,
+  type ClientNotification,
   type Effect,
   type InvariantChecker,
   type NodeId,
-  type Notice,
   nextFloat,
   nextInt,
   type Observation,
   type ProcessEvent,
   type RandomState,
   seedRandom,
-  serverInstance,
+  serverInstanceName,
   type Violation,
 } from '../core/index.js';
-import type { Contradiction } from '../host/index.js';
+import type { EquivocationProof } from '../runtime/index.js';
 import type { TraceEvent } from '../trace/index.js';
-import { actionText, type FaultAction } from './actions.js';
-import { ClientOrder } from './client-order.js';
-import { DurabilityWatch } from './durability.js';
-import { type Liars, nobodyLies } from './liars.js';
+import { formatScheduledFault, type ScheduledFault } from './actions.js';
+import { type ByzantineNodes, noByzantineNodes } from './byzantine-nodes.js';
+import { DurabilityChecker } from './durability.js';
 import { VirtualLinks } from './links.js';
 import { type NetworkConditions, VirtualNetwork } from './network.js';
-import { linkTryMs, specOf, VirtualNode, type VirtualNodeOptions } from './node.js';
-import type { LinkName } from './partitions.js';
-import { ReadWatch } from './reads.js';
+import { connectTimeoutMs, createSimulatedRunSpec, VirtualNode, type VirtualNodeOptions } from './node.js';
+import type { DirectedLink } from './partitions.js';
+import { LinearizableReadChecker } from './read-checker.js';
 import { Scheduler } from './scheduler.js';
+import { SequentialConsistencyChecker } from './sequential-consistency.js';
 import { StoreDigestChecker } from './store-digests.js';
 import { TraceHash } from './trace-hash.js';
-import { transcriptLine } from './transcript.js';
-import { frameText, type TranscriptLog } from './transcript-log.js';
-import { type Outcome, violated } from './trial.js';
+import { formatTraceEventLine } from './transcript.js';
+import { describeFrameForTranscript, type TranscriptLog } from './transcript-log.js';
+import { createViolationOutcome, type SeedOutcome } from './workload-types.js';
 
-export type WorldOptions = {
+export type SimulatedClusterOptions = {
   readonly protocol: AnyProtocol;
   readonly nodes: readonly NodeId[];
-  /** Whom the run begins with. */
+  /** The initial voters. */
   readonly voters: readonly NodeId[];
   readonly seed: number;
   readonly network: NetworkConditions;
   readonly diskLatencyMaxMs: number;
   readonly protocolOptions: unknown;
-  /** Where the run is told in words; null where nobody reads it. */
+  /** Receives the run's human-readable transcript. Null disables it. */
   readonly transcript: TranscriptLog | null;
-  /** Reads the hosts' traces, too. */
-  readonly onTrace?: ((events: readonly TraceEvent[], world: World) => void) | undefined;
-  /** Who lies; nobody without it. */
-  readonly liars?: Liars;
-  /** Whether somebody who is none of the nodes sends them frames. */
-  readonly hearsHostile?: boolean;
-  /** False where clocks may go further wrong than the protocol allows for: then reads may be stale. */
-  readonly keepsClocks?: boolean;
-  /** The run does not end with the first rule that falls, but with one of these; null for the first. */
-  readonly goesOnUntil?: ReadonlySet<string> | null;
+  /** An optional listener for the trace events that the nodes emit. */
+  readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
+  /** The Byzantine nodes. By default there are none. */
+  readonly byzantineNodes?: ByzantineNodes;
+  /** Whether a hostile client sends frames to the nodes. */
+  readonly expectsHostileFrames?: boolean;
+  /**
+   * False if clock faults may exceed the drift that the protocol assumes, in which case reads may be stale.
+   */
+  readonly respectsClockBound?: boolean;
+  /** If set, only a violation of one of these invariants ends the run. By default, any violation ends it. */
+  readonly stopOnInvariants?: ReadonlySet<string> | null;
 };
 
-export const simulatedRun = 'sim';
+export const simulatedRunId = 'sim';
 
-/** Among so many nodes there is one whose tries to get a link fail at once. */
-const impatientOneIn = 4;
+/**
+ * On one in this many nodes, connection attempts to an unreachable peer fail immediately instead of timing
+ * out.
+ */
+const failFastOneIn = 4;
 
-/** More than a world has: a guest's generator is none of theirs. */
-const nodesMax = 100;
+/**
+ * Offset added to the random seed of a client-only node. It is larger than any node count, so that the seed
+ * differs from every other node's.
+ */
+const guestSeedOffset = 100;
 
-/** Turns within a millisecond, at most. */
-const hearOutMax = 10_000;
-const hearOutMs = 100;
+/**
+ * Maximum number of events that `drainTraces` simulates after the end of a run to collect the last trace
+ * events.
+ */
+const maxDrainEvents = 10_000;
+const drainMs = 100;
 
-/** What ended a seed before its time: a rule that fell, or a node that could not go on for a reason of its own. */
-export type Fall = Violation & { readonly atMs: number; readonly step: number };
+/** The violation that ended a simulation, with its time and step. A node's internal failure counts as one. */
+export type SimulationViolation = Violation & { readonly atMs: number; readonly step: number };
 
-/** The ids of a world's nodes: node1, node2 and so on. */
-export function nodeIds(count: number): NodeId[] {
+/** Returns the ids of a simulation's nodes: node1, node2 and so on. */
+export function createSimulatedNodeIds(count: number): NodeId[] {
   return Array.from({ length: count }, (_, i) => `node${i + 1}`);
 }
 
-/** One seed's nodes, links and time, watched after every step. */
-export class World {
+/** The simulated nodes, network and time of one seed. Checks the invariants after every step. */
+export class SimulatedCluster {
   readonly scheduler = new Scheduler();
   readonly network: VirtualNetwork;
   readonly nodes: readonly VirtualNode[];
   readonly hash = new TraceHash();
   readonly transcript: TranscriptLog | null;
-  /** Judges what users see where reads may be old; null where they are linearizable. */
-  readonly clientOrder: ClientOrder | null;
-  /** Who listens for its users to what clients say unasked. */
-  onNotice: ((node: VirtualNode, notice: Notice) => void) | null = null;
-  /** Called with every frame that a node sends, guests excepted. */
+  /** Checks clients' results in runs where reads may be stale. Null if reads are linearizable. */
+  readonly consistencyChecker: SequentialConsistencyChecker | null;
+  /** Called when a node's store client emits a notification, such as a watch event. */
+  onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
+  /** Called with every frame that a node sends, except for frames from client-only nodes. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
-  readonly #options: WorldOptions;
+  readonly #options: SimulatedClusterOptions;
   readonly #links: VirtualLinks;
   readonly #byId: Map<NodeId, VirtualNode>;
-  /** They have links, and no server. */
+  /** The client-only nodes, which submit requests but run no server. */
   readonly #guests: VirtualNode[] = [];
   readonly #diskRandom: RandomState;
   readonly #checker: InvariantChecker<unknown, unknown>;
-  readonly #durability = new DurabilityWatch();
-  readonly #reads: ReadWatch | null;
-  readonly #liars: Liars;
+  readonly #durability = new DurabilityChecker();
+  readonly #reads: LinearizableReadChecker | null;
+  readonly #byzantineNodes: ByzantineNodes;
   readonly #digests = new StoreDigestChecker();
-  /** The servers' states, as each last stepped. */
+  /** Each server's state as of its last step. */
   readonly #states = new Map<NodeId, unknown>();
-  /** Who has signed two statements that exclude each other, as some node holds them. */
-  readonly #proven = new Set<NodeId>();
+  /**
+   * The nodes that are proven Byzantine, because some node holds two conflicting statements that they signed.
+   */
+  readonly #provenByzantine = new Set<NodeId>();
   #steps = 0;
-  #fall: Fall | null = null;
-  readonly #rulesFallen = new Set<string>();
+  #violation: SimulationViolation | null = null;
+  readonly #violatedInvariants = new Set<string>();
 
-  constructor(options: WorldOptions) {
+  constructor(options: SimulatedClusterOptions) {
     const { protocol, nodes, voters, seed, network, protocolOptions, transcript } = options;
     this.#options = options;
     this.transcript = transcript;
     this.#diskRandom = seedRandom(seed, 'disk');
-    this.#checker = protocol.rules.createChecker(voters, protocolOptions);
-    this.clientOrder = protocol.voters.observe?.(protocolOptions) ? new ClientOrder() : null;
-    // Local reads may be old, and so may all where clocks go too far wrong.
-    const mayReadOld = this.clientOrder !== null || options.keepsClocks === false;
-    this.#reads = mayReadOld ? null : new ReadWatch(protocol, protocolOptions);
-    this.#liars = options.liars ?? nobodyLies;
-    for (const [liar, { strategies }] of this.#liars) {
-      this.#checker.lies?.(liar);
-      this.#tell(liar, `lies: ${strategies.join(', ')}`);
+    this.#checker = protocol.invariants.createChecker(voters, protocolOptions);
+    this.consistencyChecker = protocol.voters.allowsObservers?.(protocolOptions)
+      ? new SequentialConsistencyChecker()
+      : null;
+    // Reads may be stale if they are served locally or if clocks exceed their bound.
+    const allowsStaleReads = this.consistencyChecker !== null || options.respectsClockBound === false;
+    this.#reads = allowsStaleReads ? null : new LinearizableReadChecker(protocol, protocolOptions);
+    this.#byzantineNodes = options.byzantineNodes ?? noByzantineNodes;
+    for (const [byzantineNode, { strategies }] of this.#byzantineNodes) {
+      this.#checker.markByzantine?.(byzantineNode);
+      this.#log(byzantineNode, `is Byzantine: ${strategies.join(', ')}`);
     }
     this.#links = new VirtualLinks(
       this.scheduler,
@@ -130,13 +145,16 @@ export class World {
     this.network = new VirtualNetwork({
       scheduler: this.scheduler,
       random: seedRandom(seed, 'network'),
-      besideRandom: seedRandom(seed, 'hosts'),
+      auxiliaryRandom: seedRandom(seed, 'hosts'),
       nodes,
       deliver: (from, to, frame) => this.#byId.get(to)?.receive(from, frame) ?? false,
       onCutsChange: () => this.#links.update(),
-      onLoss: (from, to, frame, why) => {
+      onLoss: (from, to, frame, reason) => {
         if (transcript === null) return;
-        this.#tell('network', `${frameText(protocol, frame)} from ${from} to ${to} is lost: ${why}`);
+        this.#log(
+          'network',
+          `${describeFrameForTranscript(protocol, frame)} from ${from} to ${to} is lost: ${reason}`,
+        );
       },
     });
     this.network.conditions = network;
@@ -144,11 +162,11 @@ export class World {
     this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
   }
 
-  /** A tab that takes part without a server, as its users do who only ask; `send` carries its frames, or others. */
+  /** Adds and starts a client-only node. `send` receives its outgoing frames and may replace them. */
   addGuest(id: NodeId, send: (to: NodeId, frame: Uint8Array) => void): VirtualNode {
     const { protocol, voters, protocolOptions, seed } = this.#options;
-    const guest = this.#createNode(id, seed * 31 + nodesMax, {
-      spec: () => specOf(simulatedRun, protocol, voters, protocolOptions, false),
+    const guest = this.#createNode(id, seed * 31 + guestSeedOffset, {
+      spec: () => createSimulatedRunSpec(simulatedRunId, protocol, voters, protocolOptions, false),
       send,
     });
     this.network.join(id);
@@ -162,44 +180,50 @@ export class World {
     return this.#steps;
   }
 
-  /** In the order in which they fell first. */
-  get rulesFallen(): ReadonlySet<string> {
-    return this.#rulesFallen;
+  /** The violated invariants, in order of first violation. */
+  get violatedInvariants(): ReadonlySet<string> {
+    return this.#violatedInvariants;
   }
 
-  get fall(): Fall | null {
-    return this.#fall;
+  get violation(): SimulationViolation | null {
+    return this.#violation;
   }
 
-  /** Those of whom some node can prove to anybody that they lie. */
-  get proven(): readonly NodeId[] {
-    return [...this.#proven].sort();
+  /** The nodes against which some node holds proof of equivocation. */
+  get provenByzantine(): readonly NodeId[] {
+    return [...this.#provenByzantine].sort();
   }
 
-  /** The fall as the outcome of a run; null where nothing fell. */
-  get fallen(): Outcome | null {
-    if (this.#fall === null) return null;
-    const { rule, node, atMs, step, why } = this.#fall;
-    return violated(rule, `${rule} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${why}`);
+  /** The first violation as a run outcome, or null if there is none. */
+  get violationOutcome(): SeedOutcome | null {
+    if (this.#violation === null) return null;
+    const { invariant, node, atMs, step, reason } = this.#violation;
+    return createViolationOutcome(
+      invariant,
+      `${invariant} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${reason}`,
+    );
   }
 
-  /** What the protocol promises and has not come true yet, now that nothing is wrong with these any more; null for nothing. */
+  /**
+   * Checks the liveness properties for `nodes`, which must be free of faults. Returns a property that does
+   * not hold yet, or null.
+   */
   atQuiescence(nodes = this.remaining): Violation | null {
     return this.#checker.atQuiescence?.(nodes.map(({ id }) => id)) ?? null;
   }
 
-  /** The nodes that are not gone for good. */
+  /** The nodes that have not been removed permanently. */
   get remaining(): readonly VirtualNode[] {
     return this.nodes.filter(({ gone }) => !gone);
   }
 
-  /** Of those the ones that do not lie. */
-  get honest(): readonly VirtualNode[] {
-    return this.remaining.filter(({ id }) => !this.#liars.has(id));
+  /** The remaining nodes that are not Byzantine. */
+  get correctNodes(): readonly VirtualNode[] {
+    return this.remaining.filter(({ id }) => !this.#byzantineNodes.has(id));
   }
 
-  /** Whom the run began with, and under which options. */
-  get begun(): Pick<WorldOptions, 'voters' | 'protocolOptions'> {
+  /** The run's initial voters and protocol options. */
+  get initialConfig(): Pick<SimulatedClusterOptions, 'voters' | 'protocolOptions'> {
     return this.#options;
   }
 
@@ -207,76 +231,81 @@ export class World {
     return this.#options.protocol.kind === 'log';
   }
 
-  /** Whether leaders hold leases here, and hand their office to nobody. */
-  get isTakenOver(): boolean {
-    const { voters, rules } = this.#options.protocol;
-    return !voters.canChange && rules.holdsLease !== undefined;
+  /** Whether the protocol has leader leases but no leadership transfer. */
+  get hasLeasesWithoutTransfer(): boolean {
+    const { voters, invariants } = this.#options.protocol;
+    return !voters.canChange && invariants.holdsLease !== undefined;
   }
 
-  /** Who leads: of those who believe that they do, the one in the highest reign; null when nobody does. */
+  /** The self-declared leader with the highest epoch, or null if there is none. */
   get leader(): VirtualNode | null {
     return this.leaders.at(-1) ?? null;
   }
 
-  /** Those who believe that they lead, by rising reign: all but the last believe it too long. */
+  /** The nodes that consider themselves leader, by ascending epoch. All but the last are stale. */
   get leaders(): readonly VirtualNode[] {
     const server = this.#options.protocol.instances.server.process;
     const seen = this.nodes.flatMap((node) => {
       const state = this.#states.get(node.id);
       if (state === undefined || !node.up) return [];
-      const { leader, reign } = server.standing?.(state) ?? server.observe(state);
-      return leader === node.id ? [{ node, reign }] : [];
+      const { leader, epoch } = server.leadershipStatus?.(state) ?? server.observe(state);
+      return leader === node.id ? [{ node, epoch }] : [];
     });
-    return seen.sort((a, b) => a.reign - b.reign).map(({ node }) => node);
+    return seen.sort((a, b) => a.epoch - b.epoch).map(({ node }) => node);
   }
 
-  /** What the server of a node shows of itself, as of its last step; null before its first. */
+  /**
+   * Returns a server's visible state (role, epoch and so on) after its last step, or null before its first.
+   */
   observed(id: NodeId): Observation | null {
     const state = this.#states.get(id);
     return state === undefined ? null : this.#options.protocol.instances.server.process.observe(state);
   }
 
-  /** Throws `RangeError` when there is none of that name. */
+  /** Returns the node with this id, or throws a `RangeError`. */
   node(id: NodeId): VirtualNode {
     const node = this.#byId.get(id);
     if (node === undefined) throw new RangeError(`there is no ${id}`);
     return node;
   }
 
-  /** Of the writes under way the first `survivingWrites` stay. */
+  /** Crashes a node. Its first `survivingWrites` pending writes reach the disk. */
   crash(node: VirtualNode, survivingWrites: number): void {
     node.crash(survivingWrites);
     this.#crashed(node.id);
   }
 
-  /** The node is gone for good, its disk with it where `isDiskLost`. */
+  /** Removes a node permanently, and erases its disk if `isDiskLost` is set. */
   remove(node: VirtualNode, isDiskLost: boolean): void {
-    node.leave(isDiskLost);
+    node.removePermanently(isDiskLost);
     this.#crashed(node.id);
   }
 
-  /** Every fault ends; who is not gone for good is up then. */
+  /** Ends all faults and starts every node that was not removed permanently. */
   heal(): void {
-    this.#tell('nemesis', 'all faults end');
+    this.#log('nemesis', 'all faults end');
     this.hash.add(`heal ${this.scheduler.nowMs}`);
     this.network.heal();
     for (const node of this.nodes) node.heal();
   }
 
-  noteAction(action: FaultAction): void {
+  noteAction(action: ScheduledFault): void {
     this.hash.add(`${action.id} ${this.scheduler.nowMs}`);
-    this.#tell('nemesis', actionText(action));
+    this.#log('nemesis', formatScheduledFault(action));
   }
 
-  noteLull(members: readonly NodeId[], cuts: readonly LinkName[]): void {
-    this.hash.add(`lull ${this.scheduler.nowMs} ${members}`);
+  noteStablePeriod(members: readonly NodeId[], cuts: readonly DirectedLink[]): void {
+    this.hash.add(`stable ${this.scheduler.nowMs} ${members}`);
     const links = cuts.map(([from, to]) => `${from}>${to}`).join(' ');
-    this.#tell('nemesis', `${members.join(', ')} are left in peace; cut are ${links}`);
+    this.#log('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
   }
 
-  /** Runs until `untilMs` of virtual time, `stepsMax` steps, a fall, or until `done` says so. Answers whether `done` did. */
-  run(untilMs: number, stepsMax: number, done: () => boolean = () => false): boolean {
-    while (!this.#isOver() && this.#steps < stepsMax) {
+  /**
+   * Runs until `untilMs` of virtual time, `maxSteps` steps, a violation, or `done` returns true. Returns
+   * whether `done` did.
+   */
+  run(untilMs: number, maxSteps: number, done: () => boolean = () => false): boolean {
+    while (!this.#isOver() && this.#steps < maxSteps) {
       if (done()) return true;
       if (!this.scheduler.runNext(untilMs)) return false;
     }
@@ -284,54 +313,62 @@ export class World {
   }
 
   #isOver(): boolean {
-    const { goesOnUntil } = this.#options;
-    if (this.#fall === null || !goesOnUntil) return this.#fall !== null;
-    return [...this.#rulesFallen].some((rule) => goesOnUntil.has(rule));
+    const { stopOnInvariants } = this.#options;
+    if (this.#violation === null || !stopOnInvariants) return this.#violation !== null;
+    return [...this.#violatedInvariants].some((invariant) => stopOnInvariants.has(invariant));
   }
 
-  /** Goes on for a moment beyond the end: what the last steps have told, and who proves whose lies, is on its way to whoever reads the traces. */
-  hearOut(): void {
-    const untilMs = this.scheduler.nowMs + hearOutMs;
-    for (let turn = 0; turn < hearOutMax; turn++) if (!this.scheduler.runNext(untilMs)) return;
+  /**
+   * Simulates a little longer after the run has ended, so that the last trace events, including proofs of
+   * equivocation, reach their listeners.
+   */
+  drainTraces(): void {
+    const untilMs = this.scheduler.nowMs + drainMs;
+    for (let turn = 0; turn < maxDrainEvents; turn++) if (!this.scheduler.runNext(untilMs)) return;
   }
 
-  #createNode(id: NodeId, seed: number, otherwise: Partial<VirtualNodeOptions> = {}): VirtualNode {
+  #createNode(id: NodeId, seed: number, overrides: Partial<VirtualNodeOptions> = {}): VirtualNode {
     const { protocol, voters, diskLatencyMaxMs, protocolOptions, transcript, onTrace } = this.#options;
-    const { hearsHostile = false } = this.#options;
+    const { expectsHostileFrames = false } = this.#options;
     return new VirtualNode({
       id,
       seed,
       scheduler: this.scheduler,
-      spec: () => specOf(simulatedRun, protocol, voters, protocolOptions),
-      liar: this.#liars.get(id) ?? null,
-      onLife: () => this.#links.update(),
+      spec: () => createSimulatedRunSpec(simulatedRunId, protocol, voters, protocolOptions),
+      byzantineSpec: this.#byzantineNodes.get(id) ?? null,
+      onStartOrCrash: () => this.#links.update(),
       onNotice: (notice) => this.onNotice?.(this.node(id), notice),
       flushMs: () => 0.2 + nextFloat(this.#diskRandom) * diskLatencyMaxMs,
-      linkTryMs: nextInt(seedRandom(seed, 'link-tries'), 1, impatientOneIn) === 1 ? 0 : linkTryMs,
+      connectTimeoutMs:
+        nextInt(seedRandom(seed, 'link-tries'), 1, failFastOneIn) === 1 ? 0 : connectTimeoutMs,
       send: (to, frame) => this.#send(id, to, frame),
-      hearsHostile,
+      expectsHostileFrames,
       servers: this.#options.nodes,
       isAdministrator: (node) => !this.#isGuest(node),
       onEvidence: (node, contradiction) => this.#onEvidence(node, contradiction),
       onStep: (node, instance, state, event, effects) =>
         this.#afterStep(node, instance, state, event, effects),
       onDiskFailure: (node) => this.#crashed(node),
-      onFailure: (node, why, cause) => this.fell({ rule: 'own-code', node, why: `${why}: ${cause.stack}` }),
+      onFailure: (node, reason, cause) =>
+        this.reportViolation({ invariant: 'node-assertion', node, reason: `${reason}: ${cause.stack}` }),
       onTrace:
         transcript === null && onTrace === undefined
           ? null
           : (events) => {
               onTrace?.(events, this);
               for (const event of transcript === null ? [] : events) {
-                const line = transcriptLine(event);
+                const line = formatTraceEventLine(event);
                 if (line !== null) transcript?.addLine(event.wallMs, line);
               }
             },
-      ...otherwise,
+      ...overrides,
     });
   }
 
-  /** Requests in the name of somebody who is not there are answered to nobody. */
+  /**
+   * Sends a frame over the simulated network. Drops it if the receiver does not exist, as happens with a
+   * reply to a forged request.
+   */
   #send(from: NodeId, to: NodeId, frame: Uint8Array): void {
     this.onSend?.(to, frame);
     if (this.#byId.has(to)) this.network.send(from, to, frame);
@@ -339,23 +376,26 @@ export class World {
 
   #crashed(node: NodeId): void {
     this.hash.add(`crash ${node} ${this.scheduler.nowMs}`);
-    this.#tell(node, 'has crashed');
+    this.#log(node, 'has crashed');
     this.#checker.afterCrash(node);
     this.#reads?.afterCrash(node);
   }
 
-  #tell(who: string, text: string): void {
+  #log(who: string, text: string): void {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
 
-  /** An honest node never contradicts itself, whatever its crashes. */
-  #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: Contradiction): void {
+  /**
+   * Handles a proof that `signer` equivocated. Reports a violation if the signer is a correct node, because
+   * such a node never equivocates, even across crashes.
+   */
+  #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
     this.hash.add(`evidence ${node} ${signer} ${slot}`);
-    this.#tell(node, `can prove that ${signer} lies: it has signed two statements for ${slot}`);
-    this.#proven.add(signer);
-    if (this.#liars.has(signer)) return;
-    const why = `${signer}, which does not lie, has signed two statements for ${slot}, told by ${first.from} and ${second.from}`;
-    this.fell({ rule: 'false-evidence', node, why });
+    this.#log(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
+    this.#provenByzantine.add(signer);
+    if (this.#byzantineNodes.has(signer)) return;
+    const reason = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
+    this.reportViolation({ invariant: 'false-evidence', node, reason });
   }
 
   #afterStep(
@@ -367,35 +407,39 @@ export class World {
   ): void {
     this.#steps += 1;
     this.hash.add(`${node} ${instance} ${event.type} ${event.now} ${effects.length}`);
-    const broken = this.#durability.afterStep(node, instance, event, effects);
-    if (broken !== null) this.fell(broken);
-    if (instance !== serverInstance) return;
+    const durabilityViolation = this.#durability.afterStep(node, instance, event, effects);
+    if (durabilityViolation !== null) this.reportViolation(durabilityViolation);
+    if (instance !== serverInstanceName) return;
     this.#states.set(node, state);
-    for (const effect of this.clientOrder === null ? [] : effects)
-      if (effect.type === 'commit') this.clientOrder?.committed(effect.entries);
+    for (const effect of this.consistencyChecker === null ? [] : effects)
+      if (effect.type === 'commit') this.consistencyChecker?.committed(effect.entries);
     const violation =
       this.#checker.afterStep(node, state, event, effects) ??
-      (this.#liars.has(node) ? null : this.#digests.check(node, event));
-    if (violation !== null) this.fell(violation);
-    const unread =
+      (this.#byzantineNodes.has(node) ? null : this.#digests.check(node, event));
+    if (violation !== null) this.reportViolation(violation);
+    const readViolation =
       this.#reads?.afterStep(node, event, effects) ??
       this.#reads?.checkLeases(node, this.nodes, this.#states);
-    if (unread) this.fell(unread);
-    const asker =
-      event.type === 'deliver' ? this.#options.protocol.voters.changeAskedBy?.(event.message) : null;
-    if (typeof asker === 'string' && this.#isGuest(asker))
-      this.fell({ rule: 'administrators', node, why: `it heeds ${asker}, which may not change who votes` });
+    if (readViolation) this.reportViolation(readViolation);
+    const requester =
+      event.type === 'deliver' ? this.#options.protocol.voters.changeRequestedBy?.(event.message) : null;
+    if (typeof requester === 'string' && this.#isGuest(requester))
+      this.reportViolation({
+        invariant: 'administrators',
+        node,
+        reason: `it accepted a reconfiguration from ${requester}, which is not an administrator`,
+      });
   }
 
   #isGuest(node: NodeId): boolean {
     return this.#guests.some(({ id }) => id === node);
   }
 
-  /** Something that must hold does not: the seed ends with the first, unless it is to go on until certain rules fall. */
-  fell(violation: Violation): void {
-    this.#rulesFallen.add(violation.rule);
-    if (this.#fall !== null) return;
-    this.#fall = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
-    this.#tell(violation.node, `breaks ${violation.rule}: ${violation.why}`);
+  /** Records an invariant violation. The first one ends the run, unless `stopOnInvariants` is set. */
+  reportViolation(violation: Violation): void {
+    this.#violatedInvariants.add(violation.invariant);
+    if (this.#violation !== null) return;
+    this.#violation = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
+    this.#log(violation.node, `violates ${violation.invariant}: ${violation.reason}`);
   }
 }

@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { decodeValue, encodeValue } from '../wire/index.js';
-import { encodeSaid, saidBy } from './chat.js';
-import { encodeRefusal } from './command.js';
+import { encodeChatCommand, extractChatMessageFromEntry } from './chat.js';
+import { encodeCommandRejection } from './command.js';
 import { encodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
-
+import { sessionRenewalOperation } from './session-operations.js';
 import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
-import { renewal } from './upkeep.js';
 
-/** A store with a session opened by entry 1, and what applying an operation as entry `index` says to all. */
-function talk() {
+/**
+ * Creates a store with one session. Returns a function that applies an operation and returns its broadcast
+ * message, if any.
+ */
+function setUp() {
   const store = createStore();
   store.apply(1, encodeOpenSession('n1', 'nonce'));
   return (index: number, sequence: number, operation: Uint8Array) => {
@@ -20,23 +22,23 @@ function talk() {
       firstUnanswered: sequence,
       operation,
     });
-    return saidBy(index, command, store.apply(index, command));
+    return extractChatMessageFromEntry(index, command, store.apply(index, command));
   };
 }
 
-describe('what is said in the log', () => {
-  it('is told once, though its command comes again', () => {
-    const apply = talk();
-    const hello = encodeSaid('n1', 'hello');
-    const said = apply(2, 1, hello);
-    expect(said?.from).toBe('n1');
-    expect(decodeValue(said?.payload ?? new Uint8Array())).toBe('hello');
+describe('extracting chat messages from applied log entries', () => {
+  it('returns a message only once, even if its command is retried', () => {
+    const apply = setUp();
+    const hello = encodeChatCommand('n1', 'hello');
+    const message = apply(2, 1, hello);
+    expect(message?.from).toBe('n1');
+    expect(decodeValue(message?.payload ?? new Uint8Array())).toBe('hello');
     expect(apply(3, 1, hello)).toBeNull();
     expect(apply(4, 2, hello)).not.toBeNull();
   });
 
-  it('is told of nothing else, whatever it holds', () => {
-    const apply = talk();
+  it('returns null for a command that is not a chat message', () => {
+    const apply = setUp();
     const others = [
       { op: 'put', path: '/class/a', value: 'see /chat' },
       { op: 'put', path: '/class/a', value: 'see /chat/n1' },
@@ -50,35 +52,35 @@ describe('what is said in the log', () => {
     others.forEach((command, i) => {
       expect(apply(i + 2, i + 1, encodeOperation(command))).toBeNull();
     });
-    expect(saidBy(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
+    expect(extractChatMessageFromEntry(9, encodeOpenSession('n1', '/chat/n1'), new Uint8Array())).toBeNull();
   });
 
-  it('is nothing where the store can’t read an entry, or gives it the answer of another', () => {
+  it('returns null for an unparsable entry or a duplicate command', () => {
     const store = createStore();
-    const tell = (entry: Uint8Array) => {
+    const applyEntry = (entry: Uint8Array) => {
       const index = store.appliedIndex + 1;
-      return saidBy(index, entry, store.apply(index, entry));
+      return extractChatMessageFromEntry(index, entry, store.apply(index, entry));
     };
     const letters = new TextEncoder().encode('/chat/n1');
     const entry = (operation: Uint8Array) =>
       encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    tell(encodeOpenSession('n1', 'nonce'));
-    expect(tell(letters)).toBeNull();
-    expect(tell(entry(encodeSaid('n1', 'hello')))).not.toBeNull();
-    expect(tell(entry(letters))).toBeNull();
-    expect(tell(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
+    applyEntry(encodeOpenSession('n1', 'nonce'));
+    expect(applyEntry(letters)).toBeNull();
+    expect(applyEntry(entry(encodeChatCommand('n1', 'hello')))).not.toBeNull();
+    expect(applyEntry(entry(letters))).toBeNull();
+    expect(applyEntry(encodeOpenSession('n1', '/chat/n1'))).toBeNull();
   });
 
-  it('is nothing where the answer is a refusal', () => {
-    const operation = encodeSaid('n1', 'hello');
+  it('returns null if the store rejected the command', () => {
+    const operation = encodeChatCommand('n1', 'hello');
     const command = encodeEnvelope({ client: 'n1', session: 1, sequence: 1, firstUnanswered: 1, operation });
-    const answer = encodeAnswer({ kind: 'result', result: encodeRefusal('there is too much') });
-    expect(saidBy(2, command, answer)).toBeNull();
+    const answer = encodeAnswer({ kind: 'result', result: encodeCommandRejection('there is too much') });
+    expect(extractChatMessageFromEntry(2, command, answer)).toBeNull();
     const noResult = encodeAnswer({ kind: 'result', result: encodeValue(7) });
-    expect(saidBy(2, command, noResult)).toBeNull();
+    expect(extractChatMessageFromEntry(2, command, noResult)).toBeNull();
   });
 
-  it('is nothing in a renewal, though its number reads /chat/: no tab ends a node by counting', () => {
-    expect(talk()(2, 0x2f636861742f, renewal)).toBeNull();
+  it('does not mistake a session renewal for a chat message because its bytes contain "/chat/"', () => {
+    expect(setUp()(2, 0x2f636861742f, sessionRenewalOperation)).toBeNull();
   });
 });

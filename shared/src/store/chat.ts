@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { type Index, type NodeId, NodeNameSchema } from '../core/index.js';
+import { type Index, type NodeId, ReceivedNodeIdSchema } from '../core/index.js';
 import { encodeValue, WireError } from '../wire/index.js';
 import {
   type Command,
@@ -10,71 +10,91 @@ import {
   decodeResult,
   type Json,
 } from './command.js';
-import { decodeLogCommand, readAnswer } from './envelope.js';
+import { decodeLogCommand, tryDecodeAnswer } from './envelope.js';
 
-/** Where people talk: what is put right below is a broadcast, in the order of the log. Each has a place there, and nobody's word takes another's. */
+/**
+ * The store path under which clients send chat messages. A `put` to a direct child of it is delivered to all
+ * nodes as a message, in log order. Each client may write only its own child path.
+ */
 export const chatPath = '/chat';
-const before = `${chatPath}/`;
-const needle = Uint8Array.from(before, (letter) => letter.charCodeAt(0));
+const chatPrefix = `${chatPath}/`;
+const needle = Uint8Array.from(chatPrefix, (letter) => letter.charCodeAt(0));
 
-/** Words, and how many have said each. */
-export type Tally = readonly (readonly [word: string, count: number])[];
+/**
+ * The distinct values that clients have sent as chat messages, each with the number of clients that sent it.
+ */
+export type ChatValueCounts = readonly (readonly [value: string, count: number])[];
 
-/** What somebody said in the order of the log. `from` is the authenticated client: the store lets no other write to its path. */
-export type Said = { readonly from: NodeId; readonly payload: Uint8Array };
+/**
+ * A chat message sent through the replicated log. `from` cannot be forged, because each client may write only
+ * to its own chat path.
+ */
+export type ChatMessage = { readonly from: NodeId; readonly payload: Uint8Array };
 
-/** The command by which `from` says something to all. Throws `CommandError` when it is too long. */
-export function encodeSaid(from: NodeId, value: Json): Uint8Array {
-  return encodeValue(checkCommand({ op: 'put', path: before + from, value }));
+/**
+ * Encodes the command with which `from` broadcasts a value. Throws a `CommandError` if the value is too
+ * large.
+ */
+export function encodeChatCommand(from: NodeId, value: Json): Uint8Array {
+  return encodeValue(checkCommand({ op: 'put', path: chatPrefix + from, value }));
 }
 
 /**
- * What an applied entry says to all; null for any other, and for one that was said by an earlier entry already, since a
- * client repeats what is not answered. `answer` is the store's.
+ * Returns the chat message in an applied log entry, given the store's answer to that entry. Returns null for
+ * any other entry, and for a retry of a command that was already executed.
  */
-export function saidBy(index: Index, command: Uint8Array, answer: Uint8Array): Said | null {
-  // Nearly all entries are something else, and reading them whole would cost more than applying them.
-  if (!holds(command, needle)) return null;
-  // The answer first. Anybody's bytes may stand in the log; those that the store has carried out as this very entry can be read.
-  const result = resultIn(answer);
+export function extractChatMessageFromEntry(
+  index: Index,
+  command: Uint8Array,
+  answer: Uint8Array,
+): ChatMessage | null {
+  // Most entries are not broadcasts, and decoding them would cost more than applying them.
+  if (!containsBytes(command, needle)) return null;
+  // Check the answer first. The log may hold arbitrary bytes, but a command that the store executed at this
+  // index is safe to decode.
+  const result = parseResult(answer);
   if (!result?.ok || result.op !== 'put' || result.index !== index) return null;
   const entry = decodeLogCommand(command);
-  const found = entry?.kind === 'command' ? saidIn(decodeOperation(entry.operation)) : null;
-  return found === null ? null : { from: found.from, payload: encodeValue(found.said) };
+  const found =
+    entry?.kind === 'command' ? extractChatMessageFromCommand(decodeOperation(entry.operation)) : null;
+  return found === null ? null : { from: found.from, payload: encodeValue(found.value) };
 }
 
-/** What a command says to all, and as whom; null for any other. */
-export function saidIn(command: Command): { readonly from: NodeId; readonly said: Json } | null {
-  if (command.op !== 'put' || !command.path.startsWith(before)) return null;
-  const from = command.path.slice(before.length);
-  // With a longer name nobody would take what a node tells of it.
-  return v.is(NodeNameSchema, from) && !from.includes('/') ? { from, said: command.value } : null;
+/** Returns the sender and value of a command that posts a chat message, or null for any other command. */
+export function extractChatMessageFromCommand(
+  command: Command,
+): { readonly from: NodeId; readonly value: Json } | null {
+  if (command.op !== 'put' || !command.path.startsWith(chatPrefix)) return null;
+  const from = command.path.slice(chatPrefix.length);
+  // Other nodes would reject a trace event with a longer name.
+  return v.is(ReceivedNodeIdSchema, from) && !from.includes('/') ? { from, value: command.value } : null;
 }
 
-/** Each word that somebody has said last, and how many have: the most first, and of equally many the one that was found first. */
-export function tallyOf(said: readonly Json[]): Tally {
+/** Counts equal values. The most frequent comes first, and ties are in order of first appearance. */
+export function countEqualValues(values: readonly Json[]): ChatValueCounts {
   const counts = new Map<string, number>();
-  for (const value of said) {
-    const word = typeof value === 'string' ? value : JSON.stringify(value);
-    counts.set(word, (counts.get(word) ?? 0) + 1);
+  for (const value of values) {
+    const text = typeof value === 'string' ? value : JSON.stringify(value);
+    counts.set(text, (counts.get(text) ?? 0) + 1);
   }
   return [...counts].sort(([, one], [, other]) => other - one);
 }
 
-/** Null where the store has refused the command, or could not read it. */
-function resultIn(answer: Uint8Array): CommandResult | null {
-  const given = readAnswer(answer);
+/** Decodes the result in an answer. Returns null if the store rejected the command or could not parse it. */
+function parseResult(answer: Uint8Array): CommandResult | null {
+  const given = tryDecodeAnswer(answer);
   if (given?.kind !== 'result') return null;
   try {
     return decodeResult(given.result);
   } catch (error) {
-    // An entry that says nothing to anybody may hold these letters as well, in a number say, and its result be none of a command.
+    // Other entries can contain the same bytes, for example inside a number, and their result need not be a
+    // command result.
     if (error instanceof CommandError || error instanceof WireError) return null;
     throw error;
   }
 }
 
-function holds(bytes: Uint8Array, part: Uint8Array): boolean {
+function containsBytes(bytes: Uint8Array, part: Uint8Array): boolean {
   for (let at = bytes.indexOf(part[0] ?? 0); at >= 0; at = bytes.indexOf(part[0] ?? 0, at + 1))
     if (part.every((byte, i) => bytes[at + i] === byte)) return true;
   return false;

@@ -1,15 +1,18 @@
 import * as v from 'valibot';
 import { isWellFormed, type NodeId, utf8Length } from '../core/index.js';
-import { decodeValue, encodedLength, encodeValue, WireError } from '../wire/index.js';
+import { computeEncodedLength, decodeValue, encodeValue, WireError } from '../wire/index.js';
 
-/** What a path may hold. */
+/** A JSON value, as stored at a path. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
-/** What a watch looks at: a path's value, or which paths there are right below it. */
-export type Watched = 'value' | 'children';
+/** What a watch observes: a path's value, or the list of its children. */
+export type WatchKind = 'value' | 'children';
 
-/** What one can do with a path's value, and ask of it. After a `sync` a look shows all that was done when that was asked for, whatever path it names. */
-export type PlainCommand =
+/**
+ * The store commands that do not involve watches or ephemeral entries. After a `sync`, a read of any path
+ * reflects every write that completed before the `sync` was submitted.
+ */
+export type BasicStoreCommand =
   | { readonly op: 'get'; readonly path: string }
   | { readonly op: 'put'; readonly path: string; readonly value: Json; readonly ifVersion?: number }
   | { readonly op: 'delete'; readonly path: string; readonly ifVersion?: number }
@@ -17,21 +20,23 @@ export type PlainCommand =
   | { readonly op: 'list'; readonly path: string }
   | { readonly op: 'sync'; readonly path: string };
 
-/** Commands that change nothing: they need no entry in the log. */
-export type Look = Extract<PlainCommand, { op: 'get' | 'list' | 'sync' }>;
+/** The read-only commands, which need no log entry. */
+export type ReadCommand = Extract<BasicStoreCommand, { op: 'get' | 'list' | 'sync' }>;
 
-export function isLook(command: Command): command is Look {
+export function isReadCommand(command: Command): command is ReadCommand {
   return command.op === 'get' || command.op === 'list' || command.op === 'sync';
 }
 
 /**
- * A command to the replicated store. Paths look like `/class/a`. All are linearizable, but for a `get` or `list` in a run where any server
- * answers those: it may show an older state. A `sequential` path gets the entry's index, of ten
- * digits, at its end. An `ephemeral` entry goes with the session that made it, and a watch fires once. Who has either may be silent for
- * `sessionMs` of the lab's time.
+ * A command to the replicated store. Paths look like `/class/a`. All commands are linearizable, except that
+ * `get` and `list` may be stale in runs where any server answers reads.
+ *
+ * A `sequential` path has the entry's ten-digit index appended. An `ephemeral` entry is deleted when its
+ * session ends. A watch fires once. A session with an ephemeral entry or a watch expires after being idle for
+ * `sessionMs` of cluster time.
  */
 export type Command =
-  | PlainCommand
+  | BasicStoreCommand
   | {
       readonly op: 'create';
       readonly path: string;
@@ -43,16 +48,21 @@ export type Command =
   | {
       readonly op: 'watch';
       readonly path: string;
-      readonly of: Watched;
+      readonly of: WatchKind;
       readonly sessionMs?: number;
     };
 
-/** Whose an ephemeral entry is, and how long they may be silent before it goes, in ms of the lab's time. */
-export type Owner = { readonly session: number; readonly client: NodeId; readonly sessionMs: number };
+/** The session and client that own an ephemeral entry, and the session's timeout in cluster ms. */
+export type EphemeralOwner = {
+  readonly session: number;
+  readonly client: NodeId;
+  readonly sessionMs: number;
+};
 
 /**
- * What a command came to. `ok: false` means that it was carried out and its condition did not hold: nothing changed.
- * `version` counts the changes of a path, from 1; 0 where there is nothing. `index` is the log entry that did it.
+ * The result of a store command. `ok: false` means that the command's condition failed and nothing changed.
+ * `version` counts a path's changes from 1, and is 0 if the path has no value. `index` is the log entry that
+ * executed the command.
  */
 export type CommandResult =
   | {
@@ -61,8 +71,8 @@ export type CommandResult =
       readonly path: string;
       readonly value: Json;
       readonly version: number;
-      /** Of an ephemeral entry. */
-      readonly owner?: Owner;
+      /** The session that owns the entry. Present only if the entry is ephemeral. */
+      readonly owner?: EphemeralOwner;
     }
   | {
       readonly ok: true;
@@ -80,7 +90,10 @@ export type CommandResult =
     }
   | { readonly ok: true; readonly op: 'list'; readonly path: string; readonly paths: readonly string[] }
   | { readonly ok: true; readonly op: 'sync'; readonly path: string }
-  /** A watch goes by the index of the entry that set it. It tells what it found. */
+  /**
+   * The result of setting a watch, which includes the path's current value or children. `index` is the log
+   * index of the command, and serves as the watch's id.
+   */
   | {
       readonly ok: true;
       readonly op: 'watch';
@@ -107,44 +120,62 @@ export type CommandResult =
       readonly version: number;
     };
 
-/** A command that can't be carried out by anybody. The message says which part is wrong and what to give. */
+/** Thrown for an invalid store command. The message names the invalid part and what is expected. */
 export class CommandError extends Error {
   override readonly name = 'CommandError';
 }
 
 export const storeLimits = {
-  /** A value as encoded: a page of text, not a picture. */
-  valueBytesMax: 16 * 1024,
-  /** A path: 16 parts of 64 letters, of four bytes each at most. */
-  pathBytesMax: 16 * (1 + 64 * 4),
-  /** Paths with a value: more than a class types, and as many as a phone's tab holds without trouble. */
-  entriesMax: 100_000,
-  /** What all entries take in a snapshot: with the answers that sessions keep it stays under what disks and peers take. */
-  bytesMax: 24 * 1024 * 1024,
-  /** Paths in one list, and the bytes of all of them: a client may ask for hundreds of lists in one message. */
-  listPathsMax: 1_024,
-  listBytesMax: 64 * 1024,
-  /** How long a session that owns something may be silent: a commit in slow motion, and the night of a laptop that nobody misses. */
-  sessionMs: { byDefault: 10_000, min: 250, max: 3_600_000 },
+  /** Maximum encoded size of a value. Enough for a page of text. */
+  maxValueBytes: 16 * 1024,
+  /** Maximum size of a path: 16 segments of 64 characters, at up to four bytes each. */
+  maxPathBytes: 16 * (1 + 64 * 4),
+  /** Maximum number of paths with a value. More than a classroom needs, and manageable on a phone. */
+  maxEntries: 100_000,
+  /**
+   * Maximum total size of all key-value entries, as measured in a snapshot. It keeps snapshots small enough
+   * to store and to send.
+   */
+  maxBytes: 24 * 1024 * 1024,
+  /**
+   * Maximum number of paths in one `list` result. It is limited because a single message may request hundreds
+   * of lists.
+   */
+  maxListPaths: 1_024,
+  maxListBytes: 64 * 1024,
+  /**
+   * The default, minimum and maximum session timeout, in ms. The minimum leaves enough time to commit one
+   * renewal.
+   */
+  sessionMs: { defaultValue: 10_000, min: 250, max: 3_600_000 },
 } as const;
 
-/** What stands at the end of a sequential path: the digits of the entry's index, which rises everywhere and for good. */
-export const sequenceDigits = 10;
+/**
+ * Number of digits appended to the path of a sequential `create`. They hold the command's log index, which
+ * only ever increases.
+ */
+export const sequentialPathDigits = 10;
 
 const parts = /^(\/[^/]+){1,16}$/;
-const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.pathBytesMax} bytes in all, no control characters`;
+const pathRule = `looks like /class/a: up to 16 parts, ${storeLimits.maxPathBytes} bytes in all, no control characters`;
 
 /**
- * Whether a replica takes it for a path. By its bytes alone: which letters there are, and which are the same, a browser's tables
- * decide, and two browsers' stores would differ for good. The tab that submits asks for letters (`submitted.ts`).
+ * Returns whether a path is valid for the replicated store. The check avoids Unicode tables, because they
+ * differ between browsers and replicas must agree. User input gets a stricter check in `submitted.ts`.
  */
-export function isPath(path: string): boolean {
+export function isValidStorePath(path: string): boolean {
   return (
-    parts.test(path) && utf8Length(path) <= storeLimits.pathBytesMax && isText(path) && !hasControl(path)
+    parts.test(path) &&
+    utf8Length(path) <= storeLimits.maxPathBytes &&
+    isEncodableText(path) &&
+    !hasControl(path)
   );
 }
 
-/** Characters that end lines or turn the direction of writing, C0 and C1 among them: no list of paths could be read with them. */
+/**
+ * Returns whether the text has control characters (including C0 and C1), line separators or direction
+ * overrides, which would garble a list of paths.
+ */
 function hasControl(text: string): boolean {
   for (let at = 0; at < text.length; at += 1) {
     const unit = text.charCodeAt(at);
@@ -154,10 +185,10 @@ function hasControl(text: string): boolean {
   return false;
 }
 
-const PathSchema = v.pipe(v.string(`path ${pathRule}`), v.check(isPath, `path ${pathRule}`));
+const PathSchema = v.pipe(v.string(`path ${pathRule}`), v.check(isValidStorePath, `path ${pathRule}`));
 const ListPathSchema = v.pipe(
   v.string(`path ${pathRule}`),
-  v.check((path) => path === '/' || isPath(path), `path ${pathRule}, or / for the top`),
+  v.check((path) => path === '/' || isValidStorePath(path), `path ${pathRule}, or / for the top`),
 );
 const VersionSchema = v.pipe(
   v.number('ifVersion is a number'),
@@ -165,26 +196,32 @@ const VersionSchema = v.pipe(
   v.minValue(0, 'ifVersion is 0 for "must not exist", or the version that must hold'),
 );
 
-/** A text of more bytes loses a byte-order mark that it begins with when the codec reads it. Snapshots hold shorter ones with theirs. */
-const markedBytesMax = 200;
+/**
+ * The MessagePack decoder strips a leading byte-order mark from strings longer than this many bytes. Shorter
+ * strings keep it.
+ */
+const maxBomTextBytes = 200;
 
-/** Whether a text is the same after it was encoded and decoded: half a surrogate pair becomes another character, too. */
-export function isText(text: string): boolean {
+/**
+ * Returns whether text survives encoding and decoding unchanged. Lone surrogates, and a byte-order mark on a
+ * long string, do not.
+ */
+export function isEncodableText(text: string): boolean {
   const isMarked = text.charCodeAt(0) === 0xfeff;
-  return isWellFormed(text) && !(isMarked && utf8Length(text) > markedBytesMax);
+  return isWellFormed(text) && !(isMarked && utf8Length(text) > maxBomTextBytes);
 }
 
-/** Whether it is JSON that comes back from the wire as it was. */
+/** Returns whether the value is JSON that survives encoding and decoding unchanged. */
 export function isJson(value: unknown, depthLeft = 32): value is Json {
   if (value === null || typeof value === 'boolean') return true;
-  if (typeof value === 'string') return isText(value);
+  if (typeof value === 'string') return isEncodableText(value);
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object' || depthLeft === 0) return false;
   if (Array.isArray(value)) return value.every((item) => isJson(item, depthLeft - 1));
   const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== null) return false;
   return Object.entries(value).every(
-    ([key, item]) => key !== '__proto__' && isText(key) && isJson(item, depthLeft - 1),
+    ([key, item]) => key !== '__proto__' && isEncodableText(key) && isJson(item, depthLeft - 1),
   );
 }
 
@@ -195,18 +232,18 @@ const value = (name: string) =>
       `${name} is JSON: null, true, false, a number, text, a list or an object`,
     ),
     v.check(
-      (given) => encodedLength(given) <= storeLimits.valueBytesMax,
-      `${name} is too large: at most ${storeLimits.valueBytesMax} bytes`,
+      (given) => computeEncodedLength(given) <= storeLimits.maxValueBytes,
+      `${name} is too large: at most ${storeLimits.maxValueBytes} bytes`,
     ),
   );
 
-const { min: sessionMsMin, max: sessionMsMax } = storeLimits.sessionMs;
-const sessionMsRule = `sessionMs is ${sessionMsMin} to ${sessionMsMax}, in ms of the lab's time`;
+const { min: minSessionMs, max: maxSessionMs } = storeLimits.sessionMs;
+const sessionMsRule = `sessionMs is ${minSessionMs} to ${maxSessionMs}, in ms of cluster time`;
 const SessionMsSchema = v.pipe(
   v.number(sessionMsRule),
   v.safeInteger(sessionMsRule),
-  v.minValue(sessionMsMin, sessionMsRule),
-  v.maxValue(sessionMsMax, sessionMsRule),
+  v.minValue(minSessionMs, sessionMsRule),
+  v.maxValue(maxSessionMs, sessionMsRule),
 );
 const flag = (name: string) => v.exactOptional(v.boolean(`${name} is true or false`));
 
@@ -243,7 +280,7 @@ const CommandSchema = v.variant(
   'op is one of get, put, delete, cas, list, sync, create, watch',
 );
 
-/** Checks a command as every replica does. Throws `CommandError`. */
+/** Validates a command in the same way on every replica. Throws a `CommandError` if it is invalid. */
 export function checkCommand(given: unknown): Command {
   const result = v.safeParse(CommandSchema, given, { abortEarly: true });
   if (result.success) return result.output;
@@ -257,13 +294,13 @@ export function checkCommand(given: unknown): Command {
   );
 }
 
-/** Reads what `encodeOperation` made. Throws `CommandError` or `WireError`. */
+/** Decodes the output of `encodeOperation`. Throws a `CommandError` or `WireError` if it is invalid. */
 export function decodeOperation(bytes: Uint8Array): Command {
   return checkCommand(decodeValue(bytes));
 }
 
-/** Reads bytes that may be anybody's; null where they are no command. */
-export function readOperation(bytes: Uint8Array): Command | null {
+/** Decodes untrusted bytes as a command, or returns null if they are invalid. */
+export function tryDecodeOperation(bytes: Uint8Array): Command | null {
   try {
     return decodeOperation(bytes);
   } catch (error) {
@@ -272,20 +309,26 @@ export function readOperation(bytes: Uint8Array): Command | null {
   }
 }
 
-/** How `encodeOperation` begins a watch, behind the byte that says how many fields there are. */
-const watchHead = encodeValue({ op: 'watch' }).subarray(1);
+/** The bytes at the start of every encoded `watch` command, after its one-byte MessagePack map header. */
+const watchPrefix = encodeValue({ op: 'watch' }).subarray(1);
 
-/** Whether it sets a watch, as this tab encodes it. Reading the whole of each command would cost more than that is worth. */
-export function isWatch(operation: Uint8Array): boolean {
-  return watchHead.every((byte, at) => operation[at + 1] === byte);
+/**
+ * Returns whether an encoded command is a `watch`. It checks only the first bytes, so it is reliable only for
+ * commands that this tab encoded.
+ */
+export function isEncodedWatchCommand(operation: Uint8Array): boolean {
+  return watchPrefix.every((byte, at) => operation[at + 1] === byte);
 }
 
 export function encodeResult(result: CommandResult): Uint8Array {
   return encodeValue(result);
 }
 
-/** A result's bytes that say why there is none: `decodeResult` throws it as a `CommandError`. */
-export function encodeRefusal(why: string): Uint8Array {
+/**
+ * Encodes the reason why a command was rejected in place of a result. `decodeResult` throws it as a
+ * `CommandError`.
+ */
+export function encodeCommandRejection(why: string): Uint8Array {
   return encodeValue({ refused: why });
 }
 
@@ -335,12 +378,15 @@ const ResultSchema = v.union([
 ]) satisfies v.GenericSchema<unknown, CommandResult>;
 const RefusalSchema = v.strictObject({ refused: v.string() });
 
-/** Reads a result. Throws `CommandError` when the store refused the command, `WireError` when the bytes are no result. */
+/**
+ * Decodes a command's result. Throws a `CommandError` if the store rejected the command, or a `WireError` if
+ * the bytes are not a result.
+ */
 export function decodeResult(bytes: Uint8Array): CommandResult {
   const given = decodeValue(bytes);
   const result = v.safeParse(ResultSchema, given, { abortEarly: true });
   if (result.success) return result.output;
   const refusal = v.safeParse(RefusalSchema, given);
   if (refusal.success) throw new CommandError(refusal.output.refused);
-  throw new WireError('malformed', 'bytes that are no result of the store');
+  throw new WireError('malformed', 'the bytes are not a store result');
 }

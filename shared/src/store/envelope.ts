@@ -1,104 +1,121 @@
-import { type NodeId, nodeIdLengthMax } from '../core/index.js';
+import { maxNodeIdLength, type NodeId } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import type { SessionNews } from './belongings.js';
-import { isText } from './command.js';
-import { isClaim, readFields } from './upkeep.js';
+import { isEncodableText } from './command.js';
+import { isSessionExpiryClaim, tryDecodeValue } from './session-operations.js';
+import type { SessionUpdate } from './session-resources.js';
 
 /**
- * A session's command: `firstUnanswered` is the lowest sequence number whose answer the client still waits for. Whoever takes it into
- * the log makes sure that it comes from `client` (`isOwnCommand`): only who has opened a session is heard in it.
+ * A command together with the client and session that submitted it. `firstUnanswered` is the lowest sequence
+ * number for which the client still awaits an answer. Servers must verify `client` with
+ * `mayClientSubmitCommand`.
  */
-export type Envelope = {
+export type CommandEnvelope = {
   readonly client: NodeId;
   readonly session: number;
   readonly sequence: number;
   readonly firstUnanswered: number;
-  /** The number of the last event that the client has heard of; 0 before the first. */
-  readonly heard?: number;
+  /** The number of the last watch event that the client has received, or 0. */
+  readonly lastEventSeen?: number;
   readonly operation: Uint8Array;
 };
 
-/** What is in the log: a command of a session, or the opening of one. */
+/** The content of a log entry: a command within a session, or the opening of a session. */
 export type LogCommand =
-  | ({ readonly kind: 'command' } & Envelope)
+  | ({ readonly kind: 'command' } & CommandEnvelope)
   | {
       readonly kind: 'openSession';
       readonly client: NodeId;
       readonly nonce: string;
     };
 
-/** What the store answers to an entry of the log. */
-export type Answer =
+/** The store's answer to a log entry. */
+export type StoreAnswer =
   | { readonly kind: 'opened'; readonly session: number }
-  /** `news` is for a client whose session owns something, or has done so and not heard what became of it. */
-  | { readonly kind: 'result'; readonly result: Uint8Array; readonly news?: SessionNews }
+  /**
+   * The result of an executed command. `update` carries the session's timeout and watch events, and is
+   * present if the session has ephemeral entries, watches or unacknowledged events.
+   */
+  | { readonly kind: 'result'; readonly result: Uint8Array; readonly update?: SessionUpdate }
   | { readonly kind: 'session-expired' }
   | { readonly kind: 'bad-command'; readonly why: string };
 
-/** The answer to a repeated command whose result has been discarded, because the session's `firstUnanswered` has passed it. */
-export const resultDiscarded = { kind: 'bad-command', why: 'the client has had this answer' } as const;
+/**
+ * The answer to a duplicate command whose cached result has been discarded, because the client had already
+ * acknowledged it.
+ */
+export const resultDiscardedAnswer = {
+  kind: 'bad-command',
+  why: 'the client has already acknowledged this answer',
+} as const;
 
-export function isResultDiscarded(answer: Answer | null): boolean {
-  return answer?.kind === resultDiscarded.kind && answer.why === resultDiscarded.why;
+export function isResultDiscarded(answer: StoreAnswer | null): boolean {
+  return answer?.kind === resultDiscardedAnswer.kind && answer.why === resultDiscardedAnswer.why;
 }
 
 const commandTag = 0;
 const openTag = 1;
 const answerKinds = ['opened', 'result', 'session-expired', 'bad-command'] as const;
 
-export function encodeEnvelope(envelope: Envelope): Uint8Array {
-  const { client, session, sequence, firstUnanswered, heard = 0, operation } = envelope;
+export function encodeEnvelope(envelope: CommandEnvelope): Uint8Array {
+  const { client, session, sequence, firstUnanswered, lastEventSeen = 0, operation } = envelope;
   const fields = [commandTag, client, session, sequence, firstUnanswered, operation];
-  return encodeValue(heard === 0 ? fields : [...fields, heard]);
+  return encodeValue(lastEventSeen === 0 ? fields : [...fields, lastEventSeen]);
 }
 
 /**
- * Opens a session; its id is the index of the entry that did. `nonce` tells the openings of one client apart: the same one again
- * opens no second session. Both have 64 characters at most.
+ * Encodes the command that opens a session. The session's id is the log index of that command. Repeating a
+ * `nonce` returns the existing session. `client` and `nonce` have at most 64 characters.
  */
 export function encodeOpenSession(client: NodeId, nonce: string): Uint8Array {
   return encodeValue([openTag, client, nonce]);
 }
 
-/** Reads an entry's command; null when it is none, whatever the bytes are. */
+/** Decodes a log entry's command, or returns null for any invalid bytes. */
 export function decodeLogCommand(bytes: Uint8Array): LogCommand | null {
-  const fields = readFields(bytes);
+  const fields = tryDecodeValue(bytes);
   if (!Array.isArray(fields)) return null;
-  const [tag, client, second, sequence, firstUnanswered, operation, heard = 0] = fields as readonly unknown[];
+  const [tag, client, second, sequence, firstUnanswered, operation, lastEventSeen = 0] =
+    fields as readonly unknown[];
   if (!isName(client)) return null;
   if (tag === openTag) return isName(second) ? { kind: 'openSession', client, nonce: second } : null;
   if (tag !== commandTag || !isCount(second) || !isCount(sequence) || !isCount(firstUnanswered)) return null;
-  if (!(operation instanceof Uint8Array) || !(heard === 0 || isCount(heard))) return null;
-  return { kind: 'command', client, session: second, sequence, firstUnanswered, heard, operation };
+  if (!(operation instanceof Uint8Array) || !(lastEventSeen === 0 || isCount(lastEventSeen))) return null;
+  return { kind: 'command', client, session: second, sequence, firstUnanswered, lastEventSeen, operation };
 }
 
-/** Names are compared for as long as a session lives: a store made from a snapshot must have them as they came. */
+/**
+ * Returns whether a value is a valid client id or nonce. It must be a string that survives encoding
+ * unchanged, so that it still matches after a snapshot is restored.
+ */
 const isName = (value: unknown): value is string =>
-  typeof value === 'string' && value.length <= nodeIdLengthMax && isText(value);
+  typeof value === 'string' && value.length <= maxNodeIdLength && isEncodableText(value);
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && Number(value) >= 1;
 
 /**
- * Whether a client may have this carried out: what names another one is not its to say, nor are claims, unless it `mayClaim`. Bytes that are no
- * command name nobody.
+ * Returns whether `client` may submit this command. A command in another client's name is refused. So is a
+ * request to expire a session, unless `mayClaim` is set. Unparsable bytes are allowed.
  */
-export function isOwnCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
+export function mayClientSubmitCommand(client: NodeId, bytes: Uint8Array, mayClaim: boolean): boolean {
   const command = decodeLogCommand(bytes);
-  if (!mayClaim && command?.kind === 'command' && isClaim(command.operation)) return false;
+  if (!mayClaim && command?.kind === 'command' && isSessionExpiryClaim(command.operation)) return false;
   return command === null || command.client === client;
 }
 
-/** Whether bytes hold a list, as envelopes and answers do. Users' operations and their results are objects. */
-export function isList(bytes: Uint8Array): boolean {
+/**
+ * Returns whether the bytes encode a MessagePack array. Commands and results are arrays when wrapped with
+ * session information, and objects otherwise.
+ */
+export function isMessagePackArray(bytes: Uint8Array): boolean {
   return ((bytes[0] ?? 0) & 0xf0) === 0x90;
 }
 
-export function encodeAnswer(answer: Answer): Uint8Array {
+export function encodeAnswer(answer: StoreAnswer): Uint8Array {
   switch (answer.kind) {
     case 'opened':
       return encodeValue([0, answer.session]);
     case 'result': {
-      const { result, news } = answer;
-      return encodeValue(news === undefined ? [1, result] : [1, result, news.sessionMs, news.events]);
+      const { result, update } = answer;
+      return encodeValue(update === undefined ? [1, result] : [1, result, update.sessionMs, update.events]);
     }
     case 'session-expired':
       return encodeValue([2]);
@@ -107,8 +124,8 @@ export function encodeAnswer(answer: Answer): Uint8Array {
   }
 }
 
-/** Reads an answer. Throws `WireError` or `TypeError` when the bytes are none. */
-export function decodeAnswer(bytes: Uint8Array): Answer {
+/** Decodes a store answer. Throws a `WireError` or `TypeError` if it is invalid. */
+export function decodeAnswer(bytes: Uint8Array): StoreAnswer {
   const fields = decodeValue(bytes);
   if (!Array.isArray(fields)) throw new TypeError('an answer of the store is a list');
   const [tag, field, sessionMs, events] = fields as readonly unknown[];
@@ -116,14 +133,14 @@ export function decodeAnswer(bytes: Uint8Array): Answer {
   if (kind === 'opened' && typeof field === 'number') return { kind, session: field };
   if (kind === 'result' && field instanceof Uint8Array) {
     if (sessionMs === undefined) return { kind, result: field };
-    return { kind, result: field, news: { sessionMs: readCount(sessionMs), events: readEvents(events) } };
+    return { kind, result: field, update: { sessionMs: readCount(sessionMs), events: readEvents(events) } };
   }
   if (kind === 'session-expired') return { kind };
   if (kind === 'bad-command' && typeof field === 'string') return { kind, why: field };
   throw new TypeError('an answer of the store is one of its four kinds');
 }
 
-function readEvents(events: unknown): SessionNews['events'] {
+function readEvents(events: unknown): SessionUpdate['events'] {
   if (!Array.isArray(events)) throw new TypeError('events are a list');
   return events.map((event: unknown) => {
     if (!Array.isArray(event)) throw new TypeError('an event is a list');
@@ -134,11 +151,14 @@ function readEvents(events: unknown): SessionNews['events'] {
 
 function readCount(value: unknown): number {
   if (value === 0 || isCount(value)) return value;
-  throw new TypeError('a number of an answer counts something');
+  throw new TypeError('a number in an answer is a non-negative integer');
 }
 
-/** The same for a client: null for bytes that no store answers with. Only liars bring them about, and they must not bring down who hears it. */
-export function readAnswer(bytes: Uint8Array): Answer | null {
+/**
+ * Decodes a store answer, or returns null if it is invalid. For clients, which must not crash on a Byzantine
+ * server's reply.
+ */
+export function tryDecodeAnswer(bytes: Uint8Array): StoreAnswer | null {
   try {
     return decodeAnswer(bytes);
   } catch (error) {

@@ -1,41 +1,57 @@
-export type { SessionNews, WatchEvent } from './belongings.js';
-export { answersMax, storeSnapshotBytesMax } from './bounds.js';
-export { encodeSaid, type Said, saidBy, type Tally } from './chat.js';
+export { maxCachedAnswersPerSession, maxStoreSnapshotBytes } from './bounds.js';
 export {
+  type ChatMessage,
+  type ChatValueCounts,
+  encodeChatCommand,
+  extractChatMessageFromEntry,
+} from './chat.js';
+export {
+  type BasicStoreCommand,
   type Command,
   CommandError,
   type CommandResult,
   decodeOperation,
   decodeResult,
-  encodeRefusal,
+  type EphemeralOwner,
+  encodeCommandRejection,
+  isEncodedWatchCommand,
   isJson,
-  isLook,
-  isWatch,
+  isReadCommand,
   type Json,
-  type Look,
-  type Owner,
-  type PlainCommand,
-  readOperation,
+  type ReadCommand,
   storeLimits,
-  type Watched,
+  tryDecodeOperation,
+  type WatchKind,
 } from './command.js';
 export {
-  type Answer,
+  describeEntry,
+  formatCommandText,
+  formatLogEntryText,
+  formatValueText,
+  parseValueText,
+} from './command-text.js';
+export {
+  type CommandEnvelope,
   decodeAnswer,
   decodeLogCommand,
-  type Envelope,
   encodeAnswer,
   encodeEnvelope,
   encodeOpenSession,
-  isList,
-  isOwnCommand,
+  isMessagePackArray,
   isResultDiscarded,
   type LogCommand,
-  readAnswer,
+  mayClientSubmitCommand,
+  type StoreAnswer,
+  tryDecodeAnswer,
 } from './envelope.js';
-export { queueEntryPrefix, queuePaths } from './reserved-paths.js';
+export { getQueueEntryPrefix, reservedQueuePaths } from './reserved-paths.js';
+export {
+  encodeSessionExpiryClaim,
+  isSessionExpiryClaim,
+  type SessionExpiryClaim,
+  sessionRenewalOperation,
+} from './session-operations.js';
+export type { SessionUpdate, WatchEvent } from './session-resources.js';
 export { SnapshotError } from './snapshot.js';
 export { createStore, type Store } from './store.js';
-export { encodeOperation, isTypedPath, parseCommand } from './submitted.js';
-export { type ExpiryClaim, encodeClaim, isClaim, renewal } from './upkeep.js';
-export { commandText, readValue, valueText, wordsOf, writtenIn } from './words.js';
+export { encodeOperation, isValidUserPath, parseCommand } from './submitted.js';

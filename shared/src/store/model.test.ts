@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
+  type BasicStoreCommand,
   type CommandResult,
   createStore,
   decodeAnswer,
@@ -9,16 +10,15 @@ import {
   encodeOpenSession,
   encodeOperation,
   type Json,
-  type PlainCommand,
   SnapshotError,
   type Store,
 } from './index.js';
 
-/** The store as its documentation describes it, told a second time and as plainly as can be. */
+/** A minimal reference model of the store's documented behaviour. */
 class NaiveStore {
   readonly #entries = new Map<string, { readonly value: Json; readonly version: number }>();
 
-  run(command: PlainCommand, index: number): CommandResult {
+  run(command: BasicStoreCommand, index: number): CommandResult {
     const { op, path } = command;
     if (op === 'sync') return { ok: true, op, path };
     const { value, version } = this.#entries.get(path) ?? { value: null, version: 0 };
@@ -65,7 +65,7 @@ const values: fc.Arbitrary<Json> = fc.oneof(
 );
 const versions = fc.option(fc.nat({ max: 3 }), { nil: undefined });
 const condition = (ifVersion: number | undefined): object => (ifVersion === undefined ? {} : { ifVersion });
-const commands: fc.Arbitrary<PlainCommand> = fc.oneof(
+const commands: fc.Arbitrary<BasicStoreCommand> = fc.oneof(
   fc.record({ op: fc.constant('get' as const), path: paths }),
   fc.record({
     op: fc.constantFrom('list' as const, 'sync' as const),
@@ -74,10 +74,10 @@ const commands: fc.Arbitrary<PlainCommand> = fc.oneof(
   fc.record({ op: fc.constant('cas' as const), path: paths, from: values, to: values }),
   fc
     .tuple(paths, values, versions)
-    .map(([path, value, version]): PlainCommand => ({ op: 'put', path, value, ...condition(version) })),
+    .map(([path, value, version]): BasicStoreCommand => ({ op: 'put', path, value, ...condition(version) })),
   fc
     .tuple(paths, versions)
-    .map(([path, version]): PlainCommand => ({ op: 'delete', path, ...condition(version) })),
+    .map(([path, version]): BasicStoreCommand => ({ op: 'delete', path, ...condition(version) })),
 );
 
 const session = 1;
@@ -86,7 +86,7 @@ const opened = (): Store => {
   store.apply(1, encodeOpenSession('client', 'client'));
   return store;
 };
-const entryOf = (command: PlainCommand, sequence: number, firstUnanswered: number): Uint8Array =>
+const entryOf = (command: BasicStoreCommand, sequence: number, firstUnanswered: number): Uint8Array =>
   encodeEnvelope({
     client: 'client',
     session,
@@ -101,13 +101,13 @@ function resultOf(answer: Uint8Array): CommandResult {
   return decodeResult(decoded.result);
 }
 
-describe('the store, whatever is asked of it', () => {
-  it('answers as a naive one does', () => {
+describe('the store under random commands', () => {
+  it('returns the same results as the reference model', () => {
     fc.assert(
-      fc.property(fc.array(commands, { maxLength: 40 }), (asked) => {
+      fc.property(fc.array(commands, { maxLength: 40 }), (submitted) => {
         const store = opened();
         const naive = new NaiveStore();
-        asked.forEach((command, at) => {
+        submitted.forEach((command, at) => {
           const index = store.appliedIndex + 1;
           expect(resultOf(store.apply(index, entryOf(command, at + 1, at + 1)))).toEqual(
             naive.run(command, index),
@@ -118,15 +118,15 @@ describe('the store, whatever is asked of it', () => {
     );
   });
 
-  it('carries each command out once, however often and in whatever order its copies come', () => {
+  it('executes each command once, regardless of duplicates and their order', () => {
     const copies = fc.array(fc.nat({ max: 9 }), { minLength: 10, maxLength: 40 });
     fc.assert(
-      fc.property(fc.array(commands, { minLength: 10, maxLength: 10 }), copies, (asked, order) => {
+      fc.property(fc.array(commands, { minLength: 10, maxLength: 10 }), copies, (submitted, order) => {
         const store = opened();
         const naive = new NaiveStore();
         const first = new Map<number, CommandResult>();
         for (const at of order) {
-          const command = asked[at];
+          const command = submitted[at];
           if (command === undefined) continue;
           const index = store.appliedIndex + 1;
           const result = resultOf(store.apply(index, entryOf(command, at + 1, 1)));
@@ -139,7 +139,7 @@ describe('the store, whatever is asked of it', () => {
     );
   });
 
-  it('goes on from a snapshot as if nothing had been', () => {
+  it('behaves identically after being restored from a snapshot', () => {
     fc.assert(
       fc.property(
         fc.array(commands, { maxLength: 30 }),
@@ -153,7 +153,7 @@ describe('the store, whatever is asked of it', () => {
           restored.restore(store.snapshot());
           expect(restored.appliedIndex).toBe(store.appliedIndex);
           expect(restored.snapshot()).toEqual(store.snapshot());
-          // Copies of earlier commands are among what follows.
+          // The following entries include duplicates of earlier commands.
           [...before.slice(-3), ...after].forEach((command, at) => {
             const entry = entryOf(command, Math.max(1, before.length - 2 + at), 1);
             const index = store.appliedIndex + 1;
@@ -166,7 +166,7 @@ describe('the store, whatever is asked of it', () => {
     );
   });
 
-  it('answers any bytes in the log, and the same at every node', () => {
+  it('returns the same answer on every node for a log entry of arbitrary bytes', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 60 })), (entries) => {
         const [one, other] = [opened(), opened()];
@@ -189,28 +189,33 @@ describe('the store, whatever is asked of it', () => {
   });
 });
 
-describe('a snapshot', () => {
-  it('that was changed on the way is refused, or is one, and a refused one leaves the store as it was', () => {
+describe('a corrupted snapshot', () => {
+  it('is either restored, or rejected with a `SnapshotError` that leaves the store unchanged', () => {
     fc.assert(
-      fc.property(fc.array(commands, { maxLength: 10 }), fc.nat(), fc.nat({ max: 7 }), (asked, at, bit) => {
-        const store = opened();
-        asked.forEach((command, number) => {
-          store.apply(store.appliedIndex + 1, entryOf(command, number + 1, 1));
-        });
-        const bytes = store.snapshot();
-        const place = at % bytes.length;
-        const other = opened();
-        const before = other.digest();
-        expect(() => other.restore(bytes.subarray(0, place))).toThrow(SnapshotError);
-        bytes[place] = (bytes[place] ?? 0) ^ (1 << bit);
-        try {
-          other.restore(bytes);
-        } catch (error) {
-          expect(error).toBeInstanceOf(SnapshotError);
-          expect(other.digest()).toBe(before);
-          expect(other.appliedIndex).toBe(1);
-        }
-      }),
+      fc.property(
+        fc.array(commands, { maxLength: 10 }),
+        fc.nat(),
+        fc.nat({ max: 7 }),
+        (submitted, at, bit) => {
+          const store = opened();
+          submitted.forEach((command, number) => {
+            store.apply(store.appliedIndex + 1, entryOf(command, number + 1, 1));
+          });
+          const bytes = store.snapshot();
+          const place = at % bytes.length;
+          const other = opened();
+          const before = other.digest();
+          expect(() => other.restore(bytes.subarray(0, place))).toThrow(SnapshotError);
+          bytes[place] = (bytes[place] ?? 0) ^ (1 << bit);
+          try {
+            other.restore(bytes);
+          } catch (error) {
+            expect(error).toBeInstanceOf(SnapshotError);
+            expect(other.digest()).toBe(before);
+            expect(other.appliedIndex).toBe(1);
+          }
+        },
+      ),
       { numRuns: 300 },
     );
   });

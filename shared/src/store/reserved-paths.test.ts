@@ -4,7 +4,10 @@ import { decodeAnswer, encodeEnvelope, encodeOpenSession } from './envelope.js';
 import { createStore } from './store.js';
 import { encodeOperation } from './submitted.js';
 
-/** Returns a store, and a function that applies a command in a new session of a client and returns the kind of answer. */
+/**
+ * Creates a store and a function that runs a command on it as a given client. The function returns the kind
+ * of the store's answer.
+ */
 function setUp() {
   const store = createStore();
   const apply = (command: Uint8Array): Uint8Array => store.apply(store.appliedIndex + 1, command);
@@ -22,13 +25,13 @@ function setUp() {
 
 const say = (client: string, value: string): Command => ({ op: 'put', path: `/chat/${client}`, value });
 
-describe('below /chat', () => {
+describe('the reserved paths below /chat', () => {
   test.each<[string, Command]>([
-    ['overwrite the word of another', say('ada', 'broccoli')],
-    ['swap the word of another', { op: 'cas', path: '/chat/ada', from: 'pizza', to: 'broccoli' }],
-    ['delete the word of another', { op: 'delete', path: '/chat/ada' }],
-    ['invent a speaker', { op: 'create', path: '/chat/nobody', value: 'broccoli' }],
-    ['invent a speaker with a deeper path', say('nobody/eve', 'broccoli')],
+    ["overwrite another client's message", say('ada', 'broccoli')],
+    ["swap another client's message", { op: 'cas', path: '/chat/ada', from: 'pizza', to: 'broccoli' }],
+    ["delete another client's message", { op: 'delete', path: '/chat/ada' }],
+    ['invent a sender', { op: 'create', path: '/chat/nobody', value: 'broccoli' }],
+    ['invent a sender with a deeper path', say('nobody/eve', 'broccoli')],
     ['number its own path', { op: 'create', path: '/chat/eve', value: 'broccoli', sequential: true }],
   ])('a client cannot %s', (_, command) => {
     const { store, submit } = setUp();
@@ -37,7 +40,7 @@ describe('below /chat', () => {
     expect(store.tally()).toEqual([['pizza', 1]]);
   });
 
-  test('the tally counts the last word of each client that is not excluded', () => {
+  test('`tally()` counts the latest chat value of each client, skipping excluded clients', () => {
     const { store, submit } = setUp();
     submit('ada', say('ada', 'pizza'));
     for (const client of ['ada', 'jun']) submit(client, say(client, 'bulgogi'));
@@ -46,15 +49,15 @@ describe('below /chat', () => {
     expect(store.tally((client) => client === 'eve')).toEqual([['bulgogi', 2]]);
   });
 
-  test('the tally counts more speakers than a list can hold', () => {
+  test('`tally()` counts all senders, even if there are more than a `list` command can return', () => {
     const { store, submit } = setUp();
-    const speakers = storeLimits.listPathsMax + 1;
-    for (let i = 0; i < speakers; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));
-    expect(store.tally()).toEqual([['pizza', speakers]]);
+    const senders = storeLimits.maxListPaths + 1;
+    for (let i = 0; i < senders; i++) submit(`n${i}`, say(`n${i}`, 'pizza'));
+    expect(store.tally()).toEqual([['pizza', senders]]);
   });
 });
 
-describe.each(['/here', '/chalk'])('in the queue %s', (queue) => {
+describe.each(['/here', '/mutex'])('in the queue %s', (queue) => {
   const join = { op: 'create', path: `${queue}/n-`, value: 'x', ephemeral: true, sequential: true } as const;
   const first = `${queue}/n-0000000002`;
 
@@ -71,7 +74,7 @@ describe.each(['/here', '/chalk'])('in the queue %s', (queue) => {
     expect(list(queue)).toEqual([first]);
   });
 
-  test('a client that joins again gives up its earlier place, and can leave', () => {
+  test('a client that joins a second time loses its earlier place', () => {
     const { submit, list } = setUp();
     for (const client of ['ada', 'jun', 'ada']) submit(client, join);
     const [jun, ada] = [`${queue}/n-0000000004`, `${queue}/n-0000000006`];

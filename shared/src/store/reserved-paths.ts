@@ -7,31 +7,40 @@ import type { Command } from './command.js';
  * every client, as in ZooKeeper without ACLs.
  */
 
-/** The attendance list and the queue for the chalk. A client has at most one entry in each, created by `queueEntryPrefix`. */
-export const queuePaths = { attendance: '/here', chalk: '/chalk' } as const;
+/**
+ * The store paths of two built-in queues: the list of clients that are present, and the clients waiting for a
+ * lock. A client has at most one entry in each.
+ */
+export const reservedQueuePaths = { attendance: '/here', lock: '/mutex' } as const;
 
-/** Returns the path to which a sequential `create` appends its number in order to join a queue. */
-export function queueEntryPrefix(queue: string): string {
+/**
+ * Returns the path that a client passes to a sequential `create` in order to join `queue`. The store appends
+ * a sequence number to it.
+ */
+export function getQueueEntryPrefix(queue: string): string {
   return `${queue}/n-`;
 }
 
-/** Returns the reserved queue that contains this path, if any. */
-export function queueOf(path: string): string | undefined {
-  return Object.values(queuePaths).find((queue) => path.startsWith(`${queue}/`));
+/** Returns the path of the built-in queue (attendance or lock) that contains this path, if any. */
+export function findReservedQueue(path: string): string | undefined {
+  return Object.values(reservedQueuePaths).find((queue) => path.startsWith(`${queue}/`));
 }
 
-/** Returns why `client` may not make this change, or null if it may. `owner` is the client that owns the entry at the path, if any. */
-export function writeRefusal(command: Command, client: NodeId, owner: NodeId | null): string | null {
+/**
+ * Returns why `client` may not make this change, or null if it may. `owner` is the client that owns the entry
+ * at the path, if any.
+ */
+export function checkWritePermission(command: Command, client: NodeId, owner: NodeId | null): string | null {
   const { op, path } = command;
   const isSequential = op === 'create' && command.sequential === true;
   if (path.startsWith(`${chatPath}/`)) {
     const own = `${chatPath}/${client}`;
     return path === own && !isSequential ? null : `below ${chatPath}, this tab may only write ${own}`;
   }
-  const queue = queueOf(path);
+  const queue = findReservedQueue(path);
   if (queue === undefined) return null;
   if (op === 'delete') return owner === null || owner === client ? null : `${path} belongs to another tab`;
-  const prefix = queueEntryPrefix(queue);
+  const prefix = getQueueEntryPrefix(queue);
   const isJoining = isSequential && command.ephemeral === true && path === prefix;
   return isJoining ? null : `to join ${queue}, create ${prefix} as an ephemeral, sequential entry`;
 }

@@ -1,13 +1,13 @@
 import type { NodeId } from '../core/index.js';
 import {
-  allAnswerBytesMax,
-  answerBytesMax,
-  answerHeadBytes,
-  answersMax,
-  sessionsMax,
-  sessionsPerClientMax,
+  cachedAnswerOverheadBytes,
+  maxCachedAnswerBytesPerSession,
+  maxCachedAnswersPerSession,
+  maxSessions,
+  maxSessionsPerClient,
+  maxTotalCachedAnswerBytes,
 } from './bounds.js';
-import type { Envelope } from './envelope.js';
+import type { CommandEnvelope } from './envelope.js';
 
 type Session = {
   readonly client: NodeId;
@@ -18,7 +18,7 @@ type Session = {
 };
 
 function bytesOf(answer: Uint8Array): number {
-  return answer.length + answerHeadBytes;
+  return answer.length + cachedAnswerOverheadBytes;
 }
 
 export type SessionState = readonly [
@@ -30,81 +30,88 @@ export type SessionState = readonly [
 ];
 
 /**
- * What `lookUp` finds: no such session of this client, a command already carried out with its first answer (null: the client has said that
- * it has it), or one that is new.
+ * The result of `lookUp`: the client has no such session, the command is new, or it is a duplicate. A
+ * duplicate comes with its original answer, or null if the client has already acknowledged that answer.
  */
-export type LookedUp =
+export type SessionLookup =
   | { readonly kind: 'unknown' | 'new' }
   | { readonly kind: 'duplicate'; readonly answer: Uint8Array | null };
 
 /**
- * Which commands of which client have been carried out, and what was answered (Raft dissertation, 6.3). All of it
- * follows from the log, so all nodes agree about it.
+ * Deduplicates client commands by caching the answers in each session (Raft dissertation, section 6.3). The
+ * table is derived from the log, so it is identical on all nodes.
  */
-export class Sessions {
-  /** By least recent use in the log. */
+export class SessionTable {
+  /** The sessions by id, ordered from least to most recently used in the log. */
   readonly #sessions = new Map<number, Session>();
   #bytes = 0;
   #ended: number[] = [];
 
-  /** Opens the session `id` for a client. Answers with it, or with the one that the same opening has made before. */
+  /** Opens session `id` for a client and returns it, or returns the existing session with the same nonce. */
   open(id: number, client: NodeId, nonce: string): number {
     const own = [...this.#sessions].filter(([, session]) => session.client === client);
     const known = own.find(([, session]) => session.nonce === nonce);
     if (known !== undefined) return known[0];
     const [leastUsed] = own;
-    if (leastUsed !== undefined && own.length >= sessionsPerClientMax) this.#forget(leastUsed[0]);
+    if (leastUsed !== undefined && own.length >= maxSessionsPerClient) this.#evict(leastUsed[0]);
     this.#sessions.set(id, { client, nonce, firstUnanswered: 1, bytes: 0, answers: new Map() });
-    if (this.#sessions.size > sessionsMax) this.#forgetOldest();
+    if (this.#sessions.size > maxSessions) this.#evictOldest();
     return id;
   }
 
   /**
-   * Looks a command up. Answers below `firstUnanswered` are forgotten. A client that leaves too much unanswered loses its
-   * session: to refuse the command alone would not do, since a copy of it may come when there is room again.
+   * Returns whether a command is new or a duplicate, and discards the cached answers that the client has
+   * acknowledged. A client with too many unacknowledged answers loses its session. Merely rejecting its
+   * command would be unsafe, because a duplicate could still execute later.
    */
-  lookUp({ client, session: id, sequence, firstUnanswered }: Omit<Envelope, 'operation'>): LookedUp {
+  lookUp({
+    client,
+    session: id,
+    sequence,
+    firstUnanswered,
+  }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
     const session = this.#sessions.get(id);
     if (session?.client !== client) return { kind: 'unknown' };
     this.#sessions.delete(id);
     this.#sessions.set(id, session);
-    this.#forgetAnswered(session, firstUnanswered);
+    this.#discardAcknowledged(session, firstUnanswered);
     if (sequence < session.firstUnanswered) return { kind: 'duplicate', answer: null };
     const answer = session.answers.get(sequence);
     if (answer !== undefined) return { kind: 'duplicate', answer };
-    if (session.answers.size < answersMax && session.bytes <= answerBytesMax) return { kind: 'new' };
-    this.#forget(id);
+    if (session.answers.size < maxCachedAnswersPerSession && session.bytes <= maxCachedAnswerBytesPerSession)
+      return { kind: 'new' };
+    this.#evict(id);
     return { kind: 'unknown' };
   }
 
-  /** Keeps the answer of a command that `lookUp` found new. */
-  keep(id: number, sequence: number, answer: Uint8Array): void {
+  /** Caches the answer to a command that `lookUp` reported as new. */
+  cacheAnswer(id: number, sequence: number, answer: Uint8Array): void {
     const session = this.#sessions.get(id);
     if (session === undefined) return;
     session.answers.set(sequence, answer);
     session.bytes += bytesOf(answer);
     this.#bytes += bytesOf(answer);
-    while (this.#bytes > allAnswerBytesMax) this.#forgetLargest();
+    while (this.#bytes > maxTotalCachedAnswerBytes) this.#evictLargest();
   }
 
-  /** Whose session it is; undefined where there is none. */
+  /** Returns the client that owns a session, or undefined if the session does not exist. */
   clientOf(id: number): NodeId | undefined {
     return this.#sessions.get(id)?.client;
   }
 
-  /** Ends a session: its commands are answered as those of one that never was. */
+  /** Ends a session. Its later commands are treated like those of an unknown session. */
   end(id: number): void {
-    if (this.#sessions.has(id)) this.#forget(id);
+    if (this.#sessions.has(id)) this.#evict(id);
   }
 
-  /** Sessions that have ended since it was last asked, for whatever reason. */
+  /** Returns the sessions that have ended, for any reason, since the last call. */
   takeEnded(): readonly number[] {
     const ended = this.#ended;
     if (ended.length > 0) this.#ended = [];
     return ended;
   }
 
-  /** What the answers of all take in a snapshot, at most. */
+  /** Upper bound on the snapshot size of all cached answers. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -119,8 +126,8 @@ export class Sessions {
     ]);
   }
 
-  static from(states: readonly SessionState[]): Sessions {
-    const sessions = new Sessions();
+  static from(states: readonly SessionState[]): SessionTable {
+    const sessions = new SessionTable();
     for (const [id, firstUnanswered, answers, client, nonce] of states) {
       let bytes = 0;
       for (const [, answer] of answers) bytes += bytesOf(answer);
@@ -130,11 +137,12 @@ export class Sessions {
     return sessions;
   }
 
-  #forgetAnswered(session: Session, firstUnanswered: number): void {
+  #discardAcknowledged(session: Session, firstUnanswered: number): void {
     const { answers, firstUnanswered: first } = session;
     if (firstUnanswered <= first) return;
     session.firstUnanswered = firstUnanswered;
-    // A busy client moves on by one or two with each command; a hostile one by as much as a number holds.
+    // A normal client advances by one or two per command, but a hostile one can jump arbitrarily far, so
+    // iterate over the smaller range.
     const isStep = firstUnanswered - first < answers.size;
     const answered = isStep
       ? Array.from({ length: firstUnanswered - first }, (_, at) => first + at)
@@ -148,19 +156,22 @@ export class Sessions {
     }
   }
 
-  #forgetOldest(): void {
+  #evictOldest(): void {
     const [oldest] = this.#sessions.keys();
-    if (oldest !== undefined) this.#forget(oldest);
+    if (oldest !== undefined) this.#evict(oldest);
   }
 
-  /** Who leaves much unanswered loses its own session by it, and nobody else's. */
-  #forgetLargest(): void {
+  /**
+   * Evicts the session with the most cached bytes, so that a client that hoards answers loses only its own
+   * session.
+   */
+  #evictLargest(): void {
     let [largest, most] = [0, 0];
     for (const [id, { bytes }] of this.#sessions) if (bytes > most) [largest, most] = [id, bytes];
-    this.#forget(largest);
+    this.#evict(largest);
   }
 
-  #forget(id: number): void {
+  #evict(id: number): void {
     this.#bytes -= this.#sessions.get(id)?.bytes ?? 0;
     this.#sessions.delete(id);
     this.#ended.push(id);

@@ -1,19 +1,25 @@
 import * as v from 'valibot';
-import { nodeIdLengthMax } from '../core/index.js';
+import { maxNodeIdLength } from '../core/index.js';
 import { decodeValue, encodeValue, WireError } from '../wire/index.js';
-import { type BelongingsState, isPlace } from './belongings.js';
-import { answersMax, claimsMax, sessionsMax, watchBytesMax, watchHeadBytes } from './bounds.js';
-import { isJson, isPath, storeLimits } from './command.js';
+import {
+  maxCachedAnswersPerSession,
+  maxSessionExpiryClaims,
+  maxSessions,
+  maxWatchBytesPerSession,
+  watchOverheadBytes,
+} from './bounds.js';
+import { isJson, isValidStorePath, storeLimits } from './command.js';
+import { isWatchKey, type SessionResourcesState } from './session-resources.js';
 import type { SessionState } from './sessions.js';
-import type { Entry } from './tree.js';
+import type { KeyValueEntry } from './tree.js';
 
-/** Since 3 it says what sessions own. */
+/** The snapshot format version. Version 3 added watches and ephemeral entries. */
 const format = 3;
-/** Entries in one list: the codec bounds how long a list may be. */
-const groupMax = 10_000;
-export const digestBytes = 16;
+/** Entries are stored in groups of this size, because the codec limits the length of a list. */
+const maxGroupSize = 10_000;
+export const storeDigestLengthBytes = 16;
 
-/** Bytes that are no snapshot of this version. */
+/** Thrown when bytes are not a valid store snapshot of this version. */
 export class SnapshotError extends Error {
   override readonly name = 'SnapshotError';
 }
@@ -21,41 +27,41 @@ export class SnapshotError extends Error {
 export type SnapshotContent = {
   readonly appliedIndex: number;
   readonly digest: Uint8Array;
-  readonly entries: readonly (readonly [path: string, entry: Entry])[];
+  readonly entries: readonly (readonly [path: string, entry: KeyValueEntry])[];
   readonly sessions: readonly SessionState[];
-  readonly belongings: readonly BelongingsState[];
+  readonly resources: readonly SessionResourcesState[];
 };
 
 const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const positive = v.pipe(whole, v.minValue(1));
-/** A copy: a view would keep the whole snapshot in memory. */
+/** Schema for a byte array. It copies the bytes, because a view would keep the whole snapshot in memory. */
 const bytes = v.pipe(
   v.instance(Uint8Array),
   v.transform((view) => view.slice()),
 );
-const name = v.pipe(v.string(), v.maxLength(nodeIdLengthMax));
-const PathSchema = v.pipe(v.string(), v.check(isPath, 'a path'));
+const name = v.pipe(v.string(), v.maxLength(maxNodeIdLength));
+const PathSchema = v.pipe(v.string(), v.check(isValidStorePath, 'a path'));
 const EntrySchema = v.tuple([
   PathSchema,
   v.strictObject({
-    value: v.custom<Entry['value']>((value) => isJson(value)),
+    value: v.custom<KeyValueEntry['value']>((value) => isJson(value)),
     version: positive,
     owner: v.exactOptional(positive),
   }),
 ]);
-const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(answersMax));
-const watchesMax = watchBytesMax / watchHeadBytes;
-const BelongingsSchema = v.tuple([
+const AnswersSchema = v.pipe(v.array(v.tuple([positive, bytes])), v.maxLength(maxCachedAnswersPerSession));
+const maxWatches = maxWatchBytesPerSession / watchOverheadBytes;
+const SessionResourcesSchema = v.tuple([
   positive,
   name,
   positive,
   positive,
-  v.pipe(v.array(name), v.maxLength(claimsMax)),
+  v.pipe(v.array(name), v.maxLength(maxSessionExpiryClaims)),
   whole,
-  v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(watchesMax)),
+  v.pipe(v.array(v.tuple([positive, positive, positive])), v.maxLength(maxWatches)),
   v.pipe(
-    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isPlace, 'a place'))])),
-    v.maxLength(watchesMax),
+    v.array(v.tuple([positive, v.pipe(v.string(), v.check(isWatchKey, 'a watch key'))])),
+    v.maxLength(maxWatches),
   ),
 ]);
 const SnapshotSchema = v.tuple([
@@ -63,25 +69,25 @@ const SnapshotSchema = v.tuple([
   whole,
   v.pipe(
     bytes,
-    v.check((digest) => digest.length === digestBytes, 'a digest'),
+    v.check((digest) => digest.length === storeDigestLengthBytes, 'a digest'),
   ),
   v.pipe(
-    v.array(v.pipe(v.array(EntrySchema), v.maxLength(groupMax))),
-    v.maxLength(storeLimits.entriesMax / groupMax),
+    v.array(v.pipe(v.array(EntrySchema), v.maxLength(maxGroupSize))),
+    v.maxLength(storeLimits.maxEntries / maxGroupSize),
   ),
-  v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(sessionsMax)),
-  v.pipe(v.array(BelongingsSchema), v.maxLength(sessionsMax)),
+  v.pipe(v.array(v.tuple([positive, positive, AnswersSchema, name, name])), v.maxLength(maxSessions)),
+  v.pipe(v.array(SessionResourcesSchema), v.maxLength(maxSessions)),
 ]);
 
 export function encodeSnapshot(content: SnapshotContent): Uint8Array {
-  const { appliedIndex, digest, entries, sessions, belongings } = content;
+  const { appliedIndex, digest, entries, sessions, resources } = content;
   const groups: SnapshotContent['entries'][] = [];
-  for (let from = 0; from < entries.length; from += groupMax)
-    groups.push(entries.slice(from, from + groupMax));
-  return encodeValue([format, appliedIndex, digest, groups, sessions, belongings]);
+  for (let from = 0; from < entries.length; from += maxGroupSize)
+    groups.push(entries.slice(from, from + maxGroupSize));
+  return encodeValue([format, appliedIndex, digest, groups, sessions, resources]);
 }
 
-/** Throws `SnapshotError` when the bytes are no snapshot. */
+/** Decodes and validates a store snapshot. Throws a `SnapshotError` if it is invalid. */
 export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   const fields = readValue(snapshot);
   if (Array.isArray(fields) && Number.isInteger(fields[0]) && fields[0] !== format)
@@ -89,59 +95,60 @@ export function decodeSnapshot(snapshot: Uint8Array): SnapshotContent {
   const parsed = v.safeParse(SnapshotSchema, fields, { abortEarly: true });
   if (!parsed.success) {
     const [issue] = parsed.issues;
-    throw new SnapshotError(
-      `no snapshot of this store: ${v.getDotPath(issue) ?? 'all of it'}: ${issue.message}`,
-    );
+    throw new SnapshotError(`invalid store snapshot: ${v.getDotPath(issue) ?? 'root'}: ${issue.message}`);
   }
-  const [, appliedIndex, digest, groups, sessions, belongings] = parsed.output;
+  const [, appliedIndex, digest, groups, sessions, resources] = parsed.output;
   const entries = groups.flat();
-  refuseTwice(
+  rejectDuplicates(
     'entry',
     entries.map(([path]) => path),
   );
-  refuseTwice(
+  rejectDuplicates(
     'session',
     sessions.map(([id]) => id),
   );
   for (const [, , answers] of sessions)
-    refuseTwice(
+    rejectDuplicates(
       'answer',
       answers.map(([sequence]) => sequence),
     );
-  checkOwners(entries, sessions, belongings);
-  return { appliedIndex, digest, entries, sessions, belongings };
+  checkOwners(entries, sessions, resources);
+  return { appliedIndex, digest, entries, sessions, resources };
 }
 
-/** What is owned belongs to a session that is there, and each watch is set once. */
+/**
+ * Checks that every watch and ephemeral entry belongs to an existing session, and that no watch appears
+ * twice.
+ */
 function checkOwners(
   entries: SnapshotContent['entries'],
   sessions: readonly SessionState[],
-  belongings: readonly BelongingsState[],
+  resources: readonly SessionResourcesState[],
 ): void {
   const clients = new Map(sessions.map(([id, , , client]) => [id, client]));
-  const owners = belongings.map(([session]) => session);
-  refuseTwice('owner', owners);
-  refuseTwice(
+  const owners = resources.map(([session]) => session);
+  rejectDuplicates('owner', owners);
+  rejectDuplicates(
     'watch',
-    belongings.flatMap(([, , , , , , , watches]) => watches.map(([watch]) => watch)),
+    resources.flatMap(([, , , , , , , watches]) => watches.map(([watch]) => watch)),
   );
   const known = new Set(owners);
   const isOwned = ([, { owner }]: SnapshotContent['entries'][number]): boolean =>
     owner === undefined || known.has(owner);
-  const isSession = ([session, client]: BelongingsState): boolean => clients.get(session) === client;
-  if (!entries.every(isOwned) || !belongings.every(isSession))
-    throw new SnapshotError('a snapshot holds what belongs to nobody');
+  const isSession = ([session, client]: SessionResourcesState): boolean => clients.get(session) === client;
+  if (!entries.every(isOwned) || !resources.every(isSession))
+    throw new SnapshotError('a snapshot holds a resource without an owning session');
 }
 
 function readValue(snapshot: Uint8Array): unknown {
   try {
     return decodeValue(snapshot);
   } catch (error) {
-    if (error instanceof WireError) throw new SnapshotError(`no snapshot of this store: ${error.message}`);
+    if (error instanceof WireError) throw new SnapshotError(`invalid store snapshot: ${error.message}`);
     throw error;
   }
 }
 
-function refuseTwice(what: string, names: readonly (string | number)[]): void {
+function rejectDuplicates(what: string, names: readonly (string | number)[]): void {
   if (new Set(names).size !== names.length) throw new SnapshotError(`a snapshot holds one ${what} twice`);
 }

@@ -2,50 +2,80 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { assert, type Index, type NodeId } from '../core/index.js';
 import { WireError } from '../wire/index.js';
-import { Belongings, type By, type SessionNews } from './belongings.js';
-import { chatPath, type Tally, tallyOf } from './chat.js';
-import { CommandError, decodeOperation, encodeRefusal, isLook, type Owner } from './command.js';
-import { Contents } from './contents.js';
+import { type ChatValueCounts, chatPath, countEqualValues } from './chat.js';
 import {
-  type Answer,
+  CommandError,
+  decodeOperation,
+  type EphemeralOwner,
+  encodeCommandRejection,
+  isReadCommand,
+} from './command.js';
+import { StoreContents } from './contents.js';
+import {
+  type CommandEnvelope,
   decodeLogCommand,
-  type Envelope,
   encodeAnswer,
-  isList,
-  resultDiscarded,
+  isMessagePackArray,
+  resultDiscardedAnswer,
+  type StoreAnswer,
 } from './envelope.js';
-import { Sessions } from './sessions.js';
-import { decodeSnapshot, digestBytes, encodeSnapshot } from './snapshot.js';
-import { Tree } from './tree.js';
-import { decodeClaim, type ExpiryClaim, isClaim, isRenewal } from './upkeep.js';
+import {
+  decodeSessionExpiryClaim,
+  isSessionExpiryClaim,
+  isSessionRenewal,
+  type SessionExpiryClaim,
+} from './session-operations.js';
+import { type CommandOrigin, SessionResources, type SessionUpdate } from './session-resources.js';
+import { SessionTable } from './sessions.js';
+import { decodeSnapshot, encodeSnapshot, storeDigestLengthBytes } from './snapshot.js';
+import { KeyValueTree } from './tree.js';
 
-/** The replicated state machine: equal entries in equal order give equal answers, digests and snapshots. */
+/**
+ * The replicated state machine. Applying the same entries in the same order gives the same answers, digests
+ * and snapshots.
+ */
 export interface Store {
   readonly appliedIndex: Index;
   /**
-   * Applies the entry at `index`, the one after `appliedIndex`. Answers as `decodeAnswer` reads, whatever the bytes are;
-   * null changes nothing and is answered with nothing.
+   * Applies the entry at `index`, which must follow `appliedIndex`. Returns an encoded answer (see
+   * `decodeAnswer`) for any input bytes. A null command is a no-op with an empty answer.
    */
   apply(index: Index, command: Uint8Array | null): Uint8Array;
-  /** Clients whose watches have fired since it was last asked, and whom no answer has told so. */
-  takeUntold(): readonly NodeId[];
   /**
-   * Looks at the store (get, list). Answers as `decodeResult` reads; what can't be carried out is refused there. In an envelope the same is asked
-   * for a session, which is to hear its news as well: answered as `decodeAnswer` reads.
+   * Returns the clients that need a notification: their watches have fired since the last call, and no answer
+   * has carried the events to them yet.
+   */
+  takeClientsToNotify(): readonly NodeId[];
+  /**
+   * Runs a read-only command without going through the log, and returns its encoded result (see
+   * `decodeResult`). If the command names a session, the reply also carries the session's pending watch
+   * events (see `decodeAnswer`).
    */
   query(operation: Uint8Array): Uint8Array;
-  /** Sessions that end when they are silent for too long, each with the entry of its last command. */
-  expiring(): readonly (ExpiryClaim & Owner)[];
-  /** Counts the last word that each client has said to all, leaving out the clients for which `isExcluded` returns true. */
-  tally(isExcluded?: (client: NodeId) => boolean): Tally;
-  /** 32 hexadecimal digits over all that was applied and answered; equal histories, equal digests. */
+  /** Returns the sessions that expire when idle, each with the index of its last command. */
+  expirableSessions(): readonly (SessionExpiryClaim & EphemeralOwner)[];
+  /**
+   * Takes the latest chat message of each client and counts how many clients sent each value. Skips clients
+   * for which `isExcluded` returns true.
+   */
+  tally(isExcluded?: (client: NodeId) => boolean): ChatValueCounts;
+  /**
+   * Returns a hash of all applied commands and their answers, as 32 hex digits. Equal histories give equal
+   * digests.
+   */
   digest(): string;
   snapshot(): Uint8Array;
-  /** Becomes what a snapshot holds. Throws `SnapshotError`, and is unchanged then. */
+  /**
+   * Replaces the state with a snapshot's. Throws a `SnapshotError` and leaves the store unchanged if the
+   * snapshot is invalid.
+   */
   restore(snapshot: Uint8Array): void;
 }
 
-/** `claimsToExpire`: how many servers have to claim that a session's time is over. One is enough where none lies. */
+/**
+ * Creates an empty store. A client session expires once `claimsToExpire` servers have reported that it timed
+ * out. One report suffices if no server is Byzantine.
+ */
 export function createStore(claimsToExpire = 1): Store {
   return new TreeStore(claimsToExpire);
 }
@@ -54,10 +84,10 @@ const noAnswer = new Uint8Array(0);
 
 class TreeStore implements Store {
   readonly #claimsToExpire: number;
-  #contents = new Contents();
-  #sessions = new Sessions();
+  #contents = new StoreContents();
+  #sessions = new SessionTable();
   #appliedIndex: Index = 0;
-  #digest: Uint8Array = new Uint8Array(digestBytes);
+  #digest: Uint8Array = new Uint8Array(storeDigestLengthBytes);
 
   constructor(claimsToExpire: number) {
     this.#claimsToExpire = claimsToExpire;
@@ -71,32 +101,32 @@ class TreeStore implements Store {
     assert(index === this.#appliedIndex + 1, 'entries are applied one after the other');
     this.#appliedIndex = index;
     if (command === null) {
-      this.#mix(noAnswer, noAnswer);
+      this.#updateDigest(noAnswer, noAnswer);
       return noAnswer;
     }
     const answer = this.#answer(index, command);
     for (const session of this.#sessions.takeEnded()) this.#contents.release(session, index);
-    this.#mix(command, answer);
+    this.#updateDigest(command, answer);
     return answer;
   }
 
-  takeUntold(): readonly NodeId[] {
-    return this.#contents.belongings.takeUntold();
+  takeClientsToNotify(): readonly NodeId[] {
+    return this.#contents.resources.takeClientsToNotify();
   }
 
   query(operation: Uint8Array): Uint8Array {
-    const asked = isList(operation) ? decodeLogCommand(operation) : null;
-    return asked?.kind === 'command' ? this.#lookUpFor(asked) : this.#lookUp(operation);
+    const envelope = isMessagePackArray(operation) ? decodeLogCommand(operation) : null;
+    return envelope?.kind === 'command' ? this.#lookUpFor(envelope) : this.#lookUp(operation);
   }
 
-  expiring(): ReturnType<Store['expiring']> {
-    return this.#contents.belongings.expiring();
+  expirableSessions(): ReturnType<Store['expirableSessions']> {
+    return this.#contents.resources.expirableSessions();
   }
 
-  tally(isExcluded: (client: NodeId) => boolean = () => false): Tally {
+  tally(isExcluded: (client: NodeId) => boolean = () => false): ChatValueCounts {
     const { tree } = this.#contents;
-    const speakers = tree.childNames(chatPath).filter((client) => !isExcluded(client));
-    return tallyOf(speakers.map((client) => tree.get(`${chatPath}/${client}`).value));
+    const senders = tree.childNames(chatPath).filter((client) => !isExcluded(client));
+    return countEqualValues(senders.map((client) => tree.get(`${chatPath}/${client}`).value));
   }
 
   digest(): string {
@@ -104,107 +134,116 @@ class TreeStore implements Store {
   }
 
   snapshot(): Uint8Array {
-    const { tree, belongings } = this.#contents;
+    const { tree, resources } = this.#contents;
     return encodeSnapshot({
       appliedIndex: this.#appliedIndex,
       digest: this.#digest,
       entries: tree.entries(),
       sessions: this.#sessions.state(),
-      belongings: belongings.state(),
+      resources: resources.state(),
     });
   }
 
   restore(snapshot: Uint8Array): void {
-    const { appliedIndex, digest, entries, sessions, belongings } = decodeSnapshot(snapshot);
-    const tree = new Tree();
+    const { appliedIndex, digest, entries, sessions, resources } = decodeSnapshot(snapshot);
+    const tree = new KeyValueTree();
     const owned: (readonly [path: string, session: number])[] = [];
     for (const [path, entry] of entries) {
       tree.restore(path, entry);
       if (entry.owner !== undefined) owned.push([path, entry.owner]);
     }
-    this.#contents = new Contents(tree, Belongings.from(belongings, owned));
-    this.#sessions = Sessions.from(sessions);
+    this.#contents = new StoreContents(tree, SessionResources.from(resources, owned));
+    this.#sessions = SessionTable.from(sessions);
     this.#appliedIndex = appliedIndex;
     this.#digest = digest;
   }
 
-  /** The answer is part of it, so that a node that answers otherwise shows, too. */
-  #mix(command: Uint8Array, answer: Uint8Array): void {
+  /**
+   * Adds a command and its answer to the store's running hash. The answer is included so that comparing
+   * hashes also reveals a node that answered differently.
+   */
+  #updateDigest(command: Uint8Array, answer: Uint8Array): void {
     const hash = sha256.create().update(this.#digest).update(command).update(answer);
-    this.#digest = hash.digest().subarray(0, digestBytes);
+    this.#digest = hash.digest().subarray(0, storeDigestLengthBytes);
   }
 
   #answer(index: Index, bytes: Uint8Array): Uint8Array {
     const command = decodeLogCommand(bytes);
     if (command === null)
-      return encodeAnswer({ kind: 'bad-command', why: 'the entry is no command of this store' });
-    if (command.kind === 'command') return this.#once(index, command);
+      return encodeAnswer({ kind: 'bad-command', why: 'the entry is not a store command' });
+    if (command.kind === 'command') return this.#executeOnce(index, command);
     const session = this.#sessions.open(index, command.client, command.nonce);
     return encodeAnswer({ kind: 'opened', session });
   }
 
-  /** Exactly once: a duplicate gets the first answer again. */
-  #once(index: Index, envelope: Envelope): Uint8Array {
-    const { session, sequence, heard = 0 } = envelope;
+  /** Executes a command exactly once. A duplicate gets the original answer. */
+  #executeOnce(index: Index, envelope: CommandEnvelope): Uint8Array {
+    const { session, sequence, lastEventSeen = 0 } = envelope;
     const known = this.#sessions.lookUp(envelope);
-    if (known.kind !== 'unknown') this.#contents.belongings.renew(session, index, heard);
+    if (known.kind !== 'unknown') this.#contents.resources.renew(session, index, lastEventSeen);
     switch (known.kind) {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
       case 'duplicate':
-        return known.answer ?? encodeAnswer(resultDiscarded);
+        return known.answer ?? encodeAnswer(resultDiscardedAnswer);
       case 'new': {
-        const answer = encodeAnswer(this.#carryOut(index, envelope));
-        this.#sessions.keep(session, sequence, answer);
+        const answer = encodeAnswer(this.#execute(index, envelope));
+        this.#sessions.cacheAnswer(session, sequence, answer);
         return answer;
       }
     }
   }
 
-  #carryOut(index: Index, { client, session, operation }: Envelope): Answer {
+  #execute(index: Index, { client, session, operation }: CommandEnvelope): StoreAnswer {
     try {
       const result = this.#resultOf(operation, { client, session, index });
-      return withNews(result, this.#contents.belongings.tell(session));
+      return withUpdate(result, this.#contents.resources.takeUpdate(session));
     } catch (error) {
-      return { kind: 'bad-command', why: whyRefused(error) };
+      return { kind: 'bad-command', why: rejectionMessage(error) };
     }
   }
 
-  #resultOf(operation: Uint8Array, by: By): Uint8Array {
-    if (isRenewal(operation)) return noAnswer;
-    if (!isClaim(operation)) return this.#contents.carryOut(decodeOperation(operation), by);
-    const claim = decodeClaim(operation);
-    const { belongings } = this.#contents;
-    if (claim !== null && belongings.claim(claim, by.client, this.#claimsToExpire))
+  #resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
+    if (isSessionRenewal(operation)) return noAnswer;
+    if (!isSessionExpiryClaim(operation)) return this.#contents.execute(decodeOperation(operation), origin);
+    const claim = decodeSessionExpiryClaim(operation);
+    const { resources } = this.#contents;
+    if (claim !== null && resources.claim(claim, origin.client, this.#claimsToExpire))
       this.#sessions.end(claim.session);
     return noAnswer;
   }
 
-  /** As `#lookUp`, for a session, which is told its news. */
-  #lookUpFor({ client, session, heard = 0, operation }: Envelope): Uint8Array {
+  /**
+   * Runs a read for a session's client, and attaches the session's timeout and pending watch events to the
+   * answer.
+   */
+  #lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
     if (this.#sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
-    const result = isRenewal(operation) ? noAnswer : this.#lookUp(operation);
-    return encodeAnswer(withNews(result, this.#contents.belongings.news(session, heard)));
+    const result = isSessionRenewal(operation) ? noAnswer : this.#lookUp(operation);
+    return encodeAnswer(withUpdate(result, this.#contents.resources.pendingUpdate(session, lastEventSeen)));
   }
 
   #lookUp(operation: Uint8Array): Uint8Array {
     try {
       const command = decodeOperation(operation);
-      if (!isLook(command))
+      if (!isReadCommand(command))
         throw new CommandError(`${command.op} changes the store: it goes through the log`);
-      return this.#contents.look(command);
+      return this.#contents.read(command);
     } catch (error) {
-      return encodeRefusal(whyRefused(error));
+      return encodeCommandRejection(rejectionMessage(error));
     }
   }
 }
 
-function withNews(result: Uint8Array, news: SessionNews | null): Answer {
-  return news === null ? { kind: 'result', result } : { kind: 'result', result, news };
+function withUpdate(result: Uint8Array, update: SessionUpdate | null): StoreAnswer {
+  return update === null ? { kind: 'result', result } : { kind: 'result', result, update };
 }
 
-/** What a client sends is checked before; but whatever else gets here must have an answer, the same at every node. */
-function whyRefused(error: unknown): string {
+/**
+ * Converts a validation error into the message with which the store rejects a command. The message must be
+ * the same on every node.
+ */
+function rejectionMessage(error: unknown): string {
   if (error instanceof CommandError || error instanceof WireError) return error.message;
   throw error;
 }

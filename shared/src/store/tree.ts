@@ -1,15 +1,15 @@
 import { utf8Length } from '../core/index.js';
-import { encodedLength } from '../wire/index.js';
+import { computeEncodedLength } from '../wire/index.js';
 import { type CommandResult, type Json, storeLimits } from './command.js';
 
-/** `owner` is the session that an ephemeral entry goes with. */
-export type Entry = { readonly value: Json; readonly version: number; readonly owner?: number };
-/** `bytes` is what the entry counts for against the tree's bound. */
-type Branch = { entry: Entry | null; bytes: number; readonly children: Map<string, Branch> };
+/** A value with its version. `owner` is the session that owns an ephemeral entry. */
+export type KeyValueEntry = { readonly value: Json; readonly version: number; readonly owner?: number };
+/** A node of the key-value tree. `bytes` is how much its entry counts towards the tree's size limit. */
+type TreeNode = { entry: KeyValueEntry | null; bytes: number; readonly children: Map<string, TreeNode> };
 
-const nothing: Entry = { value: null, version: 0 };
+const emptyEntry: KeyValueEntry = { value: null, version: 0 };
 
-function branch(): Branch {
+function createNode(): TreeNode {
   return { entry: null, bytes: 0, children: new Map() };
 }
 
@@ -17,50 +17,53 @@ function segmentsOf(path: string): string[] {
   return path === '/' ? [] : path.slice(1).split('/');
 }
 
-/** What the entry takes in a snapshot, whatever its version grows to. */
-function bytesOf(path: string, { value, owner }: Omit<Entry, 'version'>): number {
-  return encodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
+/** Returns an upper bound on the bytes that an entry takes in a snapshot. */
+function bytesOf(path: string, { value, owner }: Omit<KeyValueEntry, 'version'>): number {
+  return computeEncodedLength([path, { value, version: Number.MAX_SAFE_INTEGER, owner }]);
 }
 
-/** The hierarchical key-value tree. A parent need not have a value; a path with neither value nor children is not there. */
-export class Tree {
-  readonly #root = branch();
+/**
+ * The hierarchical key-value tree. A parent need not have a value. A path with neither a value nor children
+ * does not exist.
+ */
+export class KeyValueTree {
+  readonly #root = createNode();
   #size = 0;
   #bytes = 0;
 
-  /** Paths that have a value. */
+  /** Number of paths that have a value. */
   get size(): number {
     return this.#size;
   }
 
-  /** What all entries take in a snapshot, at most. */
+  /** Upper bound on the snapshot size of all entries. */
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** The value and version at `path`; null and 0 where there is none. */
-  get(path: string): Entry {
-    return this.#find(path)?.entry ?? nothing;
+  /** Returns the value and version at `path`, or null and 0 if it has no value. */
+  get(path: string): KeyValueEntry {
+    return this.#find(path)?.entry ?? emptyEntry;
   }
 
-  /** Returns the last segments of the paths right below `path`, sorted, however many there are. */
+  /** Returns the sorted names of a path's children, without a size limit. */
   childNames(path: string): string[] {
     return [...(this.#find(path)?.children.keys() ?? [])].sort();
   }
 
-  /** The paths right below `path`, sorted; null when they are more than one answer holds. */
+  /** Returns the sorted paths of a path's children, or null if they exceed the limits of one result. */
   list(path: string): string[] | null {
     const prefix = path === '/' ? '/' : `${path}/`;
     const segments = [...(this.#find(path)?.children.keys() ?? [])];
-    if (segments.length > storeLimits.listPathsMax) return null;
+    if (segments.length > storeLimits.maxListPaths) return null;
     const bytes = segments.reduce((sum, segment) => sum + utf8Length(segment), 0);
-    if (bytes + segments.length * utf8Length(prefix) > storeLimits.listBytesMax) return null;
+    if (bytes + segments.length * utf8Length(prefix) > storeLimits.maxListBytes) return null;
     return segments.sort().map((segment) => prefix + segment);
   }
 
-  /** How many parts of `path`, from the top on, are there: the first of them that is missing is no child of the one before. */
+  /** Returns the number of leading segments of `path` that exist in the tree. */
   depth(path: string): number {
-    let at: Branch | undefined = this.#root;
+    let at: TreeNode | undefined = this.#root;
     let depth = 0;
     for (const segment of segmentsOf(path)) {
       at = at.children.get(segment);
@@ -70,31 +73,33 @@ export class Tree {
     return depth;
   }
 
-  /** Sets the value; answers the new version, or null when the tree is full. An entry stays with its owner, whoever changes it. */
+  /**
+   * Sets a value and returns its new version, or null if the tree is full. An existing entry keeps its owner.
+   */
   put(path: string, value: Json, newOwner?: number): number | null {
     const at = this.#find(path);
-    const version = (at?.entry ?? nothing).version + 1;
+    const version = (at?.entry ?? emptyEntry).version + 1;
     const owner = at?.entry?.owner ?? newOwner;
-    const entry: Entry = owner === undefined ? { value, version } : { value, version, owner };
+    const entry: KeyValueEntry = owner === undefined ? { value, version } : { value, version, owner };
     const bytes = bytesOf(path, entry);
     const size = this.#size + (version === 1 ? 1 : 0);
     const allBytes = this.#bytes - (at?.bytes ?? 0) + bytes;
-    if (size > storeLimits.entriesMax || allBytes > storeLimits.bytesMax) return null;
+    if (size > storeLimits.maxEntries || allBytes > storeLimits.maxBytes) return null;
     this.#set(path, entry, bytes);
     return version;
   }
 
-  /** Puts an entry in its place as a snapshot has it. */
-  restore(path: string, entry: Entry): void {
+  /** Inserts an entry from a snapshot, keeping its version and owner. */
+  restore(path: string, entry: KeyValueEntry): void {
     this.#set(path, entry, bytesOf(path, entry));
   }
 
-  #set(path: string, entry: Entry, bytes: number): void {
+  #set(path: string, entry: KeyValueEntry, bytes: number): void {
     let at = this.#root;
     for (const segment of segmentsOf(path)) {
       let child = at.children.get(segment);
       if (child === undefined) {
-        child = branch();
+        child = createNode();
         at.children.set(segment, child);
       }
       at = child;
@@ -105,14 +110,14 @@ export class Tree {
     at.bytes = bytes;
   }
 
-  /** Takes the value away, children stay. Answers whether there was one. */
+  /** Deletes a path's value and keeps its children. Returns whether it had a value. */
   delete(path: string): boolean {
-    const way: { readonly parent: Branch; readonly segment: string; readonly child: Branch }[] = [];
+    const ancestors: { readonly parent: TreeNode; readonly segment: string; readonly child: TreeNode }[] = [];
     let at = this.#root;
     for (const segment of segmentsOf(path)) {
       const child = at.children.get(segment);
       if (child === undefined) return false;
-      way.push({ parent: at, segment, child });
+      ancestors.push({ parent: at, segment, child });
       at = child;
     }
     if (at.entry === null) return false;
@@ -120,17 +125,17 @@ export class Tree {
     this.#bytes -= at.bytes;
     at.entry = null;
     at.bytes = 0;
-    for (const { parent, segment, child } of way.reverse()) {
+    for (const { parent, segment, child } of ancestors.reverse()) {
       if (child.entry !== null || child.children.size > 0) break;
       parent.children.delete(segment);
     }
     return true;
   }
 
-  /** All entries, parents before children, siblings sorted: equal trees, equal lists. */
-  entries(): (readonly [path: string, entry: Entry])[] {
-    const found: (readonly [string, Entry])[] = [];
-    const visit = (at: Branch, path: string): void => {
+  /** Returns all entries in a canonical order: parents before children, and siblings sorted. */
+  entries(): (readonly [path: string, entry: KeyValueEntry])[] {
+    const found: (readonly [string, KeyValueEntry])[] = [];
+    const visit = (at: TreeNode, path: string): void => {
       if (at.entry !== null) found.push([path, at.entry]);
       for (const segment of [...at.children.keys()].sort()) {
         const child = at.children.get(segment);
@@ -141,24 +146,24 @@ export class Tree {
     return found;
   }
 
-  #find(path: string): Branch | undefined {
-    let at: Branch | undefined = this.#root;
+  #find(path: string): TreeNode | undefined {
+    let at: TreeNode | undefined = this.#root;
     for (const segment of segmentsOf(path)) at = at?.children.get(segment);
     return at;
   }
 }
 
-/** The path that the first `depth` parts of a path make. */
-export function pathAt(path: string, depth: number): string {
+/** Returns the path made of the first `depth` segments of `path`. */
+export function getPathPrefix(path: string, depth: number): string {
   return `/${segmentsOf(path).slice(0, depth).join('/')}`;
 }
 
-/** What a condition that did not hold answers. */
-export function refusal(
+/** Builds the result of a command whose condition failed. */
+export function createFailedCommandResult(
   op: Extract<CommandResult, { ok: false }>['op'],
   path: string,
   reason: Extract<CommandResult, { ok: false }>['reason'],
-  { value, version }: Entry,
+  { value, version }: KeyValueEntry,
 ): CommandResult {
   return { ok: false, op, path, reason, value, version };
 }

@@ -1,4 +1,9 @@
+export * from './format-effects.js';
+export * from './malformed.js';
 export * from './options-table.js';
-export { bytes, delivered, Solo, sent } from './solo.js';
-export * from './spoilt.js';
-export * from './told.js';
+export {
+  encodeTestPayload,
+  extractDeliveredBroadcasts,
+  extractSentMessages,
+  ProcessHarness,
+} from './process-harness.js';

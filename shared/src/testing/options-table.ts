@@ -1,17 +1,20 @@
-/** A row of a README's table of options: `| name | default | from to |`. Options that are no numbers have no range. */
-export type OptionRow = {
+/**
+ * A row of a README's options table, in the form `| name | default | min to max |`. Non-numeric options have
+ * no range.
+ */
+export type OptionsTableRow = {
   readonly name: string;
-  readonly byDefault: string;
+  readonly defaultValue: string;
   readonly min: number;
   readonly max: number;
 };
 
-export function optionRows(readme: string): readonly OptionRow[] {
+export function parseOptionsTable(readme: string): readonly OptionsTableRow[] {
   const [, table = ''] = readme.split('\n## Options\n');
   return [...table.matchAll(/^\| `(\w+)` \| (\w+) \| (?:(\d+) to (\d+))?/gm)].map(
-    ([, name = '', byDefault = '', min, max]) => ({
+    ([, name = '', defaultValue = '', min, max]) => ({
       name,
-      byDefault,
+      defaultValue,
       min: Number(min),
       max: Number(max),
     }),

@@ -1,7 +1,15 @@
-import type { Index, InstanceName, MessageInfo, NodeId, Observation, Reign, RunId } from '../core/index.js';
+import type {
+  Epoch,
+  Index,
+  InstanceName,
+  MessageDisplayInfo,
+  NodeId,
+  Observation,
+  RunId,
+} from '../core/index.js';
 
-/** Why a message that was sent will not be delivered. */
-export type LossReason =
+/** The reason why a sent message will not be delivered. */
+export type MessageLossReason =
   | 'cut'
   | 'drop'
   | 'no-link'
@@ -13,52 +21,70 @@ export type LossReason =
   | 'invalid'
   | 'forged';
 
-/** One message of one sender in one life: `sender:life:number`. Joins `sent`, `arrived`, `delivered` and `lost`. */
+/**
+ * Identifies a message as `sender:incarnation:number`. Links its `sent`, `arrived`, `delivered` and `lost`
+ * events.
+ */
 export type MessageId = string;
 
-/** A fault of the lab that touched a message. */
-export type TouchedBy = 'cut' | 'drop' | 'delay' | 'duplicate';
+/** The kind of injected network fault that affected a message. */
+export type MessageFaultKind = 'cut' | 'drop' | 'delay' | 'duplicate';
 
-/** A timer that is running: when it was set and when it is due, in ms of the node's lab clock. */
+/** The times at which a running timer was set and will fire, in ms on the node's protocol clock. */
 export type RunningTimer = { readonly setAtMs: number; readonly dueAtMs: number };
 
-/** Pieces that one `applied` tells together. */
-export const piecesMax = 64;
+/** Maximum number of consecutive batches of committed entries that one `applied` trace event may cover. */
+export const maxMergedCommitBatches = 64;
 
-/** Of a delivered payload at most so many characters are told. */
-export const previewMax = 64;
+/** Maximum number of characters in the preview of a delivered payload. */
+export const maxPayloadPreviewLength = 64;
 
-/** Words that a summary tells of what was decided last, and characters of each. */
-export const decidedMax = 3;
-export const decidedLengthMax = 48;
-/** Words that it tells of those that most have said. */
-export const talliedMax = 6;
+/** Maximum number of recently committed commands that a node includes in the summary of its state. */
+export const maxRecentCommands = 3;
+export const maxCommandTextLength = 48;
+/**
+ * Maximum number of distinct chat messages whose counts a node reports in its state summary. The most
+ * frequent ones are kept.
+ */
+export const maxChatValueCounts = 6;
 
-/** Entries whose words are told in one event: of more at once, the newest. */
-export const wordsToldMax = 16;
+/** Maximum number of log entries in one `entryText` event. If there are more, the newest are reported. */
+export const maxLogEntriesPerEvent = 16;
 
-/** Commands of one proposal whose words are told. */
-export const proposedToldMax = 4;
+/** Maximum number of commands in one `proposed` event. */
+export const maxProposedCommandsPerEvent = 4;
 
-/** Bytes of a signed statement in evidence, and of a signature. */
-export const evidenceBytesMax = 2_048;
-export const evidenceSignatureBytesMax = 128;
+/** Maximum size of each signed statement in an `evidence` event, which proves that a node equivocated. */
+export const maxEvidenceBytes = 2_048;
+export const maxEvidenceSignatureBytes = 128;
 
-/** What one sender has said to one receiver, told together. */
-export const sayingsMax = 32;
+/**
+ * Maximum number of unsigned statements in one trace event. Nodes record such statements from their peers so
+ * that a sender that contradicts itself can be noticed.
+ */
+export const maxUnsignedClaimsPerEvent = 32;
 
-/** Bytes that were signed and their signature, in hexadecimal, and who told them to the node that tells this. */
+/**
+ * A signed statement and its signature, both in hexadecimal, and the node from which the reporting node
+ * received it.
+ */
 export type SignedBytes = { readonly bytes: string; readonly signature: string; readonly from: NodeId };
 
-/** What happened, without who and when. Kinds are told apart by `type`; fields are plain data. */
-export type TraceBody =
-  /** A node's whole visible state; a reader that missed events starts anew from it. */
+/**
+ * The payload of a trace event, without the envelope that gives node and time. A union of plain data,
+ * discriminated by `type`.
+ */
+export type TraceEventBody =
+  /**
+   * A keyframe: a node's complete visible state. A consumer of the trace that has missed events can catch up
+   * from it.
+   */
   | {
       readonly type: 'keyframe';
       readonly observation: Observation | null;
       readonly digest: string | null;
       readonly timers: { readonly [timer: string]: RunningTimer };
-      readonly pace: number;
+      readonly timeScale: number;
       readonly paused: boolean;
     }
   | { readonly type: 'started'; readonly recovered: boolean }
@@ -68,36 +94,48 @@ export type TraceBody =
       readonly type: 'sent';
       readonly message: MessageId;
       readonly to: NodeId;
-      readonly info: MessageInfo;
+      readonly info: MessageDisplayInfo;
       readonly bytes: number;
     }
-  /** It is in the receiver's inbox and will be delivered at `dueAtMs` of the receiver's lab clock. */
+  /**
+   * The message has reached the receiver's inbox. It will be delivered at `dueAtMs` on the receiver's
+   * protocol clock.
+   */
   | {
       readonly type: 'arrived';
       readonly message: MessageId;
       readonly from: NodeId;
-      readonly info: MessageInfo;
+      readonly info: MessageDisplayInfo;
       readonly dueAtMs: number;
     }
   | {
       readonly type: 'delivered';
       readonly message: MessageId;
       readonly from: NodeId;
-      readonly info: MessageInfo;
+      readonly info: MessageDisplayInfo;
     }
   | {
       readonly type: 'lost';
       readonly message: MessageId;
       readonly from: NodeId;
       readonly to: NodeId;
-      readonly reason: LossReason;
+      readonly reason: MessageLossReason;
     }
-  | { readonly type: 'touched'; readonly message: MessageId; readonly by: TouchedBy; readonly fault: string }
+  | {
+      readonly type: 'faultApplied';
+      readonly message: MessageId;
+      readonly by: MessageFaultKind;
+      readonly fault: string;
+    }
   | { readonly type: 'timerFired'; readonly timer: string }
   | { readonly type: 'persisted'; readonly write: number; readonly ops: number }
   /**
-   * The observation changed, or a timer of the instance was set or cancelled. Only in a summary, which is for those who follow no trace:
-   * the last entry `applied`, with the store's digest after it, the last words `decided`, the newest last, and a `tally` of what was said to all.
+   * A process's visible state changed, or one of its timers was set or cancelled.
+   *
+   * The optional fields are for viewers that do not receive the full trace:
+   * - `applied`: the last applied index, and the store's digest at that index.
+   * - `decided`: the latest committed commands, newest last.
+   * - `tally`: how many clients sent each chat value.
    */
   | {
       readonly type: 'state';
@@ -105,11 +143,11 @@ export type TraceBody =
       readonly timers: { readonly [timer: string]: RunningTimer };
       readonly applied?: readonly [Index, string];
       readonly decided?: readonly string[];
-      readonly tally?: readonly (readonly [word: string, count: number])[];
+      readonly tally?: readonly (readonly [value: string, count: number])[];
     }
   /**
-   * The store has applied these entries; `digest` is the store's after the last. Where they were committed in several pieces
-   * one after the other, and are told together, `earlier` has the last entry of each earlier piece, with the digest after it.
+   * The store applied the log entries `first` to `last`. `digest` is the store's hash afterwards. If several
+   * such events were merged into this one, `earlier` keeps their indices and hashes.
    */
   | {
       readonly type: 'applied';
@@ -119,45 +157,46 @@ export type TraceBody =
       readonly earlier?: readonly (readonly [Index, string])[];
     }
   /**
-   * New entries in words, each with the reign that it was written under and whose command it is. Whoever leads tells them, once; where nobody is
-   * believed, each node what it has carried out. What has no words, such as the opening of a session, is not among them. `request` is the same where its
-   * author has asked for it again: then it is carried out once.
+   * The readable text of new log entries, for display. Normally only the leader emits it. In Byzantine
+   * protocols every node does, for the entries that it has executed. A retried command has the same `request`
+   * as the original.
    */
   | {
-      readonly type: 'written';
-      readonly entries: readonly (readonly [Index, Reign, author: NodeId, words: string, request: string])[];
+      readonly type: 'entryText';
+      readonly entries: readonly (readonly [Index, Epoch, author: NodeId, text: string, request: string])[];
     }
   /**
-   * What this node has accepted for a sequence number, in words, where a leader is not believed: others may have been told something else there. Of many
-   * commands the first ones. `digest` is as the observation shows it.
+   * The readable text of the commands that the leader proposed to this node for one sequence number. Emitted
+   * only in Byzantine protocols, where other nodes may have received different commands. Only the first
+   * commands of a large batch are included.
    */
   | {
       readonly type: 'proposed';
       readonly sequence: number;
-      readonly reign: Reign;
+      readonly epoch: Epoch;
       readonly digest: string;
-      readonly entries: readonly (readonly [author: NodeId, words: string, request: string])[];
+      readonly entries: readonly (readonly [author: NodeId, text: string, request: string])[];
     }
   /**
-   * A broadcast was delivered at this node; in the order of these events it was. `isRecovered`: in an earlier life, and its
-   * log still tells.
+   * This node delivered a broadcast message. `isRecovered` means that it was delivered before a restart and
+   * has now been read back from the log.
    */
   | {
       readonly type: 'delivery';
       readonly origin: NodeId;
-      readonly incarnation: number;
+      readonly originIncarnation: number;
       readonly sequence: number;
-      /** Of the payload. */
+      /** Size of the payload. */
       readonly bytes: number;
       readonly digest: string;
       readonly preview: string;
       readonly isRecovered: boolean;
     }
-  /** Role, reign or leader changed. */
+  /** The node's role, epoch or leader changed. */
   | {
       readonly type: 'role';
       readonly role: string;
-      readonly reign: number;
+      readonly epoch: number;
       readonly leader: NodeId | null;
     }
   | {
@@ -168,19 +207,25 @@ export type TraceBody =
       readonly bytes: number;
     }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
-  | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
-  /** As this node knows, these are now the links between voters that cuts of the lab have stopped, each in one direction. */
+  | { readonly type: 'pace'; readonly timeScale: number; readonly paused: boolean }
+  /**
+   * The directed links between voters that injected partitions currently block, as far as this node knows.
+   */
   | { readonly type: 'cuts'; readonly links: readonly (readonly [from: NodeId, to: NodeId])[] }
   | {
       readonly type: 'note';
       readonly code: string;
       readonly data: { readonly [key: string]: string | number | boolean | null };
-      /** The protocol says that it can prove a broken rule: a vote, say. */
-      readonly proves?: true;
+      /**
+       * Set by the protocol if this event is needed to check invariants, as a vote is. Such events are exempt
+       * from the usual rate limit.
+       */
+      readonly isReport?: true;
     }
   /**
-   * `signer` has signed both, and an honest node says one thing only in this slot. `publicKey`, in hexadecimal, is the one that its id is
-   * derived from; empty where signatures are ideal. Believe the signatures, not the teller.
+   * Proof that `signer` equivocated: two conflicting statements that it signed. Consumers must verify the
+   * signatures, because the reporting node may be Byzantine too. `publicKey` is the signer's key in
+   * hexadecimal, or empty in simulations.
    */
   | {
       readonly type: 'evidence';
@@ -189,28 +234,34 @@ export type TraceBody =
       readonly slot: string;
       readonly statements: readonly [SignedBytes, SignedBytes];
     }
-  /** What `from` said to this node, of what it may say to nobody otherwise: unsigned, so it is this node's word alone. */
+  /**
+   * Unsigned statements that this node received from `from`. A correct sender tells every node the same, so a
+   * difference between nodes suggests equivocation. Without signatures it is not proof.
+   */
   | {
-      readonly type: 'told';
+      readonly type: 'claims';
       readonly from: NodeId;
-      readonly sayings: readonly (readonly [slot: string, what: string])[];
+      readonly claims: readonly (readonly [slot: string, value: string])[];
     }
   /**
-   * So many events were left out since the last gap of this run, since there were too many of them to send. `reports` of them
-   * could have proved a broken rule: above 0, no verdict on this run can be complete.
+   * Records that the rate limit dropped `missing` trace events since the previous `gap` event. `reports` is
+   * how many of those were needed to check invariants.
    */
   | { readonly type: 'gap'; readonly missing: number; readonly reports: number };
 
 /**
- * One numbered event of one node. `seq` rises by one with each event that is told of one life of the node (a life is one
- * start of its host). `count` is how many events of this run have happened in this life up to this one, whether they were
- * told or left out (gaps and keyframes are none): what a reader lacks is the highest it has seen, less what it has got.
- * `report` numbers those of a run and life that can prove a broken rule, from 1 on; others have none. `clock` is a Lamport
- * clock; `atMs` is the node's lab clock; `wallMs` is the machine's, in ms since 1970.
+ * A trace event of one node: a `TraceEventBody` with an envelope.
+ *
+ * - `seq` increases by one with each event emitted in an incarnation (one start of the runtime).
+ * - `count` is the number of events of this run so far in this incarnation, including dropped events but not
+ *   gaps and keyframes. A reader is missing the highest `count` it has seen minus the number of events it has
+ *   received.
+ * - `report` numbers, from 1, the events of a run and incarnation that can prove an invariant violation.
+ * - `clock` is a Lamport clock, `atMs` is the node's cluster time, and `wallMs` is Unix time in ms.
  */
-export type TraceEvent = TraceBody & {
+export type TraceEvent = TraceEventBody & {
   readonly node: NodeId;
-  readonly life: number;
+  readonly incarnation: number;
   readonly seq: number;
   readonly count: number;
   readonly report?: number;

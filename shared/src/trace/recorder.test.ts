@@ -1,45 +1,45 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax, jumpMax } from '../core/index.js';
+import { maxCounter, maxCounterJump } from '../core/index.js';
 import {
-  everything,
-  kindOf,
-  Recorder,
-  type RecorderOptions,
-  type TraceBody,
+  getTraceEventPriority,
   type TraceEvent,
+  type TraceEventBody,
+  TraceRecorder,
+  type TraceRecorderOptions,
+  unlimitedTraceLimits,
 } from './index.js';
 
 const clock = { nowMs: 0 };
 
-function makeRecorder(options: Partial<RecorderOptions> = {}): Recorder {
+function makeRecorder(options: Partial<TraceRecorderOptions> = {}): TraceRecorder {
   clock.nowMs = 0;
-  const recorder = new Recorder({
+  const recorder = new TraceRecorder({
     node: 'n1',
-    life: 3,
+    incarnation: 3,
     wallMs: () => 1_000,
     nowMs: () => clock.nowMs,
-    limits: everything,
+    limits: unlimitedTraceLimits,
     ...options,
   });
-  recorder.open('r');
+  recorder.openRun('r');
   return recorder;
 }
 
-/** All that waits, in the batches that it comes in. */
-function batches(recorder: Recorder): (readonly TraceEvent[])[] {
+/** Flushes the recorder until it is empty and returns the batches. */
+function batches(recorder: TraceRecorder): (readonly TraceEvent[])[] {
   const all: (readonly TraceEvent[])[] = [];
   do all.push(recorder.flush(9));
-  while (recorder.waits);
+  while (recorder.hasPendingEvents);
   return all;
 }
 
-const atMost = (events: number) => ({ ...everything, eventsBurst: events, eventsPerSecond: 0 });
+const atMost = (events: number) => ({ ...unlimitedTraceLimits, eventsBurst: events, eventsPerSecond: 0 });
 
-const note: TraceBody = { type: 'note', code: 'a-note', data: {} };
-const role: TraceBody = { type: 'role', role: 'leader', reign: 1, leader: 'n1' };
+const note: TraceEventBody = { type: 'note', code: 'a-note', data: {} };
+const role: TraceEventBody = { type: 'role', role: 'leader', epoch: 1, leader: 'n1' };
 
-describe('the trace recorder', () => {
-  it('numbers events from 1 without holes, across flushes', () => {
+describe('TraceRecorder', () => {
+  it('numbers events consecutively from 1 across flushes', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, note);
     recorder.record('r', 'server', 1, role);
@@ -50,26 +50,30 @@ describe('the trace recorder', () => {
     expect(recorder.flush(3)).toEqual([]);
   });
 
-  it('tells what is applied after a keyframe after it, since the keyframe tells the digest of before', () => {
-    const recorder = makeRecorder({ limits: { ...everything, piecesMax: 64 } });
+  it('does not merge two log-applied events if a full-state (`keyframe`) event lies between them', () => {
+    const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 64 } });
     recorder.record('r', 'server', 0, { type: 'applied', first: 1, last: 1, digest: 'd1' });
-    const keyframe: TraceBody = {
+    const keyframe: TraceEventBody = {
       type: 'keyframe',
       observation: null,
       timers: {},
       digest: 'd1',
-      pace: 1,
+      timeScale: 1,
       paused: false,
     };
     recorder.record('r', 'server', 1, keyframe);
     recorder.record('r', 'server', 2, { type: 'applied', first: 2, last: 2, digest: 'd2' });
-    const told = recorder.flush(3);
-    expect(told.map((event) => ('digest' in event ? event.digest : event.type))).toEqual(['d1', 'd1', 'd2']);
+    const emitted = recorder.flush(3);
+    expect(emitted.map((event) => ('digest' in event ? event.digest : event.type))).toEqual([
+      'd1',
+      'd1',
+      'd2',
+    ]);
   });
 
-  it('has room for notes, however many messages went by, and for so many notes and no more', () => {
+  it("gives a protocol's own annotations (`note` events) a separate rate limit", () => {
     const recorder = makeRecorder({ limits: atMost(2) });
-    const fired: TraceBody = { type: 'timerFired', timer: 'heartbeat' };
+    const fired: TraceEventBody = { type: 'timerFired', timer: 'heartbeat' };
     for (let i = 0; i < 5; i++) recorder.record('r', 'detector', i, fired);
     for (let i = 0; i < 3; i++) recorder.record('r', 'detector', i, note);
     const kept = recorder.flush(9);
@@ -77,14 +81,14 @@ describe('the trace recorder', () => {
     expect(kept.at(-1)).toMatchObject({ missing: 4 });
   });
 
-  it('stamps each event with who, in which life, where and when', () => {
+  it('stamps each event with its node, incarnation, run, instance and time', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 12, note);
     expect(recorder.flush(20)).toEqual([
       {
         ...note,
         node: 'n1',
-        life: 3,
+        incarnation: 3,
         seq: 1,
         count: 1,
         run: 'r',
@@ -96,7 +100,7 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it("raises its Lamport clock by one on a send, and beyond the message's on a receipt", () => {
+  it("increments the Lamport clock on a send and advances it past the message's clock on a receive", () => {
     const recorder = makeRecorder();
     expect(recorder.tick()).toBe(1);
     expect(recorder.merge(10)).toBe(11);
@@ -104,28 +108,28 @@ describe('the trace recorder', () => {
     expect(recorder.tick()).toBe(13);
   });
 
-  it('does not let one message exhaust its clock', () => {
+  it('limits how far one message can advance the Lamport clock', () => {
     const recorder = makeRecorder();
-    expect(recorder.merge(counterMax)).toBe(jumpMax + 1);
-    expect(recorder.tick()).toBe(jumpMax + 2);
+    expect(recorder.merge(maxCounter)).toBe(maxCounterJump + 1);
+    expect(recorder.tick()).toBe(maxCounterJump + 2);
   });
 
-  it('gives what is received a later clock than what was sent', () => {
+  it('gives a receive event a higher Lamport clock than the send event', () => {
     const sender = makeRecorder();
     const receiver = makeRecorder();
     receiver.merge(sender.tick());
     receiver.record('r', 'server', 0, note);
     sender.record('r', 'server', 0, note);
-    const clockOf = (recorder: Recorder): number => recorder.flush(0)[0]?.clock ?? Number.NaN;
+    const clockOf = (recorder: TraceRecorder): number => recorder.flush(0)[0]?.clock ?? Number.NaN;
     expect(clockOf(receiver)).toBeGreaterThan(clockOf(sender));
   });
 
-  it('leaves out noise over its allowance, counts it by run, and tells how much in a gap at the end', () => {
+  it('replaces the low-priority events that exceed the rate limit with one `gap` event per run', () => {
     const recorder = makeRecorder({ limits: atMost(3) });
-    recorder.open('s');
+    recorder.openRun('s');
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, note);
     recorder.record('s', 'server', 5, note);
-    recorder.record('of no run that began here', 'server', 5, note);
+    recorder.record('a run that was never opened', 'server', 5, note);
     expect(recorder.flush(9)).toMatchObject([
       { type: 'note', run: 'r', count: 1 },
       { type: 'note', run: 'r', count: 2 },
@@ -136,25 +140,29 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('allows so much a second of real time, and saves up a burst and no more', () => {
-    const recorder = makeRecorder({ limits: { ...everything, eventsPerSecond: 10, eventsBurst: 20 } });
-    const told = (): number => {
+  it('refills the rate limit in real time, up to the burst size', () => {
+    const recorder = makeRecorder({
+      limits: { ...unlimitedTraceLimits, eventsPerSecond: 10, eventsBurst: 20 },
+    });
+    const emitted = (): number => {
       for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, note);
       return recorder.flush(9).filter(({ type }) => type === 'note').length;
     };
-    expect(told()).toBe(20);
+    expect(emitted()).toBe(20);
     clock.nowMs = 500;
-    expect(told()).toBe(5);
+    expect(emitted()).toBe(5);
     clock.nowMs = 1_000_000;
-    expect(told()).toBe(20);
-    recorder.limit({ ...everything, eventsPerSecond: 1, eventsBurst: 2 });
+    expect(emitted()).toBe(20);
+    recorder.setLimits({ ...unlimitedTraceLimits, eventsPerSecond: 1, eventsBurst: 2 });
     clock.nowMs = 2_000_000;
-    expect(told()).toBe(2);
+    expect(emitted()).toBe(2);
   });
 
-  it('bounds the bytes a second as well', () => {
-    const long: TraceBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
-    const recorder = makeRecorder({ limits: { ...everything, bytesPerSecond: 2_500, bytesBurst: 5_000 } });
+  it('limits the bytes per second as well as the events per second', () => {
+    const long: TraceEventBody = { type: 'note', code: 'a-note', data: { text: 'x'.repeat(1_000) } };
+    const recorder = makeRecorder({
+      limits: { ...unlimitedTraceLimits, bytesPerSecond: 2_500, bytesBurst: 5_000 },
+    });
     for (let i = 0; i < 100; i++) recorder.record('r', 'server', i, long);
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(4);
     clock.nowMs = 1_000;
@@ -162,33 +170,35 @@ describe('the trace recorder', () => {
     expect(recorder.flush(9).filter(({ type }) => type === 'note')).toHaveLength(2);
   });
 
-  it('tells every report, numbered and in order, however much noise there is: 100,000 events in one second', () => {
-    const recorder = makeRecorder({ limits: { ...everything, eventsPerSecond: 240, eventsBurst: 240 } });
-    const told: TraceEvent[] = [];
+  it('drops no event needed for invariant checks, even amid a flood of low-priority events', () => {
+    const recorder = makeRecorder({
+      limits: { ...unlimitedTraceLimits, eventsPerSecond: 240, eventsBurst: 240 },
+    });
+    const emitted: TraceEvent[] = [];
     for (let i = 1; i <= 100_000; i++) {
       clock.nowMs = i / 100;
       recorder.record('r', 'server', i, note);
       if (i % 50 === 0)
         recorder.record('r', 'server', i, { type: 'applied', first: i, last: i, digest: `d${i}` });
-      if (i % 20_000 === 0) told.push(...recorder.flush(i));
+      if (i % 20_000 === 0) emitted.push(...recorder.flush(i));
     }
-    told.push(...batches(recorder).flat());
-    const reports = told.filter(({ report }) => report !== undefined);
+    emitted.push(...batches(recorder).flat());
+    const reports = emitted.filter(({ report }) => report !== undefined);
     expect(reports.map((event) => event.type === 'applied' && event.digest)).toEqual(
       Array.from({ length: 2_000 }, (_, i) => `d${(i + 1) * 50}`),
     );
     expect(reports.map(({ report }) => report)).toEqual(reports.map((_, i) => i + 1));
-    const notes = told.filter(({ type }) => type === 'note').length;
+    const notes = emitted.filter(({ type }) => type === 'note').length;
     expect(notes).toBeLessThanOrEqual(480);
-    expect(told.reduce((sum, event) => sum + (event.type === 'gap' ? event.missing : 0), 0)).toBe(
+    expect(emitted.reduce((sum, event) => sum + (event.type === 'gap' ? event.missing : 0), 0)).toBe(
       100_000 - notes,
     );
-    expect(told.at(-1)?.count).toBe(102_000);
-    expect(told.map(({ seq }) => seq)).toEqual(told.map((_, i) => i + 1));
+    expect(emitted.at(-1)?.count).toBe(102_000);
+    expect(emitted.map(({ seq }) => seq)).toEqual(emitted.map((_, i) => i + 1));
   });
 
-  it('hands on at most so many reports in a batch, and the others in the next ones', () => {
-    const recorder = makeRecorder({ reportsPerFlushMax: 4 });
+  it('limits the number of invariant-relevant events per batch, and defers the rest to later batches', () => {
+    const recorder = makeRecorder({ maxReportsPerFlush: 4 });
     for (let i = 0; i < 10; i++) {
       recorder.record('r', 'server', i, role);
       recorder.record('r', 'server', i, note);
@@ -198,14 +208,14 @@ describe('the trace recorder', () => {
     expect(recorder.flush(9)).toEqual([]);
   });
 
-  it('tells what was committed in pieces right after each other together, with each digest, as one event', () => {
-    const applied = (first: number, last: number): TraceBody => ({
+  it('merges consecutive `applied` events without losing any of their store hashes', () => {
+    const applied = (first: number, last: number): TraceEventBody => ({
       type: 'applied',
       first,
       last,
       digest: `d${last}`,
     });
-    const recorder = makeRecorder({ limits: { ...everything, piecesMax: 3 } });
+    const recorder = makeRecorder({ limits: { ...unlimitedTraceLimits, maxMergedBatches: 3 } });
     for (const body of [
       applied(1, 1),
       note,
@@ -220,8 +230,8 @@ describe('the trace recorder', () => {
     recorder.record('r', 'server', 0, applied(8, 8));
     recorder.record('r', 'client', 0, applied(9, 9));
     recorder.record('r', 'server', 0, applied(20, 20));
-    const told = [...first, ...recorder.flush(9)];
-    expect(told).toMatchObject([
+    const emitted = [...first, ...recorder.flush(9)];
+    expect(emitted).toMatchObject([
       {
         first: 1,
         last: 5,
@@ -243,8 +253,8 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('says where more reports were lost than can wait, since no verdict is complete then', () => {
-    const recorder = makeRecorder({ reportsPerFlushMax: 2, reportsWaitingMax: 3 });
+  it('emits a `gap` event when invariant-relevant events were dropped because the buffer was full', () => {
+    const recorder = makeRecorder({ maxReportsPerFlush: 2, maxPendingReports: 3 });
     for (let i = 0; i < 5; i++) recorder.record('r', 'server', i, role);
     const first = recorder.flush(9);
     recorder.record('r', 'server', 6, role);
@@ -257,12 +267,12 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('counts each run for itself, from its own beginning, and a run that goes on counts on', () => {
+  it('keeps a separate event count for each protocol run', () => {
     const recorder = makeRecorder();
     recorder.record('r', 'server', 0, role);
-    recorder.open('s');
+    recorder.openRun('s');
     recorder.record('s', 'server', 0, role);
-    recorder.open('r');
+    recorder.openRun('r');
     recorder.record('r', 'server', 0, role);
     expect(recorder.flush(9).map(({ run, count, report }) => `${run} ${count} ${report}`)).toEqual([
       'r 1 1',
@@ -271,10 +281,10 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('tells what was left out before a keyframe in front of it, and counts neither as something that happened', () => {
+  it('reports dropped events (`gap`) before it emits a full-state (`keyframe`) event', () => {
     const recorder = makeRecorder({ limits: atMost(0) });
     recorder.record('r', 'server', 0, note);
-    const nothing = { observation: null, digest: null, timers: {}, pace: 1, paused: false } as const;
+    const nothing = { observation: null, digest: null, timers: {}, timeScale: 1, paused: false } as const;
     recorder.record('r', 'server', 0, { type: 'keyframe', ...nothing });
     expect(recorder.flush(9)).toMatchObject([
       { type: 'gap', missing: 1, count: 1 },
@@ -282,20 +292,34 @@ describe('the trace recorder', () => {
     ]);
   });
 
-  it('takes lives, reigns, votes, applications, deliveries, evidence and installed snapshots for reports, traffic for noise', () => {
-    const kinds = (...types: TraceBody['type'][]): string[] =>
-      types.map((type) => kindOf({ type, reports: 0 } as TraceBody));
+  it('assigns each event type the priority `report`, `display` or `noise`', () => {
+    const kinds = (...types: TraceEventBody['type'][]): string[] =>
+      types.map((type) => getTraceEventPriority({ type, reports: 0 } as TraceEventBody));
     expect(
-      new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'told')),
+      new Set(kinds('role', 'applied', 'delivery', 'started', 'stopped', 'crashed', 'evidence', 'claims')),
     ).toEqual(new Set(['report']));
-    expect(new Set(kinds('keyframe', 'state', 'pace', 'snapshot', 'gap'))).toEqual(new Set(['picture']));
+    expect(new Set(kinds('keyframe', 'state', 'pace', 'snapshot', 'gap'))).toEqual(new Set(['display']));
     expect(
       new Set(
-        kinds('sent', 'arrived', 'delivered', 'touched', 'lost', 'timerFired', 'persisted', 'note', 'peer'),
+        kinds(
+          'sent',
+          'arrived',
+          'delivered',
+          'faultApplied',
+          'lost',
+          'timerFired',
+          'persisted',
+          'note',
+          'peer',
+        ),
       ),
     ).toEqual(new Set(['noise']));
-    expect(kindOf({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
-    expect(kindOf({ type: 'note', code: 'vote-granted', data: {}, proves: true })).toBe('report');
-    expect(kindOf({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 })).toBe('report');
+    expect(getTraceEventPriority({ type: 'gap', missing: 1, reports: 1 })).toBe('report');
+    expect(getTraceEventPriority({ type: 'note', code: 'vote-granted', data: {}, isReport: true })).toBe(
+      'report',
+    );
+    expect(
+      getTraceEventPriority({ type: 'snapshot', phase: 'installed', index: 1, peer: null, bytes: 1 }),
+    ).toBe('report');
   });
 });

@@ -1,208 +1,248 @@
 import {
-  forgetOldest,
+  evictOldest,
   type InstanceName,
-  jumpMax,
+  maxCounterJump,
   type NodeId,
-  nextCounter,
+  nextCounterValue,
   type RunId,
 } from '../core/index.js';
-import { Allowance, roughBytes, type TraceLimits } from './allowance.js';
-import { piecesMax, type TraceBody, type TraceEvent } from './events.js';
-import { isHappening, kindOf } from './kinds.js';
+import { maxMergedCommitBatches, type TraceEvent, type TraceEventBody } from './events.js';
+import { getTraceEventPriority, isCountedTraceEvent } from './kinds.js';
+import { estimateEventBytes, type TraceLimits, TraceRateLimiter } from './rate-limiter.js';
 
 /**
- * Reports in one batch; more wait for the next ones. At real time that is five thousand a second: a browser that does nothing
- * else commits less often.
+ * Maximum number of events needed for invariant checks that one flush emits. The rest wait for the next
+ * flush. This allows about 5,000 per second, which is more than a browser can commit.
  */
-const reportsPerFlushMax = 1_024;
-/** Reports that wait: some seconds of them. What is beyond is lost, and `gap` tells it. */
-const reportsWaitingMax = 16_384;
-/** Runs that are counted each for itself, the newest ones; what is of none of them is counted together. */
-const runsMax = 64;
+const maxReportsPerFlush = 1_024;
+/**
+ * Maximum number of buffered reports (events needed to check invariants), a few seconds' worth. Further
+ * reports are dropped and counted in a `gap` event.
+ */
+const maxPendingReports = 16_384;
+/**
+ * Number of most recent protocol runs that have their own event counters. All older runs share one set of
+ * counters.
+ */
+const maxRuns = 64;
 const noRun: RunId = '';
 
-export type RecorderOptions = {
+export type TraceRecorderOptions = {
   readonly node: NodeId;
-  /** Told apart from the node's earlier lives: rises with each start of its host. */
-  readonly life: number;
+  /** The node's incarnation number, which increases each time its runtime starts. */
+  readonly incarnation: number;
   readonly wallMs: () => number;
-  /** Real time, for the allowance: it goes on while the lab stands still. */
+  /** Returns the real time in ms. The rate limiter uses it because the protocol's clock can be paused. */
   readonly nowMs: () => number;
   readonly limits: TraceLimits;
-  readonly reportsPerFlushMax?: number;
-  readonly reportsWaitingMax?: number;
+  readonly maxReportsPerFlush?: number;
+  readonly maxPendingReports?: number;
 };
 
-/** Of one run, in this life. */
-export type Tally = { count: number; reports: number; missing: number; reportsMissing: number };
+/**
+ * Counts of the trace events that a node has recorded or dropped for one protocol run since it last started.
+ */
+export type RunEventCounters = { count: number; reports: number; missing: number; reportsMissing: number };
 
-/** Numbers one node's trace events, keeps its Lamport clock, and bounds what a busy node tells the others. */
-export class Recorder {
-  /** Up to where it has counted, and for each run: all that an image has of it, once nothing waits. */
-  readonly numbers = { seq: 0, clock: 0, messages: 0 };
-  readonly tallies = new Map<RunId, Tally>();
-  readonly #options: RecorderOptions;
-  readonly #allowance: Allowance;
-  /** Notes have one of their own: what happened is told however many messages, heartbeats above all, went by meanwhile. */
-  readonly #noteAllowance: Allowance;
-  readonly #tallyOfNoRun = emptyTally();
-  readonly #reportsPerFlushMax: number;
-  readonly #reportsWaitingMax: number;
+/**
+ * Numbers and buffers a node's trace events, maintains its Lamport clock, and rate-limits the events of a
+ * busy node.
+ */
+export class TraceRecorder {
+  /**
+   * The latest event number, Lamport clock value and message number. Saved in checkpoints so that numbering
+   * continues after a restore.
+   */
+  readonly counters = { seq: 0, clock: 0, messages: 0 };
+  readonly countersByRun = new Map<RunId, RunEventCounters>();
+  readonly #options: TraceRecorderOptions;
+  readonly #rateLimiter: TraceRateLimiter;
+  /**
+   * A separate rate limiter for the protocol's own annotations (`note` events), so that frequent message
+   * events cannot crowd them out.
+   */
+  readonly #noteRateLimiter: TraceRateLimiter;
+  readonly #unknownRunCounters = emptyCounters();
+  readonly #maxReportsPerFlush: number;
+  readonly #maxPendingReports: number;
   #limits: TraceLimits;
-  #reportsWaiting = 0;
-  /** Where in the buffer the last report stands; -1: in none. */
+  #pendingReports = 0;
+  /** Buffer index of the last report (an event needed to check invariants), or -1 if there is none. */
   #lastReportAt = -1;
   #buffer: TraceEvent[] = [];
 
-  constructor(options: RecorderOptions) {
+  constructor(options: TraceRecorderOptions) {
     this.#options = options;
     this.#limits = options.limits;
-    this.#allowance = new Allowance(options.limits, options.nowMs());
-    this.#noteAllowance = new Allowance(options.limits, options.nowMs());
-    this.#reportsPerFlushMax = options.reportsPerFlushMax ?? reportsPerFlushMax;
-    this.#reportsWaitingMax = options.reportsWaitingMax ?? reportsWaitingMax;
+    this.#rateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
+    this.#noteRateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
+    this.#maxReportsPerFlush = options.maxReportsPerFlush ?? maxReportsPerFlush;
+    this.#maxPendingReports = options.maxPendingReports ?? maxPendingReports;
   }
 
-  /** The next number of a message: one row for all runs of this life, so that ids in the trace are never used twice. */
-  nextMessage(): number {
-    this.numbers.messages += 1;
-    return this.numbers.messages;
+  /**
+   * Returns the number for the next outgoing message. All protocol runs on the node share one sequence, so
+   * that message ids are unique.
+   */
+  nextMessageNumber(): number {
+    this.counters.messages += 1;
+    return this.counters.messages;
   }
 
-  /** Lamport's rule for a local event or a send: the clock rises by one. Answers with the new value. */
+  /** Increments the Lamport clock for a local event or a send, and returns the new value. */
   tick(): number {
-    this.numbers.clock = nextCounter(this.numbers.clock);
-    return this.numbers.clock;
+    this.counters.clock = nextCounterValue(this.counters.clock);
+    return this.counters.clock;
   }
 
-  /** Lamport's rule for a receipt: beyond both one's own clock and the message's. One message advances it by at most `jumpMax`. */
+  /**
+   * Advances the Lamport clock past both its own value and a received message's. One message advances it by
+   * at most `maxCounterJump`.
+   */
   merge(remote: number): number {
-    this.numbers.clock = nextCounter(this.numbers.clock, Math.min(remote, this.numbers.clock + jumpMax));
-    return this.numbers.clock;
+    this.counters.clock = nextCounterValue(
+      this.counters.clock,
+      Math.min(remote, this.counters.clock + maxCounterJump),
+    );
+    return this.counters.clock;
   }
 
-  /** Whether something waits for the next flush. */
-  get waits(): boolean {
+  /** Whether any events are buffered for the next flush. */
+  get hasPendingEvents(): boolean {
     return this.#buffer.length > 0;
   }
 
-  /** Other limits for what may be left out, from now on. */
-  limit(limits: TraceLimits): void {
+  /** Replaces the rate limits for droppable events. */
+  setLimits(limits: TraceLimits): void {
     this.#limits = limits;
-    this.#allowance.limit(limits, this.#options.nowMs());
-    this.#noteAllowance.limit(limits, this.#options.nowMs());
+    this.#rateLimiter.setLimits(limits, this.#options.nowMs());
+    this.#noteRateLimiter.setLimits(limits, this.#options.nowMs());
   }
 
-  /** A run begins here: from now on its events are counted for themselves. One that goes on counts on. */
-  open(run: RunId): void {
-    if (this.tallies.has(run)) return;
-    this.tallies.set(run, emptyTally());
-    forgetOldest(this.tallies, runsMax);
+  /** Starts counting a run's events separately. A run that is already open keeps its counters. */
+  openRun(run: RunId): void {
+    if (this.countersByRun.has(run)) return;
+    this.countersByRun.set(run, emptyCounters());
+    evictOldest(this.countersByRun, maxRuns);
   }
 
-  record(run: RunId, instance: InstanceName, atMs: number, body: TraceBody): void {
-    if (body.type === 'applied' && this.#joined(run, instance, body)) return;
-    const tally = this.#tallyOf(run);
-    if (isHappening(body)) tally.count += 1;
-    switch (kindOf(body)) {
+  record(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
+    if (body.type === 'applied' && this.#tryMergeApplied(run, instance, body)) return;
+    const counters = this.#countersFor(run);
+    if (isCountedTraceEvent(body)) counters.count += 1;
+    switch (getTraceEventPriority(body)) {
       case 'noise':
-        if (this.#maySpend(body)) break;
-        tally.missing += 1;
+        if (this.#tryConsume(body)) break;
+        counters.missing += 1;
         return;
       case 'report':
-        if (this.#reportsWaiting < this.#reportsWaitingMax) {
-          // Where some were lost stands where they would have stood.
-          if (tally.reportsMissing > 0) this.#tellMissing(run, tally, atMs);
+        if (this.#pendingReports < this.#maxPendingReports) {
+          // Put the gap at the position where the dropped reports would have been.
+          if (counters.reportsMissing > 0) this.#emitGap(run, counters, atMs);
           break;
         }
-        tally.missing += 1;
-        tally.reportsMissing += 1;
+        counters.missing += 1;
+        counters.reportsMissing += 1;
         return;
-      case 'picture':
+      case 'display':
         if (body.type !== 'keyframe') break;
-        // What a keyframe counts must have been told as missing before it.
-        this.#tellMissing(run, tally, atMs);
-        // And it tells a digest: what is applied after it must stand after it.
+        // The keyframe's `count` includes dropped events, so their gap must come first.
+        this.#emitGap(run, counters, atMs);
+        // The keyframe carries a digest, so later `applied` events must not be merged into one before it.
         this.#lastReportAt = -1;
     }
     this.#append(run, instance, atMs, body);
   }
 
-  #maySpend(body: TraceBody): boolean {
-    const allowance = body.type === 'note' ? this.#noteAllowance : this.#allowance;
-    return allowance.spend(() => roughBytes(body), this.#options.nowMs());
+  #tryConsume(body: TraceEventBody): boolean {
+    const rateLimiter = body.type === 'note' ? this.#noteRateLimiter : this.#rateLimiter;
+    return rateLimiter.tryConsume(() => estimateEventBytes(body), this.#options.nowMs());
   }
 
-  /** The oldest events that were not flushed yet, gaps after them where some were left out; the rest waits for the next. */
+  /**
+   * Removes and returns the oldest buffered events, followed by `gap` events that count any dropped ones.
+   * Events beyond the batch limit stay buffered.
+   */
   flush(atMs: number): readonly TraceEvent[] {
-    this.#tellMissing(noRun, this.#tallyOfNoRun, atMs);
-    for (const [run, tally] of this.tallies) this.#tellMissing(run, tally, atMs);
+    this.#emitGap(noRun, this.#unknownRunCounters, atMs);
+    for (const [run, counters] of this.countersByRun) this.#emitGap(run, counters, atMs);
     const end = this.#endOfBatch();
     const events = this.#buffer.slice(0, end);
     this.#buffer = this.#buffer.slice(end);
     this.#lastReportAt = -1;
-    this.#reportsWaiting = Math.max(0, this.#reportsWaiting - this.#reportsPerFlushMax);
+    this.#pendingReports = Math.max(0, this.#pendingReports - this.#maxReportsPerFlush);
     return events;
   }
 
-  #tallyOf(run: RunId): Tally {
-    return this.tallies.get(run) ?? this.#tallyOfNoRun;
+  #countersFor(run: RunId): RunEventCounters {
+    return this.countersByRun.get(run) ?? this.#unknownRunCounters;
   }
 
-  /** What is applied right after what the last report tells goes with it: in the order of reports, nothing lies between. */
-  #joined(run: RunId, instance: InstanceName, body: TraceBody & { readonly type: 'applied' }): boolean {
+  /**
+   * Tries to merge an `applied` event into the buffered one that covers the immediately preceding log
+   * entries. Returns whether it succeeded.
+   */
+  #tryMergeApplied(
+    run: RunId,
+    instance: InstanceName,
+    body: TraceEventBody & { readonly type: 'applied' },
+  ): boolean {
     const before = this.#buffer[this.#lastReportAt];
     if (before?.type !== 'applied' || before.run !== run || before.instance !== instance) return false;
     const earlier = [...(before.earlier ?? []), [before.last, before.digest] as const];
     const follows = body.first === before.last + 1;
-    if (!follows || earlier.length >= Math.min(piecesMax, this.#limits.piecesMax)) return false;
+    if (!follows || earlier.length >= Math.min(maxMergedCommitBatches, this.#limits.maxMergedBatches))
+      return false;
     this.#buffer[this.#lastReportAt] = { ...before, last: body.last, digest: body.digest, earlier };
     return true;
   }
 
-  #tellMissing(run: RunId, tally: Tally, atMs: number): void {
-    if (tally.missing === 0) return;
-    const { missing, reportsMissing: reports } = tally;
-    tally.missing = 0;
-    tally.reportsMissing = 0;
+  #emitGap(run: RunId, counters: RunEventCounters, atMs: number): void {
+    if (counters.missing === 0) return;
+    const { missing, reportsMissing: reports } = counters;
+    counters.missing = 0;
+    counters.reportsMissing = 0;
     this.#append(run, '', atMs, { type: 'gap', missing, reports });
   }
 
-  /** The place of the first report that is one too many for a batch. */
+  /**
+   * Returns the buffer index at which the next batch must end so that it holds at most `maxReportsPerFlush`
+   * invariant-relevant events.
+   */
   #endOfBatch(): number {
-    if (this.#reportsWaiting <= this.#reportsPerFlushMax) return this.#buffer.length;
+    if (this.#pendingReports <= this.#maxReportsPerFlush) return this.#buffer.length;
     let reports = 0;
     return this.#buffer.findIndex((event) => {
       if (event.report !== undefined) reports += 1;
-      return reports > this.#reportsPerFlushMax;
+      return reports > this.#maxReportsPerFlush;
     });
   }
 
-  #append(run: RunId, instance: InstanceName, atMs: number, body: TraceBody): void {
-    const tally = this.#tallyOf(run);
-    const isReport = kindOf(body) === 'report';
-    this.numbers.seq += 1;
+  #append(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
+    const counters = this.#countersFor(run);
+    const isReport = getTraceEventPriority(body) === 'report';
+    this.counters.seq += 1;
     if (isReport) {
       this.#lastReportAt = this.#buffer.length;
-      tally.reports += 1;
-      this.#reportsWaiting += 1;
+      counters.reports += 1;
+      this.#pendingReports += 1;
     }
     this.#buffer.push({
       ...body,
       node: this.#options.node,
-      life: this.#options.life,
-      seq: this.numbers.seq,
-      count: tally.count,
-      ...(isReport ? { report: tally.reports } : {}),
+      incarnation: this.#options.incarnation,
+      seq: this.counters.seq,
+      count: counters.count,
+      ...(isReport ? { report: counters.reports } : {}),
       run,
       instance,
-      clock: this.numbers.clock,
+      clock: this.counters.clock,
       atMs,
       wallMs: this.#options.wallMs(),
     });
   }
 }
 
-function emptyTally(): Tally {
+function emptyCounters(): RunEventCounters {
   return { count: 0, reports: 0, missing: 0, reportsMissing: 0 };
 }

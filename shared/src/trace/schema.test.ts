@@ -1,10 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { counterMax, type MessageInfo, type Observation, type SlotsShown } from '../core/index.js';
-import { readEvent, type TraceBody, type TraceEvent } from './index.js';
+import {
+  type MessageDisplayInfo,
+  maxCounter,
+  type Observation,
+  type SequenceWindowProgress,
+} from '../core/index.js';
+import { parseTraceEvent, type TraceEvent, type TraceEventBody } from './index.js';
 
 const envelope = {
   node: 'n1',
-  life: 1,
+  incarnation: 1,
   seq: 1,
   count: 1,
   report: 1,
@@ -14,30 +19,30 @@ const envelope = {
   atMs: 1.5,
   wallMs: 2.5,
 };
-const info: MessageInfo = {
+const info: MessageDisplayInfo = {
   kind: 'AppendEntries',
-  reign: 1,
+  epoch: 1,
   entries: 1,
   answer: 'yes',
   summary: { term: 1 },
 };
-const slots: SlotsShown = {
+const slots: SequenceWindowProgress = {
   low: 0,
   high: 256,
   executed: 1,
   last: 2,
   quorum: 3,
-  shown: [{ sequence: 2, phase: 'prepared', reign: 0, prepares: 3, commits: 1, digest: 'd', isNull: false }],
+  shown: [{ sequence: 2, phase: 'prepared', epoch: 0, prepares: 3, commits: 1, digest: 'd', isNull: false }],
 };
 const observation: Observation = {
   role: 'leader',
-  reign: 2,
+  epoch: 2,
   leader: 'n1',
   firstIndex: 1,
   lastIndex: 9,
   commitIndex: 9,
   appliedIndex: 9,
-  logReigns: [
+  logEpochs: [
     [1, 1],
     [5, 2],
   ],
@@ -52,9 +57,11 @@ const observation: Observation = {
 const timers = { election: { setAtMs: 1, dueAtMs: 300 } };
 const message = { message: 'n1:1:1', from: 'n1', info };
 
-/** One event of each kind; a kind that is missing here does not compile. */
-const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { readonly type: Type }> } = {
-  keyframe: { type: 'keyframe', observation, digest: 'd', timers, pace: 1, paused: false },
+/** One event of each type. A missing type is a compile error. */
+const bodies: {
+  readonly [Type in TraceEventBody['type']]: Extract<TraceEventBody, { readonly type: Type }>;
+} = {
+  keyframe: { type: 'keyframe', observation, digest: 'd', timers, timeScale: 1, paused: false },
   started: { type: 'started', recovered: true },
   stopped: { type: 'stopped' },
   crashed: { type: 'crashed', why: 'the disk is full' },
@@ -62,35 +69,40 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
   arrived: { type: 'arrived', ...message, dueAtMs: 3 },
   delivered: { type: 'delivered', ...message },
   lost: { type: 'lost', message: 'n1:1:1', from: 'n1', to: 'n2', reason: 'cut' },
-  touched: { type: 'touched', message: 'n1:1:1', by: 'delay', fault: 'f' },
+  faultApplied: { type: 'faultApplied', message: 'n1:1:1', by: 'delay', fault: 'f' },
   timerFired: { type: 'timerFired', timer: 'election' },
   persisted: { type: 'persisted', write: 1, ops: 2 },
   state: { type: 'state', observation, timers },
   applied: { type: 'applied', first: 1, last: 2, digest: 'd', earlier: [[1, 'c']] },
-  written: { type: 'written', entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']] },
+  entryText: { type: 'entryText', entries: [[4, 2, 'n2', 'put /lunch tea', '1/1']] },
   proposed: {
     type: 'proposed',
     sequence: 7,
-    reign: 2,
+    epoch: 2,
     digest: 'abcd0123',
     entries: [['n2', 'put /lunch tea', '1/1']],
   },
   delivery: {
     type: 'delivery',
     origin: 'n2',
-    incarnation: 1,
+    originIncarnation: 1,
     sequence: 7,
     bytes: 5,
     digest: 'd',
     preview: 'hello',
     isRecovered: false,
   },
-  role: { type: 'role', role: 'leader', reign: 2, leader: null },
+  role: { type: 'role', role: 'leader', epoch: 2, leader: null },
   snapshot: { type: 'snapshot', phase: 'taken', index: 1, peer: null, bytes: 9 },
   peer: { type: 'peer', peer: 'n2', up: true },
-  pace: { type: 'pace', pace: 0.5, paused: true },
+  pace: { type: 'pace', timeScale: 0.5, paused: true },
   cuts: { type: 'cuts', links: [['n1', 'n2']] },
-  note: { type: 'note', code: 'a-note', data: { term: 1, of: 'n1', yes: true, nobody: null }, proves: true },
+  note: {
+    type: 'note',
+    code: 'a-note',
+    data: { term: 1, of: 'n1', yes: true, leader: null },
+    isReport: true,
+  },
   evidence: {
     type: 'evidence',
     signer: 'n2',
@@ -101,33 +113,33 @@ const bodies: { readonly [Type in TraceBody['type']]: Extract<TraceBody, { reado
       { bytes: '0b', signature: 'cd'.repeat(64), from: 'n3' },
     ],
   },
-  told: { type: 'told', from: 'n2', sayings: [['entry 1/7', 'abcd']] },
+  claims: { type: 'claims', from: 'n2', claims: [['entry 1/7', 'abcd']] },
   gap: { type: 'gap', missing: 3, reports: 1 },
 };
 
 const events: readonly TraceEvent[] = Object.values(bodies).map((body) => ({ ...body, ...envelope }));
 
-describe('a trace event of another node', () => {
-  it.each(events)('is taken as it is: $type', (event) => {
-    expect(readEvent(structuredClone(event))).toEqual({ kind: 'event', event });
+describe('parseTraceEvent', () => {
+  it.each(events)('accepts a valid $type event unchanged', (event) => {
+    expect(parseTraceEvent(structuredClone(event))).toEqual({ kind: 'event', event });
   });
 
-  it('may hold more than this version knows, which is left out', () => {
+  it('strips unknown fields', () => {
     const event = { ...bodies.gap, ...envelope };
-    expect(readEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
+    expect(parseTraceEvent({ ...event, more: 'x' })).toEqual({ kind: 'event', event });
   });
 
-  it('may tell of a reign beyond the end of counters, to which a liar has raised it', () => {
-    const event = { type: 'role', role: 'follower', reign: counterMax + 1, leader: 'n4', ...envelope };
-    expect(readEvent(event)).toEqual({ kind: 'event', event });
+  it('accepts a huge epoch number, which a Byzantine node can cause', () => {
+    const event = { type: 'role', role: 'follower', epoch: maxCounter + 1, leader: 'n4', ...envelope };
+    expect(parseTraceEvent(event)).toEqual({ kind: 'event', event });
   });
 
-  it('of a kind that only newer tabs know is told from a bad one', () => {
-    expect(readEvent({ type: 'suspected', ...envelope, of: 'n2' })).toEqual({
+  it('distinguishes an unknown event type from an invalid event', () => {
+    expect(parseTraceEvent({ type: 'suspected', ...envelope, of: 'n2' })).toEqual({
       kind: 'newer',
       event: { type: 'suspected', ...envelope },
     });
-    expect(readEvent({ type: 'suspected' })).toMatchObject({ kind: 'bad' });
+    expect(parseTraceEvent({ type: 'suspected' })).toMatchObject({ kind: 'bad' });
   });
 
   const many = (value: unknown, count: number) =>
@@ -137,36 +149,36 @@ describe('a trace event of another node', () => {
     ['nothing', null],
     ['text', 'rubbish'],
     ['no type', envelope],
-    ['a type that is no text', { ...envelope, type: 7 }],
-    ['a type out of every object', { ...envelope, type: 'constructor', node: 7 }],
+    ['a type that is not a string', { ...envelope, type: 7 }],
+    ['a type that names an Object.prototype member', { ...envelope, type: 'constructor', node: 7 }],
     ['no envelope', bodies.gap],
-    ['a clock beyond the end of counters', { ...bodies.gap, ...envelope, clock: counterMax + 1 }],
-    ['half a byte', { ...bodies.evidence, ...envelope, publicKey: '00f' }],
+    ['a clock above the counter limit', { ...bodies.gap, ...envelope, clock: maxCounter + 1 }],
+    ['an odd number of hex digits', { ...bodies.evidence, ...envelope, publicKey: '00f' }],
     ['three statements', { ...bodies.evidence, ...envelope, statements: [1, 2, 3] }],
-    ['sayings without end', { ...bodies.told, ...envelope, sayings: Array(33).fill(['s', 'w']) }],
+    ['too many claims', { ...bodies.claims, ...envelope, claims: Array(33).fill(['s', 'w']) }],
     ['a negative number', { ...bodies.gap, ...envelope, seq: -1 }],
-    ['a time without end', { ...bodies.gap, ...envelope, atMs: Number.POSITIVE_INFINITY }],
-    ['a time beyond every clock', { ...bodies.gap, ...envelope, wallMs: 2 ** 62 }],
+    ['an infinite time', { ...bodies.gap, ...envelope, atMs: Number.POSITIVE_INFINITY }],
+    ['a time that is too large', { ...bodies.gap, ...envelope, wallMs: 2 ** 62 }],
     [
-      'a quorum beyond every group',
+      'a quorum that is too large',
       { ...bodies.state, ...envelope, observation: { ...observation, slots: { ...slots, quorum: 1e9 } } },
     ],
     ['a state without timers', { ...bodies.state, ...envelope, timers: null }],
     ['a timer without a time', { ...bodies.state, ...envelope, timers: { election: {} } }],
     [
-      'an observation without its reigns',
-      { ...bodies.state, ...envelope, observation: { ...observation, logReigns: undefined } },
+      'an observation without log epochs',
+      { ...bodies.state, ...envelope, observation: { ...observation, logEpochs: undefined } },
     ],
     [
-      'a keyframe whose reigns are none',
-      { ...bodies.keyframe, ...envelope, observation: { ...observation, logReigns: [1, 2] } },
+      'a keyframe with malformed log epochs',
+      { ...bodies.keyframe, ...envelope, observation: { ...observation, logEpochs: [1, 2] } },
     ],
     [
-      'too many reigns',
+      'too many log epochs',
       {
         ...bodies.state,
         ...envelope,
-        observation: { ...observation, logReigns: new Array(5_000).fill([1, 1]) },
+        observation: { ...observation, logEpochs: new Array(5_000).fill([1, 1]) },
       },
     ],
     [
@@ -176,19 +188,19 @@ describe('a trace event of another node', () => {
     ['a note without data', { ...bodies.note, ...envelope, data: null }],
     ['a note with nested data', { ...bodies.note, ...envelope, data: { deep: {} } }],
     ['a note with too much data', { ...bodies.note, ...envelope, data: many(1, 300) }],
-    ['an endless text', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
-    ['an endless name', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
-    ['a message without what it is', { ...bodies.sent, ...envelope, info: null }],
-    ['a pace of zero', { ...bodies.pace, ...envelope, pace: 0 }],
-    ['a loss for no reason', { ...bodies.lost, ...envelope, reason: 'because' }],
-  ])('is bad with %s', (_, value) => {
-    expect(readEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });
+    ['a text that is too long', { ...bodies.crashed, ...envelope, why: 'x'.repeat(5_000) }],
+    ['a name that is too long', { ...bodies.timerFired, ...envelope, timer: 'x'.repeat(200) }],
+    ['a message without info', { ...bodies.sent, ...envelope, info: null }],
+    ['a time scale of zero', { ...bodies.pace, ...envelope, timeScale: 0 }],
+    ['an unknown loss reason', { ...bodies.lost, ...envelope, reason: 'because' }],
+  ])('rejects an event with %s', (_, value) => {
+    expect(parseTraceEvent(value)).toMatchObject({ kind: 'bad', why: expect.any(String) });
   });
 
-  it('is refused with what is wrong, and without quoting it', () => {
-    expect(readEvent({ ...bodies.state, ...envelope, timers: 'secret'.repeat(1_000) })).toEqual({
+  it('names the invalid field without quoting its value', () => {
+    expect(parseTraceEvent({ ...bodies.state, ...envelope, timers: 'secret'.repeat(1_000) })).toEqual({
       kind: 'bad',
-      why: 'state whose timers is wrong',
+      why: 'state has an invalid field: timers',
     });
   });
 });

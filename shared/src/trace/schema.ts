@@ -1,57 +1,69 @@
 import * as v from 'valibot';
 import {
   CounterSchema,
-  counterMax,
-  detailLengthMax,
-  sayingLengthMax,
-  slotPhases,
-  slotsShownMax,
+  maxClaimLength,
+  maxCounter,
+  maxObservationDetailLength,
+  maxShownSequenceNumbers,
+  sequenceNumberPhases,
 } from '../core/index.js';
 import {
-  decidedLengthMax,
-  decidedMax,
-  evidenceBytesMax,
-  evidenceSignatureBytesMax,
-  piecesMax,
-  previewMax,
-  proposedToldMax,
-  sayingsMax,
-  type TraceBody,
+  maxChatValueCounts,
+  maxCommandTextLength,
+  maxEvidenceBytes,
+  maxEvidenceSignatureBytes,
+  maxLogEntriesPerEvent,
+  maxMergedCommitBatches,
+  maxPayloadPreviewLength,
+  maxProposedCommandsPerEvent,
+  maxRecentCommands,
+  maxUnsignedClaimsPerEvent,
   type TraceEvent,
-  talliedMax,
-  wordsToldMax,
+  type TraceEventBody,
 } from './events.js';
 
-/** Of ids, names, codes and digests. */
-const nameLengthMax = 128;
-/** Of what is written for people, and of notes that list indices or nodes. */
-const textLengthMax = detailLengthMax;
-/** Fields of a note or a summary, timers, nodes. */
-const fieldsMax = 256;
-/** Changes of reign within one log, which a snapshot shortens. */
-const logReignsMax = 4_096;
-/** As many as any protocol lets vote: a screen draws a piece for each vote that a quorum takes. */
-const quorumMax = 16;
-const publicKeyBytesMax = 64;
-
-const name = v.pipe(v.string(), v.maxLength(nameLengthMax));
-const text = v.pipe(v.string(), v.maxLength(textLengthMax));
-/** What somebody has written. */
-const words = v.pipe(v.string(), v.maxLength(decidedLengthMax));
-/** Ms, on whatever clock. Bounded: far beyond, a step of a diagram's time axis is lost in rounding, and who draws it never ends. */
-const ms = v.pipe(v.number(), v.minValue(-counterMax), v.maxValue(counterMax));
-const pace = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
+/** Maximum length of ids, names, codes and digests. */
+const maxNameLength = 128;
+/** Maximum length of a free-text field in a trace event. */
+const maxTextLength = maxObservationDetailLength;
 /**
- * Where a protocol bears no lies, one node's claim can raise the reign of all beyond what other counters come to. Nobody adds reigns
- * up, and what the honest tell of them has to be read.
+ * Maximum number of items in a trace event's small collections, such as its timers, its nodes or the fields
+ * of a message summary.
  */
-const reign = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const names = v.pipe(v.array(name), v.maxLength(fieldsMax));
+const maxFields = 256;
+/**
+ * Maximum number of epoch changes in the log that a trace event describes. Real logs have far fewer, because
+ * they are compacted.
+ */
+const maxLogEpochs = 4_096;
+/**
+ * Maximum quorum size in a trace event: the largest number of voters that any protocol allows. Bounded
+ * because the screen draws one segment per vote of a quorum.
+ */
+const maxQuorum = 16;
+const maxPublicKeyBytes = 64;
+
+const name = v.pipe(v.string(), v.maxLength(maxNameLength));
+const text = v.pipe(v.string(), v.maxLength(maxTextLength));
+/** The text of a user's command. */
+const commandText = v.pipe(v.string(), v.maxLength(maxCommandTextLength));
+/**
+ * Schema for a time in ms. It is bounded because a huge value would send the code that draws time axes into
+ * an endless loop.
+ */
+const ms = v.pipe(v.number(), v.minValue(-maxCounter), v.maxValue(maxCounter));
+const timeScale = v.pipe(v.number(), v.gtValue(0), v.maxValue(1));
+/**
+ * Schema for an epoch number. It accepts any non-negative safe integer, because one Byzantine node can raise
+ * the epochs of correct nodes arbitrarily.
+ */
+const epoch = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const names = v.pipe(v.array(name), v.maxLength(maxFields));
 
 function record<Value extends v.GenericSchema>(value: Value) {
   return v.pipe(
     v.record(name, value),
-    v.check((fields) => Object.keys(fields).length <= fieldsMax, 'has too many fields'),
+    v.check((fields) => Object.keys(fields).length <= maxFields, 'has too many fields'),
   );
 }
 
@@ -60,8 +72,8 @@ const timers = record(v.object({ setAtMs: ms, dueAtMs: ms }));
 
 const slot = v.object({
   sequence: CounterSchema,
-  phase: v.picklist(slotPhases),
-  reign,
+  phase: v.picklist(sequenceNumberPhases),
+  epoch,
   prepares: CounterSchema,
   commits: CounterSchema,
   digest: name,
@@ -73,19 +85,19 @@ const slots = v.object({
   high: CounterSchema,
   executed: CounterSchema,
   last: CounterSchema,
-  quorum: v.pipe(CounterSchema, v.maxValue(quorumMax)),
-  shown: v.pipe(v.array(slot), v.maxLength(slotsShownMax)),
+  quorum: v.pipe(CounterSchema, v.maxValue(maxQuorum)),
+  shown: v.pipe(v.array(slot), v.maxLength(maxShownSequenceNumbers)),
 });
 
 const observation = v.object({
   role: name,
-  reign,
+  epoch,
   leader: v.nullable(name),
   firstIndex: CounterSchema,
   lastIndex: CounterSchema,
   commitIndex: CounterSchema,
   appliedIndex: CounterSchema,
-  logReigns: v.pipe(v.array(v.tuple([CounterSchema, reign])), v.maxLength(logReignsMax)),
+  logEpochs: v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxLogEpochs)),
   votesNeeded: v.exactOptional(CounterSchema),
   votes: v.exactOptional(record(v.picklist(['yes', 'no']))),
   progress: v.exactOptional(record(v.object({ match: CounterSchema, next: CounterSchema }))),
@@ -93,32 +105,34 @@ const observation = v.object({
   incoming: v.exactOptional(names),
   learners: v.exactOptional(names),
   slots: v.exactOptional(slots),
-  accepted: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, reign])), v.maxLength(slotsShownMax))),
+  accepted: v.exactOptional(
+    v.pipe(v.array(v.tuple([CounterSchema, epoch])), v.maxLength(maxShownSequenceNumbers)),
+  ),
   lease: v.exactOptional(v.object({ heldUntilMs: v.nullable(ms), grantedUntilMs: v.nullable(ms) })),
   detail: plain,
 });
 
 const info = v.object({
   kind: name,
-  reign,
+  epoch,
   entries: CounterSchema,
   answer: v.exactOptional(v.picklist(['yes', 'no'])),
   summary: plain,
 });
 
-function hex(bytesMax: number) {
-  return v.pipe(v.string(), v.maxLength(bytesMax * 2), v.regex(/^(?:[0-9a-f]{2})*$/));
+function hex(maxBytes: number) {
+  return v.pipe(v.string(), v.maxLength(maxBytes * 2), v.regex(/^(?:[0-9a-f]{2})*$/));
 }
 const signedBytes = v.object({
-  bytes: hex(evidenceBytesMax),
-  signature: hex(evidenceSignatureBytesMax),
+  bytes: hex(maxEvidenceBytes),
+  signature: hex(maxEvidenceSignatureBytes),
   from: name,
 });
-const saying = v.pipe(v.string(), v.maxLength(sayingLengthMax));
+const claim = v.pipe(v.string(), v.maxLength(maxClaimLength));
 
 const envelope = {
   node: name,
-  life: CounterSchema,
+  incarnation: CounterSchema,
   seq: CounterSchema,
   count: CounterSchema,
   report: v.exactOptional(v.pipe(CounterSchema, v.minValue(1))),
@@ -133,14 +147,14 @@ function event<const Type extends string, Entries extends v.ObjectEntries>(type:
   return v.object({ type: v.literal(type), ...envelope, ...entries });
 }
 
-type Of<Type extends TraceBody['type']> = Extract<TraceEvent, { readonly type: Type }>;
+type Of<Type extends TraceEventBody['type']> = Extract<TraceEvent, { readonly type: Type }>;
 
 const schemas = {
   keyframe: event('keyframe', {
     observation: v.nullable(observation),
     digest: v.nullable(name),
     timers,
-    pace,
+    timeScale,
     paused: v.boolean(),
   }),
   started: event('started', { recovered: v.boolean() }),
@@ -166,7 +180,7 @@ const schemas = {
       'forged',
     ]),
   }),
-  touched: event('touched', {
+  faultApplied: event('faultApplied', {
     message: name,
     by: v.picklist(['cut', 'drop', 'delay', 'duplicate']),
     fault: name,
@@ -177,34 +191,41 @@ const schemas = {
     observation,
     timers,
     applied: v.exactOptional(v.tuple([CounterSchema, name])),
-    decided: v.exactOptional(v.pipe(v.array(words), v.maxLength(decidedMax))),
-    tally: v.exactOptional(v.pipe(v.array(v.tuple([words, CounterSchema])), v.maxLength(talliedMax))),
+    decided: v.exactOptional(v.pipe(v.array(commandText), v.maxLength(maxRecentCommands))),
+    tally: v.exactOptional(
+      v.pipe(v.array(v.tuple([commandText, CounterSchema])), v.maxLength(maxChatValueCounts)),
+    ),
   }),
   applied: event('applied', {
     first: CounterSchema,
     last: CounterSchema,
     digest: name,
-    earlier: v.exactOptional(v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(piecesMax))),
+    earlier: v.exactOptional(
+      v.pipe(v.array(v.tuple([CounterSchema, name])), v.maxLength(maxMergedCommitBatches)),
+    ),
   }),
-  written: event('written', {
-    entries: v.pipe(v.array(v.tuple([CounterSchema, reign, name, words, name])), v.maxLength(wordsToldMax)),
+  entryText: event('entryText', {
+    entries: v.pipe(
+      v.array(v.tuple([CounterSchema, epoch, name, commandText, name])),
+      v.maxLength(maxLogEntriesPerEvent),
+    ),
   }),
   proposed: event('proposed', {
     sequence: CounterSchema,
-    reign,
+    epoch,
     digest: name,
-    entries: v.pipe(v.array(v.tuple([name, words, name])), v.maxLength(proposedToldMax)),
+    entries: v.pipe(v.array(v.tuple([name, commandText, name])), v.maxLength(maxProposedCommandsPerEvent)),
   }),
   delivery: event('delivery', {
     origin: name,
-    incarnation: CounterSchema,
+    originIncarnation: CounterSchema,
     sequence: CounterSchema,
     bytes: CounterSchema,
     digest: name,
-    preview: v.pipe(v.string(), v.maxLength(previewMax)),
+    preview: v.pipe(v.string(), v.maxLength(maxPayloadPreviewLength)),
     isRecovered: v.boolean(),
   }),
-  role: event('role', { role: name, reign, leader: v.nullable(name) }),
+  role: event('role', { role: name, epoch, leader: v.nullable(name) }),
   snapshot: event('snapshot', {
     phase: v.picklist(['taken', 'sending', 'sent', 'receiving', 'installed', 'rejected']),
     index: CounterSchema,
@@ -212,37 +233,40 @@ const schemas = {
     bytes: CounterSchema,
   }),
   peer: event('peer', { peer: name, up: v.boolean() }),
-  pace: event('pace', { pace, paused: v.boolean() }),
-  cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(quorumMax * quorumMax)) }),
-  note: event('note', { code: name, data: plain, proves: v.exactOptional(v.literal(true)) }),
+  pace: event('pace', { timeScale, paused: v.boolean() }),
+  cuts: event('cuts', { links: v.pipe(v.array(v.tuple([name, name])), v.maxLength(maxQuorum * maxQuorum)) }),
+  note: event('note', { code: name, data: plain, isReport: v.exactOptional(v.literal(true)) }),
   evidence: event('evidence', {
     signer: name,
-    publicKey: hex(publicKeyBytesMax),
-    slot: saying,
+    publicKey: hex(maxPublicKeyBytes),
+    slot: claim,
     statements: v.tuple([signedBytes, signedBytes]),
   }),
-  told: event('told', {
+  claims: event('claims', {
     from: name,
-    sayings: v.pipe(v.array(v.tuple([saying, saying])), v.maxLength(sayingsMax)),
+    claims: v.pipe(v.array(v.tuple([claim, claim])), v.maxLength(maxUnsignedClaimsPerEvent)),
   }),
   gap: event('gap', { missing: CounterSchema, reports: CounterSchema }),
-} satisfies { readonly [Type in TraceBody['type']]: v.GenericSchema<unknown, Of<Type>> };
+} satisfies { readonly [Type in TraceEventBody['type']]: v.GenericSchema<unknown, Of<Type>> };
 
 type DeepReadonly<T> = T extends object ? { readonly [Key in keyof T]: DeepReadonly<T[Key]> } : T;
-type Checked = DeepReadonly<v.InferOutput<(typeof schemas)[TraceBody['type']]>>;
-/** `satisfies` sees where a schema lets through what the union lacks; this is `never` where one refuses what it has. */
+type Checked = DeepReadonly<v.InferOutput<(typeof schemas)[TraceEventBody['type']]>>;
+/** Compile-time check that the schemas accept every `TraceEvent`: this type is `never` if they do not. */
 type Known = [Exclude<TraceEvent, Checked>] extends [never] ? TraceEvent : never;
 
 const EnvelopeSchema = v.object({ type: name, ...envelope });
 
-/** What somebody else's trace event turned out to be. `newer` is of a kind that this version does not know. */
-export type ReadEvent =
+/**
+ * The result of parsing another node's trace event. `newer` is an event whose type this version does not
+ * know.
+ */
+export type ParsedTraceEvent =
   | { readonly kind: 'event'; readonly event: TraceEvent }
   | { readonly kind: 'newer'; readonly event: v.InferOutput<typeof EnvelopeSchema> }
   | { readonly kind: 'bad'; readonly why: string };
 
-/** Checks a decoded trace event of another node. What it holds besides its kind's fields is left out. */
-export function readEvent(value: unknown): ReadEvent {
+/** Validates a decoded trace event from another node and strips unknown fields. */
+export function parseTraceEvent(value: unknown): ParsedTraceEvent {
   const type = typeof value === 'object' && value !== null && 'type' in value ? value.type : null;
   if (typeof type !== 'string') return { kind: 'bad', why: 'an event without a type' };
   if (!isKnown(type)) {
@@ -255,14 +279,17 @@ export function readEvent(value: unknown): ReadEvent {
   return { kind: 'event', event: known };
 }
 
-function isKnown(type: string): type is TraceBody['type'] {
+function isKnown(type: string): type is TraceEventBody['type'] {
   return Object.hasOwn(schemas, type);
 }
 
-function bad(what: string, [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]]): ReadEvent {
-  // Not valibot's own words: they quote what was received, however long it is.
+function bad(
+  what: string,
+  [issue]: readonly [v.BaseIssue<unknown>, ...v.BaseIssue<unknown>[]],
+): ParsedTraceEvent {
+  // Valibot's own messages are avoided because they quote the input, however long it is.
   return {
     kind: 'bad',
-    why: `${what} whose ${v.getDotPath(issue)?.slice(0, nameLengthMax) ?? 'form'} is wrong`,
+    why: `${what} has an invalid field: ${v.getDotPath(issue)?.slice(0, maxNameLength) ?? 'form'}`,
   };
 }

@@ -1,23 +1,36 @@
 import { deflateSync, Inflate, inflateSync } from 'fflate';
 import { WireError } from './wire-error.js';
 
-/** To deflate fewer bytes is not worth the time. */
-export const plainAlwaysMax = 256;
-/** Of deflated bytes so many are taken at once: they may become a thousand times as many before anybody can stop. */
-const pieceBytes = 4 * 1024;
-/** How many bytes there were, before those that were deflated: to make room for them once costs a third. */
+/** Inputs up to this size are not compressed, because the saving is not worth the time. */
+export const compressionThresholdBytes = 256;
+/**
+ * Number of compressed bytes inflated at a time. It is small because a chunk can expand a thousandfold before
+ * the size limit is checked.
+ */
+const chunkBytes = 4 * 1024;
+/**
+ * Size of the header that holds the uncompressed length. The length lets `inflate` allocate its output once,
+ * which makes it three times as fast.
+ */
 const lengthBytes = 4;
-/** The fastest, with small tables: what is told repeats itself so much that it becomes an eighth all the same. */
-const quick = { level: 1, mem: 4 } as const;
+/**
+ * Options for the fastest compression level, with small tables. Traces are so repetitive that they still
+ * shrink to an eighth.
+ */
+const fastOptions = { level: 1, mem: 4 } as const;
 
-/** The first byte says how the others are to be read. */
+/** The value of the first byte that marks the remaining bytes as uncompressed. */
 const plain = 0;
 const deflated = 1;
-const nothing = new Uint8Array();
+const emptyDictionary = new Uint8Array();
 
-/** Makes bytes smaller where it can (RFC 1951). `dictionary` has what they are likely to hold; who inflates them needs the same. */
-export function deflate(bytes: Uint8Array, dictionary = nothing): Uint8Array<ArrayBuffer> {
-  const smaller = bytes.length <= plainAlwaysMax ? bytes : deflateSync(bytes, { ...quick, dictionary });
+/**
+ * Compresses bytes (RFC 1951) if that makes them smaller. `dictionary` holds likely content, and `inflate`
+ * needs the same one.
+ */
+export function deflate(bytes: Uint8Array, dictionary = emptyDictionary): Uint8Array<ArrayBuffer> {
+  const smaller =
+    bytes.length <= compressionThresholdBytes ? bytes : deflateSync(bytes, { ...fastOptions, dictionary });
   const isSmaller = smaller.length + lengthBytes < bytes.length;
   const body = isSmaller ? smaller : bytes;
   const head = isSmaller ? 1 + lengthBytes : 1;
@@ -28,42 +41,51 @@ export function deflate(bytes: Uint8Array, dictionary = nothing): Uint8Array<Arr
   return marked;
 }
 
-/** What `inflate` reads as well, for whoever reads it right here: these bytes as they are. */
-export function undeflated(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+/**
+ * Wraps bytes in the format that `inflate` reads, without compressing them. Used for data that does not cross
+ * the network.
+ */
+export function wrapUncompressed(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   const marked = new Uint8Array(1 + bytes.length);
   marked[0] = plain;
   marked.set(bytes, 1);
   return marked;
 }
 
-/** Makes of them again what they were. Throws a `WireError` where `deflate` did not make them, or they are more than `bytesMax`. */
-export function inflate(bytes: Uint8Array, bytesMax: number, dictionary = nothing): Uint8Array {
+/**
+ * Decompresses the output of `deflate`. Throws a `WireError` if the input is malformed or the result exceeds
+ * `maxBytes`.
+ */
+export function inflate(bytes: Uint8Array, maxBytes: number, dictionary = emptyDictionary): Uint8Array {
   if (bytes[0] === plain) {
-    if (bytes.length - 1 > bytesMax) throw tooLong(bytesMax);
+    if (bytes.length - 1 > maxBytes) throw tooLong(maxBytes);
     return bytes.subarray(1);
   }
   if (bytes[0] !== deflated || bytes.length <= 1 + lengthBytes) throw notDeflated();
   const length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(1);
-  if (length > bytesMax) throw tooLong(bytesMax);
-  // One more: whoever says too little fills that, too.
+  if (length > maxBytes) throw tooLong(maxBytes);
+  // The extra byte detects a header that understates the length.
   const inflated = new Uint8Array(length + 1);
-  if (fill(inflated, bytes.subarray(1 + lengthBytes), dictionary) === length)
+  if (inflateInto(inflated, bytes.subarray(1 + lengthBytes), dictionary) === length)
     return inflated.subarray(0, length);
   throw notDeflated();
 }
 
-/** Answers with how many bytes there were: more than have room, where somebody lies. */
-function fill(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): number {
+/**
+ * Inflates `body` into a buffer and returns the number of bytes, which differs from the declared length if
+ * the header is wrong.
+ */
+function inflateInto(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): number {
   try {
-    if (body.length <= pieceBytes) return inflateSync(body, { out: inflated, dictionary }).length;
+    if (body.length <= chunkBytes) return inflateSync(body, { out: inflated, dictionary }).length;
     let length = 0;
     const stream = new Inflate({ dictionary }, (chunk) => {
       if (length + chunk.length > inflated.length) throw notDeflated();
       inflated.set(chunk, length);
       length += chunk.length;
     });
-    for (let at = 0; at < body.length; at += pieceBytes)
-      stream.push(body.subarray(at, at + pieceBytes), at + pieceBytes >= body.length);
+    for (let at = 0; at < body.length; at += chunkBytes)
+      stream.push(body.subarray(at, at + chunkBytes), at + chunkBytes >= body.length);
     return length;
   } catch (error) {
     throw error instanceof WireError ? error : notDeflated();
@@ -71,9 +93,9 @@ function fill(inflated: Uint8Array, body: Uint8Array, dictionary: Uint8Array): n
 }
 
 function notDeflated(): WireError {
-  return new WireError('malformed', 'bytes that were not deflated, or not all of them');
+  return new WireError('malformed', 'the compressed data is invalid or truncated');
 }
 
-function tooLong(bytesMax: number): WireError {
-  return new WireError('oversized', `more than ${bytesMax} bytes when inflated`);
+function tooLong(maxBytes: number): WireError {
+  return new WireError('oversized', `more than ${maxBytes} bytes when inflated`);
 }

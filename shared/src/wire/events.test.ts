@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '../trace/index.js';
 import { deflate } from './deflate.js';
-import { decodeEvents, encodeEvents } from './events.js';
+import { decodeTraceEvents, encodeTraceEvents } from './events.js';
 import { encodeValue } from './value.js';
 
 const events: readonly TraceEvent[] = Array.from({ length: 20 }, (_, i) => ({
   type: 'delivered',
   message: `n:1:${i}`,
   from: 'm',
-  info: { kind: 'appendEntries', reign: 1, entries: 1, summary: {} },
+  info: { kind: 'appendEntries', epoch: 1, entries: 1, summary: {} },
   node: 'n',
-  life: 1,
+  incarnation: 1,
   seq: i + 1,
   count: i + 1,
   run: 'r',
@@ -20,17 +20,17 @@ const events: readonly TraceEvent[] = Array.from({ length: 20 }, (_, i) => ({
   wallMs: i / 3,
 }));
 
-test('events come back, and take less than without their usual words', () => {
-  const encoded = encodeEvents(events);
-  expect(decodeEvents(encoded, 1_000_000)).toEqual(events);
+test('round-trips trace events, and compresses them better with the preset dictionary than without', () => {
+  const encoded = encodeTraceEvents(events);
+  expect(decodeTraceEvents(encoded, 1_000_000)).toEqual(events);
   expect(encoded.length).toBeLessThan(0.85 * deflate(encodeValue(events)).length);
-  expect(decodeEvents(encodeEvents([]), 10)).toEqual([]);
+  expect(decodeTraceEvents(encodeTraceEvents([]), 10)).toEqual([]);
 });
 
-test('what is no list of events, or a longer one than is borne, is refused', () => {
+test('rejects data that is not a list or exceeds the size limit', () => {
   const malformed = expect.objectContaining({ code: 'malformed' });
-  expect(() => decodeEvents(deflate(encodeValue({ a: 1 })), 1_000)).toThrow(malformed);
-  expect(() => decodeEvents(deflate(encodeValue(events)), 10)).toThrow(
+  expect(() => decodeTraceEvents(deflate(encodeValue({ a: 1 })), 1_000)).toThrow(malformed);
+  expect(() => decodeTraceEvents(deflate(encodeValue(events)), 10)).toThrow(
     expect.objectContaining({ code: 'oversized' }),
   );
 });

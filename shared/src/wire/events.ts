@@ -1,18 +1,18 @@
-import type { TraceBody, TraceEvent } from '../trace/index.js';
-import { deflate, inflate, undeflated } from './deflate.js';
+import type { TraceEvent, TraceEventBody } from '../trace/index.js';
+import { deflate, inflate, wrapUncompressed } from './deflate.js';
 import { decodeValue, encodeValue } from './value.js';
 import { WireError } from './wire-error.js';
 
-const info = { kind: 'appendEntries', reign: 1, entries: 0, answer: 'yes', summary: { commit: 1 } } as const;
+const info = { kind: 'appendEntries', epoch: 1, entries: 0, answer: 'yes', summary: { commit: 1 } } as const;
 const observation = {
   role: 'follower',
-  reign: 1,
+  epoch: 1,
   leader: '',
   firstIndex: 1,
   lastIndex: 1,
   commitIndex: 1,
   appliedIndex: 1,
-  logReigns: [[1, 1]],
+  logEpochs: [[1, 1]],
   votes: {},
   progress: {},
   voters: [],
@@ -21,9 +21,12 @@ const observation = {
   detail: {},
 } as const;
 
-/** What nodes tell most, the commonest last: who deflates events needs not say these words again. */
-const usual = [
-  { type: 'role', role: 'candidate', reign: 1, leader: null },
+/**
+ * Samples of the most frequent trace events, the most frequent last, from which the compression dictionary is
+ * built.
+ */
+const typicalEvents = [
+  { type: 'role', role: 'candidate', epoch: 1, leader: null },
   { type: 'applied', first: 1, last: 1, digest: '' },
   {
     type: 'state',
@@ -35,11 +38,11 @@ const usual = [
   { type: 'sent', message: '', to: '', info, bytes: 1 },
   { type: 'arrived', message: '', from: '', info, dueAtMs: 0 },
   { type: 'delivered', message: '', from: '', info: { ...info, kind: 'appendEntriesResponse' } },
-] as const satisfies readonly TraceBody[];
+] as const satisfies readonly TraceEventBody[];
 
-const place = {
+const envelope = {
   node: '',
-  life: 1,
+  incarnation: 1,
   seq: 1,
   count: 1,
   run: '',
@@ -48,22 +51,30 @@ const place = {
   atMs: 0,
   wallMs: 0,
 };
-/** For `deflate`, of whatever holds trace events. */
-export const eventWords = encodeValue(usual.map((body) => ({ ...body, ...place })));
+/** The `deflate` dictionary for any data that contains trace events. */
+export const traceCompressionDictionary = encodeValue(
+  typicalEvents.map((body) => ({ ...body, ...envelope })),
+);
 
-/** Encodes a node's trace events, and deflates them. */
-export function encodeEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
-  return deflate(encodeValue(events), eventWords);
+/** Encodes and compresses a node's trace events. */
+export function encodeTraceEvents(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
+  return deflate(encodeValue(events), traceCompressionDictionary);
 }
 
-/** The same for readers in this very process, where bytes cost less than to deflate them. */
-export function encodeEventsHere(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
-  return undeflated(encodeValue(events));
+/**
+ * Encodes trace events without compression. Used when they do not cross the network, so that compressing
+ * would waste time.
+ */
+export function encodeTraceEventsUncompressed(events: readonly TraceEvent[]): Uint8Array<ArrayBuffer> {
+  return wrapUncompressed(encodeValue(events));
 }
 
-/** Makes of them again a list, whose events are not checked. Throws a `WireError` where they are none, or more than `bytesMax`. */
-export function decodeEvents(bytes: Uint8Array, bytesMax: number): readonly unknown[] {
-  const events = decodeValue(inflate(bytes, bytesMax, eventWords));
+/**
+ * Decodes a list of trace events without validating the events. Throws a `WireError` if the data is not a
+ * list or exceeds `maxBytes`.
+ */
+export function decodeTraceEvents(bytes: Uint8Array, maxBytes: number): readonly unknown[] {
+  const events = decodeValue(inflate(bytes, maxBytes, traceCompressionDictionary));
   if (Array.isArray(events)) return events;
-  throw new WireError('malformed', 'trace events that are no list');
+  throw new WireError('malformed', 'the trace events are not a list');
 }

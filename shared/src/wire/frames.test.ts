@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { counterMax } from '../core/index.js';
+import { maxCounter } from '../core/index.js';
 import {
   decodeFrame,
   encodeFrame,
   encodeValue,
   type Frame,
-  frameBytesMax,
   frameVersion,
-  isBetweenHosts,
+  isRuntimeFrame,
+  maxFrameBytes,
   WireError,
 } from './index.js';
 
 const name = fc.string({ minLength: 1, maxLength: 64 });
-const whole = fc.nat({ max: counterMax });
+const counter = fc.nat({ max: maxCounter });
 const body = fc.oneof(
   fc.constant(null),
   fc.record(
-    { type: fc.string(), term: whole, entries: fc.array(fc.uint8Array({ maxLength: 100 })) },
+    { type: fc.string(), term: counter, entries: fc.array(fc.uint8Array({ maxLength: 100 })) },
     { noNullPrototype: true },
   ),
 );
@@ -27,18 +27,18 @@ const frames: fc.Arbitrary<Frame> = fc.oneof(
     run: name,
     from: name,
     to: name,
-    message: whole,
-    life: whole,
-    clock: whole,
+    message: counter,
+    incarnation: counter,
+    clock: counter,
     body,
   }),
   fc.record({
     kind: fc.constant('snapshotChunk' as const),
     run: name,
     to: name,
-    transfer: whole,
-    offset: whole,
-    total: whole,
+    transfer: counter,
+    offset: counter,
+    total: counter,
     data: fc.uint8Array({ maxLength: 2_000 }),
     announcement: body,
   }),
@@ -46,12 +46,12 @@ const frames: fc.Arbitrary<Frame> = fc.oneof(
     kind: fc.constant('snapshotAck' as const),
     run: name,
     to: name,
-    transfer: whole,
-    received: whole,
+    transfer: counter,
+    received: counter,
     ok: fc.boolean(),
   }),
   fc.record({
-    kind: fc.constant('statementsWanted' as const),
+    kind: fc.constant('statementRequest' as const),
     run: name,
     slots: fc.array(fc.tuple(name, name), { maxLength: 4 }),
   }),
@@ -68,7 +68,7 @@ const message: Frame = {
   from: 'server',
   to: 'server',
   message: 1,
-  life: 1,
+  incarnation: 1,
   clock: 1,
   body: null,
 };
@@ -83,8 +83,8 @@ function errorOf(bytes: Uint8Array): WireError | null {
   }
 }
 
-describe('a frame', () => {
-  it('comes back as it was', () => {
+describe('frame encoding', () => {
+  it('round-trips every kind of frame', () => {
     fc.assert(
       fc.property(frames, (frame) => {
         expect(decodeFrame(encodeFrame(frame))).toEqual(frame);
@@ -92,23 +92,23 @@ describe('a frame', () => {
     );
   });
 
-  it('tells what is said between hosts without being decoded', () => {
+  it("distinguishes the runtime's internal frames from protocol frames without decoding them", () => {
     fc.assert(
       fc.property(frames, (frame) => {
-        const isBeside = frame.kind === 'statementsWanted' || frame.kind === 'statements';
-        expect(isBetweenHosts(encodeFrame(frame))).toBe(isBeside);
+        const isForRuntime = frame.kind === 'statementRequest' || frame.kind === 'statements';
+        expect(isRuntimeFrame(encodeFrame(frame))).toBe(isForRuntime);
       }),
     );
   });
 
-  it('costs few bytes beside its body', () => {
+  it('adds at most 45 bytes to a message body', () => {
     const run = 'abcdefghijkl';
     expect(encodeFrame({ ...message, run, message: 100_000, clock: 100_000 }).length).toBeLessThanOrEqual(45);
   });
 });
 
-describe('bytes that are no frame', () => {
-  it('give a WireError, or a frame, when cut off or with a bit flipped', () => {
+describe('decoding invalid frames', () => {
+  it('throws only WireError for a truncated frame or a flipped bit', () => {
     fc.assert(
       fc.property(frames, fc.nat(), fc.nat({ max: 7 }), (frame, at, bit) => {
         const bytes = encodeFrame(frame);
@@ -121,38 +121,44 @@ describe('bytes that are no frame', () => {
     );
   });
 
-  it('of another version are told from malformed ones, with what to do', () => {
-    const bytes = encodeFrame(message);
-    bytes[0] = frameVersion + 1;
-    expect(errorOf(bytes)).toMatchObject({
-      code: 'wrong-version',
-      message: expect.stringContaining('reload the tab'),
-    });
-  });
+  it.each([6, frameVersion + 1])(
+    'rejects a frame of version %i with a `wrong-version` error that suggests reloading the page',
+    (version) => {
+      const bytes = encodeFrame(message);
+      bytes[0] = version;
+      expect(errorOf(bytes)).toMatchObject({
+        code: 'wrong-version',
+        message: expect.stringContaining('reload the tab'),
+      });
+    },
+  );
 
-  it('are refused before they are read when too large', () => {
-    expect(errorOf(new Uint8Array(frameBytesMax + 1))).toMatchObject({ code: 'oversized' });
+  it('rejects an oversized frame before decoding it', () => {
+    expect(errorOf(new Uint8Array(maxFrameBytes + 1))).toMatchObject({ code: 'oversized' });
   });
 
   it.each<[string, unknown]>([
     ['no list', { kind: 0 }],
     ['an unknown kind', [9]],
     ['an empty run', [0, '', 'a', 'b', 1, 1, 1, null]],
-    ['an endless name', [0, 'x'.repeat(65), 'a', 'b', 1, 1, 1, null]],
+    ['a name that is too long', [0, 'x'.repeat(65), 'a', 'b', 1, 1, 1, null]],
     ['a missing field', [0, 'r', 'a', 'b', 1, 1]],
     ['a negative number', [0, 'r', 'a', 'b', -1, 1, 1, null]],
     ['a fraction', [0, 'r', 'a', 'b', 0.5, 1, 1, null]],
-    ['a number that is not exact', [0, 'r', 'a', 'b', 2 ** 60, 1, 1, null]],
-    ['a message beyond the end of counters', [0, 'r', 'a', 'b', counterMax + 1, 1, 1, null]],
-    ['a life beyond it', [0, 'r', 'a', 'b', 1, counterMax + 1, 1, null]],
-    ['a clock beyond it', [0, 'r', 'a', 'b', 1, 1, Number.MAX_SAFE_INTEGER, null]],
-    ['a transfer beyond it', [1, 'r', 'a', counterMax + 1, 0, 1, new Uint8Array(1), null]],
-    ['an offset beyond it', [1, 'r', 'a', 1, counterMax + 1, 1, new Uint8Array(1), null]],
-    ['a total beyond it', [1, 'r', 'a', 1, 0, counterMax + 1, new Uint8Array(1), null]],
-    ['what was received beyond it', [2, 'r', 'a', 1, counterMax + 1, true]],
+    ['an unsafe integer', [0, 'r', 'a', 'b', 2 ** 60, 1, 1, null]],
+    ['a message number above the counter limit', [0, 'r', 'a', 'b', maxCounter + 1, 1, 1, null]],
+    ['an incarnation above the counter limit', [0, 'r', 'a', 'b', 1, maxCounter + 1, 1, null]],
+    ['a clock above the counter limit', [0, 'r', 'a', 'b', 1, 1, Number.MAX_SAFE_INTEGER, null]],
+    [
+      'a transfer number above the counter limit',
+      [1, 'r', 'a', maxCounter + 1, 0, 1, new Uint8Array(1), null],
+    ],
+    ['an offset above the counter limit', [1, 'r', 'a', 1, maxCounter + 1, 1, new Uint8Array(1), null]],
+    ['a total above the counter limit', [1, 'r', 'a', 1, 0, maxCounter + 1, new Uint8Array(1), null]],
+    ['a received count above the counter limit', [2, 'r', 'a', 1, maxCounter + 1, true]],
     ['data that is text', [1, 'r', 'a', 1, 0, 1, 'data', null]],
     ['an ok that is a number', [2, 'r', 'a', 1, 0, 1]],
-  ])('are malformed: %s', (_, fields) => {
+  ])('rejects a frame as malformed: %s', (_, fields) => {
     const bytes = new Uint8Array([frameVersion, ...encodeValue(fields)]);
     expect(errorOf(bytes)).toMatchObject({ code: 'malformed' });
   });

@@ -1,28 +1,40 @@
-import { counterMax, type InstanceName, type NodeId, type RunId } from '../core/index.js';
-import { decodeValue, encodeValueAfter } from './value.js';
+import { type InstanceName, maxCounter, type NodeId, type RunId } from '../core/index.js';
+import { decodeValue, encodeValueWithPrefix } from './value.js';
 import { WireError } from './wire-error.js';
 
 /**
- * The version of the lab's frames: their first byte. Nodes that would apply one entry differently must not share a run: since 2 replicas
- * judge paths by their bytes alone, since 3 a session is its opener's, since 4 no name in the log has
- * half a character, since 5 only its owner can write a client's entry below a reserved path, since 6 a leader announces its speed.
+ * The version of protocol frames, sent as their first byte. Nodes that would apply an entry differently
+ * must not share a run, so such changes increase it:
+ *
+ * - 2: replicas validate paths by their bytes alone.
+ * - 3: a session belongs to the node that opened it.
+ * - 4: names in the log contain no lone surrogates.
+ * - 5: only its owner can write a client's entry under a reserved path.
+ * - 6: a leader announces its speed.
+ * - 7: message fields, the path of the lock queue and the store's error texts, which its digest covers, were renamed.
  */
-export const frameVersion = 6;
-/** Above any message a protocol may make (1 MiB of entries), below what a link carries as one frame. */
-export const frameBytesMax = 2 * 1024 * 1024;
-/** Ids of runs and names of instances. */
-const nameLengthMax = 64;
+export const frameVersion = 7;
+/**
+ * Maximum size of a frame. It fits the largest protocol message (1 MiB of entries) and is within what a link
+ * between tabs accepts.
+ */
+export const maxFrameBytes = 2 * 1024 * 1024;
+/** Maximum length of a run id, or of a process name such as `server` or `client`. */
+const maxNameLength = 64;
 
-/** What nodes of one run send each other. `to` and `from` are instances; run and instance are in every frame. */
+/**
+ * The unit in which nodes exchange protocol traffic. Every frame carries the id of its run. `to` and `from`
+ * name processes within a node, such as `server` or `client`.
+ */
 export type Frame =
   | {
       readonly kind: 'message';
       readonly run: RunId;
       readonly from: InstanceName;
       readonly to: InstanceName;
-      /** The sender's running number of messages in its present life. */
+      /** The message's sequence number, counted since the sender last started. */
       readonly message: number;
-      readonly life: number;
+      readonly incarnation: number;
       /** The sender's Lamport clock. */
       readonly clock: number;
       readonly body: unknown;
@@ -35,7 +47,10 @@ export type Frame =
       readonly offset: number;
       readonly total: number;
       readonly data: Uint8Array;
-      /** The protocol's message, in the first chunk; null in the others. */
+      /**
+       * The protocol message that accompanies the snapshot. It is set in the snapshot's first chunk and null
+       * in the others.
+       */
       readonly announcement: unknown;
     }
   | {
@@ -46,42 +61,51 @@ export type Frame =
       readonly received: number;
       readonly ok: boolean;
     }
-  /** Host to host: what does the receiver hold that these signed in these slots? */
+  /**
+   * Asks another node for its copies of certain signed statements, so that they can be compared to detect
+   * equivocation. The runtime handles this frame without involving the protocol.
+   */
   | {
-      readonly kind: 'statementsWanted';
+      readonly kind: 'statementRequest';
       readonly run: RunId;
       readonly slots: readonly (readonly [signer: NodeId, slot: string])[];
     }
-  /** The answer: the bytes that were signed, with their signatures. */
+  /** The reply to `statementRequest`: the signed bytes with their signatures. */
   | {
       readonly kind: 'statements';
       readonly run: RunId;
       readonly statements: readonly (readonly [bytes: Uint8Array, signature: Uint8Array])[];
     };
 
-const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementsWanted: 3, statements: 4 } as const;
+const kinds = { message: 0, snapshotChunk: 1, snapshotAck: 2, statementRequest: 3, statements: 4 } as const;
 
 /**
- * Whether an encoded frame is one host's word to another, of which no Process hears; without decoding it. After the version stands the
- * array's head, of one byte, then the kind.
+ * Returns whether an encoded frame is internal to the runtime and never reaches the protocol. It reads only
+ * the byte that gives the frame's kind.
  */
-export function isBetweenHosts(frame: Uint8Array): boolean {
-  return (frame[2] ?? 0) >= kinds.statementsWanted;
+export function isRuntimeFrame(frame: Uint8Array): boolean {
+  return (frame[2] ?? 0) >= kinds.statementRequest;
 }
 
-/** Slots asked for, or statements told, in one frame. */
-export const statementsPerFrameMax = 4;
+/**
+ * Maximum number of signed statements that one frame may request or return when nodes compare statements to
+ * detect equivocation.
+ */
+export const maxSignedStatementsPerFrame = 4;
 
-/** A frame as bytes: the version, then its fields as an array, which is smaller and faster than a map. */
+/**
+ * Encodes a frame as the version byte followed by an array of its fields, which is smaller and faster than a
+ * map.
+ */
 export function encodeFrame(frame: Frame): Uint8Array {
-  return encodeValueAfter(frameVersion, fieldsOf(frame));
+  return encodeValueWithPrefix(frameVersion, fieldsOf(frame));
 }
 
 function fieldsOf(frame: Frame): readonly unknown[] {
   switch (frame.kind) {
     case 'message': {
-      const { run, from, to, message, life, clock, body } = frame;
-      return [kinds.message, run, from, to, message, life, clock, body];
+      const { run, from, to, message, incarnation, clock, body } = frame;
+      return [kinds.message, run, from, to, message, incarnation, clock, body];
     }
     case 'snapshotChunk': {
       const { run, to, transfer, offset, total, data, announcement } = frame;
@@ -91,25 +115,25 @@ function fieldsOf(frame: Frame): readonly unknown[] {
       const { run, to, transfer, received, ok } = frame;
       return [kinds.snapshotAck, run, to, transfer, received, ok];
     }
-    case 'statementsWanted':
-      return [kinds.statementsWanted, frame.run, frame.slots];
+    case 'statementRequest':
+      return [kinds.statementRequest, frame.run, frame.slots];
     case 'statements':
       return [kinds.statements, frame.run, frame.statements];
   }
 }
 
-/** Reads what `encodeFrame` made. The body is not checked: each protocol does. Throws `WireError`. */
+/** Decodes a frame, or throws a `WireError`. The message body is left for the protocol to validate. */
 export function decodeFrame(bytes: Uint8Array): Frame {
-  if (bytes.length > frameBytesMax) {
+  if (bytes.length > maxFrameBytes) {
     throw new WireError(
       'oversized',
-      `a frame of ${bytes.length} bytes; at most ${frameBytesMax} are allowed`,
+      `a frame of ${bytes.length} bytes; at most ${maxFrameBytes} are allowed`,
     );
   }
   if (bytes[0] !== frameVersion) {
     throw new WireError(
       'wrong-version',
-      `frame version ${bytes[0]}; this node speaks ${frameVersion}: reload the tab`,
+      `frame version ${bytes[0]}; this node uses ${frameVersion}: reload the tab`,
     );
   }
   const fields = decodeValue(bytes.subarray(1));
@@ -121,9 +145,9 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         run: name(fields[1]),
         from: name(fields[2]),
         to: name(fields[3]),
-        message: whole(fields[4]),
-        life: whole(fields[5]),
-        clock: whole(fields[6]),
+        message: counter(fields[4]),
+        incarnation: counter(fields[5]),
+        clock: counter(fields[6]),
         body: fields[7],
       };
     case kinds.snapshotChunk:
@@ -131,9 +155,9 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         kind: 'snapshotChunk',
         run: name(fields[1]),
         to: name(fields[2]),
-        transfer: whole(fields[3]),
-        offset: whole(fields[4]),
-        total: whole(fields[5]),
+        transfer: counter(fields[3]),
+        offset: counter(fields[4]),
+        total: counter(fields[5]),
         data: binary(fields[6]),
         announcement: fields[7],
       };
@@ -142,12 +166,12 @@ export function decodeFrame(bytes: Uint8Array): Frame {
         kind: 'snapshotAck',
         run: name(fields[1]),
         to: name(fields[2]),
-        transfer: whole(fields[3]),
-        received: whole(fields[4]),
+        transfer: counter(fields[3]),
+        received: counter(fields[4]),
         ok: flag(fields[5]),
       };
-    case kinds.statementsWanted:
-      return { kind: 'statementsWanted', run: name(fields[1]), slots: pairs(fields[2], name) };
+    case kinds.statementRequest:
+      return { kind: 'statementRequest', run: name(fields[1]), slots: pairs(fields[2], name) };
     case kinds.statements:
       return { kind: 'statements', run: name(fields[1]), statements: pairs(fields[2], binary) };
     default:
@@ -156,17 +180,17 @@ export function decodeFrame(bytes: Uint8Array): Frame {
 }
 
 function malformed(field: string): WireError {
-  return new WireError('malformed', `a frame whose ${field} is not what its kind has`);
+  return new WireError('malformed', `malformed frame: invalid ${field}`);
 }
 
 function name(value: unknown): string {
-  if (typeof value !== 'string' || value.length === 0 || value.length > nameLengthMax)
+  if (typeof value !== 'string' || value.length === 0 || value.length > maxNameLength)
     throw malformed('name');
   return value;
 }
 
-function whole(value: unknown): number {
-  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > counterMax)
+function counter(value: unknown): number {
+  if (typeof value !== 'number' || !Number.isSafeInteger(value) || value < 0 || value > maxCounter)
     throw malformed('number');
   return value;
 }
@@ -177,7 +201,7 @@ function binary(value: unknown): Uint8Array {
 }
 
 function pairs<Item>(value: unknown, read: (value: unknown) => Item): (readonly [Item, Item])[] {
-  if (!Array.isArray(value) || value.length > statementsPerFrameMax) throw malformed('list');
+  if (!Array.isArray(value) || value.length > maxSignedStatementsPerFrame) throw malformed('list');
   return value.map((pair: unknown) => {
     if (!Array.isArray(pair) || pair.length !== 2) throw malformed('pair');
     return [read(pair[0]), read(pair[1])];

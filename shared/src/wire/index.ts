@@ -1,17 +1,28 @@
 export { deflate, inflate } from './deflate.js';
-export { decodeEvents, encodeEvents, encodeEventsHere, eventWords } from './events.js';
+export {
+  decodeTraceEvents,
+  encodeTraceEvents,
+  encodeTraceEventsUncompressed,
+  traceCompressionDictionary,
+} from './events.js';
 export {
   decodeFrame,
   encodeFrame,
   type Frame,
-  frameBytesMax,
   frameVersion,
-  isBetweenHosts,
-  statementsPerFrameMax,
+  isRuntimeFrame,
+  maxFrameBytes,
+  maxSignedStatementsPerFrame,
 } from './frames.js';
-export { base32, nodeIdOf } from './node-id.js';
-export { previewOf, readPayload, shortened } from './preview.js';
-export { valueLimits } from './shape.js';
+export { deriveNodeId, encodeBase32 } from './node-id.js';
+export { decodePayloadForDisplay, formatPayloadPreview, truncateText } from './preview.js';
+export { encodedValueLimits } from './shape.js';
 export * from './signaling.js';
-export { decodeOwnValue, decodeValue, encodeCanonical, encodedLength, encodeValue } from './value.js';
+export {
+  computeEncodedLength,
+  decodeTrustedValue,
+  decodeValue,
+  encodeCanonical,
+  encodeValue,
+} from './value.js';
 export { WireError, type WireErrorCode } from './wire-error.js';

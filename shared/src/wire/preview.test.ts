@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { previewOf } from './preview.js';
+import { formatPayloadPreview } from './preview.js';
 import { encodeValue } from './value.js';
 
-test('a preview is the value, or its beginning with a sign that there is more', () => {
-  expect(previewOf(encodeValue('pizza'), 5)).toBe('pizza');
-  expect(previewOf(encodeValue('pizzas'), 5)).toBe('pizz…');
-  expect(previewOf(encodeValue({ a: 1 }), 64)).toBe('{"a":1}');
-  expect(previewOf(encodeValue([new Uint8Array(9)]), 64)).toBe('["9 bytes"]');
-  // The face takes two places, and would be cut in half.
-  expect(previewOf(encodeValue('abc😀de'), 5)).toBe('abc…');
+test('truncates a payload preview with an ellipsis only if it is too long', () => {
+  expect(formatPayloadPreview(encodeValue('pizza'), 5)).toBe('pizza');
+  expect(formatPayloadPreview(encodeValue('pizzas'), 5)).toBe('pizz…');
+  expect(formatPayloadPreview(encodeValue({ a: 1 }), 64)).toBe('{"a":1}');
+  expect(formatPayloadPreview(encodeValue([new Uint8Array(9)]), 64)).toBe('["9 bytes"]');
+  // The emoji is a surrogate pair, which truncation must not split.
+  expect(formatPayloadPreview(encodeValue('abc😀de'), 5)).toBe('abc…');
 });

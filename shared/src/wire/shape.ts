@@ -1,60 +1,73 @@
 import { WireError } from './wire-error.js';
 
-/**
- * Bounds on one value. They stop what no honest sender makes; what a reader allocates is bounded by the bytes themselves,
- * since `checkShape` has seen every announced item before anything is built.
- */
-export const valueLimits = {
-  /** A command's value is a fraction of it; an explanation or a snapshot's path far less. */
-  stringBytesMax: 256 * 1024,
-  /** A batch of a protocol's entries, or a snapshot's part. */
-  binaryBytesMax: 4 * 1024 * 1024,
-  /** Items of an array or of a map: more than any message or any group in a snapshot has. */
-  itemsMax: 65_536,
-  /** A value of a user (32) in a command, in an entry, in a message, in a frame; well below what recursion bears. */
-  depthMax: 64,
+/** Size limits for one MessagePack value. A correct sender never exceeds them. */
+export const encodedValueLimits = {
+  /**
+   * Maximum size of one string. It is several times the largest value in a store command, and far more than
+   * any other text needs.
+   */
+  maxStringBytes: 256 * 1024,
+  /** Maximum size of one byte array. It fits a batch of log entries or one part of a snapshot. */
+  maxBinaryBytes: 4 * 1024 * 1024,
+  /** Maximum number of items in an array or map. No valid message or snapshot needs more. */
+  maxItems: 65_536,
+  /**
+   * Maximum nesting depth. It fits a user's value (depth 32) inside a command, entry, message and frame, and
+   * is far below the recursion limit.
+   */
+  maxDepth: 64,
 } as const;
 
-/** What one string, one piece of binary data and one list may have. */
-export type SizeLimits = { readonly [Limit in 'stringBytesMax' | 'binaryBytesMax' | 'itemsMax']: number };
+/** Maximum sizes of a single string, binary value and list. */
+export type SizeLimits = { readonly [Limit in 'maxStringBytes' | 'maxBinaryBytes' | 'maxItems']: number };
 
-/** For each level still open, how many items it lacks, and whether it is a map, where every other item is a key. */
-const lacking = new Int32Array(valueLimits.depthMax + 1);
-const isMap = new Uint8Array(valueLimits.depthMax + 1);
+/**
+ * For each array or map that is being scanned, the number of items that remain, indexed by nesting depth. The
+ * array `isMap` marks which levels are maps.
+ */
+const remainingItems = new Int32Array(encodedValueLimits.maxDepth + 1);
+const isMap = new Uint8Array(encodedValueLimits.maxDepth + 1);
 
 const wide = { u8: 1, u16: 2, u32: 4 } as const;
 
 /**
- * Walks over bytes that claim to be one MessagePack value, without building anything. Throws `WireError` unless every
- * announced string, array and map is there whole, within the limits, and nothing follows; extension types are refused.
- * A decoder alone would allocate what five bytes merely announce, once for each level of nesting. And it would read on behind a
- * character that is cut short, and remember a key so: two nodes could make different values of the same bytes.
+ * Checks that the bytes are exactly one MessagePack value, without decoding it. Throws a `WireError` if a
+ * declared string, array or map is incomplete or over the limits, if bytes follow the value, or if an
+ * extension type is used.
+ *
+ * The decoder alone is unsafe. It allocates whatever a five-byte header declares, once per nesting level. It
+ * also reads past a truncated character and caches the resulting key, so two nodes could decode the same
+ * bytes differently.
  */
-export function checkShape(bytes: Uint8Array, limits: SizeLimits = valueLimits): void {
-  const walk = new Walk(bytes, limits);
+export function validateMessagePackStructure(
+  bytes: Uint8Array,
+  limits: SizeLimits = encodedValueLimits,
+): void {
+  const scanner = new Scanner(bytes, limits);
   let depth = 0;
-  lacking[0] = 1;
+  remainingItems[0] = 1;
   isMap[0] = 0;
   for (;;) {
-    const left = lacking[depth] ?? 0;
+    const left = remainingItems[depth] ?? 0;
     if (left === 0) {
-      if (depth === 0) return walk.end();
+      if (depth === 0) return scanner.end();
       depth -= 1;
       continue;
     }
-    lacking[depth] = left - 1;
-    const tag = walk.tag();
-    if (isMap[depth] === 1 && left % 2 === 0 && !isString(tag)) throw malformed('a key that is no string');
-    const items = walk.pass(tag);
+    remainingItems[depth] = left - 1;
+    const tag = scanner.tag();
+    if (isMap[depth] === 1 && left % 2 === 0 && !isString(tag)) throw malformed('a key that is not a string');
+    const items = scanner.skipValue(tag);
     if (items === scalar) continue;
-    if (depth === valueLimits.depthMax) throw tooLarge('nesting', depth + 1, valueLimits.depthMax);
+    if (depth === encodedValueLimits.maxDepth)
+      throw tooLarge('nesting', depth + 1, encodedValueLimits.maxDepth);
     depth += 1;
     isMap[depth] = isMapTag(tag) ? 1 : 0;
-    lacking[depth] = isMapTag(tag) ? 2 * items : items;
+    remainingItems[depth] = isMapTag(tag) ? 2 * items : items;
   }
 }
 
-/** What `pass` answers for a value that holds no others. */
+/** Returned by `skipValue` for a value that is not an array or map. */
 const scalar = -1;
 
 function isString(tag: number): boolean {
@@ -65,9 +78,9 @@ function isMapTag(tag: number): boolean {
   return tag <= 0x8f || tag === 0xde || tag === 0xdf;
 }
 
-const brokenText = 'text that is no UTF-8';
+const invalidUtf8 = 'text that is not valid UTF-8';
 
-class Walk {
+class Scanner {
   readonly #bytes: Uint8Array;
   readonly #limits: SizeLimits;
   #at = 0;
@@ -79,13 +92,16 @@ class Walk {
 
   tag(): number {
     const tag = this.#bytes[this.#at];
-    if (tag === undefined) throw malformed('an end before its end');
+    if (tag === undefined) throw malformed('an unexpected end');
     this.#at += 1;
     return tag;
   }
 
-  /** Passes over the value that `tag` begins. Answers how many items follow, or `scalar`. */
-  pass(tag: number): number {
+  /**
+   * Skips the value or container header that starts with `tag`. Returns the number of items that follow, or
+   * `scalar`.
+   */
+  skipValue(tag: number): number {
     if (tag <= 0x7f || tag >= 0xe0 || tag === 0xc0 || tag === 0xc2 || tag === 0xc3) return scalar;
     if (tag <= 0x8f) return tag & 0x0f;
     if (tag <= 0x9f) return tag & 0x0f;
@@ -124,12 +140,12 @@ class Walk {
       case 0xdf:
         return this.#items(this.#length(wide.u32));
       default:
-        throw malformed(`type 0x${tag.toString(16)}, which is not used here`);
+        throw malformed(`the unsupported type 0x${tag.toString(16)}`);
     }
   }
 
   end(): void {
-    if (this.#at !== this.#bytes.length) throw malformed('more after its end');
+    if (this.#at !== this.#bytes.length) throw malformed('trailing bytes');
   }
 
   #length(width: number): number {
@@ -139,49 +155,49 @@ class Walk {
   }
 
   #string(length: number): number {
-    const { stringBytesMax } = this.#limits;
-    if (length > stringBytesMax) throw tooLarge('a string', length, stringBytesMax);
+    const { maxStringBytes } = this.#limits;
+    if (length > maxStringBytes) throw tooLarge('a string', length, maxStringBytes);
     return this.#text(length);
   }
 
-  /** Every character must end within the text. Half a surrogate pair may stand in it: encoders write one so. */
+  /** Skips a string and checks that it does not end in the middle of a UTF-8 character. */
   #text(length: number): number {
     let at = this.#at;
     this.#skip(length);
     while (at < this.#at) {
       const first = this.#bytes[at] ?? 0;
       const end = at + (first < 0x80 ? 1 : first < 0xe0 ? 2 : first < 0xf0 ? 3 : 4);
-      if ((first >= 0x80 && first < 0xc2) || first > 0xf4 || end > this.#at) throw malformed(brokenText);
+      if ((first >= 0x80 && first < 0xc2) || first > 0xf4 || end > this.#at) throw malformed(invalidUtf8);
       for (at += 1; at < end; at++) {
-        if (((this.#bytes[at] ?? 0) & 0xc0) !== 0x80) throw malformed(brokenText);
+        if (((this.#bytes[at] ?? 0) & 0xc0) !== 0x80) throw malformed(invalidUtf8);
       }
     }
     return scalar;
   }
 
   #binary(length: number): number {
-    const { binaryBytesMax } = this.#limits;
-    if (length > binaryBytesMax) throw tooLarge('binary data', length, binaryBytesMax);
+    const { maxBinaryBytes } = this.#limits;
+    if (length > maxBinaryBytes) throw tooLarge('binary data', length, maxBinaryBytes);
     return this.#skip(length);
   }
 
   #items(count: number): number {
-    const { itemsMax } = this.#limits;
-    if (count > itemsMax) throw tooLarge('a list', count, itemsMax);
+    const { maxItems } = this.#limits;
+    if (count > maxItems) throw tooLarge('a list', count, maxItems);
     return count;
   }
 
   #skip(length: number): number {
     this.#at += length;
-    if (this.#at > this.#bytes.length) throw malformed('an end before its end');
+    if (this.#at > this.#bytes.length) throw malformed('an unexpected end');
     return scalar;
   }
 }
 
 function malformed(what: string): WireError {
-  return new WireError('malformed', `not a value of this codec: it has ${what}`);
+  return new WireError('malformed', `invalid encoded value: it has ${what}`);
 }
 
-function tooLarge(what: string, size: number, sizeMax: number): WireError {
-  return new WireError('oversized', `${what} of ${size}; at most ${sizeMax} are allowed`);
+function tooLarge(what: string, size: number, maxSize: number): WireError {
+  return new WireError('oversized', `${what} of ${size}; at most ${maxSize} are allowed`);
 }

@@ -1,71 +1,78 @@
 import type { Socket } from 'socket.io';
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 
-/** What a waiting packet takes of memory beside its data. */
+/** Estimated memory overhead of a queued packet, in addition to its data. */
 const packetOverheadBytes = 256;
 
-/** Bytes that may be queued for a connection even when the total is over its limit: enough for the longest member list. */
+/**
+ * Number of bytes that may always be queued for one connection, even when the server's total send backlog is
+ * over its limit. Enough for the longest member list.
+ */
 const guaranteedBytes = 64 * 1024;
 
-/** What waits for one connection. */
-export type Waiting = {
-  /** Whether its network is too far behind to be sent more of this member. */
+/** The outgoing queue of one connection, with usage tracked per sender. */
+export type SendQueue = {
+  /** Whether the queue is too full to accept more messages from the member `from`. */
   isBusy(from: string): boolean;
-  /** What is sent to it within `send` comes from this member. */
+  /** Calls `send` and attributes the packets that it queues to the member `from`. */
   sendFrom(from: string, send: () => void): void;
 };
 
-/** What the server has sent and the system has not yet taken, for each connection and in all. */
-export class Backlog {
+/**
+ * Tracks outgoing bytes that have not yet been written to the operating system, per connection and in total.
+ */
+export class SendBacklog {
   #bytes = 0;
 
-  constructor(private readonly limits: Limits) {}
+  constructor(private readonly limits: ServerLimits) {}
 
   get bytes(): number {
     return this.#bytes;
   }
 
-  /** Counts for this connection until it ends. */
-  watch(connection: Socket['conn']): Waiting {
-    const { waitingBytesOfOneMax, waitingBytesMax, waitingBytesInAllMax } = this.limits;
-    let waiting = 0;
-    /** The server's own words count under no name. */
+  /** Tracks the outgoing queue of a connection until the connection closes. */
+  track(connection: Socket['conn']): SendQueue {
+    const { maxQueuedBytesPerSender, maxQueuedBytes, maxTotalQueuedBytes } = this.limits;
+    let queuedBytes = 0;
+    /** The member to whom new packets are attributed, or an empty string for the server's own messages. */
     let sender = '';
     const bySender = new Map<string, number>();
     let unflushed: (readonly [from: string, bytes: number])[] = [];
     const add = (from: string, bytes: number) => {
-      // Nothing waits for a connection that has ended.
+      // The `close` handler has already subtracted this connection's bytes.
       if (connection.readyState === 'closed') return;
-      waiting += bytes;
+      queuedBytes += bytes;
       this.#bytes += bytes;
-      const ofSender = (bySender.get(from) ?? 0) + bytes;
-      if (ofSender > 0) bySender.set(from, ofSender);
+      const senderBytes = (bySender.get(from) ?? 0) + bytes;
+      if (senderBytes > 0) bySender.set(from, senderBytes);
       else bySender.delete(from);
     };
     connection.on('packetCreate', ({ data }: { readonly data?: string | Uint8Array }) => {
       const bytes = (data?.length ?? 0) + packetOverheadBytes;
       unflushed.push([sender, bytes]);
       add(sender, bytes);
-      // Answers and news of members can't be left out, so whoever never reads them has to go.
-      const isServerFull = this.#bytes > 2 * waitingBytesInAllMax;
-      if (waiting > (isServerFull ? guaranteedBytes : 2 * waitingBytesMax)) connection.close(true);
+      // Replies and membership events cannot be dropped, so a client that never reads them is disconnected.
+      const isServerFull = this.#bytes > 2 * maxTotalQueuedBytes;
+      if (queuedBytes > (isServerFull ? guaranteedBytes : 2 * maxQueuedBytes)) connection.close(true);
     });
     connection.on('flush', () => {
       const flushed = unflushed;
       unflushed = [];
-      // The connection's own `drain` comes too early: when the transport has the packets, not when it has written them.
+      // The connection's own `drain` event fires too early: when the transport receives the packets, not when
+      // it has written them.
       connection.transport.once('drain', () => {
         for (const [from, bytes] of flushed) add(from, -bytes);
       });
     });
     connection.once('close', () => {
-      this.#bytes -= waiting;
+      this.#bytes -= queuedBytes;
     });
     return {
-      // As the whole fills, each may keep less: those who read have next to nothing waiting, and are served to the last.
+      // The per-connection limit shrinks as the total grows. Clients that read promptly have almost nothing
+      // queued, so they are affected last.
       isBusy: (from) =>
-        (bySender.get(from) ?? 0) > waitingBytesOfOneMax ||
-        waiting > Math.max(0, Math.min(waitingBytesMax, (waitingBytesInAllMax - this.#bytes) / 16)),
+        (bySender.get(from) ?? 0) > maxQueuedBytesPerSender ||
+        queuedBytes > Math.max(0, Math.min(maxQueuedBytes, (maxTotalQueuedBytes - this.#bytes) / 16)),
       sendFrom: (from, send) => {
         sender = from;
         send();

@@ -1,13 +1,16 @@
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 
-/** Why a packet was not passed on. */
-export type Drop = 'off' | 'no-member' | 'over-rate' | 'member-busy';
+/** The reason why a relay packet was dropped. */
+export type RelayDropReason = 'off' | 'no-member' | 'over-rate' | 'member-busy';
 
-/** Even the smallest packet takes the server's time. Paying for that bounds packets a second, too: 16,000 of a room. */
-export const packetCostBytes = 2048;
+/**
+ * Fixed cost added to each packet's size for rate limiting. Even tiny packets use CPU time, and this cost
+ * limits a room to about 16,000 packets per second.
+ */
+export const relayPacketOverheadBytes = 2048;
 
-/** A rate a second, as a moving average: what is added fades by 1/e each second. */
-export class Meter {
+/** Measures a rate per second as an exponential moving average with a time constant of one second. */
+export class RateMeter {
   #rate = 0;
   #atMs = 0;
 
@@ -23,38 +26,44 @@ export class Meter {
   }
 }
 
-/** The relay's books: who may send how much, and what became of it. Packets are sealed by the tabs, and never looked at. */
-export class Relay {
-  readonly passed = { packets: 0, bytes: 0 };
-  readonly dropped = new Map<Drop, number>();
-  readonly #all = new Meter();
+/**
+ * Enforces the relay's rate limits and counts forwarded and dropped packets. The packets are end-to-end
+ * encrypted, and the server never inspects them.
+ */
+export class RelayLimiter {
+  readonly forwarded = { packets: 0, bytes: 0 };
+  readonly dropped = new Map<RelayDropReason, number>();
+  readonly #all = new RateMeter();
 
   constructor(
-    private readonly limits: Limits,
-    readonly isOn: boolean,
+    private readonly limits: ServerLimits,
+    readonly isEnabled: boolean,
   ) {}
 
   /**
-   * Books a packet, unless it is over a bound. A room gets no more than is left of the server, and a tab no more than is left of
-   * its room (the dynamic thresholds of a switch's shared buffer). So the greedy stop each other, and who asks for less gets it all.
+   * Returns whether a packet is within the rate limits, and counts it if so.
+   *
+   * A room may use no more bandwidth than the server has left unused, and a tab no more than its room has
+   * left unused. Heavy senders therefore throttle each other, while light senders are unaffected.
    */
-  admit(tab: Meter, room: Meter, bytes: number, nowMs: number): boolean {
-    const { relayTabRateMax, relayRoomRateMax, relayRateMax } = this.limits;
-    const cost = bytes + packetCostBytes;
-    const leftOfRoom = Math.min(relayRoomRateMax, relayRateMax - this.#all.read(nowMs)) - room.read(nowMs);
-    if (tab.read(nowMs) + cost > Math.min(relayTabRateMax, leftOfRoom)) return false;
+  admit(tab: RateMeter, room: RateMeter, bytes: number, nowMs: number): boolean {
+    const { maxRelayRatePerTab, maxRelayRatePerRoom, maxRelayRate } = this.limits;
+    const cost = bytes + relayPacketOverheadBytes;
+    const roomHeadroom =
+      Math.min(maxRelayRatePerRoom, maxRelayRate - this.#all.read(nowMs)) - room.read(nowMs);
+    if (tab.read(nowMs) + cost > Math.min(maxRelayRatePerTab, roomHeadroom)) return false;
     tab.add(cost, nowMs);
     room.add(cost, nowMs);
     this.#all.add(cost, nowMs);
     return true;
   }
 
-  notePassed(bytes: number): void {
-    this.passed.packets += 1;
-    this.passed.bytes += bytes;
+  recordForwarded(bytes: number): void {
+    this.forwarded.packets += 1;
+    this.forwarded.bytes += bytes;
   }
 
-  noteDropped(reason: Drop): void {
+  recordDropped(reason: RelayDropReason): void {
     this.dropped.set(reason, (this.dropped.get(reason) ?? 0) + 1);
   }
 }

@@ -7,12 +7,12 @@ import { signalingVersion } from '@quorate/shared/wire';
 import { io } from 'socket.io-client';
 import { expect, it, onTestFinished } from 'vitest';
 import { startServer } from '../testing/tabs.js';
-import { namesOf, readCertificate } from './certificate.js';
-import { keptCertificate } from './kept-certificate.js';
-import { makeCertificate } from './self-signed.js';
+import { getCertificateDnsNames, readCertificate } from './certificate.js';
+import { createSelfSignedCertificate } from './self-signed.js';
+import { loadOrCreateCertificate } from './stored-certificate.js';
 
-/** A page by a client that believes this certificate alone. */
-function textOf(url: string, ca: string): Promise<string> {
+/** Fetches a URL as text, trusting only the certificate `ca`. */
+function fetchText(url: string, ca: string): Promise<string> {
   return new Promise((resolve, reject) => {
     get(url, { ca }, (response) => {
       let text = '';
@@ -24,16 +24,18 @@ function textOf(url: string, ca: string): Promise<string> {
   });
 }
 
-it('pages come by HTTPS, to whoever believes the certificate', async () => {
-  const certificate = makeCertificate();
+it('serves HTTPS to a client that trusts the certificate', async () => {
+  const certificate = createSelfSignedCertificate();
   const { url } = await startServer({ certificate });
   expect(url).toMatch(/^https:\/\/localhost:\d+$/);
-  expect(await textOf(`${url}/healthz`, certificate.cert)).toBe('ok\n');
-  await expect(textOf(`${url}/healthz`, makeCertificate().cert)).rejects.toThrow('self-signed');
+  expect(await fetchText(`${url}/healthz`, certificate.cert)).toBe('ok\n');
+  await expect(fetchText(`${url}/healthz`, createSelfSignedCertificate().cert)).rejects.toThrow(
+    'self-signed',
+  );
 });
 
-it.each(['websocket', 'polling'])('tabs meet by HTTPS, by %s', async (transport) => {
-  const certificate = makeCertificate();
+it.each(['websocket', 'polling'])('opens a room over HTTPS with the %s transport', async (transport) => {
+  const certificate = createSelfSignedCertificate();
   const { url } = await startServer({ certificate });
   const socket = io(url, {
     ca: certificate.cert,
@@ -50,49 +52,49 @@ it.each(['websocket', 'polling'])('tabs meet by HTTPS, by %s', async (transport)
   expect(answer).toMatchObject({ ok: true });
 });
 
-it('a certificate and its key are read, and what does not serve is refused with what to do', async () => {
+it('reads a certificate and its key, and rejects invalid files with an actionable error', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-https-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const [cert, key, otherKey, nowhere] = ['cert', 'key', 'other-key', 'nowhere'].map((name) =>
     path.join(folder, `${name}.pem`),
   ) as [string, string, string, string];
-  const made = makeCertificate();
+  const made = createSelfSignedCertificate();
   await writeFile(cert, made.cert);
   await writeFile(key, made.key);
-  await writeFile(otherKey, makeCertificate().key);
+  await writeFile(otherKey, createSelfSignedCertificate().key);
   expect(readCertificate(cert, key)).toEqual(made);
-  expect(namesOf(made)).toEqual(['localhost']);
+  expect(getCertificateDnsNames(made)).toEqual(['localhost']);
   expect(() => readCertificate(cert, undefined)).toThrow('Add --key.');
   expect(() => readCertificate(undefined, key)).toThrow('Add --cert.');
-  expect(() => readCertificate(nowhere, key)).toThrow(`--cert ${nowhere} can't be read.`);
-  expect(() => readCertificate(key, key)).toThrow(`${key} holds no certificate`);
-  expect(() => readCertificate(cert, cert)).toThrow(`${cert} holds no private key`);
+  expect(() => readCertificate(nowhere, key)).toThrow(`--cert ${nowhere} cannot be read.`);
+  expect(() => readCertificate(key, key)).toThrow(`${key} contains no certificate`);
+  expect(() => readCertificate(cert, cert)).toThrow(`${cert} contains no private key`);
   expect(() => readCertificate(cert, otherKey)).toThrow(`${otherKey} is not the key of ${cert}.`);
 });
 
-it('the certificate made for this machine outlasts a restart, until it is about to end', async () => {
+it('reuses the self-signed certificate across restarts until it is about to expire', async () => {
   const folder = await mkdtemp(path.join(tmpdir(), 'quorate-https-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   const file = path.join(folder, 'new/https.pem');
-  const after = (days: number) => keptCertificate(file, Date.now() + days * 86_400_000);
+  const after = (days: number) => loadOrCreateCertificate(file, Date.now() + days * 86_400_000);
   const first = after(0);
   const { url } = await startServer({ certificate: after(0) });
-  expect(await textOf(`${url}/healthz`, first.cert)).toBe('ok\n');
-  // Windows has no such modes.
+  expect(await fetchText(`${url}/healthz`, first.cert)).toBe('ok\n');
+  // Windows has no POSIX file modes.
   if (path.sep === '/') expect((await stat(file)).mode & 0o077).toBe(0);
   expect(after(350)).toEqual(first);
   const second = after(360);
   expect(second).not.toEqual(first);
-  // It was made while the clock was a year ahead.
+  // The second certificate was created with the clock a year ahead, so it is not valid yet.
   expect(after(0)).not.toEqual(second);
 
-  expect(() => keptCertificate(path.join(file, 'https.pem'))).toThrow('or give --cert and --key.');
+  expect(() => loadOrCreateCertificate(path.join(file, 'https.pem'))).toThrow('or use --cert and --key.');
   await writeFile(file, 'torn');
-  expect(() => after(0)).toThrow('Delete it, and a new one is made.');
+  expect(() => after(0)).toThrow('Delete it to generate a new one.');
 });
 
-it('a made certificate is one that iOS takes: with a name, for servers, of 256 bits, and for at most 398 days', () => {
-  const made = new X509Certificate(makeCertificate().cert);
+it('generates a certificate that iOS accepts: DNS name, serverAuth, P-256 and at most 398 days', () => {
+  const made = new X509Certificate(createSelfSignedCertificate().cert);
   expect(made.subjectAltName).toBe('DNS:localhost');
   expect(made.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1']);
   expect(made.publicKey.asymmetricKeyDetails).toEqual({ namedCurve: 'prime256v1' });

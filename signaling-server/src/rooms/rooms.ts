@@ -1,151 +1,193 @@
-import type { Member, MemberLeft } from '@quorate/shared/wire';
-import { Meter } from '../bounds/relay.js';
-import type { Limits } from '../limits.js';
-import type { Visitor } from '../visitor.js';
-import { freeCode } from './codes.js';
+import type { Member, MemberLeftEvent } from '@quorate/shared/wire';
+import { RateMeter } from '../bounds/relay.js';
+import type { ConnectedClient } from '../connected-client.js';
+import type { ServerLimits } from '../limits.js';
+import { generateUnusedRoomCode } from './codes.js';
 
-/** That a member sits in a room, as servers tell it each other. */
-export type Claim = {
+/** A record that a member has joined a room, in the form that servers replicate to each other. */
+export type ReplicatedJoinRecord = {
   readonly code: string;
   readonly member: Member;
-  /** It came with the proof of the node's key: nobody without one takes its place. */
+  /**
+   * Whether the client proved that it holds the node's private key. A join without this proof never replaces
+   * one with it.
+   */
   readonly isProven: boolean;
-  /** When this connection took the seat: by the clock, but later than all that its server knew of the room. */
+  /**
+   * When this connection joined, as a hybrid logical timestamp. It is the wall-clock time, raised if
+   * necessary above that of every earlier join known for the room.
+   */
   readonly takenAt: number;
-  /** When the first one did: coming back keeps one's place in the order of joining. */
+  /**
+   * When the member first joined. It is preserved across reconnections, so that the member keeps its position
+   * in the member list.
+   */
   readonly firstTakenAt: number;
 };
 
-/** A claim that holds, and where: at a connection to this server, or at the server of this id. */
-export type Seat = { readonly claim: Claim; readonly at: Visitor | string };
+/**
+ * A member's current join record, and where the member is connected: either a local connection or the id of
+ * another server.
+ */
+export type Membership = {
+  readonly claim: ReplicatedJoinRecord;
+  readonly location: ConnectedClient | string;
+};
 
 export type Room = {
   readonly code: string;
-  readonly seats: Map<string, Seat>;
-  readonly relayed: Meter;
-  /** The latest `takenAt` that was seen. */
-  latest: number;
+  readonly memberships: Map<string, Membership>;
+  readonly relayRate: RateMeter;
+  /** The latest timestamp of any join that this server has seen for this room. */
+  latestClaimTime: number;
 };
 
-/** Whether `claim` takes the seat from `held`. All servers judge alike, in whatever order they hear of the two. */
-function outranks(claim: Claim, held: Claim): boolean {
-  return claim.isProven === held.isProven ? claim.takenAt > held.takenAt : claim.isProven;
+/**
+ * Whether the join record `claim` replaces the existing record for the same member. A join with proof of the
+ * node's key beats one without, and otherwise the newer join wins. All servers reach the same result
+ * regardless of arrival order.
+ */
+function outranks(claim: ReplicatedJoinRecord, existing: ReplicatedJoinRecord): boolean {
+  return claim.isProven === existing.isProven ? claim.takenAt > existing.takenAt : claim.isProven;
 }
 
-function* visitorsOf(room: Room): Generator<Visitor> {
-  for (const { at } of room.seats.values()) if (typeof at !== 'string') yield at;
+function* localClients(room: Room): Generator<ConnectedClient> {
+  for (const { location } of room.memberships.values()) if (typeof location !== 'string') yield location;
 }
 
-/** The rooms of all servers by code: who is in, and nothing about what they do there. Tells this server's tabs of each change. */
-export class Rooms {
+/**
+ * Tracks the members of every room in the server cluster, and notifies local clients when members join or
+ * leave. It holds no state about what runs in a room.
+ */
+export class RoomRegistry {
   readonly #rooms = new Map<string, Room>();
-  /** The longest empty first, each with the timer that will forget it. */
+  /** The deletion timers of empty rooms, by room code, oldest first. */
   readonly #empty = new Map<string, NodeJS.Timeout>();
 
-  constructor(private readonly limits: Limits) {}
+  constructor(private readonly limits: ServerLimits) {}
 
   get size(): number {
     return this.#rooms.size;
   }
 
-  /** Empty rooms do not count: they give way. */
+  /** Whether the room limit has been reached. Empty rooms do not count, because they can be evicted. */
   get isFull(): boolean {
-    return this.#rooms.size - this.#empty.size >= this.limits.roomsMax;
+    return this.#rooms.size - this.#empty.size >= this.limits.maxRooms;
   }
 
   find(code: string): Room | undefined {
     return this.#rooms.get(code);
   }
 
-  freeCode(): string {
-    return freeCode((code) => this.#rooms.has(code));
+  unusedCode(): string {
+    return generateUnusedRoomCode((code) => this.#rooms.has(code));
   }
 
-  /** The claims of this server's tabs. */
-  ownClaims(): Claim[] {
-    return this.#seats().flatMap(({ claim, at }) => (typeof at === 'string' ? [] : [claim]));
+  /** Returns the join records of the clients connected to this server. */
+  localClaims(): ReplicatedJoinRecord[] {
+    return this.#allMemberships().flatMap(({ claim, location }) =>
+      typeof location === 'string' ? [] : [claim],
+    );
   }
 
-  /** A claim that is later than all known ones. The random fraction keeps two servers from making the same. */
-  claim(code: string, member: Member, isProven: boolean): Claim {
+  /**
+   * Creates a join record whose timestamp is later than that of every known join in the room. A random
+   * fraction in the timestamp breaks ties between servers.
+   */
+  createClaim(code: string, member: Member, isProven: boolean): ReplicatedJoinRecord {
     const room = this.#rooms.get(code);
-    const takenAt = Math.max(Date.now(), Math.floor(room?.latest ?? 0) + 1) + Math.random();
-    const firstTakenAt = room?.seats.get(member.nodeId)?.claim.firstTakenAt ?? takenAt;
+    const takenAt = Math.max(Date.now(), Math.floor(room?.latestClaimTime ?? 0) + 1) + Math.random();
+    const firstTakenAt = room?.memberships.get(member.nodeId)?.claim.firstTakenAt ?? takenAt;
     return { code, member, isProven, takenAt, firstTakenAt };
   }
 
-  /** Gives the seat to this claim, unless a better one holds it. The room is made if there is none. */
-  sit(claim: Claim, at: Seat['at']): Room {
+  /**
+   * Records that a member joined, unless an existing record for that member takes precedence. Disconnects any
+   * local client that the join replaces, and creates the room if necessary.
+   */
+  applyClaim(claim: ReplicatedJoinRecord, location: Membership['location']): Room {
     const room = this.#rooms.get(claim.code) ?? this.#create(claim.code);
     const { nodeId } = claim.member;
-    const held = room.seats.get(nodeId);
-    room.latest = Math.max(room.latest, claim.takenAt);
-    // A server's word on its own seats holds, whatever it has said before.
-    if (held && (held.at === at ? held.claim.takenAt === claim.takenAt : !outranks(claim, held.claim)))
+    const existing = room.memberships.get(nodeId);
+    room.latestClaimTime = Math.max(room.latestClaimTime, claim.takenAt);
+    // A claim from the same location always replaces the previous one, because each server is the authority
+    // on its own clients.
+    if (
+      existing &&
+      (existing.location === location
+        ? existing.claim.takenAt === claim.takenAt
+        : !outranks(claim, existing.claim))
+    )
       return room;
     clearTimeout(this.#empty.get(room.code));
     this.#empty.delete(room.code);
-    room.seats.set(nodeId, { claim, at });
-    if (typeof at !== 'string') at.place = { room, nodeId };
-    if (held && held.at !== at && typeof held.at !== 'string') {
-      held.at.place = undefined;
-      held.at.socket.emit('replaced', {});
-      held.at.socket.disconnect(true);
+    room.memberships.set(nodeId, { claim, location });
+    if (typeof location !== 'string') location.membership = { room, nodeId };
+    if (existing && existing.location !== location && typeof existing.location !== 'string') {
+      existing.location.membership = undefined;
+      existing.location.socket.emit('replaced', {});
+      existing.location.socket.disconnect(true);
     }
-    for (const visitor of visitorsOf(room))
-      if (visitor !== at) visitor.socket.emit('memberJoined', claim.member);
+    for (const client of localClients(room))
+      if (client !== location) client.socket.emit('memberJoined', claim.member);
     return room;
   }
 
-  /** Frees a seat, unless it is held elsewhere by now; answers whether it was freed. */
-  stand(code: string, left: MemberLeft, at: Seat['at']): boolean {
+  /**
+   * Removes a member unless it has since reconnected through another connection or server. Returns whether
+   * the member was removed.
+   */
+  removeMember(code: string, left: MemberLeftEvent, location: Membership['location']): boolean {
     const room = this.#rooms.get(code);
-    if (room?.seats.get(left.nodeId)?.at !== at) return false;
-    room.seats.delete(left.nodeId);
-    for (const { socket } of visitorsOf(room)) socket.emit('memberLeft', left);
+    if (room?.memberships.get(left.nodeId)?.location !== location) return false;
+    room.memberships.delete(left.nodeId);
+    for (const { socket } of localClients(room)) socket.emit('memberLeft', left);
     // Emitting can close an overloaded connection, in which case a nested call has already started the timer.
-    if (room.seats.size === 0 && !this.#empty.has(code))
-      this.#empty.set(code, setTimeout(() => this.#forget(code), this.limits.emptyRoomGraceMs).unref());
+    if (room.memberships.size === 0 && !this.#empty.has(code))
+      this.#empty.set(code, setTimeout(() => this.#deleteRoom(code), this.limits.emptyRoomGraceMs).unref());
     return true;
   }
 
-  /** These claims are all that another server has. */
-  replaceSeatsAt(server: string, claims: readonly Claim[]): void {
-    const keyOf = ({ code, member }: Claim) => `${code} ${member.nodeId}`;
-    const kept = new Set(claims.map(keyOf));
-    for (const { claim, at } of this.#seats()) {
-      if (at === server && !kept.has(keyOf(claim)))
-        this.stand(claim.code, { nodeId: claim.member.nodeId, reason: 'disconnected' }, server);
+  /**
+   * Replaces the list of members known to be connected to another server with the join records in `claims`.
+   */
+  replaceServerMemberships(server: string, claims: readonly ReplicatedJoinRecord[]): void {
+    const keyOf = ({ code, member }: ReplicatedJoinRecord) => `${code} ${member.nodeId}`;
+    const current = new Set(claims.map(keyOf));
+    for (const { claim, location } of this.#allMemberships()) {
+      if (location === server && !current.has(keyOf(claim)))
+        this.removeMember(claim.code, { nodeId: claim.member.nodeId, reason: 'disconnected' }, server);
     }
-    for (const claim of claims) this.sit(claim, server);
+    for (const claim of claims) this.applyClaim(claim, server);
   }
 
-  /** Forgets all rooms; whoever stands up afterwards had no seat. */
+  /** Deletes all rooms without notifying clients. Later disconnections therefore emit no events. */
   clear(): void {
-    for (const code of this.#rooms.keys()) this.#forget(code);
+    for (const code of this.#rooms.keys()) this.#deleteRoom(code);
   }
 
-  #seats(): Seat[] {
-    return [...this.#rooms.values()].flatMap(({ seats }) => [...seats.values()]);
+  #allMemberships(): Membership[] {
+    return [...this.#rooms.values()].flatMap(({ memberships }) => [...memberships.values()]);
   }
 
   #create(code: string): Room {
     const [longestEmpty] = this.#empty.keys();
-    if (longestEmpty !== undefined && this.#rooms.size >= this.limits.roomsMax) this.#forget(longestEmpty);
-    const room: Room = { code, seats: new Map(), relayed: new Meter(), latest: 0 };
+    if (longestEmpty !== undefined && this.#rooms.size >= this.limits.maxRooms)
+      this.#deleteRoom(longestEmpty);
+    const room: Room = { code, memberships: new Map(), relayRate: new RateMeter(), latestClaimTime: 0 };
     this.#rooms.set(code, room);
     return room;
   }
 
-  #forget(code: string): void {
+  #deleteRoom(code: string): void {
     clearTimeout(this.#empty.get(code));
     this.#empty.delete(code);
     this.#rooms.delete(code);
   }
 }
 
-/** A room's members, in the order of joining. */
-export function membersOf({ seats }: Room): Member[] {
-  const claims = [...seats.values()].map(({ claim }) => claim);
+/** Returns a room's members in the order in which they joined. */
+export function listMembers({ memberships }: Room): Member[] {
+  const claims = [...memberships.values()].map(({ claim }) => claim);
   return claims.sort((a, b) => a.firstTakenAt - b.firstTakenAt).map(({ member }) => member);
 }

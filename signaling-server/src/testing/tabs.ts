@@ -2,7 +2,7 @@ import {
   type ClientToServerEvents,
   type IceServer,
   type Member,
-  type MemberLeft,
+  type MemberLeftEvent,
   type Refusal,
   type ServerToClientEvents,
   type SignalEvent,
@@ -10,34 +10,34 @@ import {
 } from '@quorate/shared/wire';
 import { io, type Socket } from 'socket.io-client';
 import { onTestFinished, vi } from 'vitest';
-import type { Limits } from '../limits.js';
+import type { ServerLimits } from '../limits.js';
 import { createSignalingServer, type SignalingServer, type SignalingServerOptions } from '../server.js';
 
 type SocketOptions = Parameters<typeof io>[1];
 type TabSocket = Socket<ServerToClientEvents, ClientToServerEvents>;
 
-/** A bare connection that notes what it is told. */
-export type Tab = {
+/** A minimal signaling client for tests that records the events it receives. */
+export type TestTab = {
   readonly nodeId: string;
   readonly socket: TabSocket;
   readonly signals: SignalEvent[];
   readonly packets: { readonly from: string; readonly packet: Uint8Array | ArrayBuffer }[];
   readonly joined: Member[];
-  readonly left: MemberLeft[];
+  readonly left: MemberLeftEvent[];
   readonly refused: Refusal[];
-  /** Sends whatever it is given, like a tab that follows no schema. */
-  readonly say: (event: string, ...payload: unknown[]) => Promise<unknown>;
+  /** Sends an arbitrary event without validation and resolves to the server's acknowledgement. */
+  readonly request: (event: string, ...payload: unknown[]) => Promise<unknown>;
 };
 
 export async function startServer(
-  options: SignalingServerOptions & { readonly limits?: Partial<Limits> } = {},
+  options: SignalingServerOptions & { readonly limits?: Partial<ServerLimits> } = {},
 ): Promise<SignalingServer> {
   const server = await createSignalingServer({ port: 0, host: '127.0.0.1', ...options });
   onTestFinished(() => server.close());
   return server;
 }
 
-export function nodeIdOf(name: string): string {
+export function testNodeId(name: string): string {
   return name.toLowerCase().padEnd(26, '0');
 }
 
@@ -61,8 +61,8 @@ export function createSocket(
   return socket;
 }
 
-/** Resolves when welcomed, rejects with what the server said instead. */
-export function connected(socket: TabSocket): Promise<void> {
+/** Resolves when the socket connects, or rejects with the server's connection error. */
+export function waitForConnection(socket: TabSocket): Promise<void> {
   return new Promise((resolve, reject) => {
     socket.once('connect', resolve);
     socket.once('connect_error', reject);
@@ -73,18 +73,18 @@ export async function openTab(
   server: Pick<SignalingServer, 'url'>,
   name: string,
   options?: SocketOptions,
-): Promise<Tab> {
+): Promise<TestTab> {
   const socket = createSocket(server.url, undefined, undefined, options);
-  const tab: Tab = {
-    nodeId: nodeIdOf(name),
+  const tab: TestTab = {
+    nodeId: testNodeId(name),
     socket,
     signals: [],
     packets: [],
     joined: [],
     left: [],
     refused: [],
-    // The types forbid the very messages that the tests are about.
-    say: (event, ...payload) =>
+    // The cast lets tests send messages that the event types forbid.
+    request: (event, ...payload) =>
       (socket as Socket).timeout(5000).emitWithAck(event, ...payload) as Promise<unknown>,
   };
   socket.on('signal', (event) => tab.signals.push(event));
@@ -92,16 +92,16 @@ export async function openTab(
   socket.on('memberJoined', (member) => tab.joined.push(member));
   socket.on('memberLeft', (event) => tab.left.push(event));
   socket.on('refused', (refusal) => tab.refused.push(refusal));
-  await connected(socket);
+  await waitForConnection(socket);
   return tab;
 }
 
-/** A room of these tabs, the first of which opened it. */
+/** Opens a room as `first` and joins it with one tab for each of `others`. */
 export async function openRoom(
   server: Pick<SignalingServer, 'url'>,
   first: string,
   ...others: string[]
-): Promise<{ readonly code: string; readonly tabs: readonly Tab[] }> {
+): Promise<{ readonly code: string; readonly tabs: readonly TestTab[] }> {
   const opener = await openTab(server, first);
   const answer = await opener.socket.emitWithAck('open', { name: first, nodeId: opener.nodeId });
   if (!answer.ok) throw new Error(answer.error.message);
@@ -115,32 +115,34 @@ export async function openRoom(
   return { code: answer.code, tabs };
 }
 
-/** What a tab is told that opens a room at this address. */
-export async function iceServersAt(url: string): Promise<readonly IceServer[]> {
-  const answer = await createSocket(url).emitWithAck('open', { name: 'ann', nodeId: nodeIdOf('ann') });
+/** Opens a room on the server at `url` and returns the ICE servers in the reply. */
+export async function fetchIceServers(url: string): Promise<readonly IceServer[]> {
+  const answer = await createSocket(url).emitWithAck('open', { name: 'ann', nodeId: testNodeId('ann') });
   if (!answer.ok) throw new Error(answer.error.message);
   return answer.iceServers;
 }
 
-/** An answer that has arrived after everything that the server told this tab before. */
-export async function settled(tab: Tab): Promise<void> {
-  await tab.say('leave', 'no object, so it is refused and nothing changes');
+/** Makes a round trip to the server, so that all events sent to this tab earlier have arrived. */
+export async function flushServerEvents(tab: TestTab): Promise<void> {
+  await tab.request('leave', 'an invalid payload, so the request has no effect');
 }
 
-/** Makes a tab read no more from its WebSocket, until the function that is answered is called. */
-export function stall(tab: Tab | undefined): () => void {
+/** Stops a tab from reading its WebSocket. Returns a function that resumes reading. */
+export function pauseReading(tab: TestTab | undefined): () => void {
   const ws: { pause(): void; resume(): void } = Reflect.get(tab?.socket.io.engine.transport ?? {}, 'ws');
   ws.pause();
   return () => ws.resume();
 }
 
-/** One sample of /metrics, by its name and labels; 0 where there is none yet. */
-export async function metric({ url }: Pick<SignalingServer, 'url'>, name: string): Promise<number> {
+/** Reads one sample from /metrics by name and labels. Resolves to 0 if the sample is absent. */
+export async function readMetric({ url }: Pick<SignalingServer, 'url'>, name: string): Promise<number> {
   const lines = (await (await fetch(`${url}/metrics`)).text()).split('\n');
   return Number(lines.find((line) => line.startsWith(`${name} `))?.slice(name.length) ?? 0);
 }
 
-/** Waits until `expectation` throws no more; generous, since a busy machine is no failure. */
-export function eventually(expectation: () => void | Promise<void>): Promise<void> {
+/**
+ * Retries `expectation` until it stops throwing. The timeout is long so that tests pass on a busy machine.
+ */
+export function retryUntilPasses(expectation: () => void | Promise<void>): Promise<void> {
   return vi.waitFor(expectation, { timeout: 15_000, interval: 10 });
 }

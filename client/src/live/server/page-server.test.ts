@@ -1,6 +1,6 @@
 import { signalingVersion } from '@quorate/shared/wire';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { PageServer } from './page-server.js';
+import { ServerLocator } from './page-server.js';
 
 const [wifi, cable, hotspot] = [
   'http://10.20.0.7:3000',
@@ -15,9 +15,9 @@ function serve(folder: string, ...lanAddresses: string[]): void {
   files.set(`${folder}config.json`, { version: signalingVersion, relay: true, lanAddresses });
 }
 
-async function open(folder: string): Promise<PageServer> {
+async function open(folder: string): Promise<ServerLocator> {
   vi.stubGlobal('location', new URL(folder));
-  const server = new PageServer({ setUrl });
+  const server = new ServerLocator({ setUrl });
   await server.found;
   return server;
 }
@@ -46,7 +46,7 @@ afterEach(() => {
 
 const localhost = 'http://localhost:3000/';
 
-it('follows a change of Wi-Fi, and keeps the last address while the server is offline', async () => {
+it('updates the invitation address when the server moves to another Wi-Fi network', async () => {
   serve(localhost, wifi);
   const { pages } = await open(localhost);
   files.clear();
@@ -57,14 +57,14 @@ it('follows a change of Wi-Fi, and keeps the last address while the server is of
   expect(pages.value).toEqual([hotspot]);
 });
 
-it('gets an address when the server was offline at first', async () => {
+it('obtains a LAN address once a server that was offline responds', async () => {
   const { pages } = await open(localhost);
   serve(localhost, wifi);
   await vi.advanceTimersByTimeAsync(3_000);
   expect(pages.value).toEqual([wifi]);
 });
 
-it('shares the chosen address with other tabs, and drops it when the server loses it', async () => {
+it("shares the user's choice of LAN address with the browser's other tabs", async () => {
   serve(localhost, wifi, cable);
   const [lobby, projector] = [await open(localhost), await open(localhost)];
   lobby.choose(cable);
@@ -76,7 +76,7 @@ it('shares the chosen address with other tabs, and drops it when the server lose
   expect(projector.pages.value).toEqual([hotspot]);
 });
 
-it('follows the server’s order again after the user has chosen its first address', async () => {
+it('goes back to selecting the LAN address automatically when the user chooses the server’s default address', async () => {
   serve(localhost, wifi, cable);
   const lobby = await open(localhost);
   lobby.choose(cable);
@@ -87,7 +87,7 @@ it('follows the server’s order again after the user has chosen its first addre
 });
 
 it.each(['http://classroom.test:4813/', 'https://school.example/quorate/', 'http://127.example/'])(
-  'invites to %s and connects there, whatever addresses the server reports',
+  'uses the page’s own URL %s for invitations and signaling, ignoring the LAN addresses',
   async (folder) => {
     serve(folder, wifi);
     expect((await open(folder)).pages.value).toEqual([folder]);
@@ -95,7 +95,7 @@ it.each(['http://classroom.test:4813/', 'https://school.example/quorate/', 'http
   },
 );
 
-it('keeps the path of the server that a static copy names', async () => {
+it('preserves the path in the signaling server URL that a statically hosted client is configured with', async () => {
   const copy = 'https://school.example/copy/';
   files.set(`${copy}config.json`, { server: 'https://signal.example/quorate' });
   serve('https://signal.example/quorate/');
@@ -103,7 +103,7 @@ it('keeps the path of the server that a static copy names', async () => {
   expect(setUrl).toHaveBeenLastCalledWith('https://signal.example/quorate/');
 });
 
-it('finds the server of a static copy whose configuration failed to load at first', async () => {
+it('finds the signaling server of a statically hosted client whose config.json failed to load at first', async () => {
   const [copy, remote] = ['https://pages.example/', 'https://quorate.example/'];
   setUrl.mockClear();
   await open(copy);

@@ -1,28 +1,34 @@
 import { computed, signal } from '@preact/signals';
 import type { ServerConfig } from '@quorate/shared/wire';
-import { isLoopback } from '../../check/index.js';
-import { recall, remember } from '../../choices.js';
-import type { Signaling } from '../../mesh/index.js';
-import { fetchConfig, findServer } from './find-server.js';
+import type { SignalingClient } from '../../mesh/index.js';
+import { isLoopback } from '../../network-check/index.js';
+import { loadPreference, savePreference } from '../../preferences.js';
+import { fetchServerConfig, findSignalingServer } from './find-server.js';
 
 const choiceKey = 'quorate.invitation-address';
 const pollMs = 2_000;
-/** Long, because the first attempt may have timed out on a slow network. */
+/** Timeout for retries. It is long because the first attempt may have timed out on a slow network. */
 const retryTimeoutMs = 60_000;
 
 /**
- * Finds this page's signaling server, and tracks the URL that invitations use. A page invites to its own URL, unless it was
- * loaded from the server over loopback. Then it uses one of the server's LAN addresses, which change with the Wi-Fi.
+ * Locates this page's signaling server and tracks the URL to use in invitations. That is normally the page's
+ * own URL. If the page was loaded over loopback, it is one of the server's LAN addresses, which can change
+ * with the network.
  */
-export class PageServer {
+export class ServerLocator {
   readonly #folder: URL;
   /** LAN addresses in the server's order of preference. */
   readonly #ranked = signal<readonly string[]>([]);
-  readonly #chosen = signal(recall(choiceKey));
+  readonly #chosen = signal(loadPreference(choiceKey));
 
-  /** Resolves to the server's base URL once `signaling` has it; rejects as `findServer` does. */
+  /**
+   * Resolves to the signaling server's base URL once the signaling client has been configured with it.
+   * Rejects if `config.json` is misconfigured.
+   */
   readonly found: Promise<string>;
-  /** The server's LAN addresses, with the user's choice first. Empty if this page invites to its own URL. */
+  /**
+   * The server's LAN addresses, with the user's choice first. Empty if invitations use the page's own URL.
+   */
   readonly lanAddresses = computed(() => {
     const [ranked, chosen] = [this.#ranked.value, this.#chosen.value];
     return [...ranked.filter((url) => url === chosen), ...ranked.filter((url) => url !== chosen)];
@@ -34,9 +40,9 @@ export class PageServer {
   });
 
   /** `folder` is the URL of the built client's root. */
-  constructor(signaling: Pick<Signaling, 'setUrl'>, folder = new URL('.', location.href)) {
+  constructor(signaling: Pick<SignalingClient, 'setUrl'>, folder = new URL('.', location.href)) {
     this.#folder = folder;
-    this.found = findServer(folder).then(({ url, config }) => {
+    this.found = findSignalingServer(folder).then(({ url, config }) => {
       signaling.setUrl(url);
       if (url === folder.href && isLoopback(folder)) this.#track(config);
       if (url === folder.href && config === null)
@@ -47,18 +53,23 @@ export class PageServer {
     this.found.catch((cause: unknown) => console.warn(cause));
   }
 
-  /** Prefers one of `lanAddresses` in all tabs of this browser, whenever the server has that address. */
+  /**
+   * Makes all tabs of this browser prefer one of `lanAddresses`, for as long as the server has that address.
+   */
   choose(url: string): void {
-    // Choosing the server's own preference returns to following it.
-    remember(choiceKey, url === this.#ranked.peek()[0] ? null : url);
-    this.#chosen.value = recall(choiceKey);
+    // Choosing the server's top-ranked address clears the preference.
+    savePreference(choiceKey, url === this.#ranked.peek()[0] ? null : url);
+    this.#chosen.value = loadPreference(choiceKey);
   }
 
-  /** Until `config.json` loads, the page assumes that its own origin is the server. A static copy must find out that it is not. */
-  async #retry(signaling: Pick<Signaling, 'setUrl'>): Promise<void> {
+  /**
+   * Retries until `config.json`, which names the signaling server, has loaded. Meanwhile the page assumes
+   * that the server is at its own origin.
+   */
+  async #retry(signaling: Pick<SignalingClient, 'setUrl'>): Promise<void> {
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, pollMs));
-      const { url, config } = await findServer(this.#folder, retryTimeoutMs);
+      const { url, config } = await findSignalingServer(this.#folder, retryTimeoutMs);
       if (url !== this.#folder.href) return signaling.setUrl(url);
       if (config !== null) return;
     }
@@ -68,9 +79,9 @@ export class PageServer {
     if (config !== null && config.lanAddresses.join() !== this.#ranked.peek().join())
       this.#ranked.value = config.lanAddresses;
     // The choice may have been made in another tab.
-    this.#chosen.value = recall(choiceKey);
+    this.#chosen.value = loadPreference(choiceKey);
     setTimeout(
-      async () => this.#track(document.hidden ? null : await fetchConfig(this.#folder.href)),
+      async () => this.#track(document.hidden ? null : await fetchServerConfig(this.#folder.href)),
       pollMs,
     );
   }

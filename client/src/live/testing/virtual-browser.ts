@@ -1,12 +1,15 @@
 import { vi } from 'vitest';
 
 const turnMs = 100;
-const turnsMax = 600;
-/** The browser's own turns, which no virtual time holds up. */
+const maxTurns = 600;
+/** The real `setImmediate`, captured before fake timers replace it. */
 const { setImmediate: nextTurn } = globalThis;
 
-/** As much of a browser as a screen without elements needs, in virtual time. Answers with what ends it. */
-export function virtualBrowser(hash = ''): () => void {
+/**
+ * Stubs the browser globals that the screen models need and installs fake timers. Returns a function that
+ * restores them.
+ */
+export function stubBrowser(hash = ''): () => void {
   vi.useFakeTimers();
   vi.stubGlobal('location', { hash });
   vi.stubGlobal('localStorage', { getItem: () => null });
@@ -18,16 +21,16 @@ export function virtualBrowser(hash = ''): () => void {
   };
 }
 
-/** Lets time pass until `look` finds something. */
-export async function soon<Found>(
+/** Advances fake time until `look` returns a value, and returns it. Throws after one virtual minute. */
+export async function advanceTimeUntilFound<Found>(
   what: string,
   look: () => Found | null | undefined | false,
 ): Promise<Found> {
-  for (let turn = 0; turn < turnsMax; turn++) {
+  for (let turn = 0; turn < maxTurns; turn++) {
     const found = look();
     if (found !== null && found !== undefined && found !== false) return found;
     vi.advanceTimersByTime(turnMs);
     await new Promise((resolve) => nextTurn(resolve));
   }
-  throw new Error(`it did not come to this: ${what}`);
+  throw new Error(`timed out waiting until ${what}`);
 }

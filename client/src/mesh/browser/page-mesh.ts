@@ -1,24 +1,32 @@
-import type { IdentityPort } from '../identity.js';
-import { createMesh, type MeshPorts } from '../mesh.js';
-import { Paths } from '../paths/paths.js';
+import type { MeshIdentityProvider } from '../identity.js';
+import { createMesh, type MeshDependencies } from '../mesh.js';
+import { MultipathMesh } from '../paths/multipath-mesh.js';
 import type { Mesh } from '../types.js';
-import type { Signaling } from './signaling.js';
+import type { SignalingClient } from './signaling.js';
 
-/** The mesh of a real page: by WebRTC where the browser has it, and through the relay of its signaling server. */
-export function createPageMesh(signaling: Signaling, identity: IdentityPort, ports: MeshPorts): Mesh {
+/**
+ * Creates the object that manages this tab's connections to other tabs. It uses WebRTC where possible, and
+ * otherwise relays through the signaling server.
+ */
+export function createWebRtcMeshWithRelayFallback(
+  signaling: SignalingClient,
+  identity: MeshIdentityProvider,
+  ports: MeshDependencies,
+): Mesh {
   const self = identity.nodeIdOf(identity.publicKey);
   const shared = { ...ports, identity };
   const hasWebRtc = typeof RTCPeerConnection !== 'undefined';
-  const paths = new Paths({
+  const paths = new MultipathMesh({
     ...shared,
     webrtc: hasWebRtc ? createMesh({ ...shared, signal: signaling.port(self) }) : null,
     hasRelay: () => signaling.hasRelay,
   });
-  // It loads during WebRTC's head start.
+  // The relay code loads during WebRTC's head start.
   import('./browser-relay.js').then(
-    ({ createBrowserRelay }) =>
-      paths.addRelay(createBrowserRelay({ ...shared, packets: signaling.packets(self) })),
-    (error: unknown) => console.warn('mesh: the relay did not load; reload this tab to have it', error),
+    ({ createBrowserRelayMesh }) =>
+      paths.addRelay(createBrowserRelayMesh({ ...shared, packets: signaling.packets(self) })),
+    (error: unknown) =>
+      console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
   );
   return paths;
 }

@@ -1,14 +1,14 @@
 import { type Refusal, type RefusalCode, RefusalSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 
-/** The server's refusals, and what a client can find out by itself. */
+/** The server's refusal codes, plus the errors that the client detects itself. */
 export type SignalingErrorCode =
   | RefusalCode
   | 'unreachable'
   | 'replaced'
   | 'bad-answer'
   | 'closed'
-  /** A packet was above the server's limit, and it ended the connection. */
+  /** A packet exceeded the server's size limit, so the server closed the connection. */
   | 'packet-too-large';
 
 export class SignalingError extends Error {
@@ -23,8 +23,8 @@ export class SignalingError extends Error {
   }
 }
 
-/** Refusals that may pass, so that a member keeps asking for its seat. */
-export const passing: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
+/** Errors that may be temporary. A member keeps trying to rejoin after one of these. */
+export const transientErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'rate-limited',
   'room-full',
@@ -36,8 +36,11 @@ export const passing: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCo
   'bad-answer',
 ]);
 
-/** Refusals of a signal after which it may still reach its peer by way of other tabs. */
-export const undelivered: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
+/**
+ * Error codes which mean that the server did not deliver a signaling message. It may still reach the peer
+ * through other tabs.
+ */
+export const undeliveredSignalErrorCodes: ReadonlySet<SignalingErrorCode> = new Set<SignalingErrorCode>([
   'unreachable',
   'closed',
   'not-in-room',
@@ -46,35 +49,41 @@ export const undelivered: ReadonlySet<SignalingErrorCode> = new Set<SignalingErr
   'rate-limited',
 ]);
 
-export function errorOf({ code, message, retryAfterMs }: Refusal): SignalingError {
+export function toSignalingError({ code, message, retryAfterMs }: Refusal): SignalingError {
   return new SignalingError(code, message, retryAfterMs);
 }
 
-export function unreachable(): SignalingError {
-  return new SignalingError('unreachable', 'The server does not answer. Check that it runs and try again.');
-}
-
-export function alreadyClosed(): SignalingError {
-  return new SignalingError('closed', 'This connection has been closed. Make a new one.');
-}
-
-export function badAnswer(what: string): SignalingError {
-  return new SignalingError('bad-answer', `The server sent a malformed "${what}". Reload the page.`);
-}
-
-export function packetTooLarge(): SignalingError {
+export function createServerUnreachableError(): SignalingError {
   return new SignalingError(
-    'packet-too-large',
-    'This tab sent the server too much at once, and the server ended the connection.',
+    'unreachable',
+    'The server is not responding. Check that it is running and try again.',
   );
 }
 
-/** Close code of a WebSocket, and status of a request, that say that something was too large. */
+export function createConnectionClosedError(): SignalingError {
+  return new SignalingError('closed', 'This connection has been closed. Create a new one.');
+}
+
+export function createBadResponseError(what: string): SignalingError {
+  return new SignalingError('bad-answer', `The server sent a malformed "${what}". Reload the page.`);
+}
+
+export function createPacketTooLargeError(): SignalingError {
+  return new SignalingError(
+    'packet-too-large',
+    'This tab sent a packet that was too large, and the server closed the connection.',
+  );
+}
+
+/** The WebSocket close code and the HTTP status that mean "too large". */
 const webSocketTooLarge = 1009;
 const httpTooLarge = 413;
 
-/** Whether the server ended a connection because of a packet's size, as socket.io tells it. */
-export function isOversize(details: unknown): boolean {
+/**
+ * Returns true if socket.io's disconnect details show that the server closed the connection because of an
+ * oversized packet.
+ */
+export function isOversizedPacketDisconnect(details: unknown): boolean {
   const context: unknown =
     typeof details === 'object' && details !== null && 'context' in details ? details.context : null;
   if (typeof context !== 'object' || context === null) return false;
@@ -84,8 +93,8 @@ export function isOversize(details: unknown): boolean {
   );
 }
 
-/** The refusal that a handshake was answered with, if it was one. */
-export function refusalIn(error: Error): SignalingError | undefined {
+/** Extracts the server's refusal from a connection error. Returns undefined if the error is not a refusal. */
+export function parseHandshakeRefusal(error: Error): SignalingError | undefined {
   const parsed = v.safeParse(RefusalSchema, 'data' in error ? error.data : undefined);
-  return parsed.success ? errorOf(parsed.output) : undefined;
+  return parsed.success ? toSignalingError(parsed.output) : undefined;
 }

@@ -6,7 +6,7 @@ import {
 } from '@quorate/signaling-server';
 import { Server } from 'socket.io';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { Signaling, type SignalingState } from './signaling.js';
+import { SignalingClient, type SignalingState } from './signaling.js';
 import type { SignalingError } from './signaling-error.js';
 
 const idOf = (name: string) => name.padEnd(26, '0');
@@ -17,9 +17,9 @@ async function startServer(options: SignalingServerOptions = {}): Promise<Signal
   return server;
 }
 
-/** A connection and a record of all that it reported. */
+/** Creates a signaling client and records all the events that it emits. */
 function createTab(url: string, timeoutMs = 10_000) {
-  const signaling = new Signaling({ url, timeoutMs });
+  const signaling = new SignalingClient({ url, timeoutMs });
   onTestFinished(() => signaling.close());
   const states: SignalingState[] = [];
   const lists: (readonly string[])[] = [];
@@ -49,7 +49,7 @@ async function openRoom(url: string, first: string, ...others: string[]) {
   return { code, tabs };
 }
 
-it('opens a room, and everyone in it has the same list of members', async () => {
+it('opens a room and gives every member the same member list', async () => {
   const { url } = await startServer({ iceServers: [{ urls: 'stun:10.0.0.1' }] });
   const ann = createTab(url);
   expect(ann.signaling.state).toBe('offline');
@@ -65,7 +65,7 @@ it('opens a room, and everyone in it has the same list of members', async () => 
   expect(ann.lists).toEqual([['ann'], ['ann', 'ben']]);
 });
 
-it('passes signals on, with their sender', async () => {
+it("delivers each signaling message together with its sender's id", async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -74,7 +74,7 @@ it('passes signals on, with their sender', async () => {
   await eventually(() => expect(ben?.signals).toEqual([{ from: idOf('ann'), generation: 3, data }]));
 });
 
-it('serves the mesh as its signal port, and reports what could not be passed', async () => {
+it('returns signaling messages that cannot be delivered to their sender', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -92,7 +92,7 @@ it('serves the mesh as its signal port, and reports what could not be passed', a
   await eventually(() => expect(ann?.errors).toEqual([refusal('bad-message')]));
 });
 
-it('is paused and resumed: the others see it go and come back, and meanwhile it asks for nothing', async () => {
+it('disconnects on `pause`, makes no requests while paused, and rejoins the room on `resume`', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann, ben] = tabs;
@@ -102,18 +102,18 @@ it('is paused and resumed: the others see it go and come back, and meanwhile it 
   ben?.signaling.pause();
   await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann']));
   expect(ben?.signaling.state).toBe('offline');
-  port?.send(idOf('ann'), 1, { kind: 'knock' });
-  await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('ann'), 1, { kind: 'knock' }));
-  // Longer than any attempt to come back would take.
+  port?.send(idOf('ann'), 1, { kind: 'probe' });
+  await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('ann'), 1, { kind: 'probe' }));
+  // Wait longer than the maximum reconnection delay.
   await new Promise((resolve) => setTimeout(resolve, 3_200));
   expect([ben?.signaling.state, ben?.errors]).toEqual(['offline', []]);
   ben?.signaling.resume();
   await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann', 'ben']));
-  port?.send(idOf('ann'), 2, { kind: 'knock' });
+  port?.send(idOf('ann'), 2, { kind: 'probe' });
   await eventually(() => expect(ann?.signals).toHaveLength(1));
 });
 
-it('lists nobody who has left or was disconnected', async () => {
+it('removes members from the member list when they leave or disconnect', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben', 'eve');
   const [ann, ben, eve] = tabs;
@@ -124,7 +124,7 @@ it('lists nobody who has left or was disconnected', async () => {
   await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann']));
 });
 
-it('a restarted server learns the code from the members, and a newcomer can join by it', async () => {
+it('recreates the room on a restarted server so that a new tab can join with the same code', async () => {
   const server = await startServer();
   const { code, tabs } = await openRoom(server.url, 'ann', 'ben');
   await server.close();
@@ -144,34 +144,34 @@ it('a restarted server learns the code from the members, and a newcomer can join
   await eventually(() => expect(eve.signals).toEqual([{ from: idOf('ann'), generation: 2, data: 'again' }]));
 });
 
-it('a member that finds no server at first gets in as soon as there is one', async () => {
+it('rejoins a room that the tab was in before as soon as the server becomes available', async () => {
   const server = await startServer();
   await server.close();
   const ann = createTab(server.url, 200);
-  const seat = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') };
-  await expect(ann.signaling.join({ ...seat, known: true })).rejects.toEqual(refusal('unreachable'));
+  const membership = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') };
+  await expect(ann.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('unreachable'));
   await startServer({ port: server.port });
   await eventually(() => expect(ann.signaling.state).toBe('online'));
   expect(ann.lists).toEqual([['ann']]);
 });
 
-it('a member whose seat is refused for a while keeps asking for it', async () => {
-  const { url } = await startServer({ limits: { membersMax: 1 } });
+it('keeps trying to rejoin a room that the tab was in before when the server refuses temporarily', async () => {
+  const { url } = await startServer({ limits: { maxMembers: 1 } });
   const { code, tabs } = await openRoom(url, 'ann');
   const ben = createTab(url);
-  const seat = { code, name: 'ben', nodeId: idOf('ben') };
-  await expect(ben.signaling.join({ ...seat, known: true })).rejects.toEqual(refusal('room-full'));
+  const membership = { code, name: 'ben', nodeId: idOf('ben') };
+  await expect(ben.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('room-full'));
   await tabs[0]?.signaling.leave();
   await eventually(() => expect(names(ben.signaling)).toEqual(['ben']));
 });
 
 it.each([
   ['an unknown room', { code: 'maple-otter-42' }, 'unknown-room'],
-  ['a code that is none', { code: 'maple' }, 'bad-code'],
+  ['an invalid room code', { code: 'maple' }, 'bad-code'],
   ['an empty name', { name: ' ' }, 'bad-name'],
   ['an overlong name', { name: 'x'.repeat(33) }, 'bad-name'],
   ['a bad node id', { nodeId: 'x' }, 'bad-message'],
-])('%s is a typed error that says what to do', async (_what, change, code) => {
+])('rejects %s with a typed error', async (_what, change, code) => {
   const { url } = await startServer();
   const { signaling } = createTab(url);
   const request = { code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann'), ...change };
@@ -179,7 +179,7 @@ it.each([
   expect(names(await signaling.open('ann', idOf('ann')))).toEqual(['ann']);
 });
 
-it('an oversized signal is refused before it could cost the connection', async () => {
+it('rejects an oversized signaling message before sending it, without losing the connection', async () => {
   const { url } = await startServer();
   const { tabs } = await openRoom(url, 'ann', 'ben');
   const [ann] = tabs;
@@ -190,7 +190,7 @@ it('an oversized signal is refused before it could cost the connection', async (
 });
 
 it.each(['websocket', 'polling'] as const)(
-  'a packet above the server’s limit is told of, by %s too, and the tab comes back to its seat',
+  "reports an error and rejoins the room after a packet exceeds the server's size limit (transport: %s)",
   async (transport) => {
     const io = new Server(0, { maxHttpBufferSize: 1_000, transports: [transport] });
     onTestFinished(() => io.close());
@@ -212,7 +212,7 @@ it.each(['websocket', 'polling'] as const)(
   },
 );
 
-it('the older of two connections of one node is told, and does not fight for the seat', async () => {
+it('when two connections use the same node id, the older one receives an error and does not reconnect', async () => {
   const { url } = await startServer();
   const { code, tabs } = await openRoom(url, 'ann', 'ben');
   const [old, ben] = tabs;
@@ -225,7 +225,7 @@ it('the older of two connections of one node is told, and does not fight for the
   expect(newer.errors).toEqual([]);
 });
 
-it('a server of another version is a typed error', async () => {
+it('rejects with a `version-mismatch` error when the server has another protocol version', async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.use((_socket, next) => {
@@ -238,7 +238,7 @@ it('a server of another version is a typed error', async () => {
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('version-mismatch'));
 });
 
-it('a server that answers nonsense is a typed error, and its nonsense is not passed on', async () => {
+it("rejects with a `bad-answer` error when the server's response is malformed", async () => {
   const io = new Server(0);
   onTestFinished(() => io.close());
   io.on('connection', (socket) => {
@@ -255,7 +255,7 @@ it('a server that answers nonsense is a typed error, and its nonsense is not pas
   expect(errors).toEqual([refusal('bad-answer')]);
 });
 
-it('a server that accepts and says nothing is unreachable in the end', async () => {
+it('rejects with an `unreachable` error when the server accepts the connection but never responds', async () => {
   const silent = createServer();
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void silent.close());
@@ -266,7 +266,7 @@ it('a server that accepts and says nothing is unreachable in the end', async () 
   expect(signaling.state).toBe('offline');
 });
 
-it('once closed it asks no more', async () => {
+it('rejects pending and new requests after `close` is called', async () => {
   const { url } = await startServer();
   const { signaling, states } = createTab(url);
   const opening = signaling.open('ann', idOf('ann'));
@@ -279,15 +279,15 @@ it('once closed it asks no more', async () => {
 
 const turn = { urls: ['turn:10.0.0.1'], secret: 's'.repeat(32) };
 
-it('has new TURN credentials as soon as the server sends them', async () => {
-  const { url } = await startServer({ turn, limits: { turnCredentialsLifeMs: 60 } });
+it('updates its TURN credentials when the server sends new ones', async () => {
+  const { url } = await startServer({ turn, limits: { turnCredentialsTtlMs: 60 } });
   const { signaling } = createTab(url);
   const { iceServers } = await signaling.open('ann', idOf('ann'));
   await eventually(() => expect(signaling.iceServers[0]?.username).not.toBe(iceServers[0]?.username));
   expect(signaling.iceServers).toMatchObject([{ urls: turn.urls }]);
 });
 
-it('has TURN credentials once the server is there that was away when it joined', async () => {
+it('receives TURN credentials once a server that was down at join time comes up', async () => {
   const away = await startServer();
   await away.close();
   const { signaling } = createTab(away.url, 200);

@@ -1,6 +1,7 @@
 import {
-  type DoneAnswer,
-  DoneAnswerSchema,
+  type AckResponse,
+  AckResponseSchema,
+  createValidationRefusal,
   type IceServer,
   IceServersSchema,
   type JoinRequest,
@@ -9,42 +10,44 @@ import {
   type Member,
   MemberJoinedSchema,
   MemberLeftSchema,
+  type MembershipProof,
   OpenRequestSchema,
-  type RoomAnswer,
-  RoomAnswerSchema,
-  refusalOf,
-  type SeatProof,
+  type RoomResponse,
+  RoomResponseSchema,
   SignalEventSchema,
   SignalRequestSchema,
 } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { Listeners } from '../listeners.js';
-import type { PacketPort } from '../relay/ports.js';
-import type { SignalPort } from '../types.js';
+import type { RelayPacketTransport } from '../relay/ports.js';
+import type { SignalingTransport } from '../types.js';
 import { RelaySocket } from './relay-socket.js';
 import {
-  alreadyClosed,
-  badAnswer,
-  errorOf,
-  isOversize,
-  packetTooLarge,
-  passing,
-  refusalIn,
+  createBadResponseError,
+  createConnectionClosedError,
+  createPacketTooLargeError,
+  createServerUnreachableError,
+  isOversizedPacketDisconnect,
+  parseHandshakeRefusal,
   SignalingError,
   type SignalingErrorCode,
-  undelivered,
-  unreachable,
+  toSignalingError,
+  transientErrorCodes,
+  undeliveredSignalErrorCodes,
 } from './signaling-error.js';
-import { createSocket, reconnectDelayMaxMs, type SignalingSocket } from './signaling-socket.js';
+import { createSocket, maxReconnectDelayMs, type SignalingSocket } from './signaling-socket.js';
 
 /**
- * `connecting`: the server has not answered yet, or not yet to our coming back. `online`: connected, and in the room if
- * there is one. `offline`: not connected; if there is a room, attempts go on in the background.
+ * The state of the connection to the signaling server.
+ *
+ * - `connecting`: waiting for the server to accept the connection or the rejoin.
+ * - `online`: connected, and in the room if there is one.
+ * - `offline`: not connected. If there is a room, reconnection continues in the background.
  */
 export type SignalingState = 'connecting' | 'online' | 'offline';
 
-/** A room as the server knows it: members in the order of joining, this tab included. */
-export type SignaledRoom = {
+/** The server's view of a room. `members` is in join order and includes this tab. */
+export type SignalingRoomInfo = {
   readonly code: string;
   readonly members: readonly Member[];
   readonly iceServers: readonly IceServer[];
@@ -52,20 +55,20 @@ export type SignaledRoom = {
 };
 
 export type SignalingOptions = {
-  /** Default: the origin that the page came from. */
+  /** The server's URL. Defaults to the page's origin. */
   readonly url?: string;
-  /** How long `open` and `join` wait for the server, and every request for its answer. */
+  /** How long `open` and `join` wait for a connection, and how long each request waits for its response. */
   readonly timeoutMs?: number;
 };
 
-const timeoutMaxMs = 64_000;
+const maxTimeoutMs = 64_000;
 
-/** Makes the proof that this node's key is at hand on a connection. */
-export type SeatProver = (connection: string) => Promise<SeatProof>;
+/** Signs a connection id to prove to the server that this tab holds its node's private key. */
+export type NodeIdOwnershipProver = (connection: string) => Promise<MembershipProof>;
 
-/** The socket with a time limit set, which only asks. */
-type AskingSocket = ReturnType<SignalingSocket['timeout']>;
-type Seat = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
+/** A socket with a timeout set, used for requests that expect an acknowledgement. */
+type TimedSocket = ReturnType<SignalingSocket['timeout']>;
+type RoomMembership = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
 
 function check<Schema extends v.GenericSchema>(
   event: string,
@@ -73,15 +76,15 @@ function check<Schema extends v.GenericSchema>(
   request: v.InferInput<Schema>,
 ): v.InferOutput<Schema> {
   const parsed = v.safeParse(schema, request, { abortEarly: true });
-  if (!parsed.success) throw errorOf(refusalOf(event, parsed.issues));
+  if (!parsed.success) throw toSignalingError(createValidationRefusal(event, parsed.issues));
   return parsed.output;
 }
 
 /**
- * A tab's connection to the signaling server. Once in a room it stays there: it reconnects for ever, and says `known`
- * when it comes back, so that a server which has lost its memory learns the room's code again from its members.
+ * A tab's connection to the signaling server. After joining a room it reconnects indefinitely. When it
+ * rejoins, it states that the room already exists, so that a restarted server can recreate the room.
  */
-export class Signaling {
+export class SignalingClient {
   #socket: SignalingSocket;
   #timeoutMs: number;
   readonly #members = new Map<string, Member>();
@@ -91,25 +94,28 @@ export class Signaling {
   readonly #errorListeners = new Listeners<[SignalingError]>();
   readonly #relay = new RelaySocket();
   #state: SignalingState = 'offline';
-  /** The seat to come back to. */
-  #seat: Seat | undefined;
+  /** The room membership to restore after a reconnection. */
+  #membership: RoomMembership | undefined;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
   #lastErrorCode: SignalingErrorCode | undefined;
   readonly #closing = new AbortController();
   #isPaused = false;
   #iceServers: readonly IceServer[] = [];
-  /** Whether the server relays, as far as it has said. */
+  /** Whether the server offers a relay. Assumed to be true until the server says otherwise. */
   hasRelay = true;
-  #prover: SeatProver | null = null;
+  #prover: NodeIdOwnershipProver | null = null;
 
   readonly onState = this.#stateListeners.add;
-  /** All members after each change. While offline the list stays as it was. */
+  /**
+   * Subscribes to the member list, which is emitted in full after each change. The list does not change while
+   * offline.
+   */
   readonly onMembers = this.#memberListeners.add;
-  /** A signal from another member, its sender stamped by the server. */
+  /** Subscribes to signaling messages from other members. The server sets the sender's id. */
   readonly onSignal = this.#signalListeners.add;
   /**
-   * Tells each problem in the background once, until it has changed or passed. `replaced`: another connection has taken
-   * over this node id; this one does not come back by itself.
+   * Subscribes to background errors. An error is reported once, until it changes or clears. `replaced` means
+   * that another connection took over this node id; the client then does not reconnect.
    */
   readonly onError = this.#errorListeners.add;
 
@@ -124,7 +130,7 @@ export class Signaling {
     return this.#state;
   }
 
-  /** How the server is reached, while it is. */
+  /** The transport of the current connection to the server. */
   get transport(): 'websocket' | 'polling' {
     return this.#socket.io.engine.transport.name === 'polling' ? 'polling' : 'websocket';
   }
@@ -133,56 +139,69 @@ export class Signaling {
     return [...this.#members.values()];
   }
 
-  /** What a link is to be made with now. The server tells it with the seat, and again before TURN credentials expire. */
+  /**
+   * The ICE servers to use for new links. The server sends them on join, and again before TURN credentials
+   * expire.
+   */
   get iceServers(): readonly IceServer[] {
     return this.#iceServers;
   }
 
-  /** Doubles the timeouts for connecting and for requests, up to a limit, so that a retry succeeds on a slow device or network. */
+  /**
+   * Doubles the timeouts for connecting and for requests, up to a limit, so that a retry succeeds on a slow
+   * device or network.
+   */
   extendTimeouts(): void {
-    this.#timeoutMs = Math.min(2 * this.#timeoutMs, timeoutMaxMs);
+    this.#timeoutMs = Math.min(2 * this.#timeoutMs, maxTimeoutMs);
     this.#socket.io.timeout(this.#timeoutMs);
   }
 
-  /** From now on this tab proves to the server that it is its node, so that nobody else can take its seat. */
-  proveBy(prover: SeatProver): void {
+  /**
+   * Sets the function that proves to the server that this tab owns its node id. The proof stops other clients
+   * from joining under that id.
+   */
+  setProver(prover: NodeIdOwnershipProver): void {
     this.#prover = prover;
   }
 
   /**
-   * Opens a room with a code of its own and enters it.
+   * Creates a room with a new code and joins it.
+   *
    * @throws SignalingError `unreachable`, `bad-name`, `too-many-rooms`, `rate-limited`, ...
    */
-  async open(name: string, nodeId: string): Promise<SignaledRoom> {
+  async open(name: string, nodeId: string): Promise<SignalingRoomInfo> {
     const checked = check('open', OpenRequestSchema, { name, nodeId });
     await this.#connect();
     const request = { ...checked, ...(await this.#proof()) };
-    const room = await this.#askRoom((socket) => socket.emitWithAck('open', request));
-    return this.#entered({ name: checked.name, nodeId, code: room.code, watch: false }, room);
+    const room = await this.#requestRoom((socket) => socket.emitWithAck('open', request));
+    return this.#onJoined({ name: checked.name, nodeId, code: room.code, watch: false }, room);
   }
 
   /**
-   * Enters the room of this code. With `known` (this tab has the room's document on disk) the server makes the room if
-   * it does not know it, and after a failure that may pass, attempts go on in the background; `onMembers` tells.
-   * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`, `rate-limited`, ...
+   * Joins the room with this code. Set `known` if this tab has been in the room before. The server then
+   * recreates the room if it has forgotten it. Transient failures are then retried in the background, and
+   * `onMembers` fires on success.
+   *
+   * @throws SignalingError `unreachable`, `unknown-room`, `room-full`, `bad-name`, `bad-code`,
+   * `rate-limited`, ...
    */
-  async join(request: JoinRequest): Promise<SignaledRoom> {
+  async join(request: JoinRequest): Promise<SignalingRoomInfo> {
     const checked = check('join', JoinRequestSchema, request);
     const { code, name, nodeId, watch = false } = checked;
-    const seat: Seat = { code, name, nodeId, watch };
+    const membership: RoomMembership = { code, name, nodeId, watch };
     try {
       await this.#connect();
       const request = { ...checked, ...(await this.#proof()) };
-      const room = await this.#askRoom((socket) => socket.emitWithAck('join', request));
-      return this.#entered(seat, room);
+      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
+      return this.#onJoined(membership, room);
     } catch (error) {
       if (
         checked.known &&
         error instanceof SignalingError &&
-        passing.has(error.code) &&
+        transientErrorCodes.has(error.code) &&
         !this.#closing.signal.aborted
       ) {
-        this.#seat = seat;
+        this.#membership = membership;
         this.#retryLater(error.retryAfterMs);
       }
       throw error;
@@ -190,27 +209,30 @@ export class Signaling {
   }
 
   /**
-   * Passes `data` to another member of the room; resolves when the server has taken it, not when it has arrived.
-   * @throws SignalingError `unreachable` (at once, nothing is kept for later), `unknown-member`, `bad-message`, ...
+   * Sends `data` to another member. Resolves when the server has accepted it, not when it is delivered.
+   *
+   * @throws SignalingError `unreachable` (immediately; nothing is queued), `unknown-member`, `bad-message`,
+   * ...
    */
   async signal(to: string, generation: number, data: Json): Promise<void> {
     const request = check('signal', SignalRequestSchema, { to, generation, data });
-    if (!this.#socket.connected) throw unreachable();
-    await this.#askDone((socket) => socket.emitWithAck('signal', request));
+    if (!this.#socket.connected) throw createServerUnreachableError();
+    await this.#requestAck((socket) => socket.emitWithAck('signal', request));
   }
 
   /**
-   * The signals of this connection as the mesh wants them. One that the server can't pass on, since it is away or does not
-   * know the peer, is handed back as undelivered; what else fails is an `onError`, and the mesh tries anew.
+   * Returns this connection as a `SignalingTransport`, through which tabs exchange WebRTC offers and answers.
+   * Messages that cannot reach the server or the peer are handed back through `onUndelivered`. Other failures
+   * go to `onError`.
    */
-  port(self: string): SignalPort {
+  port(self: string): SignalingTransport {
     const returned = new Listeners<[to: string, generation: number, data: unknown]>();
     return {
       self,
       send: (to, generation, data) => {
-        // The schema in signal() checks that it is JSON.
+        // signal() validates that the data is JSON.
         this.signal(to, generation, data as Json).catch((error: unknown) => {
-          if (error instanceof SignalingError && undelivered.has(error.code))
+          if (error instanceof SignalingError && undeliveredSignalErrorCodes.has(error.code))
             returned.emit(to, generation, data);
           else this.#report(error);
         });
@@ -230,75 +252,82 @@ export class Signaling {
     this.#socket = createSocket(url);
     this.#listenToConnection();
     this.#listenToRoom();
-    if (this.#seat) this.#retryLater(0);
+    if (this.#membership) this.#retryLater(0);
   }
 
-  /** Packets to and from other members. Without a seat at the server they are lost. */
-  packets(self: string): PacketPort {
+  /**
+   * Returns an interface for exchanging packets with other tabs through the server's relay. Packets are
+   * dropped while this tab is not connected to its room.
+   */
+  packets(self: string): RelayPacketTransport {
     return {
       self,
       send: (to, packet) => {
         if (this.#state === 'online' && this.hasRelay) this.#relay.send(this.#socket, to, packet);
       },
       onPacket: this.#relay.onPacket,
-      onBack: (handler) => this.onState((state) => state === 'online' && handler()),
+      onReconnect: (handler) => this.onState((state) => state === 'online' && handler()),
     };
   }
 
-  /** Gives up the connection and keeps the seat: nobody is met by way of the server until `resume`. */
+  /**
+   * Disconnects from the server but remembers the room. No signaling goes through the server until `resume`.
+   */
   pause(): void {
     this.#isPaused = true;
     clearTimeout(this.#retryTimer);
     this.#disconnect();
   }
 
-  /** Connects again after `pause`, and comes back to the seat. */
+  /** Reconnects after `pause` and rejoins the room. */
   resume(): void {
     if (!this.#isPaused || this.#closing.signal.aborted) return;
     this.#isPaused = false;
-    if (!this.#seat) return;
+    if (!this.#membership) return;
     this.#setState('connecting');
     this.#socket.connect();
   }
 
-  /** Leaves the room for good and disconnects. Without a server the seat is given up all the same. */
+  /**
+   * Leaves the room permanently and disconnects. The membership is cleared even if the server is unreachable.
+   */
   async leave(): Promise<void> {
     const { connected } = this.#socket;
-    this.#giveUpSeat();
+    this.#clearMembership();
     try {
-      if (connected) await this.#askDone((socket) => socket.emitWithAck('leave', {}));
+      if (connected) await this.#requestAck((socket) => socket.emitWithAck('leave', {}));
     } catch (error) {
-      // The server frees the seat as soon as the connection ends: being unable to say so changes nothing.
+      // The server removes the member when the connection closes, so a failed `leave` request is harmless.
       this.#report(error);
     } finally {
       this.#disconnectIfIdle();
     }
   }
 
-  /** Ends the connection; nothing more is reported, and nothing can be asked. */
+  /** Closes the connection. No further events are emitted, and later requests fail. */
   close(): void {
     this.#closing.abort();
-    this.#giveUpSeat();
+    this.#clearMembership();
     this.#disconnect();
   }
 
   #listenToConnection(): void {
     const socket = this.#socket;
     socket.on('connect', () => {
-      if (this.#seat) void this.#comeBack(this.#seat);
+      if (this.#membership) void this.#rejoin(this.#membership);
       else this.#setState('online');
     });
     socket.on('disconnect', (_reason, details) => {
       this.#setState('offline');
-      if (isOversize(details)) this.#report(packetTooLarge());
-      // A server that ends a connection itself makes socket.io give up.
-      if (this.#seat && !socket.active) this.#retryLater(0);
+      if (isOversizedPacketDisconnect(details)) this.#report(createPacketTooLargeError());
+      // socket.io does not reconnect by itself after the server closes the connection.
+      if (this.#membership && !socket.active) this.#retryLater(0);
     });
     socket.on('connect_error', (error) => {
       this.#setState('offline');
-      const refusal = refusalIn(error);
-      if (!this.#seat) return;
-      this.#report(refusal ?? unreachable());
+      const refusal = parseHandshakeRefusal(error);
+      if (!this.#membership) return;
+      this.#report(refusal ?? createServerUnreachableError());
       if (!socket.active) this.#retryLater(refusal?.retryAfterMs ?? 0);
     });
   }
@@ -307,29 +336,29 @@ export class Signaling {
     this.#relay.listenTo(this.#socket);
     this.#socket.on('signal', (event) => {
       const parsed = v.safeParse(SignalEventSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('signal'));
+      if (!parsed.success) return this.#report(createBadResponseError('signal'));
       this.#signalListeners.emit(parsed.output.from, parsed.output.generation, parsed.output.data);
     });
     this.#socket.on('memberJoined', (event) => {
       const parsed = v.safeParse(MemberJoinedSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('memberJoined'));
+      if (!parsed.success) return this.#report(createBadResponseError('memberJoined'));
       this.#members.set(parsed.output.nodeId, parsed.output);
       this.#memberListeners.emit(this.members);
     });
     this.#socket.on('memberLeft', (event) => {
       const parsed = v.safeParse(MemberLeftSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('memberLeft'));
+      if (!parsed.success) return this.#report(createBadResponseError('memberLeft'));
       this.#members.delete(parsed.output.nodeId);
       this.#memberListeners.emit(this.members);
     });
     this.#socket.on('iceServers', (event) => {
       const parsed = v.safeParse(IceServersSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(badAnswer('iceServers'));
+      if (!parsed.success) return this.#report(createBadResponseError('iceServers'));
       this.#iceServers = parsed.output;
     });
     this.#socket.on('replaced', () => {
-      // To come back would throw the other one out, and the two would take turns for ever.
-      this.#giveUpSeat();
+      // Reconnecting would evict the other connection, and the two would keep replacing each other.
+      this.#clearMembership();
       this.#disconnect();
       this.#report(
         new SignalingError('replaced', 'This node has been opened elsewhere. Close one of the two.'),
@@ -337,20 +366,20 @@ export class Signaling {
     });
   }
 
-  /** Asks for the seat again on a new connection. */
-  async #comeBack(seat: Seat): Promise<void> {
+  /** Rejoins the room on a new connection. */
+  async #rejoin(membership: RoomMembership): Promise<void> {
     this.#setState('connecting');
     try {
-      const request = { ...seat, known: true, ...(await this.#proof()) };
-      if (seat !== this.#seat) return;
-      const room = await this.#askRoom((socket) => socket.emitWithAck('join', request));
-      if (seat === this.#seat) this.#entered(seat, room);
+      const request = { ...membership, known: true, ...(await this.#proof()) };
+      if (membership !== this.#membership) return;
+      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
+      if (membership === this.#membership) this.#onJoined(membership, room);
     } catch (error) {
       if (this.#isPaused) return;
       this.#report(error);
-      if (seat !== this.#seat || !(error instanceof SignalingError)) return;
-      if (passing.has(error.code)) this.#retryLater(error.retryAfterMs);
-      else this.#giveUpSeat();
+      if (membership !== this.#membership || !(error instanceof SignalingError)) return;
+      if (transientErrorCodes.has(error.code)) this.#retryLater(error.retryAfterMs);
+      else this.#clearMembership();
     }
   }
 
@@ -359,8 +388,8 @@ export class Signaling {
     return this.#prover === null || id === undefined ? {} : { proof: await this.#prover(id) };
   }
 
-  #entered(seat: Seat, room: SignaledRoom): SignaledRoom {
-    this.#seat = seat;
+  #onJoined(membership: RoomMembership, room: SignalingRoomInfo): SignalingRoomInfo {
+    this.#membership = membership;
     this.hasRelay = room.relay;
     this.#lastErrorCode = undefined;
     this.#iceServers = room.iceServers;
@@ -371,11 +400,11 @@ export class Signaling {
     return room;
   }
 
-  /** Resolves on a connection that the server has welcomed. */
+  /** Resolves once the server has accepted the connection. */
   #connect(): Promise<void> {
     const socket = this.#socket;
     const { signal: closed } = this.#closing;
-    if (closed.aborted) return Promise.reject(alreadyClosed());
+    if (closed.aborted) return Promise.reject(createConnectionClosedError());
     if (socket.connected) return Promise.resolve();
     return new Promise((resolve, reject) => {
       const finish = (error?: SignalingError) => {
@@ -386,15 +415,15 @@ export class Signaling {
         else resolve();
       };
       const onConnect = () => finish();
-      const onClosed = () => finish(alreadyClosed());
+      const onClosed = () => finish(createConnectionClosedError());
       const onConnectError = (error: Error) => {
-        // An error that is no refusal comes from the network, which may still come up before the time is over.
-        const refusal = refusalIn(error);
+        // Any error other than a refusal is a network error, and the network may recover before the timeout.
+        const refusal = parseHandshakeRefusal(error);
         if (refusal) finish(refusal);
       };
       const timer = setTimeout(() => {
         this.#disconnectIfIdle();
-        finish(unreachable());
+        finish(createServerUnreachableError());
       }, this.#timeoutMs);
       socket.on('connect', onConnect).on('connect_error', onConnectError);
       closed.addEventListener('abort', onClosed);
@@ -403,54 +432,54 @@ export class Signaling {
     });
   }
 
-  async #askRoom(send: (socket: AskingSocket) => Promise<RoomAnswer>): Promise<SignaledRoom> {
-    const answer = await this.#ask(send);
-    const parsed = v.safeParse(RoomAnswerSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw badAnswer('room');
-    if (!parsed.output.ok) throw errorOf(parsed.output.error);
+  async #requestRoom(send: (socket: TimedSocket) => Promise<RoomResponse>): Promise<SignalingRoomInfo> {
+    const answer = await this.#request(send);
+    const parsed = v.safeParse(RoomResponseSchema, answer, { abortEarly: true });
+    if (!parsed.success) throw createBadResponseError('room');
+    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
     return parsed.output;
   }
 
-  async #askDone(send: (socket: AskingSocket) => Promise<DoneAnswer>): Promise<void> {
-    const answer = await this.#ask(send);
-    const parsed = v.safeParse(DoneAnswerSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw badAnswer('done');
-    if (!parsed.output.ok) throw errorOf(parsed.output.error);
+  async #requestAck(send: (socket: TimedSocket) => Promise<AckResponse>): Promise<void> {
+    const answer = await this.#request(send);
+    const parsed = v.safeParse(AckResponseSchema, answer, { abortEarly: true });
+    if (!parsed.success) throw createBadResponseError('done');
+    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
   }
 
-  async #ask<Answer>(send: (socket: AskingSocket) => Promise<Answer>): Promise<Answer> {
+  async #request<Response>(send: (socket: TimedSocket) => Promise<Response>): Promise<Response> {
     try {
       return await send(this.#socket.timeout(this.#timeoutMs));
     } catch {
-      // socket.io rejects for two reasons, no answer in time and a lost connection: they mean the same to callers.
-      // Without a seat to come back to, ending the connection frees what the server may have given us meanwhile.
+      // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
+      // room to rejoin, disconnect to release any membership that the server granted in the meantime.
       this.#disconnectIfIdle();
-      throw this.#closing.signal.aborted ? alreadyClosed() : unreachable();
+      throw this.#closing.signal.aborted ? createConnectionClosedError() : createServerUnreachableError();
     }
   }
 
   #retryLater(afterMs: number): void {
     clearTimeout(this.#retryTimer);
     if (this.#isPaused) return;
-    // A whole class loses its server at the same moment: spread them. What the server says about waiting is for people:
-    // a seat that is free again should not stay empty for a minute.
+    // A whole class loses the server at the same moment, so add jitter. Cap the server's retry hint, which is
+    // meant for people: a place that becomes free should not stay unused for a minute.
     const delayMs =
-      Math.min(afterMs, reconnectDelayMaxMs) + reconnectDelayMaxMs * (0.2 + 0.8 * Math.random());
+      Math.min(afterMs, maxReconnectDelayMs) + maxReconnectDelayMs * (0.2 + 0.8 * Math.random());
     this.#retryTimer = setTimeout(() => {
-      if (!this.#seat) return;
-      if (this.#socket.connected) void this.#comeBack(this.#seat);
+      if (!this.#membership) return;
+      if (this.#socket.connected) void this.#rejoin(this.#membership);
       else this.#socket.connect();
     }, delayMs);
   }
 
-  #giveUpSeat(): void {
+  #clearMembership(): void {
     clearTimeout(this.#retryTimer);
-    this.#seat = undefined;
+    this.#membership = undefined;
     this.#members.clear();
   }
 
   #disconnectIfIdle(): void {
-    if (!this.#seat) this.#disconnect();
+    if (!this.#membership) this.#disconnect();
   }
 
   #disconnect(): void {

@@ -1,72 +1,95 @@
-import { FRAME_BYTES_MAX, type Lane, MeshViolation } from '../../framing/index.js';
-import type { DownReason, Scheduler, SendOutcome } from '../types.js';
-import { decodeMark, encodeMark, isMark, type Mark } from './marks.js';
-import { Unacknowledged } from './unacknowledged.js';
+import { type FrameLane, MAX_FRAME_BYTES, PeerProtocolViolation } from '../../framing/index.js';
+import type { LinkDownReason, Scheduler, SendOutcome } from '../types.js';
+import {
+  decodeTransportSwitchMessage,
+  encodeTransportSwitchMessage,
+  isTransportSwitchFrame,
+  type TransportSwitchMessage,
+} from './markers.js';
+import { ResendBuffer } from './resend-buffer.js';
 
-/** The better one first. */
+/** The transports that a link can use, in order of preference. */
 const pathNames = ['webrtc', 'relay'] as const;
-export type PathName = (typeof pathNames)[number];
+export type TransportPathName = (typeof pathNames)[number];
 
-const LANES: readonly Lane[] = ['control', 'protocol', 'bulk'];
-/** What has come is acknowledged after so much: that much may be sent twice when the path changes. */
+const LANES: readonly FrameLane[] = ['control', 'protocol', 'bulk'];
+/**
+ * Number of frames or bytes received after which an acknowledgement is sent. Up to this much may be resent
+ * needlessly when a link switches between WebRTC and the relay.
+ */
 const ACKNOWLEDGE_AFTER = { frames: 128, bytes: 32 * 1024 } as const;
-/** A link whose last path breaks waits for another until it has been silent for so long: a laptop that changes its Wi-Fi has not gone. */
-export const SILENCE_BORNE_MS = 10_000;
+/**
+ * How long a link stays up without receiving anything after both WebRTC and the server relay have failed.
+ * This lets a laptop switch Wi-Fi networks without appearing to crash.
+ */
+export const TRANSPORT_LOSS_GRACE_MS = 10_000;
 
-export type HandoverContext = {
+export type MultipathLinkDependencies = {
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  /** Whether another path may come for this one, which has just ended. */
-  mayBeReplaced(path: PathName): boolean;
-  send(path: PathName, lane: Lane, frame: Uint8Array): SendOutcome;
-  /** Ends that path's link; the peer is told the reason. */
-  drop(path: PathName, reason: DownReason): void;
-  isSilent(path: PathName): boolean;
+  /**
+   * Returns whether the link should wait for another transport (WebRTC or the relay) after this one has gone
+   * down.
+   */
+  mayBeReplaced(path: TransportPathName): boolean;
+  send(path: TransportPathName, lane: FrameLane, frame: Uint8Array): SendOutcome;
+  /**
+   * Closes the link's connection over one transport (WebRTC or the relay) and sends the reason to the peer.
+   */
+  drop(path: TransportPathName, reason: LinkDownReason): void;
+  isSilent(path: TransportPathName): boolean;
   newEpoch(): string;
   onUp(): void;
-  onDown(reason: DownReason): void;
-  onPath(path: PathName): void;
-  onFrame(lane: Lane, frame: Uint8Array<ArrayBuffer>): void;
-  onViolation(violation: MeshViolation): void;
+  onDown(reason: LinkDownReason): void;
+  onPath(path: TransportPathName): void;
+  onFrame(lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void;
+  onViolation(violation: PeerProtocolViolation): void;
 };
 
-type Counts = Record<Lane, number>;
-/** A path that is up. `next`: the number of the frame that comes next on each lane. */
+type Counts = Record<FrameLane, number>;
+/**
+ * The state of a connected transport (WebRTC or the server relay). `next` is the sequence number of the next
+ * frame expected in each priority class.
+ */
 type OpenPath = { peerEpoch: string | null; readonly next: Counts };
 
 const zeros = (): Counts => ({ control: 0, protocol: 0, bulk: 0 });
 
-/** What both ends have sent each other since the link came up. */
+/** The frames sent and received by this end since the link came up. */
 class Exchange {
   readonly sent = {
-    control: new Unacknowledged('control'),
-    protocol: new Unacknowledged('protocol'),
-    bulk: new Unacknowledged('bulk'),
+    control: new ResendBuffer('control'),
+    protocol: new ResendBuffer('protocol'),
+    bulk: new ResendBuffer('bulk'),
   };
   readonly received = zeros();
   sinceAcknowledged = { frames: 0, bytes: 0 };
   readonly peerEpoch: string;
-  /** This end sends by it; the peer chooses its own. Null while it waits for one. */
-  path: PathName | null;
+  /**
+   * The transport (WebRTC or the relay) that this end sends on, or null while it waits for one. The peer
+   * chooses its own independently.
+   */
+  path: TransportPathName | null;
   silentSinceMs: number | null = null;
   cancelWait: (() => void) | null = null;
 
-  constructor(peerEpoch: string, path: PathName) {
+  constructor(peerEpoch: string, path: TransportPathName) {
     this.peerEpoch = peerEpoch;
     this.path = path;
   }
 }
 
 /**
- * The link to one peer over paths that come and go. It is up while one of them is, and sends by the best. A new path gets again what
- * was not acknowledged, and what has come before is dropped: so each lane's frames arrive once and in order, whichever path was faster.
+ * A link to one peer that switches between WebRTC and the server relay without losing data. It stays up while
+ * either transport is up. Frames of the same priority arrive exactly once and in order, because
+ * unacknowledged frames are resent after a switch.
  */
-export class Handover {
-  readonly #context: HandoverContext;
-  readonly #open = new Map<PathName, OpenPath>();
+export class MultipathLink {
+  readonly #context: MultipathLinkDependencies;
+  readonly #open = new Map<TransportPathName, OpenPath>();
   #epoch: string;
   #exchange: Exchange | null = null;
 
-  constructor(context: HandoverContext) {
+  constructor(context: MultipathLinkDependencies) {
     this.#context = context;
     this.#epoch = context.newEpoch();
   }
@@ -79,73 +102,76 @@ export class Handover {
     return !this.isUp && this.#open.size === 0;
   }
 
-  /** The path that frames take; null while there is none. */
-  get path(): PathName | null {
+  /** The path that frames are currently sent on, or null if there is none. */
+  get path(): TransportPathName | null {
     return this.#exchange?.path ?? null;
   }
 
-  send(lane: Lane, frame: Uint8Array): SendOutcome {
+  send(lane: FrameLane, frame: Uint8Array): SendOutcome {
     if (this.#exchange === null) return 'no-link';
-    if (frame.length > FRAME_BYTES_MAX) return 'too-large';
+    if (frame.length > MAX_FRAME_BYTES) return 'too-large';
     const { sent, path } = this.#exchange;
-    if (!sent[lane].hasRoomFor(frame)) return 'overflow';
+    if (!sent[lane].hasCapacityFor(frame)) return 'overflow';
     const outcome = path === null ? 'queued' : this.#context.send(path, lane, frame);
-    if (outcome === 'sent' || outcome === 'queued') sent[lane].keep(frame);
+    if (outcome === 'sent' || outcome === 'queued') sent[lane].add(frame);
     return outcome;
   }
 
-  pathUp(path: PathName): void {
+  pathUp(path: TransportPathName): void {
     this.#open.set(path, { peerEpoch: null, next: zeros() });
     this.#acknowledge(path);
   }
 
-  pathDown(path: PathName, reason: DownReason): void {
+  pathDown(path: TransportPathName, reason: LinkDownReason): void {
     const exchange = this.#isUsable(path) ? this.#exchange : null;
     this.#open.delete(path);
     if (exchange === null) return;
-    // Of a page that has gone, the other path would only find out later.
+    // The peer's page has gone, which the other path would only detect later.
     if (reason === 'crashed' || reason === 'left') return this.end(reason);
     if (exchange.path === path) exchange.path = null;
     if (pathNames.some((other) => this.#isUsable(other))) return this.choosePath();
     const { scheduler, mayBeReplaced } = this.#context;
     exchange.silentSinceMs ??= scheduler.now();
-    const waitMs = exchange.silentSinceMs + SILENCE_BORNE_MS - scheduler.now();
+    const waitMs = exchange.silentSinceMs + TRANSPORT_LOSS_GRACE_MS - scheduler.now();
     if (reason === 'released' || waitMs <= 0 || !mayBeReplaced(path)) return this.end(reason);
     exchange.cancelWait = scheduler.after(waitMs, () => this.end('lost'));
   }
 
-  /** Ends the link, where it is up. */
-  end(reason: DownReason): void {
+  /** Ends the link if it is up. */
+  end(reason: LinkDownReason): void {
     if (this.#exchange === null) return;
     this.#epoch = this.#context.newEpoch();
-    // They were opened under the epoch that has ended.
+    // The open paths belong to the epoch that has just ended.
     this.#endExchange([...this.#open.keys()], reason);
   }
 
-  /** Moves to the best path on which the peer is heard. While all are silent it stays where it is. */
+  /** Switches to the best path on which the peer is responsive. Keeps the current path if all are silent. */
   choosePath(): void {
     const exchange = this.#exchange;
     if (exchange === null) return;
     const usable = pathNames.filter((path) => this.#isUsable(path));
-    const heard = usable.find((path) => !this.#context.isSilent(path));
-    if (heard !== undefined) exchange.silentSinceMs = null;
+    const responsive = usable.find((path) => !this.#context.isSilent(path));
+    if (responsive !== undefined) exchange.silentSinceMs = null;
     else exchange.silentSinceMs ??= this.#context.scheduler.now();
-    const best = heard ?? exchange.path ?? usable[0];
+    const best = responsive ?? exchange.path ?? usable[0];
     if (best === undefined || best === exchange.path) return;
     exchange.cancelWait?.();
     exchange.path = best;
     if (this.#resend(exchange, best)) return this.#context.onPath(best);
-    // Its queue is still full of what it got before.
+    // The path's queue is still full of earlier frames.
     this.#context.drop(best, 'lost');
   }
 
-  receive(path: PathName, lane: Lane, frame: Uint8Array<ArrayBuffer>): void {
+  receive(path: TransportPathName, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
     const open = this.#open.get(path);
     if (open === undefined) return;
-    if (isMark(frame)) return this.#onMark(path, open, lane, decodeMark(frame));
+    if (isTransportSwitchFrame(frame))
+      return this.#onMarker(path, open, lane, decodeTransportSwitchMessage(frame));
     const exchange = this.#exchange;
     if (exchange === null || !this.#isUsable(path))
-      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'a frame before the first mark'));
+      return this.#context.onViolation(
+        new PeerProtocolViolation('out-of-sequence', 'received a frame before the first marker'),
+      );
     const number = open.next[lane];
     open.next[lane] += 1;
     if (number !== exchange.received[lane]) return;
@@ -154,25 +180,36 @@ export class Handover {
     since.frames += 1;
     since.bytes += frame.length;
     const isDue = since.frames >= ACKNOWLEDGE_AFTER.frames || since.bytes >= ACKNOWLEDGE_AFTER.bytes;
-    // An acknowledgement that a full path refuses stays due: the peer may be unable to send more on a lane without it.
+    // If the path is full, the acknowledgement stays due, because the peer may be unable to send on a lane
+    // without it.
     if (isDue && this.#acknowledge(path) !== 'overflow') exchange.sinceAcknowledged = { frames: 0, bytes: 0 };
     this.#context.onFrame(lane, frame);
   }
 
-  #onMark(path: PathName, open: OpenPath, lane: Lane, mark: Mark | MeshViolation): void {
-    if (mark instanceof MeshViolation) return this.#context.onViolation(mark);
+  #onMarker(
+    path: TransportPathName,
+    open: OpenPath,
+    lane: FrameLane,
+    mark: TransportSwitchMessage | PeerProtocolViolation,
+  ): void {
+    if (mark instanceof PeerProtocolViolation) return this.#context.onViolation(mark);
     if (open.peerEpoch !== null && open.peerEpoch !== mark.epoch)
-      return this.#context.onViolation(new MeshViolation('out-of-sequence', 'a second epoch on one path'));
+      return this.#context.onViolation(
+        new PeerProtocolViolation('out-of-sequence', 'received a second epoch on one path'),
+      );
     if (mark.kind === 'next') open.next[lane] = mark.number;
     else if (mark.yours === this.#epoch && mark.epoch === this.#exchange?.peerEpoch)
       for (const each of LANES) this.#exchange.sent[each].acknowledge(mark.counts[each]);
-    if (open.peerEpoch === null) this.#meet(path, open, mark.epoch);
+    if (open.peerEpoch === null) this.#onFirstMarker(path, open, mark.epoch);
   }
 
-  /** The first mark on a path says whether the peer goes on with this link, or begins another. */
-  #meet(path: PathName, open: OpenPath, peerEpoch: string): void {
+  /**
+   * Handles the peer's first message on a newly connected transport (WebRTC or the relay). If `peerEpoch` has
+   * changed, the peer has restarted its end, and the old link cannot be continued.
+   */
+  #onFirstMarker(path: TransportPathName, open: OpenPath, peerEpoch: string): void {
     if (this.#exchange !== null && this.#exchange.peerEpoch !== peerEpoch) {
-      // This end keeps its epoch: the peer has just heard of it, and has got no frame under it.
+      // Keep the local epoch: the peer has only just learned it and has received no frames under it.
       this.#endExchange(
         pathNames.filter((name) => this.#isUsable(name)),
         'replaced',
@@ -185,11 +222,11 @@ export class Handover {
     this.#context.onUp();
   }
 
-  #isUsable(path: PathName): boolean {
+  #isUsable(path: TransportPathName): boolean {
     return this.#exchange !== null && this.#open.get(path)?.peerEpoch === this.#exchange.peerEpoch;
   }
 
-  #endExchange(paths: readonly PathName[], reason: DownReason): void {
+  #endExchange(paths: readonly TransportPathName[], reason: LinkDownReason): void {
     this.#exchange?.cancelWait?.();
     this.#exchange = null;
     for (const path of paths) {
@@ -199,17 +236,22 @@ export class Handover {
     this.#context.onDown(reason);
   }
 
-  #acknowledge(path: PathName): SendOutcome {
+  #acknowledge(path: TransportPathName): SendOutcome {
     const { peerEpoch = null, received = zeros() } = this.#exchange ?? {};
-    const mark = encodeMark({ kind: 'received', epoch: this.#epoch, yours: peerEpoch, counts: received });
+    const mark = encodeTransportSwitchMessage({
+      kind: 'received',
+      epoch: this.#epoch,
+      yours: peerEpoch,
+      counts: received,
+    });
     return this.#context.send(path, 'control', mark);
   }
 
-  /** Answers whether the path has taken all. */
-  #resend({ sent }: Exchange, path: PathName): boolean {
+  /** Resends all unacknowledged frames on `path`. Returns false if the path's queue overflowed. */
+  #resend({ sent }: Exchange, path: TransportPathName): boolean {
     return LANES.every((lane) => {
-      const { first, frames } = sent[lane];
-      const mark = encodeMark({ kind: 'next', epoch: this.#epoch, number: first });
+      const { firstSequence, frames } = sent[lane];
+      const mark = encodeTransportSwitchMessage({ kind: 'next', epoch: this.#epoch, number: firstSequence });
       return [mark, ...frames].every((frame) => this.#context.send(path, lane, frame) !== 'overflow');
     });
   }

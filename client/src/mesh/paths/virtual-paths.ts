@@ -1,111 +1,114 @@
 import { x25519 } from '@noble/curves/ed25519.js';
-import type { Lane } from '../../framing/index.js';
+import type { FrameLane } from '../../framing/index.js';
 import { createMesh } from '../mesh.js';
-import type { KeyShare, KeyShareFactory, PacketPort } from '../relay/ports.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory, RelayPacketTransport } from '../relay/ports.js';
 import { createRelayMesh } from '../relay/relay-mesh.js';
 import type { Mesh } from '../types.js';
-import { virtualIdentity } from '../virtual-identity.js';
-import { VirtualClock, VirtualNetwork, VirtualRelay } from '../virtual-network.js';
-import { Paths } from './paths.js';
+import { createFakeIdentityProvider } from '../virtual-identity.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../virtual-network.js';
+import { MultipathMesh } from './multipath-mesh.js';
 
-/* Pages with both paths, in virtual time, for tests. The relay's keys and ciphers are the real ones. */
+/* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 
-export type Packet = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
+export type RelayedPacket = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
 
-/** The signaling server as a relay. */
-export class VirtualPackets {
+/** A fake of the signaling server's packet relay. */
+export class VirtualRelayServer {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
   readonly #onBack: (() => void)[] = [];
-  readonly sent: Packet[] = [];
+  readonly sent: RelayedPacket[] = [];
   latencyMs = 2;
-  /** What the server makes of a packet: none, or any number of packets. */
-  passOn: (packet: Packet) => readonly Packet[] = (packet) => [packet];
+  /**
+   * Maps each incoming packet to the packets that the server delivers. Tests override it to drop, duplicate
+   * or modify packets.
+   */
+  forward: (packet: RelayedPacket) => readonly RelayedPacket[] = (packet) => [packet];
 
   constructor(clock: VirtualClock) {
     this.#clock = clock;
   }
 
-  join(self: string): PacketPort {
+  join(self: string): RelayPacketTransport {
     return {
       self,
       send: (to, bytes) => {
         this.sent.push({ from: self, to, bytes });
-        for (const packet of this.passOn({ from: self, to, bytes })) this.deliver(packet);
+        for (const packet of this.forward({ from: self, to, bytes })) this.deliver(packet);
       },
       onPacket: (handler) => this.#handlers.set(self, handler),
-      onBack: (handler) => this.#onBack.push(handler),
+      onReconnect: (handler) => this.#onBack.push(handler),
     };
   }
 
-  /** All pages have a new connection, and it passes on everything. */
-  comeBack(): void {
-    this.passOn = (packet) => [packet];
+  /** Simulates every page reconnecting to the server, and restores normal forwarding. */
+  reconnectAll(): void {
+    this.forward = (packet) => [packet];
     for (const handler of this.#onBack) handler();
   }
 
-  deliver({ from, to, bytes }: Packet): void {
+  deliver({ from, to, bytes }: RelayedPacket): void {
     this.#clock.after(this.latencyMs, () => this.#handlers.get(to)?.(from, bytes));
   }
 }
 
-export function keyShareOf(secretKey: Uint8Array): KeyShare {
+export function createKeyPairFromSecretKey(secretKey: Uint8Array): EphemeralKeyPair {
   return {
     publicKey: x25519.getPublicKey(secretKey),
     agree: (otherKey, done) => done(x25519.getSharedSecret(secretKey, otherKey)),
   };
 }
 
-export type PathsPage = {
+export type VirtualMultipathPage = {
   readonly mesh: Mesh;
   readonly events: EventTarget;
   readonly log: string[];
-  /** The numbers that have come on each lane, of whichever peer. */
-  readonly got: Record<Lane, number[]>;
-  /** Sends a frame of so many bytes that begins with a number. */
-  send(peer: string, lane: Lane, number: number, bytes?: number): ReturnType<Mesh['send']>;
+  /** The numbers of the test frames that this page has received from any peer, by priority class. */
+  readonly received: Record<FrameLane, number[]>;
+  /** Sends a frame of the given size that starts with `number`. */
+  send(peer: string, lane: FrameLane, number: number, bytes?: number): ReturnType<Mesh['send']>;
   stateOf(peer: string): string;
 };
 
-export function createPathsWorld() {
+export function createMultipathHarness() {
   const clock = new VirtualClock();
-  const signals = new VirtualRelay(clock);
+  const signals = new VirtualSignalingServer(clock);
   const network = new VirtualNetwork(clock);
-  const packets = new VirtualPackets(clock);
-  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): PathsPage => {
+  const packets = new VirtualRelayServer(clock);
+  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): VirtualMultipathPage => {
     const events = new EventTarget();
-    const identity = virtualIdentity(id, (run) => clock.soon(run));
+    const identity = createFakeIdentityProvider(id, (run) => clock.soon(run));
     const ports = { identity, scheduler: clock, random: () => 0.5, page: events };
-    const mesh = new Paths({
+    const mesh = new MultipathMesh({
       ...ports,
       webrtc: hasWebRtc ? createMesh({ ...ports, signal: signals.join(id), connect: network.connect }) : null,
       hasRelay: () => hasRelay,
     });
-    const newKeyShare: KeyShareFactory = (done) =>
-      clock.soon(() => done(keyShareOf(identity.randomBytes(32))));
+    const newKeyShare: EphemeralKeyPairFactory = (done) =>
+      clock.soon(() => done(createKeyPairFromSecretKey(identity.randomBytes(32))));
     clock.soon(() => mesh.addRelay(createRelayMesh({ ...ports, packets: packets.join(id), newKeyShare })));
     return watch(mesh, events);
   };
   return { clock, signals, network, packets, open };
 }
 
-function watch(mesh: Mesh, events: EventTarget): PathsPage {
+function watch(mesh: Mesh, events: EventTarget): VirtualMultipathPage {
   const log: string[] = [];
-  const got: PathsPage['got'] = { control: [], protocol: [], bulk: [] };
+  const received: VirtualMultipathPage['received'] = { control: [], protocol: [], bulk: [] };
   mesh.on({
     onUp: (peer) => log.push(`up ${peer}`),
     onDown: (peer, reason) => log.push(`down ${peer} ${reason}`),
     onPath: (peer, isRelayed) => log.push(`${isRelayed ? 'relay' : 'webrtc'} ${peer}`),
     onTampered: (peer, tampering) => log.push(`${tampering} ${peer}`),
     onViolation: (peer, { code }) => log.push(`violation ${peer} ${code}`),
-    onUnproven: (peer, problem, way) => log.push(`unproven ${peer} ${problem} by ${way.by}`),
-    onFrame: (_, lane, frame) => got[lane].push(new DataView(frame.buffer).getUint32(0)),
+    onAuthFailed: (peer, problem, route) => log.push(`auth-failed ${peer} ${problem} by ${route.by}`),
+    onFrame: (_, lane, frame) => received[lane].push(new DataView(frame.buffer).getUint32(0)),
   });
   return {
     mesh,
     events,
     log,
-    got,
+    received,
     send: (peer, lane, number, bytes = 8) => {
       const frame = new Uint8Array(bytes).fill(0x51);
       new DataView(frame.buffer).setUint32(0, number);
@@ -115,13 +118,16 @@ function watch(mesh: Mesh, events: EventTarget): PathsPage {
   };
 }
 
-/** Two pages that want each other, a second later. `isIsolated`: WebRTC gets no connection up. */
-export function createPathsPair(
-  isIsolated: boolean,
-  prepare?: (world: ReturnType<typeof createPathsWorld>) => void,
+/**
+ * Creates two pages that request a link to each other, then advances time by one second. If `isWebRtcBlocked`
+ * is true, WebRTC connections never come up.
+ */
+export function createMultipathPagePair(
+  isWebRtcBlocked: boolean,
+  prepare?: (world: ReturnType<typeof createMultipathHarness>) => void,
 ) {
-  const world = createPathsWorld();
-  world.network.stuck = isIsolated;
+  const world = createMultipathHarness();
+  world.network.stuck = isWebRtcBlocked;
   prepare?.(world);
   const [a, b] = [world.open('a'), world.open('b')];
   a.mesh.want('b', 'test');
@@ -130,4 +136,4 @@ export function createPathsPair(
   return { ...world, a, b };
 }
 
-export const upTo = (count: number): number[] => Array.from({ length: count }, (_, number) => number);
+export const range = (count: number): number[] => Array.from({ length: count }, (_, number) => number);

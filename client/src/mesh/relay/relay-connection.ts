@@ -1,36 +1,40 @@
 import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
 import type { ChannelName } from '../../framing/index.js';
-import type { Connection, ConnectionEnd, ConnectionEvents } from '../connection.js';
-import type { Fingerprints } from '../fingerprint.js';
+import type { Connection, ConnectionEndReason, ConnectionEvents } from '../connection.js';
+import type { CertificateFingerprints } from '../fingerprint.js';
 import type { ConnectionSignal } from '../signals.js';
 import type { Scheduler } from '../types.js';
-import { Direction } from './packets.js';
-import type { KeyShare, KeyShareFactory, PacketPort } from './ports.js';
-import { Stream } from './stream.js';
+import { PacketCipher } from './packets.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory, RelayPacketTransport } from './ports.js';
+import { ReliableStream } from './stream.js';
 
 const KEY = /^[0-9a-f]{64}$/;
 
 export type RelayConnectionOptions = {
   readonly peer: string;
   readonly initiator: boolean;
-  readonly packets: Pick<PacketPort, 'self' | 'send'>;
-  readonly newKeyShare: KeyShareFactory;
+  readonly packets: Pick<RelayPacketTransport, 'self' | 'send'>;
+  readonly newKeyShare: EphemeralKeyPairFactory;
   readonly scheduler: Scheduler;
   readonly onDestroy: () => void;
 };
 
-type Keyed = { readonly keys: Fingerprints; readonly inward: Direction; readonly stream: Stream };
+type SecureSession = {
+  readonly keys: CertificateFingerprints;
+  readonly inbound: PacketCipher;
+  readonly stream: ReliableStream;
+};
 
 /**
- * A connection through the signaling server. Offer and answer are fresh X25519 keys, and they stand for the fingerprints in the link's
- * proof: a server that puts its own in their place is found as one that comes between two ends of DTLS is.
+ * An end-to-end encrypted connection through the signaling server. The two sides exchange ephemeral X25519
+ * keys and later sign them in the link's handshake. This detects a server that substitutes its own keys.
  */
 export class RelayConnection implements Connection {
   readonly #options: RelayConnectionOptions;
   readonly #events: ConnectionEvents;
-  #share: KeyShare | null = null;
+  #share: EphemeralKeyPair | null = null;
   #peerKey: Uint8Array | null = null;
-  #keyed: Keyed | null = null;
+  #session: SecureSession | null = null;
   #isReady = false;
   #isDestroyed = false;
 
@@ -53,38 +57,38 @@ export class RelayConnection implements Connection {
     this.#agree();
   }
 
-  /** Takes a sealed packet that the server says is the peer's. */
+  /** Handles an encrypted packet that the server attributes to the peer. */
   receive(packet: Uint8Array): void {
-    if (this.#keyed === null) return;
-    const { inward, stream } = this.#keyed;
-    const opened = inward.open(packet);
+    if (this.#session === null) return;
+    const { inbound, stream } = this.#session;
+    const opened = inbound.open(packet);
     if (opened === null) return;
     if (typeof opened === 'string') return this.#events.onTampered?.(opened);
     this.#becomeReady();
-    if (!this.#isDestroyed) stream.receive(opened, inward.number);
+    if (!this.#isDestroyed) stream.receive(opened, inbound.number);
   }
 
   send(channel: ChannelName, message: Uint8Array<ArrayBuffer>): void {
-    this.#keyed?.stream.send(channel, message);
+    this.#session?.stream.send(channel, message);
   }
 
   bufferedBytes(channel: ChannelName): number {
-    return this.#keyed?.stream.bufferedBytes(channel) ?? 0;
+    return this.#session?.stream.bufferedBytes(channel) ?? 0;
   }
 
-  fingerprints(): Fingerprints | null {
-    return this.#keyed?.keys ?? null;
+  fingerprints(): CertificateFingerprints | null {
+    return this.#session?.keys ?? null;
   }
 
-  isByTurn(done: (isByTurn: boolean) => void): void {
+  usesTurn(done: (usesTurn: boolean) => void): void {
     done(false);
   }
 
   destroy(): void {
     if (this.#isDestroyed) return;
     this.#isDestroyed = true;
-    this.#keyed?.stream.close();
-    this.#keyed = null;
+    this.#session?.stream.close();
+    this.#session = null;
     this.#options.onDestroy();
   }
 
@@ -94,26 +98,27 @@ export class RelayConnection implements Connection {
     share.agree(remote, (secret) => {
       if (secret === null) return this.#fail();
       if (this.#isDestroyed) return;
-      this.#keyed = this.#key(secret, { local: share.publicKey, remote });
-      // The other side is ready with the first packet: what it sent before could not be opened here.
+      this.#session = this.#createSession(secret, { local: share.publicKey, remote });
+      // The responder becomes ready on the first packet, because the initiator could not decrypt anything
+      // that it sent earlier.
       if (this.#options.initiator) this.#becomeReady();
       else this.#events.onSignal({ type: 'answer', sdp: bytesToHex(share.publicKey) });
     });
   }
 
-  #key(secret: Uint8Array, keys: Fingerprints): Keyed {
+  #createSession(secret: Uint8Array, keys: CertificateFingerprints): SecureSession {
     const { peer, packets, scheduler } = this.#options;
-    const here = { id: packets.self, key: keys.local };
-    const there = { id: peer, key: keys.remote };
-    const stream = new Stream({
+    const localEnd = { id: packets.self, key: keys.local };
+    const remoteEnd = { id: peer, key: keys.remote };
+    const stream = new ReliableStream({
       scheduler,
-      outward: new Direction(secret, here, there),
+      outbound: new PacketCipher(secret, localEnd, remoteEnd),
       send: (packet) => packets.send(peer, packet),
       onMessage: (channel, message) => this.#events.onMessage(channel, message),
       onWritable: (channel) => this.#events.onWritable(channel),
       onEnd: (end) => this.#end(end),
     });
-    return { keys, inward: new Direction(secret, there, here), stream };
+    return { keys, inbound: new PacketCipher(secret, remoteEnd, localEnd), stream };
   }
 
   #becomeReady(): void {
@@ -126,10 +131,11 @@ export class RelayConnection implements Connection {
     this.#end({ by: 'failure', problem: 'connection-error' });
   }
 
-  #end(end: ConnectionEnd): void {
+  #end(end: ConnectionEndReason): void {
     if (this.#isDestroyed) return;
-    // Without a last word: the peer would take it for this page's end, and give up a link that has another path.
-    this.#keyed?.stream.stop();
+    // Stop without sending `close`. The peer would take it to mean that this page has gone, and drop a link
+    // that has another path.
+    this.#session?.stream.stop();
     this.destroy();
     this.#events.onEnd(end);
   }

@@ -1,25 +1,31 @@
 import { concatBytes } from '@noble/hashes/utils.js';
-import { forgetOldest } from '@quorate/shared/core';
+import { evictOldest } from '@quorate/shared/core';
 import { decodeValue, encodeValue, signalingLimits, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { ConnectionFactory } from '../connection.js';
 import { createMesh, type MeshOptions } from '../mesh.js';
-import type { PathMesh, SignalPort } from '../types.js';
-import { SIGNAL } from './packets.js';
-import type { KeyShareFactory, PacketPort } from './ports.js';
+import type { SignalingTransport, SingleTransportMesh } from '../types.js';
+import { SIGNALING_PACKET_TYPE } from './packets.js';
+import type { EphemeralKeyPairFactory, RelayPacketTransport } from './ports.js';
 import { RelayConnection } from './relay-connection.js';
 
 const SignalSchema = v.strictTuple([v.number(), v.unknown()]);
 
 export type RelayMeshOptions = Omit<MeshOptions, 'signal' | 'connect'> & {
-  readonly packets: PacketPort;
-  readonly newKeyShare: KeyShareFactory;
+  readonly packets: RelayPacketTransport;
+  readonly newKeyShare: EphemeralKeyPairFactory;
 };
 
-/** A mesh like that of WebRTC, with the same tries and proofs, whose signals and connections are packets through the server. */
-export function createRelayMesh(options: RelayMeshOptions): PathMesh {
+/**
+ * Creates a mesh in which both signaling and data travel as packets relayed by the server. It retries and
+ * authenticates in the same way as the WebRTC mesh.
+ */
+export function createRelayMesh(options: RelayMeshOptions): SingleTransportMesh {
   const { packets } = options;
-  /** The newest to each peer. One that lingers after its goodbye has no more to hear. */
+  /**
+   * The newest connection to each peer. Incoming packets go only to it, because an older connection that is
+   * still closing needs none.
+   */
   const connections = new Map<string, RelayConnection>();
   const connect: ConnectionFactory = ({ peer, initiator }, events) => {
     const onDestroy = (): void => {
@@ -29,22 +35,25 @@ export function createRelayMesh(options: RelayMeshOptions): PathMesh {
     connections.set(peer, connection);
     return connection;
   };
-  /** The last signal to each peer that has sent no sealed packet since. The mesh's own next try may be many seconds away. */
+  /**
+   * The last unanswered signaling packet sent to each peer. It is resent as soon as the server connection
+   * returns, because the next regular retry may be many seconds away.
+   */
   const unanswered = new Map<string, Uint8Array<ArrayBuffer>>();
-  packets.onBack(() => {
+  packets.onReconnect(() => {
     for (const [to, packet] of unanswered) packets.send(to, packet);
   });
-  const signal: SignalPort = {
+  const signal: SignalingTransport = {
     self: packets.self,
     send: (to, generation, data) => {
-      const packet = concatBytes(Uint8Array.of(SIGNAL), encodeValue([generation, data]));
+      const packet = concatBytes(Uint8Array.of(SIGNALING_PACKET_TYPE), encodeValue([generation, data]));
       unanswered.set(to, packet);
-      forgetOldest(unanswered, signalingLimits.membersMax);
+      evictOldest(unanswered, signalingLimits.maxMembers);
       packets.send(to, packet);
     },
     onSignal: (handler) =>
       packets.onPacket((from, packet) => {
-        if (packet[0] === SIGNAL) return handler(from, ...readSignal(packet));
+        if (packet[0] === SIGNALING_PACKET_TYPE) return handler(from, ...readSignal(packet));
         unanswered.delete(from);
         connections.get(from)?.receive(packet);
       }),
@@ -52,7 +61,10 @@ export function createRelayMesh(options: RelayMeshOptions): PathMesh {
   return createMesh({ ...options, signal, connect });
 }
 
-/** What can't be read goes on as a signal without content, which the mesh refuses as it does all bad ones. */
+/**
+ * Decodes a signal packet. An undecodable packet becomes an empty signal, which the mesh rejects like any
+ * other invalid one.
+ */
 function readSignal(packet: Uint8Array): [generation: number, data: unknown] {
   try {
     const value = decodeValue(packet.subarray(1));

@@ -3,55 +3,63 @@ import { nextInt, seedRandom } from '@quorate/shared/core';
 import { decodeValue, encodeValue, signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
 import { encodeLinkMessage } from '../link-messages.js';
-import { createPathsPair, keyShareOf, type Packet, upTo } from '../paths/virtual-paths.js';
-import { SEALED } from './packets.js';
+import {
+  createKeyPairFromSecretKey,
+  createMultipathPagePair,
+  type RelayedPacket,
+  range,
+} from '../paths/virtual-paths.js';
+import { ENCRYPTED_PACKET_TYPE } from './packets.js';
 import { RelayConnection } from './relay-connection.js';
-import { WINDOW_BYTES } from './send-window.js';
-import { PROBE_EVERY_MS, PROBES_MAX } from './stream.js';
+import { MAX_SEND_WINDOW_BYTES } from './send-window.js';
+import { ACK_PROBE_INTERVAL_MS, MAX_UNANSWERED_PROBES } from './stream.js';
 
-const bytesIn = (packets: readonly Packet[]): number =>
+const bytesIn = (packets: readonly RelayedPacket[]): number =>
   packets.reduce((sum, { bytes }) => sum + bytes.length, 0);
 
-/** A relayed link over which `a` sends a hundred frames, while the server does this to what `a` sends. */
-function through(passOn: (packet: Packet, count: number) => readonly Packet[]) {
-  const pair = createPathsPair(true);
+/**
+ * Sends 100 frames from `a` over a relayed link while the server applies the given function to each of `a`'s
+ * packets.
+ */
+function sendThroughServer(passOn: (packet: RelayedPacket, count: number) => readonly RelayedPacket[]) {
+  const pair = createMultipathPagePair(true);
   const { clock, packets, a } = pair;
   let count = 0;
-  packets.passOn = (packet) => (packet.from === 'a' ? passOn(packet, ++count) : [packet]);
-  for (const number of upTo(100)) {
+  packets.forward = (packet) => (packet.from === 'a' ? passOn(packet, ++count) : [packet]);
+  for (const number of range(100)) {
     a.send('b', 'protocol', number);
     clock.advance(1);
   }
   clock.advance(10_000);
-  return { ...pair, told: [...new Set(pair.b.log)] };
+  return { ...pair, events: [...new Set(pair.b.log)] };
 }
 
-describe('the server in the relay', () => {
-  it('reads nothing, and gets no packet above its limit', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
+describe('an untrusted relay server', () => {
+  it('sees no plaintext and receives no packet above its size limit', () => {
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     a.send('b', 'protocol', 7, 1_000_000);
     clock.advance(1_000);
-    expect(b.got.protocol).toEqual([7]);
+    expect(b.received.protocol).toEqual([7]);
     expect(packets.sent.filter(({ bytes }) => bytesToHex(bytes).includes('51'.repeat(8)))).toEqual([]);
     expect(Math.max(...packets.sent.map(({ bytes }) => bytes.length))).toBeLessThan(
-      signalingLimits.relayPacketBytesMax,
+      signalingLimits.maxRelayPacketBytes,
     );
   });
 
-  it('can drop packets: they are sent again, and nobody is named', () => {
+  it('can drop packets, which are then retransmitted and not reported as tampering', () => {
     const random = seedRandom(1, 'loss');
-    const { b, told } = through((packet) => (nextInt(random, 1, 4) === 1 ? [] : [packet]));
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a']]);
+    const { b, events } = sendThroughServer((packet) => (nextInt(random, 1, 4) === 1 ? [] : [packet]));
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a']]);
   });
 
-  it('ends no direct link by dropping the goodbye of a relay that is no longer needed', () => {
-    const { clock, network, packets, a, b } = createPathsPair(true);
+  it('cannot break a direct WebRTC link by dropping the message that closes the relay connection', () => {
+    const { clock, network, packets, a, b } = createMultipathPagePair(true);
     network.stuck = false;
     while (a.stateOf('b') !== 'direct') clock.advance(100);
-    // It is known by its length: seal and head are 46 bytes, its segment's 4.
-    const isGoodbye = ({ bytes }: Packet): boolean => bytes.length === 46 + 4 + goodbye.length;
+    // Recognise the goodbye by its length: 46 bytes of packet overhead plus 4 bytes of framing.
+    const isGoodbye = ({ bytes }: RelayedPacket): boolean => bytes.length === 46 + 4 + goodbye.length;
     const goodbye = encodeLinkMessage({ type: 'goodbye', reason: 'released' });
-    packets.passOn = (packet) => (isGoodbye(packet) ? [] : [packet]);
+    packets.forward = (packet) => (isGoodbye(packet) ? [] : [packet]);
     clock.advance(60_000);
     expect(packets.sent.filter(isGoodbye)).not.toEqual([]);
     expect([a.log, b.log]).toEqual([
@@ -64,80 +72,85 @@ describe('the server in the relay', () => {
     ['number', 16],
     ['content', 20],
     ['tag', -1],
-  ])('is named where it changes a packet’s %s', (_, at) => {
-    const flip = ({ bytes, ...route }: Packet): Packet => ({
+  ])("is detected when it modifies a packet's %s", (_, at) => {
+    const flip = ({ bytes, ...route }: RelayedPacket): RelayedPacket => ({
       ...route,
       bytes: bytes.with(at, (bytes.at(at) ?? 0) ^ 1),
     });
-    const { b, told } = through((packet, count) => [count % 10 === 0 ? flip(packet) : packet]);
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'changed a']]);
+    const { b, events } = sendThroughServer((packet, count) => [count % 10 === 0 ? flip(packet) : packet]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'changed a']]);
   });
 
-  it('is named where it cuts a packet short', () => {
-    const { b, told } = through((packet, count) => [
+  it('is detected when it truncates a packet', () => {
+    const { b, events } = sendThroughServer((packet, count) => [
       { ...packet, bytes: packet.bytes.subarray(0, count === 5 ? 3 : undefined) },
     ]);
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'changed a']]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'changed a']]);
   });
 
-  it('is named where it repeats packets', () => {
-    const { b, told } = through((packet) => [packet, packet]);
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'late a']]);
+  it('is detected when it duplicates packets', () => {
+    const { b, events } = sendThroughServer((packet) => [packet, packet]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'late a']]);
   });
 
-  it('is named where it swaps two', () => {
-    const held: Packet[] = [];
-    const { b, told } = through((packet, count) => {
+  it('is detected when it reorders two packets', () => {
+    const held: RelayedPacket[] = [];
+    const { b, events } = sendThroughServer((packet, count) => {
       if (count % 10 !== 0) return [packet, ...held.splice(0)];
       held.push(packet);
       return [];
     });
-    expect([b.got.protocol, told]).toEqual([upTo(100), ['up a', 'late a']]);
+    expect([b.received.protocol, events]).toEqual([range(100), ['up a', 'late a']]);
   });
 
-  it('is named where it brings a packet to another tab, in another name, or back to its sender', () => {
-    const { clock, packets, open, a, b } = createPathsPair(true);
+  it("is detected when it changes a packet's recipient or sender, or reflects it", () => {
+    const { clock, packets, open, a, b } = createMultipathPagePair(true);
     const c = open('c');
     for (const peer of ['a', 'b']) c.mesh.want(peer, 'test');
     clock.advance(1_000);
-    packets.passOn = (packet) => [
+    packets.forward = (packet) => [
       { ...packet, to: 'c' },
       { ...packet, from: 'c' },
       { ...packet, from: 'b', to: 'a' },
     ];
     a.send('b', 'protocol', 1);
     clock.run();
-    packets.passOn = (packet) => [packet];
+    packets.forward = (packet) => [packet];
     clock.advance(packets.latencyMs);
-    expect([a, b, c].map(({ log, got }) => [log.at(-1), got.protocol])).toEqual([
+    expect([a, b, c].map(({ log, received }) => [log.at(-1), received.protocol])).toEqual([
       ['misdirected b', []],
       ['misdirected c', []],
       ['misdirected a', []],
     ]);
   });
 
-  it('gets nothing believed that it has kept from an earlier link of the same two', () => {
-    const { clock, packets, open, a, b } = through((packet) => [packet]);
-    const kept = packets.sent.filter(({ from, bytes }) => from === 'a' && bytes[0] === SEALED);
+  it('cannot replay packets from an earlier link between the same two tabs', () => {
+    const { clock, packets, open, a, b } = sendThroughServer((packet) => [packet]);
+    const recorded = packets.sent.filter(
+      ({ from, bytes }) => from === 'a' && bytes[0] === ENCRYPTED_PACKET_TYPE,
+    );
     b.events.dispatchEvent(new Event('pagehide'));
     const again = open('b');
     again.mesh.want('a', 'test');
     clock.advance(5_000);
-    for (const packet of kept) packets.deliver(packet);
+    for (const packet of recorded) packets.deliver(packet);
     clock.advance(1_000);
-    expect([a.stateOf('b'), again.got.protocol, again.log]).toEqual(['relayed', [], ['up a']]);
+    expect([a.stateOf('b'), again.received.protocol, again.log]).toEqual(['relayed', [], ['up a']]);
   });
 
-  it('is found by both where it puts keys of its own between them', () => {
-    const { a, b } = createPathsPair(true, ({ clock, packets }) => {
+  it('is detected by both tabs when it substitutes its own keys', () => {
+    const { a, b } = createMultipathPagePair(true, ({ clock, packets }) => {
       const ends = new Map<string, RelayConnection>();
       const keys = { a: new Uint8Array(32).fill(1), b: new Uint8Array(32).fill(2) };
-      /** The liar's connection to `peer`, in the name of the other. What it opens goes on by its other connection. */
+      /**
+       * The attacker's connection to `peer`, on which it poses as `other`. It forwards what it decrypts over
+       * its other connection.
+       */
       const endTo = (peer: 'a' | 'b', other: 'a' | 'b'): RelayConnection => {
         const ignore = (): void => undefined;
         const send = (to: string, bytes: Uint8Array): void => packets.deliver({ from: other, to, bytes });
-        const newKeyShare = (done: (share: ReturnType<typeof keyShareOf>) => void): void =>
-          clock.soon(() => done(keyShareOf(keys[peer])));
+        const newKeyShare = (done: (share: ReturnType<typeof createKeyPairFromSecretKey>) => void): void =>
+          clock.soon(() => done(createKeyPairFromSecretKey(keys[peer])));
         return new RelayConnection(
           {
             peer,
@@ -156,84 +169,84 @@ describe('the server in the relay', () => {
         );
       };
       ends.set('a', endTo('a', 'b')).set('b', endTo('b', 'a'));
-      packets.passOn = (packet) => {
+      packets.forward = (packet) => {
         const end = ends.get(packet.from);
-        if (packet.bytes[0] === SEALED) {
+        if (packet.bytes[0] === ENCRYPTED_PACKET_TYPE) {
           end?.receive(packet.bytes);
           return [];
         }
         const [generation, signal] = decodeValue(packet.bytes.subarray(1)) as [number, { sdp?: string }];
         if (signal.sdp === undefined) return [packet];
         end?.signal({ type: 'offer', sdp: signal.sdp });
-        const sdp = bytesToHex(keyShareOf(keys[packet.to === 'a' ? 'a' : 'b']).publicKey);
+        const sdp = bytesToHex(createKeyPairFromSecretKey(keys[packet.to === 'a' ? 'a' : 'b']).publicKey);
         return [{ ...packet, bytes: Uint8Array.of(0, ...encodeValue([generation, { ...signal, sdp }])) }];
       };
     });
     expect([a.log, b.log]).toEqual([
-      ['unproven b fingerprint-swapped by server'],
-      ['unproven a fingerprint-swapped by server'],
+      ['auth-failed b fingerprint-swapped by server'],
+      ['auth-failed a fingerprint-swapped by server'],
     ]);
   });
 });
 
 describe('a relayed link', () => {
-  it('outlasts a server that is away for some seconds, and loses nothing', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
-    packets.passOn = () => [];
-    for (const number of upTo(100)) {
+  it('survives a server outage of a few seconds without losing frames', () => {
+    const { clock, packets, a, b } = createMultipathPagePair(true);
+    packets.forward = () => [];
+    for (const number of range(100)) {
       a.send('b', 'protocol', number);
       clock.advance(100);
     }
-    packets.passOn = (packet) => [packet];
-    clock.advance(2 * PROBE_EVERY_MS);
-    expect([b.got.protocol, a.log, a.stateOf('b')]).toEqual([upTo(100), ['up b'], 'relayed']);
+    packets.forward = (packet) => [packet];
+    clock.advance(2 * ACK_PROBE_INTERVAL_MS);
+    expect([b.received.protocol, a.log, a.stateOf('b')]).toEqual([range(100), ['up b'], 'relayed']);
   });
 
-  it('is given up where the server stays away, and comes back with it', () => {
-    const { clock, packets, a } = createPathsPair(true);
-    packets.passOn = () => [];
-    clock.advance((PROBES_MAX + 4) * PROBE_EVERY_MS);
+  it('goes down during a long server outage and recovers when the server returns', () => {
+    const { clock, packets, a } = createMultipathPagePair(true);
+    packets.forward = () => [];
+    clock.advance((MAX_UNANSWERED_PROBES + 4) * ACK_PROBE_INTERVAL_MS);
     expect(a.log).toEqual(['up b', 'down b lost']);
-    packets.passOn = (packet) => [packet];
+    packets.forward = (packet) => [packet];
     clock.advance(20_000);
     expect(a.stateOf('b')).toBe('relayed');
   });
 
-  it('has no more under way than its window', () => {
-    const { clock, packets, a } = createPathsPair(true);
-    packets.passOn = () => [];
+  it('keeps no more bytes in flight than the send window allows', () => {
+    const { clock, packets, a } = createMultipathPagePair(true);
+    packets.forward = () => [];
     packets.sent.length = 0;
     a.send('b', 'protocol', 1, 2_000_000);
     clock.advance(10_000);
-    expect(bytesIn(packets.sent)).toBeLessThan(WINDOW_BYTES + signalingLimits.relayPacketBytesMax);
+    expect(bytesIn(packets.sent)).toBeLessThan(MAX_SEND_WINDOW_BYTES + signalingLimits.maxRelayPacketBytes);
   });
 
-  it('sends little more than a full server lets through', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
+  it('limits retransmissions when the server is congested', () => {
+    const { clock, packets, a, b } = createMultipathPagePair(true);
     const [bytesPerMs, startMs] = [200, clock.now()];
     let passed = 0;
     packets.sent.length = 0;
-    packets.passOn = (packet) => {
+    packets.forward = (packet) => {
       if (passed > (clock.now() - startMs) * bytesPerMs) return [];
       passed += packet.bytes.length;
       return [packet];
     };
     a.send('b', 'protocol', 1, 1_000_000);
     clock.advance(15_000);
-    expect(b.got.protocol).toEqual([1]);
+    expect(b.received.protocol).toEqual([1]);
     expect(bytesIn(packets.sent)).toBeLessThan(3_000_000);
   });
 
-  it('brings a protocol’s frame before the telemetry that waits', () => {
-    const { clock, packets, a, b } = createPathsPair(true);
-    for (const number of upTo(100)) a.send('b', 'bulk', number, 10_000);
+  it('delivers a consensus message ahead of queued telemetry', () => {
+    const { clock, packets, a, b } = createMultipathPagePair(true);
+    for (const number of range(100)) a.send('b', 'bulk', number, 10_000);
     clock.advance(10);
-    const before = b.got.bulk.length;
+    const before = b.received.bulk.length;
     a.send('b', 'protocol', 1);
     clock.advance(packets.latencyMs);
-    expect(b.got.protocol).toEqual([1]);
-    expect(b.got.bulk.length - before).toBeLessThanOrEqual(2);
+    expect(b.received.protocol).toEqual([1]);
+    expect(b.received.bulk.length - before).toBeLessThanOrEqual(2);
     clock.advance(1_000);
-    expect(b.got.bulk).toEqual(upTo(100));
+    expect(b.received.bulk).toEqual(range(100));
   });
 });

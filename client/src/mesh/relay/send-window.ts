@@ -1,37 +1,40 @@
 import type { ChannelName } from '../../framing/index.js';
 
-/** What may be under way to one peer: the server holds it while that peer's network is slow. */
-export const WINDOW_BYTES = 64 * 1024;
-const WINDOW_MESSAGES_MAX = 64;
+/**
+ * Maximum number of bytes in flight to one peer. The server has to buffer them while that peer's network is
+ * slow.
+ */
+export const MAX_SEND_WINDOW_BYTES = 64 * 1024;
+const MAX_WINDOW_MESSAGES = 64;
 
-export type Outgoing = {
+export type OutgoingMessage = {
   readonly sequence: number;
   readonly channel: ChannelName;
   readonly bytes: Uint8Array;
-  /** The packet that carried it last. */
+  /** The number of the packet that most recently carried this message. */
   packet: number;
 };
 
 /**
- * The messages that the peer has not acknowledged, sent again by go-back-N. The server keeps the packets' order, so a message is lost
- * once a later packet has arrived without it. Each loss halves the window, as in TCP: a server that is full gets less, not more.
+ * Tracks unacknowledged messages and retransmits them using go-back-N. The relay server never reorders
+ * packets, so a gap means a loss. As in TCP, each loss halves the window.
  */
 export class SendWindow {
-  readonly #messages: Outgoing[] = [];
-  /** So many of them, from the first on, are under way. */
-  #underWay = 0;
-  #bytesUnderWay = 0;
-  #messagesMax = WINDOW_MESSAGES_MAX;
+  readonly #messages: OutgoingMessage[] = [];
+  /** The number of messages at the front of the queue that are in flight. */
+  #inFlight = 0;
+  #bytesInFlight = 0;
+  #windowSize = MAX_WINDOW_MESSAGES;
   nextSequence = 0;
   readonly bytes: Record<ChannelName, number> = { main: 0, bulk: 0 };
 
-  get unacknowledged(): readonly Outgoing[] {
+  get unacknowledged(): readonly OutgoingMessage[] {
     return this.#messages;
   }
 
-  /** Some message waits for room in the window. */
-  get isShut(): boolean {
-    return this.#underWay < this.#messages.length;
+  /** True if a message is waiting because the window is full. */
+  get isBlocked(): boolean {
+    return this.#inFlight < this.#messages.length;
   }
 
   add(channel: ChannelName, bytes: Uint8Array): void {
@@ -40,33 +43,36 @@ export class SendWindow {
     this.bytes[channel] += bytes.length;
   }
 
-  /** Sends what the window has room for. `send` answers with the packet's number. */
-  flush(send: (message: Outgoing) => number): void {
-    for (const message of this.#messages.slice(this.#underWay)) {
-      if (this.#underWay >= this.#messagesMax || this.#bytesUnderWay >= WINDOW_BYTES) return;
-      this.#underWay += 1;
-      this.#bytesUnderWay += message.bytes.length;
+  /** Sends as many messages as the window allows. `send` returns the packet number. */
+  flush(send: (message: OutgoingMessage) => number): void {
+    for (const message of this.#messages.slice(this.#inFlight)) {
+      if (this.#inFlight >= this.#windowSize || this.#bytesInFlight >= MAX_SEND_WINDOW_BYTES) return;
+      this.#inFlight += 1;
+      this.#bytesInFlight += message.bytes.length;
       message.packet = send(message);
     }
   }
 
-  /** The peer has all messages before `sequence`, and `packet` is the last that it has seen. Answers whether it has got any more. */
+  /**
+   * Handles an acknowledgement: the peer has all messages before `sequence`, and `packet` is the last packet
+   * that it saw. Returns true if any new messages were acknowledged.
+   */
   acknowledge(sequence: number, packet: number): boolean {
     let count = 0;
     for (const message of this.#messages) {
-      if (message.sequence >= sequence || count === this.#underWay) break;
+      if (message.sequence >= sequence || count === this.#inFlight) break;
       count += 1;
       this.bytes[message.channel] -= message.bytes.length;
-      this.#bytesUnderWay -= message.bytes.length;
+      this.#bytesInFlight -= message.bytes.length;
     }
     this.#messages.splice(0, count);
-    this.#underWay -= count;
-    if (count > 0) this.#messagesMax = Math.min(WINDOW_MESSAGES_MAX, this.#messagesMax + 1);
+    this.#inFlight -= count;
+    if (count > 0) this.#windowSize = Math.min(MAX_WINDOW_MESSAGES, this.#windowSize + 1);
     const [first] = this.#messages;
-    if (this.#underWay > 0 && first !== undefined && first.packet <= packet) {
-      this.#messagesMax = Math.ceil(this.#messagesMax / 2);
-      this.#underWay = 0;
-      this.#bytesUnderWay = 0;
+    if (this.#inFlight > 0 && first !== undefined && first.packet <= packet) {
+      this.#windowSize = Math.ceil(this.#windowSize / 2);
+      this.#inFlight = 0;
+      this.#bytesInFlight = 0;
     }
     return count > 0;
   }

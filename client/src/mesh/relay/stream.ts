@@ -1,49 +1,62 @@
 import type { ChannelName } from '../../framing/index.js';
 import type { ConnectionEvents } from '../connection.js';
 import type { Scheduler } from '../types.js';
-import { type Direction, PACKET_NUMBER_MAX } from './packets.js';
+import { MAX_PACKET_NUMBER, type PacketCipher } from './packets.js';
 import { SendWindow } from './send-window.js';
 
 /*
- * What a sealed packet holds:
+ * The plaintext of an encrypted packet:
  *
  *   plaintext := kind:u8 sequence:u32 expected:u32 seen:u32 message
  *
- * Each one acknowledges: `expected` is the sequence number of the message that its sender waits for, `seen` the last packet that it got.
+ * Every packet carries an acknowledgement. `expected` is the sequence number of the next message that its
+ * sender needs, and `seen` is the number of the last packet that it received.
  */
 const kinds = ['acknowledgement', 'main', 'bulk', 'probe', 'close'] as const;
 type Kind = (typeof kinds)[number];
 const HEAD_BYTES = 13;
-const NOTHING = new Uint8Array(0);
+const EMPTY = new Uint8Array(0);
 
-/** An acknowledgement waits so long for a message to ride on, unless so much has come. */
+/**
+ * An acknowledgement waits up to this long to be piggybacked on a message, unless the `ACKNOWLEDGE_AFTER`
+ * threshold is reached first.
+ */
 const ACKNOWLEDGE_WITHIN_MS = 100;
 const ACKNOWLEDGE_AFTER = { bytes: 16 * 1024, messages: 8 } as const;
-/** Longer than a hidden tab's timers are apart, by which its acknowledgements go. */
-export const PROBE_EVERY_MS = 1_500;
-/** Then the peer is given up, after about as long as WebRTC takes. Counted, so that a page that has slept gives up nobody. */
-export const PROBES_MAX = 12;
+/**
+ * How often the sender asks for an acknowledgement that is overdue. It is longer than one second, because
+ * browsers delay the timers of a hidden tab by that much.
+ */
+export const ACK_PROBE_INTERVAL_MS = 1_500;
+/**
+ * Number of unanswered probes after which the connection fails. That takes about as long as a WebRTC timeout.
+ * Counting probes rather than time means that a suspended page does not drop its peers.
+ */
+export const MAX_UNANSWERED_PROBES = 12;
 
-export type StreamContext = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
+export type ReliableStreamDependencies = Pick<ConnectionEvents, 'onMessage' | 'onWritable' | 'onEnd'> & {
   readonly scheduler: Pick<Scheduler, 'after' | 'soon'>;
-  readonly outward: Direction;
+  readonly outbound: PacketCipher;
   readonly send: (packet: Uint8Array<ArrayBuffer>) => void;
 };
 
-/** Two ordered, reliable channels over packets that may be lost: so it outlasts a server that is full, or a new connection to it. */
-export class Stream {
-  readonly #context: StreamContext;
+/**
+ * Provides two ordered, reliable channels over packets that may be lost, so a connection survives server
+ * congestion and reconnects.
+ */
+export class ReliableStream {
+  readonly #context: ReliableStreamDependencies;
   readonly #window = new SendWindow();
   #expected = 0;
   #seen = 0;
-  /** What has come since the last packet went out. */
-  #owed = { bytes: 0, messages: 0 };
+  /** What has been received since the last packet was sent, and so is not yet acknowledged. */
+  #pendingAck = { bytes: 0, messages: 0 };
   #cancelAcknowledgement: (() => void) | null = null;
   #cancelProbe: (() => void) | null = null;
   #probes = 0;
   #isClosed = false;
 
-  constructor(context: StreamContext) {
+  constructor(context: ReliableStreamDependencies) {
     this.#context = context;
   }
 
@@ -52,36 +65,44 @@ export class Stream {
     this.#flush();
   }
 
-  /** While the window is shut it counts as full: frames then wait in the link, which batches them and knows what is urgent. */
+  /**
+   * Returns the number of bytes buffered on a channel. While the send window is full, it reports the buffer
+   * as full. The caller then keeps frames in its own queue, where they can be prioritised.
+   */
   bufferedBytes(channel: ChannelName): number {
-    return this.#window.isShut ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];
+    return this.#window.isBlocked ? Number.POSITIVE_INFINITY : this.#window.bytes[channel];
   }
 
-  /** Takes what was opened; `number`: its packet's. Only the peer can have written it. */
+  /** Handles the decrypted contents of packet `number`. Only the peer can have written them. */
   receive(plaintext: Uint8Array, number: number): void {
     const kind = kinds[plaintext[0] ?? kinds.length];
     if (kind === undefined || plaintext.length < HEAD_BYTES) return this.#fail();
     const head = new DataView(plaintext.buffer, plaintext.byteOffset);
-    // A close without a goodbye says that the page has gone: so it counts only where nothing before it was lost.
+    // A close without a goodbye means that the page has gone, so trust it only if no earlier message was
+    // lost.
     if (kind === 'close')
       return head.getUint32(1) === this.#expected ? this.#context.onEnd({ by: 'peer' }) : this.#fail();
     this.#seen = number;
     const isNext = (kind === 'main' || kind === 'bulk') && head.getUint32(1) === this.#expected;
     if (isNext) this.#expected += 1;
-    // The sender of bulk waits for each message to arrive, and the sender of what is out of turn has to learn of a loss.
-    if (kind !== 'acknowledgement') this.#owe(plaintext.length, !isNext || kind === 'bulk');
-    const hasMoved = this.#window.acknowledge(head.getUint32(5), head.getUint32(9));
-    if (hasMoved) {
+    // Acknowledge immediately if the sender is waiting to send more bulk data, or if it needs to learn of a
+    // loss.
+    if (kind !== 'acknowledgement') this.#scheduleAck(plaintext.length, !isNext || kind === 'bulk');
+    const hasProgressed = this.#window.acknowledge(head.getUint32(5), head.getUint32(9));
+    if (hasProgressed) {
       this.#probes = 0;
       this.#cancelProbe?.();
       this.#cancelProbe = null;
     }
     this.#flush();
     if (isNext) this.#context.onMessage(kind, plaintext.subarray(HEAD_BYTES));
-    if (hasMoved && !this.#isClosed) this.#context.onWritable('main');
+    if (hasProgressed && !this.#isClosed) this.#context.onWritable('main');
   }
 
-  /** Sends once more what may not have arrived, a goodbye above all, and then that nothing follows. */
+  /**
+   * Closes the stream. It first retransmits all unacknowledged messages, so that a final `goodbye` reaches
+   * the peer, and then sends `close`.
+   */
   close(): void {
     if (this.#isClosed) return;
     for (const { channel, sequence, bytes } of this.#window.unacknowledged)
@@ -90,7 +111,7 @@ export class Stream {
     this.stop();
   }
 
-  /** Ends it without a word. */
+  /** Stops the stream without notifying the peer. */
   stop(): void {
     this.#isClosed = true;
     this.#cancelProbe?.();
@@ -101,36 +122,40 @@ export class Stream {
     if (this.#isClosed) return;
     this.#window.flush(({ channel, sequence, bytes }) => this.#emit(channel, sequence, bytes));
     if (this.#window.unacknowledged.length === 0) return;
-    this.#cancelProbe ??= this.#context.scheduler.after(PROBE_EVERY_MS, () => {
+    this.#cancelProbe ??= this.#context.scheduler.after(ACK_PROBE_INTERVAL_MS, () => {
       this.#cancelProbe = null;
       this.#probes += 1;
-      if (this.#probes > PROBES_MAX) return this.#fail();
+      if (this.#probes > MAX_UNANSWERED_PROBES) return this.#fail();
       this.#emit('probe');
       this.#flush();
     });
   }
 
-  #owe(bytes: number, isUrgent: boolean): void {
-    const owed = this.#owed;
-    owed.bytes += bytes;
-    owed.messages += 1;
+  #scheduleAck(bytes: number, isUrgent: boolean): void {
+    const pendingAck = this.#pendingAck;
+    pendingAck.bytes += bytes;
+    pendingAck.messages += 1;
     const acknowledge = (): void => {
-      if (owed === this.#owed) this.#emit('acknowledgement');
+      if (pendingAck === this.#pendingAck) this.#emit('acknowledgement');
     };
-    if (isUrgent || owed.bytes >= ACKNOWLEDGE_AFTER.bytes || owed.messages >= ACKNOWLEDGE_AFTER.messages)
+    if (
+      isUrgent ||
+      pendingAck.bytes >= ACKNOWLEDGE_AFTER.bytes ||
+      pendingAck.messages >= ACKNOWLEDGE_AFTER.messages
+    )
       this.#context.scheduler.soon(acknowledge);
     else this.#cancelAcknowledgement ??= this.#context.scheduler.after(ACKNOWLEDGE_WITHIN_MS, acknowledge);
   }
 
-  #emit(kind: Kind, sequence = 0, message: Uint8Array = NOTHING): number {
-    const { outward, send, scheduler } = this.#context;
-    if (this.#isClosed) return outward.number;
-    // No nonce may come twice under one key.
-    if (outward.number === PACKET_NUMBER_MAX) {
+  #emit(kind: Kind, sequence = 0, message: Uint8Array = EMPTY): number {
+    const { outbound, send, scheduler } = this.#context;
+    if (this.#isClosed) return outbound.number;
+    // A nonce must never be reused with the same key.
+    if (outbound.number === MAX_PACKET_NUMBER) {
       scheduler.soon(() => this.#fail());
-      return outward.number;
+      return outbound.number;
     }
-    this.#owed = { bytes: 0, messages: 0 };
+    this.#pendingAck = { bytes: 0, messages: 0 };
     this.#cancelAcknowledgement?.();
     this.#cancelAcknowledgement = null;
     const plaintext = new Uint8Array(HEAD_BYTES + message.length);
@@ -140,8 +165,8 @@ export class Stream {
     head.setUint32(5, this.#expected);
     head.setUint32(9, this.#seen);
     plaintext.set(message, HEAD_BYTES);
-    send(outward.seal(plaintext));
-    return outward.number;
+    send(outbound.seal(plaintext));
+    return outbound.number;
   }
 
   #fail(): void {

@@ -1,12 +1,16 @@
-import { type DiskBatch, DiskError } from '@quorate/shared/host';
-import { decodeOwnValue } from '@quorate/shared/wire';
+import { type DiskBatch, DiskError } from '@quorate/shared/runtime';
+import { decodeTrustedValue } from '@quorate/shared/wire';
 
-/** Reads a group of batches back, as `encodeValue` wrote it. Throws `DiskError` `corrupt` where the bytes are something else. */
-export function decodeBatches(bytes: Uint8Array): readonly DiskBatch[] {
+/**
+ * Decodes a stored record into the batches of disk writes that it holds. Throws a `DiskError` with the code
+ * `corrupt` if the bytes are invalid.
+ */
+export function decodeDiskBatches(bytes: Uint8Array): readonly DiskBatch[] {
   try {
-    // Nobody else writes there; the log's checksums, or the database, vouch for the bytes.
-    return decodeOwnValue(bytes) as DiskBatch[];
+    // No validation is needed: only this node writes here, and the log's checksums or the database guarantee
+    // integrity.
+    return decodeTrustedValue(bytes) as DiskBatch[];
   } catch (error) {
-    throw new DiskError('corrupt', 'a record of the disk cannot be read', error);
+    throw new DiskError('corrupt', 'a disk record cannot be decoded', error);
   }
 }

@@ -1,29 +1,32 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
-import { ask } from '../../browser/index.js';
+import { retryOnce } from '../../browser/index.js';
 
-/* The database that a node's disk is, for those who don't write to it. */
+/* The schema of a node's IndexedDB disk, and the operations that do not write records. */
 
-export type Holder = {
+export type DiskOwnerRecord = {
   readonly owner: string;
-  /** The generation of the identity's lease; never falls. */
+  /** A fencing token: it increases when another tab takes over this node's identity, and never decreases. */
   readonly generation: number;
-  /** Counts the openings, so that a worker thought dead can't write beside its successor. */
+  /**
+   * A counter that increases each time the disk is opened. Only the latest opener may write, which fences off
+   * an old worker that is still running.
+   */
   readonly session: number;
 };
 
-export interface Schema extends DBSchema {
+export interface DiskSchema extends DBSchema {
   groups: { key: number; value: Uint8Array<ArrayBuffer> };
-  holder: { key: 'holder'; value: Holder };
+  holder: { key: 'holder'; value: DiskOwnerRecord };
 }
 
 const prefix = 'quorate-disk-';
-/** Rises with the codec of the records, as the version in the header of an OPFS log does. */
+/** The IndexedDB database version. Increment it when the encoding of records changes. */
 const version = 2;
 
-/** Whether there is a disk of this node that was opened at least once. */
+/** Returns whether this node has an IndexedDB disk that has been opened at least once. */
 export async function hasIndexedDbDisk(nodeId: string): Promise<boolean> {
-  // Firefox can list since 126.
+  // Firefox supports listing databases only from version 126.
   if (typeof indexedDB.databases === 'function') {
     const databases = await indexedDB.databases();
     if (!databases.some(({ name }) => name === prefix + nodeId)) return false;
@@ -31,19 +34,22 @@ export async function hasIndexedDbDisk(nodeId: string): Promise<boolean> {
   const database = await openDatabase(nodeId);
   const holder = await database.get('holder', 'holder');
   database.close();
-  // Looking has made it, where one can't look without.
+  // If databases cannot be listed, opening this one has just created it, so remove it again.
   if (holder === undefined) await removeIndexedDbDisk(nodeId);
   return holder?.owner === nodeId;
 }
 
-/** A connection that is being closed has ended its transactions by then. */
+/** How long to wait for a closing connection to finish its transactions. */
 const closingMs = 1_000;
 
-/** Removes a node's disk; whoever has it open finds it lost. Throws `DiskError` `held` when that one does not let go. */
+/**
+ * Deletes a node's IndexedDB disk. If a worker has the disk open, that worker gets a `DiskError` with code
+ * `lost`. If it does not close the disk, this call throws a `DiskError` with code `held`.
+ */
 export function removeIndexedDbDisk(nodeId: string): Promise<void> {
   return new Promise((resolve, reject) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // One that is being closed blocks, too, but only until its last transaction has ended.
+    // A closing connection also blocks deletion, but only until its last transaction ends.
     const blocked = (): void => {
       const held = new DiskError('held', `the disk of node ${nodeId} is open`);
       timer = setTimeout(() => reject(held), closingMs);
@@ -54,12 +60,12 @@ export function removeIndexedDbDisk(nodeId: string): Promise<void> {
   });
 }
 
-export async function openDatabase(nodeId: string): Promise<IDBPDatabase<Schema>> {
+export async function openDatabase(nodeId: string): Promise<IDBPDatabase<DiskSchema>> {
   try {
-    return await ask(async () =>
-      openDB<Schema>(`${prefix}${nodeId}`, version, {
+    return await retryOnce(async () =>
+      openDB<DiskSchema>(`${prefix}${nodeId}`, version, {
         upgrade: (database) => {
-          // Nobody can read what an older version wrote: that node's disk is lost.
+          // Records from an older version cannot be read, so the node's disk is discarded.
           for (const name of [...database.objectStoreNames]) database.deleteObjectStore(name);
           database.createObjectStore('groups');
           database.createObjectStore('holder');

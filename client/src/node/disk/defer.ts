@@ -8,10 +8,10 @@ port2.onmessage = () => {
 };
 
 /**
- * Calls back in a later turn, after the messages that have already come, and without the 4 ms that nested timers take: so
- * the writes of all these messages share a flush, and a lone write waits for nothing.
+ * Runs a callback in a later event loop task, after the messages that are already queued. The disk uses it to
+ * flush the writes from all those messages together. Unlike nested `setTimeout` calls, it adds no 4 ms delay.
  */
-export function defer(callback: () => void): void {
+export function deferToNextTask(callback: () => void): void {
   if (waiting.length === 0) port1.postMessage(null);
   waiting.push(callback);
 }

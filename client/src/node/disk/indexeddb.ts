@@ -3,25 +3,29 @@ import {
   type DiskBatch,
   type DiskDevice,
   DiskError,
-  type DiskState,
-  GroupDisk,
-  replayBatch,
-} from '@quorate/shared/host';
+  type FullDiskContents,
+  GroupCommitDisk,
+  replayStoredBatch,
+} from '@quorate/shared/runtime';
 import { encodeValue } from '@quorate/shared/wire';
 import { type IDBPDatabase, unwrap } from 'idb';
-import { decodeBatches } from './batch-codec.js';
-import { type Holder, openDatabase, type Schema } from './database.js';
-import { defer } from './defer.js';
+import { decodeDiskBatches } from './batch-codec.js';
+import { type DiskOwnerRecord, type DiskSchema, openDatabase } from './database.js';
+import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
-import { isWorthRewriting } from './wal.js';
+import { shouldCompactWal } from './wal.js';
 
 /*
- * The same log as in OPFS, with the database for its file: one record a group, one strict transaction a record. The
- * database does the checksums and the atomicity; `holder` says who may write.
+ * Stores the same log as the OPFS disk in IndexedDB, with one record per group of batches and one strict
+ * transaction per record. The database provides checksums and atomicity. The `holder` record determines who
+ * may write.
  */
 /**
- * Opens node `nodeId`'s log in IndexedDB, on any thread. Throws `DiskError`: `succeeded` when a higher generation than
- * the fence's has opened it, `lost`, `corrupt`, `io`. A later opening ends this one: its writes fail with `succeeded`.
+ * Opens a node's disk in IndexedDB, on any thread. Only the latest opener may write: writes through an
+ * earlier handle fail with `superseded`.
+ *
+ * Throws a `DiskError` with code `superseded` if the disk has seen a higher fencing token. The other codes
+ * are `lost`, `corrupt` and `io`.
  */
 export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const database = await openDatabase(nodeId);
@@ -30,28 +34,32 @@ export async function openIndexedDbDisk(nodeId: string, options: OpenDiskOptions
     const areas = new Map<string, DiskArea>();
     let bytes = 0;
     for (const [at, group] of groups.entries()) {
-      if (keys[at] !== (keys[0] ?? 0) + at) throw new DiskError('corrupt', 'a record of the disk is missing');
-      for (const batch of decodeBatches(group)) replayBatch(areas, batch);
+      if (keys[at] !== (keys[0] ?? 0) + at) throw new DiskError('corrupt', 'a disk record is missing');
+      for (const batch of decodeDiskBatches(group)) replayStoredBatch(areas, batch);
       bytes += group.length;
     }
-    const device = new Device(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
-    return { disk: new GroupDisk({ device, areas, defer, gathers: true }), kind: 'indexeddb', created };
+    const device = new IndexedDbDevice(database, holder, (keys.at(-1) ?? 0) + 1, bytes);
+    return {
+      disk: new GroupCommitDisk({ device, areas, defer: deferToNextTask, defersCommit: true }),
+      kind: 'indexeddb',
+      created,
+    };
   } catch (error) {
     database.close();
-    throw inDiskTerms(error, 'the disk could not be read');
+    throw toDiskError(error, 'the disk could not be read');
   }
 }
 
-/** Makes this opening the only one that may write, and reads everything, in one transaction. */
-async function takeOver(database: IDBPDatabase<Schema>, owner: string, options: OpenDiskOptions) {
+/** Registers the caller as the disk's only writer and reads all records, in one transaction. */
+async function takeOver(database: IDBPDatabase<DiskSchema>, owner: string, options: OpenDiskOptions) {
   const transaction = database.transaction(['groups', 'holder'], 'readwrite', { durability: 'strict' });
   const found = await transaction.objectStore('holder').get('holder');
   if (found === undefined && options.mustExist) {
     throw new DiskError('lost', `the disk of node ${owner} is gone`);
   }
   const generation = options.fence?.generation ?? found?.generation ?? 0;
-  if (found !== undefined && found.generation > generation) throw succeeded();
-  const holder: Holder = { owner, generation, session: (found?.session ?? 0) + 1 };
+  if (found !== undefined && found.generation > generation) throw supersededError();
+  const holder: DiskOwnerRecord = { owner, generation, session: (found?.session ?? 0) + 1 };
   const groups = transaction.objectStore('groups');
   const [values, keys] = await Promise.all([
     groups.getAll(),
@@ -62,31 +70,37 @@ async function takeOver(database: IDBPDatabase<Schema>, owner: string, options: 
   return { holder, created: found === undefined, groups: values, keys };
 }
 
-/** Commits with the bare interface: a promise a step would cost a turn of the event loop each. */
-class Device implements DiskDevice {
-  readonly #holder: Holder;
-  /** Null where the browser has closed it. */
+/**
+ * Stores a node's disk writes in IndexedDB. It uses IndexedDB's callbacks directly, because wrapping each
+ * request in a promise would add latency.
+ */
+class IndexedDbDevice implements DiskDevice {
+  readonly #holder: DiskOwnerRecord;
+  /** The connection, or null if the browser has closed it. */
   #database: IDBDatabase | null = null;
   #next: number;
   #bytes: number;
   #isLost = false;
 
-  constructor(database: IDBPDatabase<Schema>, holder: Holder, next: number, bytes: number) {
+  constructor(database: IDBPDatabase<DiskSchema>, holder: DiskOwnerRecord, next: number, bytes: number) {
     this.#holder = holder;
     this.#next = next;
     this.#bytes = bytes;
     this.#use(database);
   }
 
-  /** Phones that wake up undo what was under way, and may close the database: what has failed is written once more, on a new connection. */
+  /**
+   * Writes the batches, and retries once on a new connection if that fails. A phone that wakes up aborts
+   * pending transactions and may close the database.
+   */
   readonly commit: DiskDevice['commit'] = (batches, state, done) => {
     const database = this.#database;
-    if (this.#isLost) return done(lost(), 0);
-    if (database === null) return this.#writeAnew(batches, state, done);
+    if (this.#isLost) return done(lostError(), 0);
+    if (database === null) return this.#reopenAndWrite(batches, state, done);
     this.#write(database, batches, state, (error, bytes) => {
       if (error === null || error.code !== 'io') return done(error, bytes);
       database.close();
-      this.#writeAnew(batches, state, done);
+      this.#reopenAndWrite(batches, state, done);
     });
   };
 
@@ -95,17 +109,17 @@ class Device implements DiskDevice {
     done();
   }
 
-  readonly #writeAnew: DiskDevice['commit'] = (batches, state, done) => {
+  readonly #reopenAndWrite: DiskDevice['commit'] = (batches, state, done) => {
     openDatabase(this.#holder.owner).then(
       (database) => this.#write(this.#use(database), batches, state, done),
-      (error: unknown) => done(inDiskTerms(error, 'the disk could not be opened again'), 0),
+      (error: unknown) => done(toDiskError(error, 'the disk could not be reopened'), 0),
     );
   };
 
-  #use(opened: IDBPDatabase<Schema>): IDBDatabase {
+  #use(opened: IDBPDatabase<DiskSchema>): IDBDatabase {
     const database = unwrap(opened);
     this.#database = database;
-    // Someone removes this disk.
+    // The disk is being deleted.
     database.onversionchange = () => {
       this.#isLost = true;
       database.close();
@@ -119,7 +133,7 @@ class Device implements DiskDevice {
   #write(
     database: IDBDatabase,
     batches: readonly DiskBatch[],
-    state: DiskState,
+    state: FullDiskContents,
     done: (error: DiskError | null, bytes: number) => void,
   ): void {
     const before = { next: this.#next, bytes: this.#bytes };
@@ -127,7 +141,7 @@ class Device implements DiskDevice {
     const fail = (error: unknown): void => {
       this.#next = before.next;
       this.#bytes = before.bytes;
-      done(failure ?? inDiskTerms(error, 'the disk failed to write'), 0);
+      done(failure ?? toDiskError(error, 'the disk failed to write'), 0);
     };
     let transaction: IDBTransaction;
     try {
@@ -140,18 +154,19 @@ class Device implements DiskDevice {
     transaction.onabort = () => fail(transaction.error);
     try {
       const groups = transaction.objectStore('groups');
-      if (isWorthRewriting(this.#bytes, state)) {
+      if (shouldCompactWal(this.#bytes, state)) {
         groups.clear();
         this.#bytes = 0;
         for (const batch of state.batches()) written += this.#put(groups, [batch]);
       } else {
         written = this.#put(groups, batches);
       }
-      // Asked last, so that the write is already under way: who was succeeded takes it back.
-      const asked: IDBRequest<unknown> = transaction.objectStore('holder').get('holder');
-      asked.onsuccess = () => {
-        if (asked.result === undefined) failure = lost();
-        else if (!this.#isHeldBy(asked.result)) failure = succeeded();
+      // Check the holder last so that the write is already in progress. A superseded writer aborts the
+      // transaction.
+      const holderRequest: IDBRequest<unknown> = transaction.objectStore('holder').get('holder');
+      holderRequest.onsuccess = () => {
+        if (holderRequest.result === undefined) failure = lostError();
+        else if (!this.#isHeldBy(holderRequest.result)) failure = supersededError();
         if (failure === null) transaction.commit();
         else transaction.abort();
       };
@@ -178,14 +193,14 @@ class Device implements DiskDevice {
   }
 }
 
-function lost(): DiskError {
+function lostError(): DiskError {
   return new DiskError('lost', 'the disk was removed');
 }
 
-function succeeded(): DiskError {
-  return new DiskError('succeeded', 'another tab has become this node: this one has to stop');
+function supersededError(): DiskError {
+  return new DiskError('superseded', 'another tab has taken over this node, so this tab must stop');
 }
 
-function inDiskTerms(error: unknown, message: string): DiskError {
+function toDiskError(error: unknown, message: string): DiskError {
   return error instanceof DiskError ? error : new DiskError('io', message, error);
 }

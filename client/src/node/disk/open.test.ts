@@ -1,7 +1,7 @@
-import { DiskError } from '@quorate/shared/host';
+import { DiskError } from '@quorate/shared/runtime';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { hasDisk } from './kept.js';
 import { openDisk } from './open.js';
+import { hasStoredDisk } from './stored-disks.js';
 
 const indexedDb = vi.hoisted(() => ({ hasDisk: false }));
 vi.mock('./database.js', () => ({ hasIndexedDbDisk: async () => indexedDb.hasDisk }));
@@ -23,7 +23,7 @@ function stubOpfs(getDirectory: () => Promise<unknown>): void {
   vi.stubGlobal('navigator', { storage: { getDirectory } });
 }
 
-/** An OPFS whose files have these contents, and open as `open` says. */
+/** Creates a fake OPFS directory whose files have the given contents and are opened by calling `open`. */
 function directoryOf(contents: Uint8Array<ArrayBuffer>, open: () => Promise<unknown>) {
   const directory = {
     getDirectoryHandle: async () => directory,
@@ -39,20 +39,20 @@ async function settle(promise: Promise<unknown>): Promise<unknown> {
 }
 
 test.each(['UnknownError', 'SecurityError'])(
-  'uses IndexedDB but never replaces an OPFS disk while OPFS rejects with %s',
+  'when OPFS fails with %s, falls back to IndexedDB only for a node that cannot already have a disk',
   async (name) => {
     stubOpfs(() => Promise.reject(new DOMException('no', name)));
     expect(await settle(openDisk('new'))).toEqual({ kind: 'indexeddb' });
     // A disk that may be in OPFS is unavailable. It is neither lost nor replaced by an empty one.
-    await expect(hasDisk('node')).rejects.toMatchObject({ name });
+    await expect(hasStoredDisk('node')).rejects.toMatchObject({ name });
     expect(await settle(openDisk('node', { mustExist: true }))).toMatchObject({ code: 'io' });
     indexedDb.hasDisk = true;
-    expect(await hasDisk('node')).toBe(true);
+    expect(await hasStoredDisk('node')).toBe(true);
     expect(await settle(openDisk('node', { mustExist: true }))).toEqual({ kind: 'indexeddb' });
   },
 );
 
-test('a returning node waits for a slow OPFS, and for a previous worker that is slow to exit', async () => {
+test('a restarted node waits for its previous worker to release the disk files, even if OPFS is slow', async () => {
   const start = Date.now();
   const reached = new DiskError('corrupt', 'the files were opened');
   const directory = directoryOf(new Uint8Array(), async () => {
@@ -69,8 +69,8 @@ test('a returning node waits for a slow OPFS, and for a previous worker that is 
   expect(await settle(openDisk('node', { mustExist: true, heldTimeoutMs: 30_000 }))).toBe(reached);
 });
 
-test('a log with a damaged header is an existing disk, not a lost one', async () => {
+test('treats a log file with a damaged header as an existing disk rather than a missing one', async () => {
   vi.useRealTimers();
   stubOpfs(async () => directoryOf(new Uint8Array(500), vi.fn()));
-  expect(await hasDisk('node')).toBe(true);
+  expect(await hasStoredDisk('node')).toBe(true);
 });

@@ -1,15 +1,21 @@
-import { DiskError, GroupDisk } from '@quorate/shared/host';
-import { ask, inTime } from '../../browser/index.js';
-import { defer } from './defer.js';
+import { DiskError, GroupCommitDisk } from '@quorate/shared/runtime';
+import { retryOnce, withTimeout } from '../../browser/index.js';
+import { deferToNextTask } from './defer.js';
 import type { OpenDiskOptions, OpenedDisk } from './opened-disk.js';
-import { fileNames, nameOf, rootName, unlessMissing } from './opfs-folder.js';
+import { domExceptionName, logFileNames, nullIfNotFound, opfsRootName } from './opfs-folder.js';
 import { openWal, type WalFile, type WalFiles } from './wal.js';
 
-/** A killed holder's handles are free after some 5 ms, a closed tab's after 30-100 ms. */
+/**
+ * The retry interval for locked files. A killed worker's handles are released after about 5 ms, and a closed
+ * tab's after 30-100 ms.
+ */
 const heldRetryMs = 10;
 const defaultHeldTimeoutMs = 2_000;
-/** A new node uses IndexedDB if OPFS takes longer than this. An existing disk has no alternative, and so no timeout. */
-const answerMs = 5_000;
+/**
+ * How long to wait for OPFS when creating a node's disk before falling back to IndexedDB. A disk that already
+ * exists in OPFS is opened without a timeout, because there is nothing to fall back to.
+ */
+const opfsTimeoutMs = 5_000;
 
 /** Returns whether this worker has the API for synchronous file access, which needs a secure context. */
 export function hasOpfsApi(): boolean {
@@ -19,15 +25,16 @@ export function hasOpfsApi(): boolean {
 
 /** Returns whether a new disk can be put in OPFS. Private windows may have the API and reject every call. */
 export function isOpfsAvailable(): Promise<boolean> {
-  return inTime(navigator.storage.getDirectory(), answerMs).then(
+  return withTimeout(navigator.storage.getDirectory(), opfsTimeoutMs).then(
     () => true,
     () => false,
   );
 }
 
 /**
- * Opens node `nodeId`'s write-ahead log in the origin-private file system; in a dedicated worker only. Throws
- * `DiskError`: `held` when another worker has it open for longer than a holder takes to die, `lost`, `corrupt`, `io`.
+ * Opens a node's write-ahead log in the origin private file system (OPFS). Works only in a dedicated worker.
+ * Throws a `DiskError`: `held` if another worker keeps the files open beyond the timeout, or `lost`,
+ * `corrupt` or `io`.
  */
 export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}): Promise<OpenedDisk> {
   const handles = await openHandles(nodeId, options).catch((error: unknown) => {
@@ -40,7 +47,7 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
   try {
     const mustExist = options.mustExist ?? false;
     const { wal, areas, created } = openWal(files, { owner: nodeId, mustExist, newSalt });
-    const disk = new GroupDisk({
+    const disk = new GroupCommitDisk({
       device: {
         commit: (batches, state, done) => {
           let bytes = 0;
@@ -57,8 +64,8 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
         },
       },
       areas,
-      defer,
-      gathers: true,
+      defer: deferToNextTask,
+      defersCommit: true,
     });
     return { disk, kind: 'opfs', created };
   } catch (error) {
@@ -70,13 +77,13 @@ export async function openOpfsDisk(nodeId: string, options: OpenDiskOptions = {}
 type Handles = readonly [FileSystemSyncAccessHandle, FileSystemSyncAccessHandle];
 
 async function openHandles(nodeId: string, options: OpenDiskOptions): Promise<Handles> {
-  const storage = await ask(() => navigator.storage.getDirectory());
-  const root = await storage.getDirectoryHandle(rootName, { create: true });
-  const directory = await unlessMissing(root.getDirectoryHandle(nodeId, { create: !options.mustExist }));
+  const storage = await retryOnce(() => navigator.storage.getDirectory());
+  const root = await storage.getDirectoryHandle(opfsRootName, { create: true });
+  const directory = await nullIfNotFound(root.getDirectoryHandle(nodeId, { create: !options.mustExist }));
   if (directory === null) throw new DiskError('lost', `the disk of node ${nodeId} is gone`);
-  const first = await openHandle(directory, fileNames[0], nodeId, options);
+  const first = await openHandle(directory, logFileNames[0], nodeId, options);
   try {
-    return [first, await openHandle(directory, fileNames[1], nodeId, options)];
+    return [first, await openHandle(directory, logFileNames[1], nodeId, options)];
   } catch (error) {
     first.close();
     throw error;
@@ -94,9 +101,12 @@ async function openHandle(
   for (;;) {
     try {
       const handle = file.createSyncAccessHandle();
-      return await (mustExist ? handle : inTime(handle, answerMs));
+      return await (mustExist ? handle : withTimeout(handle, opfsTimeoutMs));
     } catch (error) {
-      if (nameOf(error) !== 'NoModificationAllowedError' && nameOf(error) !== 'InvalidStateError') {
+      if (
+        domExceptionName(error) !== 'NoModificationAllowedError' &&
+        domExceptionName(error) !== 'InvalidStateError'
+      ) {
         throw new DiskError('io', 'the disk could not be opened', error);
       }
       if (performance.now() > deadlineMs) {
@@ -117,9 +127,9 @@ function walFile(handle: FileSystemSyncAccessHandle): WalFile {
     },
     write: (at, bytes) => {
       const count = handle.write(bytes, { at });
-      // A full disk takes a part and reports no error.
+      // A full disk writes only some of the bytes and reports no error.
       if (count !== bytes.length)
-        throw new DiskError('io', `the disk took ${count} of ${bytes.length} bytes`);
+        throw new DiskError('io', `the disk wrote only ${count} of ${bytes.length} bytes`);
     },
     truncate: (size) => handle.truncate(size),
     flush: () => handle.flush(),

@@ -1,17 +1,22 @@
 import { bytesToHex, randomBytes } from '@noble/hashes/utils.js';
-import type { StoredImage } from '@quorate/shared/host';
-import { removeDisk } from './kept.js';
+import type { DiskAreaContents } from '@quorate/shared/runtime';
 import { openDisk } from './open.js';
+import { removeStoredDisk } from './stored-disks.js';
 
-/* The worker of the check before class. It answers with null where the disk works, else with why not. */
+/*
+ * The worker that tests storage for the network check. It posts null if the disk works, and the error message
+ * otherwise.
+ */
 
 const area = 'check';
 
-/** Opens the disk, writes to it if there is a value, and closes it. Answers with what it held before. */
-async function visit(nodeId: string, value: Uint8Array | null): Promise<Uint8Array | undefined> {
+/**
+ * Opens the disk, writes `value` unless it is null, and closes the disk. Returns the previously stored value.
+ */
+async function readAndWrite(nodeId: string, value: Uint8Array | null): Promise<Uint8Array | undefined> {
   const { disk } = await openDisk(nodeId, { mustExist: value === null });
   try {
-    const image = await new Promise<StoredImage>((resolve, reject) =>
+    const contents = await new Promise<DiskAreaContents>((resolve, reject) =>
       disk.open(area, (error, opened) => (error === null ? resolve(opened) : reject(error))),
     );
     if (value !== null)
@@ -20,7 +25,7 @@ async function visit(nodeId: string, value: Uint8Array | null): Promise<Uint8Arr
           error === null ? resolve() : reject(error),
         ),
       );
-    return image.values.get(area);
+    return contents.values.get(area);
   } finally {
     await new Promise<void>((resolve) => disk.close(resolve));
   }
@@ -30,11 +35,12 @@ async function tryDisk(): Promise<void> {
   const nodeId = bytesToHex(randomBytes(13));
   const value = randomBytes(1024);
   try {
-    await visit(nodeId, value);
-    const read = await visit(nodeId, null);
-    if (read === undefined || bytesToHex(read) !== bytesToHex(value)) throw new Error('it has lost a write');
+    await readAndWrite(nodeId, value);
+    const read = await readAndWrite(nodeId, null);
+    if (read === undefined || bytesToHex(read) !== bytesToHex(value))
+      throw new Error('the disk lost a write');
   } finally {
-    await removeDisk(nodeId);
+    await removeStoredDisk(nodeId);
   }
 }
 

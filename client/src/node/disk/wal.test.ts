@@ -1,16 +1,25 @@
-import { DiskArea, type DiskBatch, DiskError, type DiskState, type StoredOp } from '@quorate/shared/host';
-import { encodeValue, valueLimits } from '@quorate/shared/wire';
+import {
+  DiskArea,
+  type DiskBatch,
+  DiskError,
+  type EncodedDiskOp,
+  type FullDiskContents,
+} from '@quorate/shared/runtime';
+import { encodedValueLimits, encodeValue } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
-import { decodeBatches } from './batch-codec.js';
+import { decodeDiskBatches } from './batch-codec.js';
 import { crc32c } from './crc32c.js';
 import { openWal, type Wal, type WalFile, type WalFiles } from './wal.js';
-import { headerBytes } from './wal-header.js';
+import { walHeaderBytes } from './wal-header.js';
 
 class PowerCut extends Error {}
 
 type Write = { readonly at: number; readonly bytes: Uint8Array };
-/** Writes that a platform has made durable without a flush: all, none, or, in an order of its own, the newest. */
-type Kept = 'everything' | 'flushed' | 'newest';
+/**
+ * Which writes survive a power failure: all of them, only the flushed ones, or the flushed ones plus the
+ * newest (out of order).
+ */
+type SurvivingWrites = 'everything' | 'flushed' | 'newest';
 
 function overwrite(file: Uint8Array, { at, bytes }: Write): Uint8Array {
   const grown = new Uint8Array(Math.max(file.length, at + bytes.length));
@@ -19,12 +28,15 @@ function overwrite(file: Uint8Array, { at, bytes }: Write): Uint8Array {
   return grown;
 }
 
-/** Two files whose power can be cut at any call, in the middle of a write, with or without what was not yet flushed. */
+/**
+ * Simulates two files that can lose power at any call, including in the middle of a write, with or without
+ * losing unflushed data.
+ */
 class Machine {
   callsLeft = Number.POSITIVE_INFINITY;
   #contents: [Uint8Array, Uint8Array];
   #durable: [Uint8Array, Uint8Array];
-  /** The last write of each file that was not yet flushed. */
+  /** The most recent unflushed write to each file. */
   readonly #newest: [Write | null, Write | null] = [null, null];
 
   constructor(contents: readonly [Uint8Array, Uint8Array] = [new Uint8Array(), new Uint8Array()]) {
@@ -36,10 +48,10 @@ class Machine {
     return [this.#file(0), this.#file(1)];
   }
 
-  /** The log that a restart finds. */
-  after(kept: Kept): readonly [Uint8Array, Uint8Array] {
-    if (kept === 'everything') return this.#contents;
-    if (kept === 'flushed') return this.#durable;
+  /** Returns the file contents that a restart would find. */
+  after(surviving: SurvivingWrites): readonly [Uint8Array, Uint8Array] {
+    if (surviving === 'everything') return this.#contents;
+    if (surviving === 'flushed') return this.#durable;
     const [first, second] = this.#newest;
     return [
       first === null ? this.#durable[0] : overwrite(this.#durable[0], first),
@@ -59,9 +71,9 @@ class Machine {
       read: (at, length) => this.#contents[which].slice(at, at + length),
       write: (at, bytes) =>
         change((share) => {
-          const written = { at, bytes: bytes.slice(0, Math.floor(bytes.length * share)) };
-          this.#contents[which] = overwrite(this.#contents[which], written);
-          this.#newest[which] = written;
+          const write = { at, bytes: bytes.slice(0, Math.floor(bytes.length * share)) };
+          this.#contents[which] = overwrite(this.#contents[which], write);
+          this.#newest[which] = write;
         }),
       truncate: (size) =>
         change((share) => {
@@ -84,13 +96,17 @@ const newSalt = (): number => {
   return salt;
 };
 const open = (machine: Machine) => openWal(machine.files, { owner, mustExist: false, newSalt });
-const append = (index: number): StoredOp => ({ kind: 'append', index, value: Uint8Array.of(index, 1, 2) });
+const append = (index: number): EncodedDiskOp => ({
+  kind: 'append',
+  index,
+  value: Uint8Array.of(index, 1, 2),
+});
 const batch = (index: number, area = 'run/server'): DiskBatch => ({
   area,
   ops: [append(index), { kind: 'set', key: 'last', value: Uint8Array.of(index) }],
 });
 
-function stateOf(areas: ReadonlyMap<string, DiskArea>): DiskState {
+function stateOf(areas: ReadonlyMap<string, DiskArea>): FullDiskContents {
   return {
     bytes: 0,
     batches: () => [...areas].map(([area, content]) => ({ area, ops: [...content.ops()] })),
@@ -98,14 +114,14 @@ function stateOf(areas: ReadonlyMap<string, DiskArea>): DiskState {
 }
 
 function lastOf(areas: ReadonlyMap<string, DiskArea>): number {
-  const image = areas.get('run/server')?.image();
+  const image = areas.get('run/server')?.contents();
   const last = image?.log.at(-1)?.index ?? 0;
   expect(image?.values.get('last')?.[0] ?? 0).toBe(last);
   return last;
 }
 
-/** A log of five frames, and where each begins. */
-function written(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: number[] } {
+/** Returns a log with five frames, and the offset at which each frame starts. */
+function writeFiveFrames(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: number[] } {
   const machine = new Machine();
   const { wal } = open(machine);
   const boundaries = [wal.bytes];
@@ -117,11 +133,11 @@ function written(): { contents: readonly [Uint8Array, Uint8Array]; boundaries: n
 }
 
 describe('the write-ahead log', () => {
-  it('uses CRC-32C, as its check value says', () => {
+  it('computes the standard CRC-32C check value', () => {
     expect(crc32c(new TextEncoder().encode('123456789'))).toBe(0xe306_9283);
   });
 
-  it('reads back every kind of batch, however large', () => {
+  it('round-trips every kind of batch, including very large ones', () => {
     const batches: DiskBatch[] = [
       {
         area: 'a',
@@ -138,23 +154,23 @@ describe('the write-ahead log', () => {
         ],
       },
     ];
-    expect(decodeBatches(encodeValue(batches))).toEqual(batches);
-    const data = new Uint8Array(2 * valueLimits.binaryBytesMax);
+    expect(decodeDiskBatches(encodeValue(batches))).toEqual(batches);
+    const data = new Uint8Array(2 * encodedValueLimits.maxBinaryBytes);
     const snapshot = { kind: 'snapshot', index: 1, meta: Uint8Array.of(), data } as const;
-    const [large] = decodeBatches(encodeValue([{ area: 'a', ops: [snapshot] }]));
+    const [large] = decodeDiskBatches(encodeValue([{ area: 'a', ops: [snapshot] }]));
     expect(large?.ops?.[0]).toMatchObject({ data: { length: data.length } });
-    const many = Array.from({ length: 2 * valueLimits.itemsMax }, (_, i) => append(i + 1));
-    expect(decodeBatches(encodeValue([{ area: 'a', ops: many }]))[0]?.ops).toHaveLength(many.length);
+    const many = Array.from({ length: 2 * encodedValueLimits.maxItems }, (_, i) => append(i + 1));
+    expect(decodeDiskBatches(encodeValue([{ area: 'a', ops: many }]))[0]?.ops).toHaveLength(many.length);
   });
 
-  it('refuses to read a group that ends early or goes on too long', () => {
+  it('fails to decode a list of write batches that is truncated or has trailing bytes', () => {
     const bytes = encodeValue([batch(1)]);
     for (let length = 0; length < bytes.length; length += 1)
-      expect(() => decodeBatches(bytes.subarray(0, length))).toThrow(DiskError);
-    expect(() => decodeBatches(Uint8Array.of(...bytes, 1))).toThrow(DiskError);
+      expect(() => decodeDiskBatches(bytes.subarray(0, length))).toThrow(DiskError);
+    expect(() => decodeDiskBatches(Uint8Array.of(...bytes, 1))).toThrow(DiskError);
   });
 
-  it('is created empty, and found again with its owner', () => {
+  it('creates an empty log and reopens it for the same owner', () => {
     const machine = new Machine();
     expect(open(machine).created).toBe(true);
     const again = open(new Machine(machine.after('flushed')));
@@ -162,13 +178,13 @@ describe('the write-ahead log', () => {
     expect(again.areas.size).toBe(0);
   });
 
-  it('is lost when it must exist and does not, and is not made then', () => {
+  it('throws a `lost` error and creates nothing when `mustExist` is set and the log is missing', () => {
     const machine = new Machine();
     expect(() => openWal(machine.files, { owner, mustExist: true, newSalt })).toThrow('is empty');
     expect(machine.after('everything')[0]).toHaveLength(0);
   });
 
-  it('refuses the disk of another node', () => {
+  it('refuses to open a log that belongs to another node', () => {
     const machine = new Machine();
     open(machine);
     expect(() => openWal(machine.files, { owner: 'someone-else', mustExist: true, newSalt })).toThrow(
@@ -176,9 +192,9 @@ describe('the write-ahead log', () => {
     );
   });
 
-  it('cut at any byte, ends with the last frame that is whole, and goes on from there', () => {
-    const { contents, boundaries } = written();
-    for (let size = headerBytes; size <= contents[0].length; size += 1) {
+  it('recovers to the last complete frame after truncation at any byte and accepts further writes', () => {
+    const { contents, boundaries } = writeFiveFrames();
+    for (let size = walHeaderBytes; size <= contents[0].length; size += 1) {
       const machine = new Machine([contents[0].slice(0, size), contents[1]]);
       const { wal, areas } = open(machine);
       const whole = boundaries.filter((boundary) => boundary <= size).length - 1;
@@ -189,8 +205,8 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('with a tail of zeros or of noise behind the last frame, drops the tail', () => {
-    const { contents } = written();
+  it('discards zeros or garbage after the last frame', () => {
+    const { contents } = writeFiveFrames();
     for (const tail of [
       new Uint8Array(4096),
       Uint8Array.from({ length: 4096 }, (_, at) => (at * 131) >> 3),
@@ -199,8 +215,8 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('with any bit flipped before the last frame, says that it is corrupt; within the last, cuts that one', () => {
-    const { contents, boundaries } = written();
+  it('reports a flipped bit as corruption in any frame but the last', () => {
+    const { contents, boundaries } = writeFiveFrames();
     const lastAt = boundaries[4] ?? 0;
     for (let bit = 0; bit < contents[0].length * 8; bit += 1) {
       const damaged = contents[0].slice();
@@ -220,8 +236,8 @@ describe('the write-ahead log', () => {
     }
   });
 
-  it('takes no frame from inside a value for one of its own', () => {
-    const { contents, boundaries } = written();
+  it('does not mistake a frame embedded in a value for a real frame', () => {
+    const { contents, boundaries } = writeFiveFrames();
     const forged = contents[0].slice(boundaries[1], boundaries[3]);
     const machine = new Machine();
     const { wal } = open(machine);
@@ -230,15 +246,18 @@ describe('the write-ahead log', () => {
     expect(open(new Machine([torn, new Uint8Array()])).areas.size).toBe(0);
   });
 
-  it('says that it is corrupt when its records contradict each other', () => {
+  it('reports corruption when records contradict each other', () => {
     const machine = new Machine();
     open(machine).wal.commit([batch(1), batch(3)], stateOf(new Map()));
     expect(() => open(machine)).toThrow('contradict');
   });
 });
 
-/** Creates, writes three frames, rewrites twice with a frame after each; answers with the batches that completed. */
-function work(machine: Machine, note: (last: number) => void): void {
+/**
+ * Runs a fixed sequence of writes and compactions on the write-ahead log. Calls `note` after each completed
+ * batch of writes.
+ */
+function runWorkload(machine: Machine, note: (last: number) => void): void {
   const { wal, areas } = open(machine);
   let next = lastOf(areas) + 1;
   const commit = (commits: (wal: Wal, group: DiskBatch) => void): void => {
@@ -254,34 +273,34 @@ function work(machine: Machine, note: (last: number) => void): void {
   for (const step of [plain, plain, plain, rewriting, plain, rewriting, plain]) step();
 }
 
-describe('the write-ahead log when the power fails', () => {
+describe('the write-ahead log after a power failure', () => {
   it.each(['everything', 'flushed', 'newest'] as const)(
-    'at any call, holds every group that completed and none in part (%s was kept)',
-    (kept) => {
+    'recovers exactly the completed commits, wherever the power fails (surviving writes: %s)',
+    (surviving) => {
       for (let calls = 0; ; calls += 1) {
         const machine = new Machine();
         machine.callsLeft = calls;
         let completed = 0;
         let cut = false;
         try {
-          work(machine, (last) => {
+          runWorkload(machine, (last) => {
             completed = last;
           });
         } catch (error) {
           if (!(error instanceof PowerCut)) throw error;
           cut = true;
         }
-        const restarted = new Machine(machine.after(kept));
+        const restarted = new Machine(machine.after(surviving));
         const found = lastOf(open(restarted).areas);
         expect([completed, completed + 1], `cut at call ${calls}`).toContain(found);
-        work(restarted, () => undefined);
-        expect(lastOf(open(new Machine(restarted.after(kept))).areas)).toBe(found + 7);
+        runWorkload(restarted, () => undefined);
+        expect(lastOf(open(new Machine(restarted.after(surviving))).areas)).toBe(found + 7);
         if (!cut) break;
       }
     },
   );
 
-  it('finds the same content after a rewrite, in a smaller file', () => {
+  it('keeps the same contents in a smaller file after compaction', () => {
     const machine = new Machine();
     const { wal, areas } = open(machine);
     areas.set('run/server', new DiskArea());
@@ -297,6 +316,6 @@ describe('the write-ahead log when the power fails', () => {
     wal.rewrite(stateOf(areas));
     expect(wal.bytes).toBeLessThan(before / 5);
     const again = open(new Machine(machine.after('flushed')));
-    expect(again.areas.get('run/server')?.image()).toEqual(areas.get('run/server')?.image());
+    expect(again.areas.get('run/server')?.contents()).toEqual(areas.get('run/server')?.contents());
   });
 });

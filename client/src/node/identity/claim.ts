@@ -1,126 +1,164 @@
 import type { NodeId } from '@quorate/shared/core';
-import { ask } from '../../browser/index.js';
-import { hasDisk, removeDisk } from '../disk/index.js';
-import { generateKeys, generateSeed, nodeIdOf, type StoredKeys, signWith } from '../keys/index.js';
-import { type Hold, takeHold } from './hold.js';
-import { nextName } from './names.js';
-import { canKeep, identities } from './store.js';
+import { retryOnce } from '../../browser/index.js';
+import { hasStoredDisk, removeStoredDisk } from '../disk/index.js';
+import {
+  deriveNodeId,
+  generateKeys,
+  generateKeysWithRawSeed,
+  type StoredKeys,
+  signWithKeys,
+} from '../keys/index.js';
+import { acquireIdentityLock, type IdentityLock } from './identity-lock.js';
+import { getNextNumberedName } from './names.js';
+import { canStoreKeys, identityDatabase } from './store.js';
 
-/** A key pair that no room knows yet. */
-export type FreshIdentity = {
+/** A node's id and key pair, not yet associated with any room. */
+export type UnclaimedIdentity = {
   readonly nodeId: NodeId;
-  /** Ed25519, 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array<ArrayBuffer>;
   sign(bytes: Uint8Array): Promise<Uint8Array>;
   readonly keys: StoredKeys;
 };
 
-/** This tab's identity, held by it alone until `release` or its end. `keys` are for its worker, which signs for the lab. */
-export type Identity = FreshIdentity & {
+/**
+ * An identity that this tab holds exclusively until it calls `release` or closes. `keys` are passed to the
+ * node worker, which signs protocol messages.
+ */
+export type ClaimedIdentity = UnclaimedIdentity & {
   readonly room: string;
-  /** The name asked for, or the first one with a number that no live tab of this browser holds. */
+  /**
+   * The node's display name. If another tab of this browser is using the requested name, a number is
+   * appended, as in "tiger 2".
+   */
   readonly name: string;
-  /** Rises with each tab that becomes this node: the fence of its disk. */
+  /**
+   * A counter that increases each time a tab takes over this identity. It is the fencing token for the node's
+   * disk.
+   */
   readonly generation: number;
-  /** Lets go of the identity; the disk must have been closed before. */
+  /** Releases the identity. The node's disk must be closed first. */
   release(): void;
 };
 
-export type Claim = {
-  readonly identity: Identity;
-  /** Whether this node was here before; `disk-lost`: it was, but without its disk it can't come back, so this is a new one. */
+export type IdentityClaim = {
+  readonly identity: ClaimedIdentity;
+  /**
+   * Whether the node existed before. `disk-lost` means that it did but its disk is gone, so a new node was
+   * created in its place.
+   */
   readonly origin: 'new' | 'returning' | 'disk-lost';
 };
 
-export type ClaimOptions = {
+export type ClaimIdentityOptions = {
   readonly room: string;
   readonly name: string;
-  /** The node to be, when the room was opened under its id: one kept under this room and name is replaced. */
-  readonly fresh?: FreshIdentity;
-  /** A former holder may be alive or dead: its lock has to come free, or on plain http its lease to run out. */
+  /**
+   * A new identity to use instead of the stored one. The host passes it, because its identity had to exist
+   * before the room could be created.
+   */
+  readonly fresh?: UnclaimedIdentity;
+  /**
+   * Called while this tab waits for an unresponsive tab to give up the identity. `remainingMs` is the time
+   * left to wait.
+   */
   readonly onWaiting?: (waiting: { readonly name: string; readonly remainingMs: number }) => void;
-  /** On plain http: this tab had slept, another has become the node, and this one must stop. */
-  readonly onSucceeded?: () => void;
+  /**
+   * Called if another tab took over the node while this tab was suspended, in which case this tab must stop.
+   * This happens only without Web Locks, for example over plain HTTP.
+   */
+  readonly onSuperseded?: () => void;
 };
 
-/** A tab with so many numbered names before it is no classroom's. */
-const namesMax = 200;
+/** Maximum number of alternative names ("tiger 2", "tiger 3", …) to try when a name is already in use. */
+const maxNameAttempts = 200;
 
-export class TooManyTabs extends Error {
-  override readonly name = 'TooManyTabs';
+export class TooManyTabsError extends Error {
+  override readonly name = 'TooManyTabsError';
 }
 
-/** Makes a node that is in no room yet. `claimIdentity` keeps it. */
-export async function createIdentity(): Promise<FreshIdentity> {
+/** Creates an identity that is not in any room yet. Pass it to `claimIdentity` to store it. */
+export async function createIdentity(): Promise<UnclaimedIdentity> {
   return withKeys(await newKeys());
 }
 
-/** The keys of a page that only watches: nothing is kept of it. */
-export async function createVisitor(): Promise<FreshIdentity> {
+/** Creates a temporary identity for a page that only observes. It is never stored. */
+export async function createObserverIdentity(): Promise<UnclaimedIdentity> {
   return withKeys(await generateKeys());
 }
 
 async function newKeys(): Promise<StoredKeys> {
   const keys = await generateKeys();
-  return keys.privateKey instanceof Uint8Array || (await canKeep(keys)) ? keys : generateSeed();
+  return keys.privateKey instanceof Uint8Array || (await canStoreKeys(keys))
+    ? keys
+    : generateKeysWithRawSeed();
 }
 
 /**
- * Becomes the node that this browser keeps for the room and name; a new one where there is none, or when its disk is
- * gone. While a live tab is that node, the next number is tried ("tiger 2"). Takes up to 6 s where a holder says nothing: it
- * is frozen, or on plain http it was killed. Throws `TooManyTabs` and `BrowserError`.
+ * Gives this tab exclusive use of the node identity stored for a room and display name. Creates a new
+ * identity if none is stored or its disk is gone.
+ *
+ * If another tab is using the name, a number is appended ("tiger 2"). If that tab does not respond, the call
+ * takes up to 6 s. Throws `TooManyTabsError` or `BrowserError`.
  */
-export async function claimIdentity(options: ClaimOptions): Promise<Claim> {
+export async function claimIdentity(options: ClaimIdentityOptions): Promise<IdentityClaim> {
   let name = options.name;
-  for (let tries = 0; tries < namesMax; tries += 1, name = nextName(name)) {
+  for (let tries = 0; tries < maxNameAttempts; tries += 1, name = getNextNumberedName(name)) {
     const asked = name;
-    const hold = await takeHold({
+    const lock = await acquireIdentityLock({
       room: options.room,
       name,
       onWaiting: (remainingMs) => options.onWaiting?.({ name: asked, remainingMs }),
-      onSucceeded: options.onSucceeded,
+      onSuperseded: options.onSuperseded,
     });
-    if (hold === null) continue;
+    if (lock === null) continue;
     try {
-      return await become(name, hold, options);
+      return await loadOrCreateIdentity(name, lock, options);
     } catch (error) {
-      hold.release();
+      lock.release();
       throw error;
     }
   }
-  throw new TooManyTabs(`all names up to ${name} are taken by tabs of this browser`);
+  throw new TooManyTabsError(`all names up to ${name} are taken by tabs of this browser`);
 }
 
-async function become(name: string, hold: Hold, options: ClaimOptions): Promise<Claim> {
+async function loadOrCreateIdentity(
+  name: string,
+  lock: IdentityLock,
+  options: ClaimIdentityOptions,
+): Promise<IdentityClaim> {
   const { room, fresh } = options;
-  const kept = await identities.use((database) => database.get('identities', [room, name]));
-  if (kept !== undefined && fresh !== undefined && kept.nodeId !== fresh.nodeId)
-    await removeDisk(kept.nodeId);
-  const returns = kept !== undefined && fresh === undefined && (await mayHaveDisk(kept.nodeId));
-  // A key that can't be used now is no reason to become another node.
-  if (returns) await ask(() => signWith(kept, new Uint8Array(1)));
-  const { publicKey, privateKey } = returns ? kept : (fresh?.keys ?? (await newKeys()));
+  const stored = await identityDatabase.use((database) => database.get('identities', [room, name]));
+  if (stored !== undefined && fresh !== undefined && stored.nodeId !== fresh.nodeId)
+    await removeStoredDisk(stored.nodeId);
+  const isReturning = stored !== undefined && fresh === undefined && (await mayHaveDisk(stored.nodeId));
+  // Fail if the stored key is temporarily unusable, rather than replacing the node with a new one.
+  if (isReturning) await retryOnce(() => signWithKeys(stored, new Uint8Array(1)));
+  const { publicKey, privateKey } = isReturning ? stored : (fresh?.keys ?? (await newKeys()));
   const node = withKeys({ publicKey, privateKey });
   const record = { ...node.keys, room, name, nodeId: node.nodeId, lastUsedMs: Date.now() };
-  await identities.use(async (database) => {
+  await identityDatabase.use(async (database) => {
     const transaction = database.transaction('identities', 'readwrite', { durability: 'strict' });
     await Promise.all([transaction.store.put(record), transaction.done]);
   });
   return {
-    identity: { ...node, room, name, generation: hold.generation, release: () => hold.release() },
-    origin: returns ? 'returning' : kept === undefined || fresh !== undefined ? 'new' : 'disk-lost',
+    identity: { ...node, room, name, generation: lock.generation, release: () => lock.release() },
+    origin: isReturning ? 'returning' : stored === undefined || fresh !== undefined ? 'new' : 'disk-lost',
   };
 }
 
-/** Only a disk that is known to be gone ends an identity. If the check fails, the node returns and its worker reports the disk's error. */
+/**
+ * Returns false only if the disk is known to be gone. If the check fails, the identity is kept and the node's
+ * worker reports the disk error.
+ */
 function mayHaveDisk(nodeId: NodeId): Promise<boolean> {
-  return ask(() => hasDisk(nodeId)).catch((cause: unknown) => {
+  return retryOnce(() => hasStoredDisk(nodeId)).catch((cause: unknown) => {
     console.warn('The node’s disk could not be checked:', cause);
     return true;
   });
 }
 
-function withKeys(keys: StoredKeys): FreshIdentity {
+function withKeys(keys: StoredKeys): UnclaimedIdentity {
   const { publicKey } = keys;
-  return { nodeId: nodeIdOf(publicKey), publicKey, sign: (bytes) => signWith(keys, bytes), keys };
+  return { nodeId: deriveNodeId(publicKey), publicKey, sign: (bytes) => signWithKeys(keys, bytes), keys };
 }

@@ -1,22 +1,27 @@
-import { recall, remember } from '../../choices.js';
-import { answerFor, isAnswered } from './doorbell.js';
-import type { Hold, HoldOptions } from './hold.js';
-import { identities, type Lease } from './store.js';
+import { loadPreference, savePreference } from '../../preferences.js';
+import { isLockHolderAlive, respondToPings } from './holder-ping.js';
+import type { IdentityLock, IdentityLockOptions } from './identity-lock.js';
+import { type IdentityLease, identityDatabase } from './store.js';
 
-/** A hidden tab's timers run once a second, so a live holder always renews in time. */
+/**
+ * The lease duration. A hidden tab's timers still run once a second, so a live holder always renews in time.
+ */
 const leaseMs = 6_000;
 const renewEveryMs = 2_000;
-const answerMs = 300;
-const askAgainMs = 500;
+const pingTimeoutMs = 300;
+const pingIntervalMs = 500;
 
-/** Writes a name's lease anew, under the generation that `next` answers from the one there is; null leaves it as it is. */
+/**
+ * Updates the stored lease on a display name in one IndexedDB transaction. `next` receives the current lease
+ * and returns the generation number to write, or null to leave the lease unchanged.
+ */
 function writeLease<Generation extends number | null>(
   room: string,
   name: string,
-  next: (lease: Lease | undefined) => Generation,
+  next: (lease: IdentityLease | undefined) => Generation,
   durability: IDBTransactionDurability = 'strict',
 ): Promise<Generation> {
-  return identities.use(async (database) => {
+  return identityDatabase.use(async (database) => {
     const transaction = database.transaction('leases', 'readwrite', { durability });
     const write = async (): Promise<Generation> => {
       const generation = next(await transaction.store.get([room, name]));
@@ -29,31 +34,35 @@ function writeLease<Generation extends number | null>(
   });
 }
 
-const after = (lease: Lease | undefined): number => (lease?.generation ?? 0) + 1;
+const generationAfter = (lease: IdentityLease | undefined): number => (lease?.generation ?? 0) + 1;
 
-/** Takes the next generation of a name whose holder is known to be gone. */
-export function nextGeneration(room: string, name: string): Promise<number> {
-  return writeLease(room, name, after);
+/**
+ * Increments and returns the generation number (the fencing token) of the lease on a room and display name.
+ * Call it only when the tab that held the lease is known to be gone.
+ */
+export function incrementLeaseGeneration(room: string, name: string): Promise<number> {
+  return writeLease(room, name, generationAfter);
 }
 
 /**
- * Holds a name where there are no Web Locks: by a lease in the database, renewed by a timer, and by answering whoever
- * asks. A lease may be taken over when nobody answers and it has run out; or at once when its holder has said goodbye.
+ * An `IdentityLock` for browsers without Web Locks. The holder renews a lease in IndexedDB on a timer and
+ * replies to pings. Another tab may take over once the lease has expired and pings go unanswered, or
+ * immediately if the holder has released it.
  */
-export class LeaseHold implements Hold {
+export class LeaseLock implements IdentityLock {
   readonly generation: number;
   readonly #key: string;
-  readonly #options: HoldOptions;
+  readonly #options: IdentityLockOptions;
   #stopAnswering: () => void;
   #timer: ReturnType<typeof setInterval>;
-  #over = false;
+  #isEnded = false;
 
-  private constructor(key: string, options: HoldOptions, generation: number) {
+  private constructor(key: string, options: IdentityLockOptions, generation: number) {
     this.generation = generation;
     this.#key = key;
     this.#options = options;
-    remember(noteOf(key), null);
-    this.#stopAnswering = answerFor(key);
+    savePreference(releaseKeyOf(key), null);
+    this.#stopAnswering = respondToPings(key);
     this.#timer = setInterval(this.#renew, renewEveryMs);
     addEventListener('pagehide', this.#onPageHide);
     addEventListener('pageshow', this.#onPageShow);
@@ -62,42 +71,42 @@ export class LeaseHold implements Hold {
     document.addEventListener('visibilitychange', this.#renew);
   }
 
-  static async take(key: string, options: HoldOptions): Promise<LeaseHold | null> {
+  static async acquire(key: string, options: IdentityLockOptions): Promise<LeaseLock | null> {
     const { room, name, onWaiting } = options;
-    let seen: Lease | undefined;
+    let seen: IdentityLease | undefined;
     for (;;) {
-      const lease = await identities.use((database) => database.get('leases', [room, name]));
-      if (lease !== undefined && !isNoted(key, lease.generation)) {
-        // Renewed while we waited: its holder lives, though it did not hear us.
-        const lives = seen?.generation === lease.generation && seen.renewedAtMs !== lease.renewedAtMs;
-        if (lives || (await isAnswered(key, answerMs))) return null;
+      const lease = await identityDatabase.use((database) => database.get('leases', [room, name]));
+      if (lease !== undefined && !wasReleased(key, lease.generation)) {
+        // If the lease was renewed while waiting, its holder is alive even though it did not reply.
+        const isAlive = seen?.generation === lease.generation && seen.renewedAtMs !== lease.renewedAtMs;
+        if (isAlive || (await isLockHolderAlive(key, pingTimeoutMs))) return null;
         seen = lease;
         const remainingMs = lease.renewedAtMs + leaseMs - Date.now();
-        // A clock that was set back must not lock anyone out for longer than a lease.
+        // If the clock was set back, do not wait longer than one lease.
         if (remainingMs > 0 && remainingMs <= leaseMs) {
           onWaiting?.(remainingMs);
-          await new Promise((resolve) => setTimeout(resolve, Math.min(askAgainMs, remainingMs)));
+          await new Promise((resolve) => setTimeout(resolve, Math.min(pingIntervalMs, remainingMs)));
           continue;
         }
       }
-      // Taken over as it was seen, or not at all.
+      // Compare and swap: take over only if the lease is unchanged since it was read.
       const generation = await writeLease(room, name, (found) =>
         found?.generation === lease?.generation && found?.renewedAtMs === lease?.renewedAtMs
-          ? after(found)
+          ? generationAfter(found)
           : null,
       );
-      if (generation !== null) return new LeaseHold(key, options, generation);
+      if (generation !== null) return new LeaseLock(key, options, generation);
     }
   }
 
   release(): void {
-    if (this.#over) return;
+    if (this.#isEnded) return;
     this.#end();
-    this.#sayGoodbye();
+    this.#markReleased();
   }
 
   #end(): void {
-    this.#over = true;
+    this.#isEnded = true;
     this.#onFreeze();
     removeEventListener('pagehide', this.#onPageHide);
     removeEventListener('pageshow', this.#onPageShow);
@@ -106,58 +115,63 @@ export class LeaseHold implements Hold {
     document.removeEventListener('visibilitychange', this.#renew);
   }
 
-  /** In localStorage, since nothing asynchronous is sure to happen any more in a page that goes. */
-  #sayGoodbye(): void {
-    remember(noteOf(this.#key), String(this.generation));
+  /** Records the release in localStorage, because asynchronous work may not complete in an unloading page. */
+  #markReleased(): void {
+    savePreference(releaseKeyOf(this.#key), String(this.generation));
   }
 
-  /** Chromium delivers messages to a frozen page, whose timers and workers stand still: it must not say that it lives. */
+  /**
+   * Stops replying to other tabs' pings when the browser freezes this page. Chromium still delivers messages
+   * to a frozen page, so the page would otherwise appear to be alive.
+   */
   readonly #onFreeze = (): void => {
     clearInterval(this.#timer);
     this.#stopAnswering();
   };
 
-  /** A tab that wakes up finds out first whether it is still the holder. */
+  /** On resume, immediately checks whether this tab still holds the lease. */
   readonly #onResume = (): void => {
     this.#onFreeze();
-    this.#stopAnswering = answerFor(this.#key);
+    this.#stopAnswering = respondToPings(this.#key);
     this.#timer = setInterval(this.#renew, renewEveryMs);
     this.#renew();
   };
 
   readonly #onPageHide = (): void => {
     this.#onFreeze();
-    this.#sayGoodbye();
+    this.#markReleased();
   };
 
   readonly #onPageShow = (event: PageTransitionEvent): void => {
     if (!event.persisted) return;
-    // Back from the back-forward cache: the goodbye was no goodbye, unless someone has acted on it.
-    if (isNoted(this.#key, this.generation)) remember(noteOf(this.#key), null);
+    // The page has returned from the back/forward cache. Undo the release unless another tab has already
+    // taken over.
+    if (wasReleased(this.#key, this.generation)) savePreference(releaseKeyOf(this.#key), null);
     this.#onResume();
   };
 
   readonly #renew = (): void => {
     const { room, name } = this.#options;
     const stop = (): void => {
-      if (this.#over) return;
+      if (this.#isEnded) return;
       this.#end();
-      this.#options.onSucceeded?.();
+      this.#options.onSuperseded?.();
     };
-    // Where site data was cleared nobody else has it.
-    const renewed = (lease: Lease | undefined) =>
+    // A missing lease means that site data was cleared, so no other tab holds it.
+    const renewed = (lease: IdentityLease | undefined) =>
       (lease?.generation ?? this.generation) === this.generation ? this.generation : null;
     writeLease(room, name, renewed, 'default').then(
-      (kept) => (kept === null ? stop() : undefined),
-      // A phone that wakes up undoes what was under way. Whoever asks is still answered, and nobody else can write to this node's disk.
-      (cause: unknown) => console.warn('This tab’s name is renewed with the next try:', cause),
+      (stored) => (stored === null ? stop() : undefined),
+      // A phone that wakes up aborts pending transactions. This is safe: pings are still answered, and no
+      // other tab can write to this node's disk.
+      (cause: unknown) => console.warn('Could not renew this tab’s name lease; retrying:', cause),
     );
   };
 }
 
-const noteOf = (key: string): string => `${key}/released`;
+const releaseKeyOf = (key: string): string => `${key}/released`;
 
-/** Whether the holder of that generation has said goodbye. */
-function isNoted(key: string, generation: number): boolean {
-  return recall(noteOf(key)) === String(generation);
+/** Returns true if the holder of that generation has released its lease. */
+function wasReleased(key: string, generation: number): boolean {
+  return loadPreference(releaseKeyOf(key)) === String(generation);
 }

@@ -3,38 +3,44 @@ import type { DBSchema } from 'idb';
 import { Database } from '../../browser/index.js';
 import type { StoredKeys } from '../keys/index.js';
 
-/** One identity, as this browser keeps it. */
-export type KeptRecord = StoredKeys & {
+/** An identity as it is stored in IndexedDB. */
+export type IdentityRecord = StoredKeys & {
   readonly room: string;
   readonly name: string;
   readonly nodeId: NodeId;
-  /** Ms since 1970. */
+  /** When the identity was last claimed, in ms since the Unix epoch. */
   readonly lastUsedMs: number;
 };
 
-/** The holder of a name in a room. Its generation rises with each holder and never falls. */
-export type Lease = {
+/**
+ * A tab's time-limited lock on a display name in a room. `generation` increases each time another tab takes
+ * the lock.
+ */
+export type IdentityLease = {
   readonly room: string;
   readonly name: string;
   readonly generation: number;
-  /** Ms since 1970. */
+  /** When the lease was last renewed, in ms since the Unix epoch. */
   readonly renewedAtMs: number;
 };
 
 interface Schema extends DBSchema {
-  identities: { key: [string, string]; value: KeptRecord };
-  leases: { key: [string, string]; value: Lease };
+  identities: { key: [string, string]; value: IdentityRecord };
+  leases: { key: [string, string]; value: IdentityLease };
 }
 
-/** The identities that this browser keeps. */
-export const identities = new Database<Schema>('quorate', (database) => {
+/** The IndexedDB database that stores this browser's identities and leases. */
+export const identityDatabase = new Database<Schema>('quorate', (database) => {
   database.createObjectStore('identities', { keyPath: ['room', 'name'] });
   database.createObjectStore('leases', { keyPath: ['room', 'name'] });
 });
 
-/** Whether this browser can keep these keys: some make keys that can't be written down. Leaves nothing behind. */
-export function canKeep(keys: StoredKeys): Promise<boolean> {
-  return identities.use(async (database) => {
+/**
+ * Tests whether this browser can store these keys; some browsers generate keys that they cannot persist. The
+ * test write is rolled back.
+ */
+export function canStoreKeys(keys: StoredKeys): Promise<boolean> {
+  return identityDatabase.use(async (database) => {
     const transaction = database.transaction('identities', 'readwrite');
     const undone = transaction.done.catch(() => undefined);
     try {

@@ -1,57 +1,69 @@
 import * as ed25519 from '@noble/ed25519';
 import { sha512 } from '@noble/hashes/sha2.js';
-import { forgetOldest } from '@quorate/shared/core';
-import { inTime } from '../../browser/index.js';
-import { inTurn } from './in-turn.js';
-import { isDisputed, verifyStrictly } from './strict.js';
+import { evictOldest } from '@quorate/shared/core';
+import { withTimeout } from '../../browser/index.js';
+import { queueCpuHeavyTask } from './run-yielding.js';
+import { isUnsafeCurvePoint, verifySignatureStrictly } from './strict.js';
 
 ed25519.hashes.sha512 = sha512;
 
-/** A key pair as the browser's database keeps it: the private half as a key nobody can read out, or as its seed. */
+/**
+ * An Ed25519 key pair as stored in IndexedDB. The private key is either a non-extractable `CryptoKey` or a
+ * raw seed.
+ */
 export type StoredKeys = {
   readonly publicKey: Uint8Array<ArrayBuffer>;
   readonly privateKey: CryptoKey | Uint8Array<ArrayBuffer>;
 };
 
-/** Makes an Ed25519 key pair: by WebCrypto where it knows the curve, else by noble. */
+/**
+ * Generates an Ed25519 key pair, using WebCrypto if it supports the curve and the noble library otherwise.
+ */
 export async function generateKeys(): Promise<StoredKeys> {
-  if (!(await hasWebCryptoEd25519())) return generateSeed();
+  if (!(await hasWebCryptoEd25519())) return generateKeysWithRawSeed();
   const pair = await crypto.subtle.generateKey('Ed25519', false, ['sign', 'verify']);
-  if (!('privateKey' in pair)) throw new TypeError('Ed25519 keys come in pairs');
+  if (!('privateKey' in pair)) throw new TypeError('expected an Ed25519 key pair');
   const publicKey = new Uint8Array(await crypto.subtle.exportKey('raw', pair.publicKey));
   return { publicKey, privateKey: pair.privateKey };
 }
 
-/** The same by noble alone: a seed can be kept where a key can't. */
-export function generateSeed(): StoredKeys {
+/**
+ * Generates an Ed25519 key pair with the noble library. The private key is a raw seed, which can be stored
+ * even in browsers that cannot store a `CryptoKey`.
+ */
+export function generateKeysWithRawSeed(): StoredKeys {
   const privateKey = crypto.getRandomValues(new Uint8Array(32));
   return { privateKey, publicKey: ed25519.getPublicKey(privateKey).slice() };
 }
 
-export async function signWith({ privateKey }: StoredKeys, bytes: Uint8Array): Promise<Uint8Array> {
-  if (privateKey instanceof Uint8Array) return inTurn(() => ed25519.sign(bytes, privateKey));
+export async function signWithKeys({ privateKey }: StoredKeys, bytes: Uint8Array): Promise<Uint8Array> {
+  if (privateKey instanceof Uint8Array) return queueCpuHeavyTask(() => ed25519.sign(bytes, privateKey));
   return new Uint8Array(await crypto.subtle.sign('Ed25519', privateKey, bytes.slice()));
 }
 
 /**
- * Whether `publicKey` signed these bytes: tabs with WebCrypto and without agree on every signature. Never throws: what is no key or no
- * signature is no proof.
+ * Resolves to whether `signature` is a valid signature of `bytes` under `publicKey`. The result is the same
+ * with and without WebCrypto. Never throws; a malformed key or signature gives false.
  */
-export async function verify(
+export async function verifySignature(
   publicKey: Uint8Array,
   bytes: Uint8Array,
   signature: Uint8Array,
 ): Promise<boolean> {
   if (publicKey.length !== 32 || signature.length !== 64) return false;
-  // On the thread of whoever asks, which may be that of the protocol.
-  if (!(await hasWebCryptoEd25519())) return inTurn(() => verifyStrictly(publicKey, bytes, signature));
-  if (isDisputed(publicKey) || isDisputed(signature)) return false;
+  // This runs on the caller's thread, which may also be running the protocol.
+  if (!(await hasWebCryptoEd25519()))
+    return queueCpuHeavyTask(() => verifySignatureStrictly(publicKey, bytes, signature));
+  if (isUnsafeCurvePoint(publicKey) || isUnsafeCurvePoint(signature)) return false;
   const key = await importedKey(publicKey);
   return key !== null && crypto.subtle.verify('Ed25519', key, signature.slice(), bytes.slice());
 }
 
-/** Keys of the last peers, since importing one costs as much as a check. Well above a room's number of tabs. */
-const importedMax = 256;
+/**
+ * Maximum number of cached imported keys, well above the number of tabs in a room. Importing a key costs as
+ * much as verifying a signature.
+ */
+const maxImportedKeys = 256;
 const imported = new Map<string, Promise<CryptoKey | null>>();
 
 function importedKey(publicKey: Uint8Array): Promise<CryptoKey | null> {
@@ -62,18 +74,21 @@ function importedKey(publicKey: Uint8Array): Promise<CryptoKey | null> {
     .importKey('raw', publicKey.slice(), 'Ed25519', true, ['verify'])
     .catch(() => null);
   imported.set(name, key);
-  forgetOldest(imported, importedMax);
+  evictOldest(imported, maxImportedKeys);
   return key;
 }
 
-let tried: Promise<boolean> | undefined;
-/** A browser that takes longer for one signature is of no use for a node's. */
-const trialMs = 3_000;
+let ed25519Supported: Promise<boolean> | undefined;
+/** The timeout for the WebCrypto self-test. An implementation slower than this is too slow for a node. */
+const webCryptoTestTimeoutMs = 3_000;
 
-/** Whether WebCrypto knows the curve, and does all that is asked of it here: plain http has none, nor have browsers of before 2025. */
+/**
+ * Resolves to whether WebCrypto supports every Ed25519 operation needed here. It does not over plain HTTP or
+ * in browsers from before 2025.
+ */
 function hasWebCryptoEd25519(): Promise<boolean> {
-  tried ??= inTime(tryWebCrypto(), trialMs).catch(() => false);
-  return tried;
+  ed25519Supported ??= withTimeout(tryWebCrypto(), webCryptoTestTimeoutMs).catch(() => false);
+  return ed25519Supported;
 }
 
 async function tryWebCrypto(): Promise<boolean> {

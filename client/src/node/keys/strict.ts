@@ -6,7 +6,7 @@ const { Point, etc } = ed25519;
 /** The order of the base point. */
 const order = Point.CURVE().n;
 
-/** The y coordinates of the eight points whose order divides the cofactor (RFC 8032 calls them small). */
+/** The y coordinates of the eight small-order points, whose order divides the cofactor (RFC 8032). */
 const smallOrder = [
   '0000000000000000000000000000000000000000000000000000000000000000',
   '0100000000000000000000000000000000000000000000000000000000000000',
@@ -16,34 +16,39 @@ const smallOrder = [
 ].map((hex) => etc.hexToBytes(hex));
 
 /**
- * Whether 32 bytes are a point that browsers may judge differently, so that nobody may sign with it: one of small order, or one that is not
- * encoded as RFC 8032 does it (y below 2^255 - 19).
+ * Returns true if 32 bytes encode a point that browsers may treat differently, and that must therefore be
+ * rejected. Such a point has small order or a non-canonical encoding (RFC 8032 requires y < 2^255 - 19).
  */
-export function isDisputed(point: Uint8Array): boolean {
+export function isUnsafeCurvePoint(point: Uint8Array): boolean {
   const y = point.slice(0, 32);
   y[31] = (y[31] ?? 0) & 0x7f;
-  const isAboveAll =
+  const isNonCanonical =
     y[31] === 0x7f && (y[0] ?? 0) >= 0xed && y.subarray(1, 31).every((byte) => byte === 0xff);
-  return isAboveAll || smallOrder.some((small) => equalBytes(small, y));
+  return isNonCanonical || smallOrder.some((small) => equalBytes(small, y));
 }
 
 /**
- * Whether a signature holds as WebCrypto reads RFC 8032: R must be [S]B - [k]A itself. noble's own `verify` takes what differs from it by a
- * point of small order, too; where tabs of both kinds meet, a liar could sign what holds at some alone, and stop them all.
+ * Verifies an Ed25519 signature exactly as WebCrypto does, with the cofactorless equation of RFC 8032. The
+ * noble library's own `verify` is more lenient. A Byzantine node could use that difference to craft a
+ * signature that only some tabs accept, which would stall the cluster.
  */
-export function verifyStrictly(publicKey: Uint8Array, bytes: Uint8Array, signature: Uint8Array): boolean {
+export function verifySignatureStrictly(
+  publicKey: Uint8Array,
+  bytes: Uint8Array,
+  signature: Uint8Array,
+): boolean {
   const r = signature.subarray(0, 32);
-  const s = numberOf(signature.subarray(32));
-  if (s >= order || isDisputed(publicKey) || isDisputed(r)) return false;
-  const key = pointOf(publicKey);
+  const s = decodeScalar(signature.subarray(32));
+  if (s >= order || isUnsafeCurvePoint(publicKey) || isUnsafeCurvePoint(r)) return false;
+  const key = decodePoint(publicKey);
   if (key === null) return false;
-  const k = etc.mod(numberOf(sha512(etc.concatBytes(r, publicKey, bytes))), order);
+  const k = etc.mod(decodeScalar(sha512(etc.concatBytes(r, publicKey, bytes))), order);
   const made = Point.BASE.multiply(s, false).subtract(key.multiply(k, false));
   return equalBytes(made.toBytes(), r);
 }
 
-/** Null where the bytes are no point of the curve. */
-function pointOf(bytes: Uint8Array): InstanceType<typeof Point> | null {
+/** Decodes a curve point. Returns null if the bytes are not a valid point. */
+function decodePoint(bytes: Uint8Array): InstanceType<typeof Point> | null {
   try {
     return Point.fromBytes(bytes);
   } catch (error) {
@@ -52,7 +57,7 @@ function pointOf(bytes: Uint8Array): InstanceType<typeof Point> | null {
   }
 }
 
-/** Little-endian, as in RFC 8032. */
-function numberOf(bytes: Uint8Array): bigint {
+/** Decodes a little-endian integer, as in RFC 8032. */
+function decodeScalar(bytes: Uint8Array): bigint {
   return BigInt(`0x${etc.bytesToHex(bytes.slice().reverse())}`);
 }

@@ -1,8 +1,11 @@
 import type { Scheduler } from '../../mesh/index.js';
-import type { ChannelPort } from '../worker/lab-channels.js';
+import type { DataChannelLike } from '../worker/worker-channels.js';
 
-/** One end of a data channel in virtual time. Messages that arrive before it is open are lost, as in browsers. */
-export class VirtualChannel extends EventTarget implements ChannelPort {
+/**
+ * One end of a simulated WebRTC data channel. Messages that arrive before it is open are lost, as in
+ * browsers.
+ */
+export class VirtualChannel extends EventTarget implements DataChannelLike {
   binaryType = '';
   bufferedAmountLowThreshold = 0;
   bufferedAmount = 0;
@@ -38,7 +41,9 @@ export class VirtualChannel extends EventTarget implements ChannelPort {
 }
 
 /** Returns both ends of a channel that is not open yet. */
-export function createChannel(clock: Pick<Scheduler, 'after'>): readonly [VirtualChannel, VirtualChannel] {
+export function createChannelPair(
+  clock: Pick<Scheduler, 'after'>,
+): readonly [VirtualChannel, VirtualChannel] {
   const ends = [new VirtualChannel(clock), new VirtualChannel(clock)] as const;
   [ends[0].other, ends[1].other] = [ends[1], ends[0]];
   return ends;

@@ -1,31 +1,34 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Crypto } from '@quorate/shared/host';
-import { nodeIdOf } from '@quorate/shared/wire';
+import type { Crypto } from '@quorate/shared/runtime';
+import { deriveNodeId } from '@quorate/shared/wire';
 import type { StoredKeys } from '../keys/index.js';
-import type { LabWorkerPorts } from './ports.js';
+import type { NodeWorkerEnvironment } from './ports.js';
 
-/** Signs with this node's own key, and checks others' by the keys that their node ids are derived from. */
-export class KeyCrypto implements Crypto {
+/**
+ * Signs with this node's key, and verifies other nodes' signatures with the public keys that their ids are
+ * derived from.
+ */
+export class NodeCrypto implements Crypto {
   readonly #keys: StoredKeys;
-  readonly #ports: Pick<LabWorkerPorts, 'clock' | 'signatures'>;
+  readonly #ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>;
   readonly #publicKeys = new Map<NodeId, Uint8Array>();
 
-  constructor(keys: StoredKeys, ports: Pick<LabWorkerPorts, 'clock' | 'signatures'>) {
+  constructor(keys: StoredKeys, ports: Pick<NodeWorkerEnvironment, 'clock' | 'signatures'>) {
     this.#keys = keys;
     this.#ports = ports;
-    // Others pass on what this node has signed.
-    this.learn(nodeIdOf(keys.publicKey), keys.publicKey);
+    // Other nodes forward statements that this node has signed, so it must be able to verify its own.
+    this.addKey(deriveNodeId(keys.publicKey), keys.publicKey);
   }
 
   /**
-   * Remembers a node's public key, wherever it was heard: only the one that its id is derived from is taken. How many there may be is the
-   * page's to say, which knows whose are needed.
+   * Stores a node's public key. Node ids are hashes of public keys, so a key that does not match the id is
+   * ignored. The caller must limit the number of keys.
    */
-  learn(node: NodeId, publicKey: Uint8Array): void {
-    if (nodeIdOf(publicKey) === node) this.#publicKeys.set(node, publicKey);
+  addKey(node: NodeId, publicKey: Uint8Array): void {
+    if (deriveNodeId(publicKey) === node) this.#publicKeys.set(node, publicKey);
   }
 
-  forget(node: NodeId): void {
+  removeKey(node: NodeId): void {
     this.#publicKeys.delete(node);
   }
 
@@ -35,7 +38,7 @@ export class KeyCrypto implements Crypto {
 
   verify(signer: NodeId, bytes: Uint8Array, signature: Uint8Array, done: (valid: boolean) => void): void {
     const publicKey = this.#publicKeys.get(signer);
-    // Without the node's key nothing can be checked. The answer still comes later, as the port promises.
+    // Without the key the signature cannot be verified. Still reply asynchronously, as the port requires.
     if (publicKey === undefined) this.#ports.clock.soon(() => done(false));
     else this.#ports.signatures.verify(publicKey, bytes, signature, done);
   }

@@ -1,15 +1,18 @@
-import { forgetOldest, type RunId } from '@quorate/shared/core';
-import type { Disk } from '@quorate/shared/host';
-
-/** No run's: those have a slash. */
-const area = 'ended';
-const key = 'runs';
-/** The newest ones; a room has had as many in a day at most. */
-const runsMax = 1_024;
+import { evictOldest, type RunId } from '@quorate/shared/core';
+import type { Disk } from '@quorate/shared/runtime';
 
 /**
- * Runs that are over for this node, and whose disk it has freed. It never takes part in one again, whatever the room says: it would sign anew what
- * it has signed before, and the two together would prove to everybody that it lies.
+ * The storage namespace that holds the list of ended runs. It cannot collide with the namespaces of runs,
+ * whose names contain a slash.
+ */
+const area = 'ended';
+const key = 'runs';
+/** Maximum number of ended runs to remember. A room does not have more than this in a day. */
+const maxEndedRuns = 1_024;
+
+/**
+ * Stores the ids of the ended runs whose data this node has deleted. The node must never rejoin them: having
+ * forgotten what it signed, it could sign a conflicting message and appear Byzantine.
  */
 export class EndedRuns {
   readonly #disk: Disk;
@@ -22,12 +25,12 @@ export class EndedRuns {
     this.#onFailure = onFailure;
   }
 
-  /** Reads what the disk holds of them. */
+  /** Loads the set from disk. */
   static load(disk: Disk, onFailure: (error: Error) => void, done: (ended: EndedRuns) => void): void {
     disk.open(area, (error, { values }) => {
       if (error !== null) return onFailure(error);
-      const held = values.get(key);
-      const runs = held === undefined ? [] : new TextDecoder().decode(held).split('\n');
+      const stored = values.get(key);
+      const runs = stored === undefined ? [] : new TextDecoder().decode(stored).split('\n');
       done(new EndedRuns(disk, new Set(runs), onFailure));
     });
   }
@@ -36,11 +39,14 @@ export class EndedRuns {
     return this.#runs.has(run);
   }
 
-  /** A run's end is durable before what the disk holds of it is freed: writes complete in their order. */
+  /**
+   * Records that a run has ended. Disk writes complete in order, so the record is durable before the run's
+   * data is deleted.
+   */
   add(run: RunId): void {
     if (this.#runs.has(run)) return;
     this.#runs.add(run);
-    forgetOldest(this.#runs, runsMax);
+    evictOldest(this.#runs, maxEndedRuns);
     const value = new TextEncoder().encode([...this.#runs].join('\n'));
     this.#disk.write(area, [{ kind: 'set', key, value }], (error) => {
       if (error !== null) this.#onFailure(error);

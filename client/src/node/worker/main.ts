@@ -1,29 +1,32 @@
-import { encodeEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import { openDisk } from '../disk/index.js';
-import { signWith, verify } from '../keys/index.js';
-import { LabWorker } from './lab-worker.js';
-import type { ToLab } from './messages.js';
+import { signWithKeys, verifySignature } from '../keys/index.js';
+import type { ToWorkerMessage } from './messages.js';
+import { NodeWorker } from './node-worker.js';
 
-/** The lab's worker on a thread of its own: what the browser starts. */
+/** The entry point of the node worker, which the browser runs on its own thread. */
 
 const scope = globalThis as unknown as DedicatedWorkerGlobalScope;
-// Where a part can't be loaded, Vite says so to a window before it throws the reason.
+// When a chunk fails to load, Vite dispatches an event on `window` before it throws the error.
 Object.assign(scope, { window: scope });
 
-/** The page holds the node's identity, so any worker that still has the files is exiting. That can take long on a busy device. */
+/**
+ * How long to wait for a previous worker to release the node's disk files. This page holds the node's
+ * identity lock, so that worker must be exiting, but that can take long on a busy device.
+ */
 const heldTimeoutMs = 30_000;
 
 const registry = () => import('./registry.js');
 
-const worker = new LabWorker({
+const worker = new NodeWorker({
   post: (message) => scope.postMessage(message),
   openDisk: (node, options, done) =>
-    answer(openDisk(node, { ...options, heldTimeoutMs }), (opened) => {
+    toCallback(openDisk(node, { ...options, heldTimeoutMs }), (opened) => {
       done(opened);
-      // A run may begin when the server has gone.
+      // Preload the protocols, because a run may start after the server has become unreachable.
       registry().catch((cause: unknown) => console.warn('The protocols are not loaded yet:', cause));
     }),
-  findRegistry: (done) => answer(registry(), done),
+  loadRegistry: (done) => toCallback(registry(), done),
   clock: {
     nowMs: () => performance.now(),
     dateMs: () => Date.now(),
@@ -34,16 +37,20 @@ const worker = new LabWorker({
     soon: (run) => queueMicrotask(run),
   },
   wallMs: () => performance.timeOrigin + performance.now(),
-  encodeEvents,
+  encodeEvents: encodeTraceEvents,
   signatures: {
-    sign: (keys, bytes, done) => answer(signWith(keys, bytes), done),
-    verify: (publicKey, bytes, signature, done) => answer(verify(publicKey, bytes, signature), done),
+    sign: (keys, bytes, done) => toCallback(signWithKeys(keys, bytes), done),
+    verify: (publicKey, bytes, signature, done) =>
+      toCallback(verifySignature(publicKey, bytes, signature), done),
   },
 });
 
-scope.onmessage = (event: MessageEvent<ToLab>) => worker.receive(event.data);
+scope.onmessage = (event: MessageEvent<ToWorkerMessage>) => worker.receive(event.data);
 
-/** An error in `done` would be lost in the promise as well. */
-function answer<T>(promise: Promise<T>, done: (answer: T) => void): void {
+/**
+ * Passes a promise's result to `done`. A rejection, or an error thrown by `done`, fails the worker instead of
+ * being lost.
+ */
+function toCallback<T>(promise: Promise<T>, done: (toCallback: T) => void): void {
   promise.then(done).catch((cause: unknown) => worker.fail(cause));
 }

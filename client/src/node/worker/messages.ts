@@ -1,75 +1,96 @@
-import type { ControlAction, InstanceName, NodeId, Notice, RunId } from '@quorate/shared/core';
-import type { FaultEntry, LiarSpec } from '@quorate/shared/faults';
+import type { AdminAction, ClientNotification, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type {
+  FramePriority,
   InputRecording,
-  LabStep,
+  ManualStep,
+  ManualStepError,
   Membership,
-  Priority,
-  RequestAnswer,
-  StepError,
-  Until,
-} from '@quorate/shared/host';
+  PauseCondition,
+  RequestResult,
+} from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { DiskFence } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
-import type { ChannelPort } from './lab-channels.js';
 import type { TraceChunk } from './trace-writer.js';
+import type { DataChannelLike } from './worker-channels.js';
 
-/** A run as the lab's worker is told of it: the protocol by name, since functions can't cross. */
-export type LabRun = {
+/**
+ * The configuration of a run as sent to the node worker. The protocol is given by name, because functions
+ * cannot be posted to a worker.
+ */
+export type RunConfig = {
   readonly run: RunId;
   readonly protocol: string;
   readonly voters: readonly NodeId[];
   readonly options: unknown;
   readonly instances: readonly InstanceName[];
-  readonly faults: readonly FaultEntry[];
-  /** UNSAFE: the run to begin with what this node kept of; null for one that begins with nothing. */
-  readonly salvage: RunId | null;
+  readonly faults: readonly FaultWithId[];
+  /**
+   * The id of an earlier run that lost its quorum, whose data on this node becomes the new run's initial
+   * state. Null for a run that starts empty.
+   */
+  readonly recoverFrom: RunId | null;
 };
 
-/** Messages of the page to the lab's worker. The first one is `open`. */
-export type ToLab =
+/** The messages that a page sends to its node worker. The first must be `open`. */
+export type ToWorkerMessage =
   | {
       readonly type: 'open';
       readonly self: NodeId;
-      /** Signatures cover it. */
+      /** The room's code, which is included in everything that the node signs. */
       readonly room: string;
-      readonly life: number;
+      readonly incarnation: number;
       readonly seed: number;
       readonly keys: StoredKeys;
       readonly fence: DiskFence;
-      /** This node was here before: without its disk it must not go on as if it were new. */
+      /**
+       * True if this node has run before. It must then fail if its disk is missing, rather than start as a
+       * new node.
+       */
       readonly mustExist: boolean;
     }
-  | { readonly type: 'run'; readonly run: LabRun }
+  | { readonly type: 'run'; readonly run: RunConfig }
   | { readonly type: 'stop' | 'end'; readonly run: RunId }
-  /** Instances that this node is to have as well from now on. */
+  /** Starts additional protocol processes, such as a server, in a run that this node has already joined. */
   | { readonly type: 'extend'; readonly run: RunId; readonly instances: readonly InstanceName[] }
-  | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultEntry[] }
-  /** How this node lies in a run, which may not have begun yet; null: it tells the truth. */
-  | { readonly type: 'lie'; readonly run: RunId; readonly spec: LiarSpec | null }
+  | { readonly type: 'faults'; readonly run: RunId; readonly faults: readonly FaultWithId[] }
+  /**
+   * Sets this node's Byzantine behaviour in a run, which may not have started yet. Null makes the node
+   * correct.
+   */
+  | { readonly type: 'setByzantine'; readonly run: RunId; readonly spec: ByzantineSpec | null }
   | { readonly type: 'pace'; readonly pace: number; readonly paused: boolean }
-  /** These nodes may ask for other voters or another leader; null: all may. Nobody may before this has come. */
+  /**
+   * Sets which nodes may request a membership change or leadership transfer. Null allows all nodes. No node
+   * is allowed until the worker has received this message.
+   */
   | { readonly type: 'administrators'; readonly nodes: readonly NodeId[] | null }
-  /** Who takes part in a run, which may not have started yet. Replaces the membership of any earlier run. */
+  /**
+   * Sets which nodes take part in a run, which may not have started yet. Replaces the membership of any
+   * earlier run.
+   */
   | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
-  /** Pause by yourself at this milestone; null calls it off. */
-  | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: Until | null }
-  | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: LabStep }
+  /** Makes the node pause itself when the protocol event `until` occurs. Null cancels the request. */
+  | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: PauseCondition | null }
+  | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: ManualStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
-  /** A link that was asked for could not be had; it is tried again. */
+  /** Reports that an attempt to establish a requested link failed. The page keeps retrying. */
   | { readonly type: 'linkFailed'; readonly peer: NodeId }
   | { readonly type: 'publicKey'; readonly node: NodeId; readonly publicKey: Uint8Array }
   | { readonly type: 'forgetKey'; readonly node: NodeId }
-  /** A data channel to that peer's lab: from now on frames go over it. Null: by the page again. */
-  | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: ChannelPort | null }
+  /**
+   * Gives the worker a data channel to the peer's worker. If `channel` is null, the worker sends through its
+   * page instead.
+   */
+  | { readonly type: 'channel'; readonly peer: NodeId; readonly channel: DataChannelLike | null }
   | { readonly type: 'frame'; readonly from: NodeId; readonly frame: Uint8Array; readonly isBulk: boolean }
-  | { readonly type: 'requests'; readonly requests: readonly LabRequest[] }
-  | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: ControlAction }
+  | { readonly type: 'requests'; readonly requests: readonly WorkerRequest[] }
+  | { readonly type: 'control'; readonly id: number; readonly run: RunId; readonly action: AdminAction }
   | { readonly type: 'keyframe' }
-  /** Whether somebody reads the trace as it comes. */
-  | { readonly type: 'read'; readonly isRead: boolean }
+  /** Sets whether any tab is displaying this node's trace. If none is, the worker sends it less often. */
+  | { readonly type: 'traceLive'; readonly isLive: boolean }
   | {
       readonly type: 'inputs';
       readonly id: number;
@@ -77,52 +98,68 @@ export type ToLab =
       readonly instance: InstanceName;
     };
 
-/** Requests of this tab's user to the cluster; those of one turn go to the worker together. */
-export type LabRequest = {
+/**
+ * A request from this tab's user to the cluster. Requests from one event loop turn are posted to the worker
+ * together.
+ */
+export type WorkerRequest = {
   readonly id: number;
   readonly run: RunId;
   readonly kind: 'propose' | 'read';
   readonly operation: Uint8Array;
 };
 
-export type LabAnswer = { readonly id: number; readonly answer: RequestAnswer };
+export type WorkerResponse = { readonly id: number; readonly answer: RequestResult };
 
-/** A frame for another node. */
-export type OutFrame = { readonly to: NodeId; readonly priority: Priority; readonly frame: Uint8Array };
+/** An outgoing frame addressed to another node. */
+export type OutgoingFrame = {
+  readonly to: NodeId;
+  readonly priority: FramePriority;
+  readonly frame: Uint8Array;
+};
 
 /** Why a worker stopped by itself. */
 export type NodeFailure = {
   /** Technical description, in English. */
-  readonly why: string;
+  readonly reason: string;
   /** The worker could not open or read the node's disk. */
   readonly isDiskUnreadable: boolean;
 };
 
-/** Messages of the lab's worker to the page. */
-export type FromLab =
+/** The messages that a node worker sends to its page. */
+export type FromWorkerMessage =
   | { readonly type: 'opened' }
-  | { readonly type: 'frames'; readonly frames: readonly OutFrame[] }
+  | { readonly type: 'frames'; readonly frames: readonly OutgoingFrame[] }
   | {
       readonly type: 'wantLink';
       readonly peer: NodeId;
       readonly owner: string;
       readonly wanted: boolean;
     }
-  | { readonly type: 'answers'; readonly answers: readonly LabAnswer[] }
-  /** Comes before every answer that shows what it tells of. */
-  | { readonly type: 'notice'; readonly run: RunId; readonly notice: Notice }
-  /** Null: the step was taken. */
-  | { readonly type: 'stepped'; readonly id: number; readonly error: StepError | null }
-  /** It has paused at the milestone that it was told. */
+  | { readonly type: 'answers'; readonly answers: readonly WorkerResponse[] }
+  /**
+   * Notifies the page that a watched store entry or the client's session has changed. It is sent before any
+   * reply that reflects the same change.
+   */
+  | { readonly type: 'notice'; readonly run: RunId; readonly notice: ClientNotification }
+  /** The result of a `step`. `error` is null on success. */
+  | { readonly type: 'stepped'; readonly id: number; readonly error: ManualStepError | null }
+  /** Reports that the node has paused itself at the protocol event that a `pauseAt` message requested. */
   | { readonly type: 'reached'; readonly run: RunId }
-  /** Null: no such instance runs here. */
+  /**
+   * The reply to an `inputs` message: the events that a protocol process has received. `recording` is null if
+   * this node does not run that process.
+   */
   | { readonly type: 'inputs'; readonly id: number; readonly recording: InputRecording | null }
   | {
-      readonly type: 'headlines';
-      /** The newest state, or evidence. */
+      readonly type: 'summary';
+      /**
+       * The trace events to send to all tabs: the node's latest state, or evidence that a node has
+       * equivocated.
+       */
       readonly events: readonly TraceEvent[];
-      /** Messages that each fault has touched at this node, by fault id. */
-      readonly touched: { readonly [fault: string]: number };
+      /** The number of messages that each fault has affected at this node, by fault id. */
+      readonly faultCounts: { readonly [fault: string]: number };
     }
   | { readonly type: 'trace'; readonly chunk: TraceChunk }
   | ({ readonly type: 'failed' } & NodeFailure)
@@ -130,5 +167,5 @@ export type FromLab =
       readonly type: 'violation';
       readonly from: NodeId;
       readonly code: WireErrorCode;
-      readonly why: string;
+      readonly reason: string;
     };

@@ -1,21 +1,24 @@
 import type { NodeId } from '@quorate/shared/core';
-import { LinkRequests, type Network } from '@quorate/shared/host';
-import type { LabChannels } from './lab-channels.js';
-import type { OutFrame } from './messages.js';
-import type { LabWorkerPorts } from './ports.js';
+import { LinkRequests, type Network } from '@quorate/shared/runtime';
+import type { OutgoingFrame } from './messages.js';
+import type { NodeWorkerEnvironment } from './ports.js';
+import type { WorkerChannels } from './worker-channels.js';
 
-/** Frames queued for the page between two turns; the page's own queues come after it. */
-const outboxFramesMax = 8_192;
+/** Maximum number of outgoing frames that the worker queues for its page in one event loop turn. */
+const maxOutboxFrames = 8_192;
 
-/** Sends frames over this worker's own channels, and where there is none, hands them to the page, those of one turn in one message. */
-export class PageNetwork implements Network {
-  readonly #ports: Pick<LabWorkerPorts, 'post' | 'clock'>;
-  readonly #channels: LabChannels;
+/**
+ * The runtime's network inside the worker. It sends frames over the worker's own data channels where
+ * possible, and otherwise posts them to the page in one batch per event loop turn.
+ */
+export class WorkerNetwork implements Network {
+  readonly #ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>;
+  readonly #channels: WorkerChannels;
   readonly #peers = new Set<NodeId>();
   readonly #requests = new LinkRequests();
-  #outbox: OutFrame[] = [];
+  #outbox: OutgoingFrame[] = [];
 
-  constructor(ports: Pick<LabWorkerPorts, 'post' | 'clock'>, channels: LabChannels) {
+  constructor(ports: Pick<NodeWorkerEnvironment, 'post' | 'clock'>, channels: WorkerChannels) {
     this.#ports = ports;
     this.#channels = channels;
   }
@@ -30,11 +33,11 @@ export class PageNetwork implements Network {
   send(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
     if (!this.#peers.has(to)) return false;
     const isTaken = priority === 'protocol' ? this.#channels.send(to, frame) : null;
-    return isTaken ?? this.sendByPage(to, frame, priority);
+    return isTaken ?? this.sendViaPage(to, frame, priority);
   }
 
-  sendByPage(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
-    if (this.#outbox.length >= outboxFramesMax) return false;
+  sendViaPage(to: NodeId, frame: Uint8Array, priority: 'protocol' | 'bulk'): boolean {
+    if (this.#outbox.length >= maxOutboxFrames) return false;
     if (this.#outbox.length === 0) this.#ports.clock.soon(() => this.#flush());
     this.#outbox.push({ to, frame, priority });
     return true;
@@ -43,7 +46,8 @@ export class PageNetwork implements Network {
   connect(peer: NodeId, owner: string, done: (up: boolean) => void): void {
     this.#requests.add(peer, owner, done);
     this.#ports.post({ type: 'wantLink', peer, owner, wanted: true });
-    // The page tells of changes alone. In a turn of its own: who asks again at each answer must not keep the page unheard.
+    // The page reports only changes, so answer here for a link that is already up. Use a new task, so that a
+    // caller that reconnects on every answer cannot starve the page's messages.
     if (this.#peers.has(peer))
       this.#ports.clock.schedule(0, () => this.#requests.settle(peer, this.#peers.has(peer)));
   }
@@ -53,7 +57,7 @@ export class PageNetwork implements Network {
     this.#ports.post({ type: 'wantLink', peer, owner, wanted: false });
   }
 
-  /** The page's try to get a link has failed. */
+  /** Handles the page's report that an attempt to establish a link failed. */
   linkFailed(peer: NodeId): void {
     this.#requests.settle(peer, false);
   }
@@ -61,7 +65,7 @@ export class PageNetwork implements Network {
   #flush(): void {
     const frames = this.#outbox;
     this.#outbox = [];
-    // Copying a frame of a few KiB costs less than the bookkeeping of a transfer.
+    // Copying a frame of a few KiB is cheaper than transferring it.
     this.#ports.post({ type: 'frames', frames });
   }
 }

@@ -1,45 +1,48 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Clock } from '@quorate/shared/host';
+import type { Clock } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { OpenDiskOptions, OpenedDisk } from '../disk/index.js';
 import type { StoredKeys } from '../keys/index.js';
-import type { FromLab } from './messages.js';
+import type { FromWorkerMessage } from './messages.js';
 
-/** The thread's time. Its timers keep their time in a hidden tab, unlike the page's. */
+/** The worker thread's clock. Unlike the page's timers, its timers are not throttled in a hidden tab. */
 export type WorkerClock = Clock & {
-  /** Runs at the end of the current turn. */
+  /** Runs a callback at the end of the current event loop turn. */
   soon(run: () => void): void;
 };
 
-/** All that a run takes: the protocols above all. */
-export type Registry = typeof import('./registry.js');
+/** The lazily loaded module with the code that a run needs, mainly the protocols. */
+export type ProtocolRegistry = typeof import('./registry.js');
 
-/** Signs and checks, and answers later. */
-export type Signatures = {
+/** Asynchronous signing and signature verification. */
+export type AsyncSignatureScheme = {
   sign(keys: StoredKeys, bytes: Uint8Array, done: (signature: Uint8Array) => void): void;
   verify(
     publicKey: Uint8Array,
     bytes: Uint8Array,
     signature: Uint8Array,
-    done: (holds: boolean) => void,
+    done: (isValid: boolean) => void,
   ): void;
 };
 
 /**
- * The lab's worker needs these of the thread that it runs in. A port that can't do what it is asked does not answer: whoever made it
- * tells the worker to `fail`.
+ * The platform services that a `NodeWorker` depends on, such as messaging, disk and clock. If an operation
+ * fails, it calls the worker's `fail` method instead of its callback.
  */
-export type LabWorkerPorts = {
-  /** Tells the page. */
-  readonly post: (message: FromLab) => void;
-  /** Opens the node's disk, or makes it; answers later. */
+export type NodeWorkerEnvironment = {
+  /** Posts a message to the page. */
+  readonly post: (message: FromWorkerMessage) => void;
+  /** Opens or creates the node's disk and calls `done` asynchronously. */
   readonly openDisk: (node: NodeId, options: OpenDiskOptions, done: (opened: OpenedDisk) => void) => void;
-  /** It may have to be loaded. */
-  readonly findRegistry: (done: (registry: Registry) => void) => void;
+  /** Calls `done` with the protocol registry, loading it first if necessary. */
+  readonly loadRegistry: (done: (registry: ProtocolRegistry) => void) => void;
   readonly clock: WorkerClock;
-  /** Ms since 1970, by a clock that nobody sets; for the trace alone. */
+  /**
+   * Returns ms since the Unix epoch, unaffected by changes to the system clock. Used only to timestamp trace
+   * data.
+   */
   readonly wallMs: () => number;
-  readonly signatures: Signatures;
-  /** As the trace is told to other tabs. */
+  readonly signatures: AsyncSignatureScheme;
+  /** Encodes trace events in the format that is sent to other tabs. */
   readonly encodeEvents: (events: readonly TraceEvent[]) => Uint8Array;
 };

@@ -1,3 +1,7 @@
-/** All that a run takes, protocols and what carries them out: loaded apart, so that a tab stands in its room before it has them. */
-export { createRun } from '@quorate/shared/host';
+/**
+ * The protocols and the code that runs them. This module is loaded lazily, so that downloading it does not
+ * delay joining a room.
+ */
+
 export { findProtocol } from '@quorate/shared/registry';
+export { createRun } from '@quorate/shared/runtime';

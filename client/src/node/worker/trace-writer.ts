@@ -1,78 +1,100 @@
-import { serverInstance } from '@quorate/shared/core';
-import { kindOf, type TraceEvent } from '@quorate/shared/trace';
+import { serverInstanceName } from '@quorate/shared/core';
+import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 
 /**
- * A part of a node's trace, told at one time and encoded once: pages keep it and hand it on as it is. `story`: the events that a reader needs from
- * the beginning. `noise`: the others, messages and states above all; null where it is old, since a later keyframe stands for it.
+ * An encoded batch of a node's trace events, in two parts. `essential` holds the events that are kept for the
+ * whole run. `detail` holds the rest, and is set to null in old chunks to save memory.
  */
 export type TraceChunk = {
-  /** The node's life: it rises with each start of its lab. */
-  readonly life: number;
-  /** In this life, from 1 on. */
+  /** The node's incarnation number, which increases each time its worker starts. */
+  readonly incarnation: number;
+  /** The chunk's sequence number within the incarnation, starting at 1. */
   readonly number: number;
-  /** When it was told, in ms since 1970 by this machine's clock. */
+  /** When the chunk was written, in ms since the Unix epoch on this machine's clock. */
   readonly wallMs: number;
-  readonly story: Uint8Array;
-  readonly noise: Uint8Array | null;
+  readonly essential: Uint8Array;
+  readonly detail: Uint8Array | null;
 };
 
-/** Encodes a node's trace, a chunk at a time. */
+/** Encodes a node's trace events into chunks. */
 export class TraceWriter {
-  readonly #life: number;
+  readonly #incarnation: number;
   readonly #encode: (events: readonly TraceEvent[]) => Uint8Array;
   #number = 0;
-  /** The last place of which this node has told the words, and has not shown yet that they are decided; 0 for none. */
-  #toldUpTo = 0;
-  /** The server has told of another role, and not shown its state since. */
+  /**
+   * The index of the newest log entry whose text was written to the trace, or 0 once that entry is known to
+   * be committed.
+   */
+  #lastWrittenIndex = 0;
+  /** True if the node has changed role, for example to leader, and has not reported its state since. */
   #hasNewRole = false;
 
-  constructor(life: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
-    this.#life = life;
+  constructor(incarnation: number, encode: (events: readonly TraceEvent[]) => Uint8Array) {
+    this.#incarnation = incarnation;
     this.#encode = encode;
   }
 
   write(events: readonly TraceEvent[], wallMs: number): TraceChunk {
     this.#number += 1;
-    const story: TraceEvent[] = [];
-    const noise: TraceEvent[] = [];
+    const essential: TraceEvent[] = [];
+    const detail: TraceEvent[] = [];
     for (const event of events) {
-      const reasons = [isStory(event), this.#isOfWords(event), this.#isOfRole(event)];
-      (reasons.includes(true) ? story : noise).push(event);
+      const reasons = [isEssential(event), this.#isCommandEvent(event), this.#isFirstStateInRole(event)];
+      (reasons.includes(true) ? essential : detail).push(event);
     }
     return {
-      life: this.#life,
+      incarnation: this.#incarnation,
       number: this.#number,
       wallMs,
-      story: this.#encode(story),
-      noise: this.#encode(noise),
+      essential: this.#encode(essential),
+      detail: this.#encode(detail),
     };
   }
 
-  /** What was written, and the first state that shows it to be decided. Whoever comes late would read that nobody has said anything. */
-  #isOfWords(event: TraceEvent): boolean {
-    if (event.type === 'written') {
-      this.#toldUpTo = event.entries.at(-1)?.[0] ?? this.#toldUpTo;
+  /**
+   * Returns true if the event is needed to display the log's commands in a tab that joins later. Those are
+   * the `entryText` events, which describe new entries, and the first `state` event that shows them as
+   * committed.
+   */
+  #isCommandEvent(event: TraceEvent): boolean {
+    if (event.type === 'entryText') {
+      this.#lastWrittenIndex = event.entries.at(-1)?.[0] ?? this.#lastWrittenIndex;
       return true;
     }
-    if (event.type !== 'state' || this.#toldUpTo === 0 || event.observation.commitIndex < this.#toldUpTo)
+    if (
+      event.type !== 'state' ||
+      this.#lastWrittenIndex === 0 ||
+      event.observation.commitIndex < this.#lastWrittenIndex
+    )
       return false;
-    this.#toldUpTo = 0;
+    this.#lastWrittenIndex = 0;
     return true;
   }
 
-  /** The first state after another role. Whoever comes late and goes back would see nodes that nobody has heard of. */
-  #isOfRole({ type, instance }: TraceEvent): boolean {
-    if (instance !== serverInstance || (type !== 'role' && type !== 'state')) return false;
+  /**
+   * Returns true for the first `state` event after the node changes role. It is retained, so that a tab that
+   * joins later and rewinds the run can display the node's state.
+   */
+  #isFirstStateInRole({ type, instance }: TraceEvent): boolean {
+    if (instance !== serverInstanceName || (type !== 'role' && type !== 'state')) return false;
     const isFirst = type === 'state' && this.#hasNewRole;
     this.#hasNewRole = type === 'role';
     return isFirst;
   }
 }
 
-/** Verdicts stand on reports, and on what replicas show of their slots; lab times on how the pace was. No keyframe repeats what was cut. */
-function isStory(event: TraceEvent): boolean {
+/**
+ * Returns true for trace events that must be kept for the whole run, because later events do not repeat them.
+ * These are speed changes, network partitions and the events that invariant checks read.
+ */
+function isEssential(event: TraceEvent): boolean {
   // Proposals name the commands of a violation, which a page that loads later must still be able to show.
-  const isJudged =
+  const isCheckerInput =
     event.type === 'proposed' || (event.type === 'state' && event.observation.slots !== undefined);
-  return kindOf(event) === 'report' || event.type === 'pace' || event.type === 'cuts' || isJudged;
+  return (
+    getTraceEventPriority(event) === 'report' ||
+    event.type === 'pace' ||
+    event.type === 'cuts' ||
+    isCheckerInput
+  );
 }

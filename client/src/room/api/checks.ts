@@ -1,45 +1,58 @@
 import { type BroadcastId, type NodeId, OptionsError } from '@quorate/shared/core';
-import { type ByzantineFault, FaultError, parseByzantine, parseFault } from '@quorate/shared/faults';
+import { type ByzantineFault, FaultError, parseByzantineFault, parseFault } from '@quorate/shared/faults';
 import { CommandError, decodeResult } from '@quorate/shared/store';
-import { describeIssues, NameSchema, WireError } from '@quorate/shared/wire';
+import { DisplayNameSchema, describeValidationIssues, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import type { CommandResult, QuorateErrorCode, StartOptions, Words } from '../../api/types.js';
-import { votersMax } from '../document/document.js';
+import type {
+  CommandResult,
+  QuorateErrorCode,
+  StartOptions,
+  SuggestedCommandValues,
+  TabInfo,
+} from '../../api/types.js';
+import { maxVoters } from '../document/document.js';
 import type { Room } from '../room.js';
+import { normalizeNameForComparison } from '../tabs/unique-names.js';
 
-/** The answer of `make`. An error of the class `Known` goes on as a `QuorateError` of this code. */
-function inOurTerms<Made>(
+/** Returns the result of `make`. An error of the given class is rethrown as a `QuorateError` with `code`. */
+function mapError<Result>(
   code: QuorateErrorCode,
-  Known: new (...args: never[]) => Error,
-  make: () => Made,
-): Made {
+  errorClass: new (...args: never[]) => Error,
+  make: () => Result,
+): Result {
   try {
     return make();
   } catch (error) {
-    throw error instanceof Known ? new QuorateError(code, error.message) : error;
+    throw error instanceof errorClass ? new QuorateError(code, error.message) : error;
   }
 }
 
-export function checkFault(fault: unknown): ReturnType<typeof parseFault> {
-  return inOurTerms('bad-fault', FaultError, () => parseFault(fault));
+export function parseFaultOrThrow(fault: unknown): ReturnType<typeof parseFault> {
+  return mapError('bad-fault', FaultError, () => parseFault(fault));
 }
 
-export function checkByzantine(fault: unknown): ByzantineFault {
-  return inOurTerms('bad-fault', FaultError, () => parseByzantine(fault));
+export function parseByzantineFaultOrThrow(fault: unknown): ByzantineFault {
+  return mapError('bad-fault', FaultError, () => parseByzantineFault(fault));
 }
 
-export function checkOptions(parse: () => unknown): unknown {
-  return inOurTerms('bad-options', OptionsError, parse);
+export function checkProtocolOptions(parse: () => unknown): unknown {
+  return mapError('bad-options', OptionsError, parse);
 }
 
-/** Encodes what goes into the log. */
-export function encode(make: () => Uint8Array): Uint8Array {
-  return inOurTerms('bad-command', CommandError, make);
+/**
+ * Calls `make` to encode a log command. Rethrows a `CommandError` as a `QuorateError` with code
+ * `bad-command`.
+ */
+export function encodeCommandOrThrow(make: () => Uint8Array): Uint8Array {
+  return mapError('bad-command', CommandError, make);
 }
 
-/** The store answers some commands with why it can't carry them out: too many entries, say. */
-export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
+/**
+ * Decodes a command's result. Returns a `QuorateError` if the store rejected the command, for example because
+ * it has too many entries.
+ */
+export function readCommandResult(bytes: Uint8Array): CommandResult | QuorateError {
   try {
     return decodeResult(bytes);
   } catch (error) {
@@ -49,49 +62,69 @@ export function readResult(bytes: Uint8Array): CommandResult | QuorateError {
   }
 }
 
-/** A saying in a log goes by the entry that it is. */
-export function saidName(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
+/**
+ * Returns the message id for a broadcast that was submitted as a command to the replicated log. The command's
+ * log index becomes the sequence number. Throws if the command failed.
+ */
+export function getBroadcastIdFromResult(origin: NodeId, result: CommandResult | QuorateError): BroadcastId {
   if (result instanceof QuorateError) throw result;
-  if (!('index' in result)) throw new QuorateError('bad-command', 'The store refused it.');
-  return { origin, incarnation: 1, sequence: result.index };
+  if (!('index' in result)) throw new QuorateError('bad-command', 'The store rejected the broadcast.');
+  return { origin, originIncarnation: 1, sequence: result.index };
 }
 
-/** Words for everybody, or one that nobody may see, as people type them. */
-export function checkWords<Given extends Words | string>(
+/**
+ * Validates input against `schema`, and throws a `bad-options` error if it is invalid. It is used for the
+ * values on the one-click submit buttons, and for words to redact on screen.
+ */
+export function validatePresetsOrHiddenWord<Given extends SuggestedCommandValues | string>(
   schema: v.GenericSchema<unknown, Given>,
   given: unknown,
 ): Given {
   const words = v.safeParse(schema, given);
   if (words.success) return words.output;
-  throw new QuorateError('bad-options', `Not words for a room: ${describeIssues(words.issues)}.`);
+  throw new QuorateError(
+    'bad-options',
+    `Invalid preset values or hidden word: ${describeValidationIssues(words.issues)}.`,
+  );
 }
 
-/** The voters that were given, or all tabs present; throws `QuorateError` where these can't vote. */
-export function checkVoters(room: Room, given: StartOptions['voters'], min: number, most: number): NodeId[] {
-  const max = Math.min(most, votersMax);
+/**
+ * Validates the list of voters for a run and returns it. The default is the tabs that are present. Throws a
+ * `QuorateError` if the list is invalid.
+ */
+export function checkVoters(room: Room, given: StartOptions['voters'], min: number, limit: number): NodeId[] {
+  const max = Math.min(limit, maxVoters);
   const tabs = room.info().tabs.filter((tab) => !tab.watching);
   const present = tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id);
   if (given !== undefined && !Array.isArray(given))
-    throw new QuorateError('bad-voters', 'Give a list of node ids, or none for all tabs.');
+    throw new QuorateError('bad-voters', 'Pass a list of node ids, or omit it to use all tabs.');
   const voters = given === undefined ? room.links.inOrderOfJoining(present).slice(0, max) : [...given];
   const known = new Set(tabs.map((tab) => tab.id));
   for (const voter of voters) {
     if (!known.has(voter))
       throw new QuorateError('unknown-node', `There is no tab ${String(voter)} in this room.`);
   }
-  if (new Set(voters).size !== voters.length) throw new QuorateError('bad-voters', 'A voter is named twice.');
+  if (new Set(voters).size !== voters.length)
+    throw new QuorateError('bad-voters', 'A voter is listed twice.');
   if (voters.length !== 1 && (voters.length < min || voters.length > max)) {
     throw new QuorateError(
       'bad-voters',
-      `Choose ${min} to ${max} voters, or one tab alone to try it; these are ${voters.length}.`,
+      `Choose ${min} to ${max} voters, or a single tab to try it alone; you chose ${voters.length}.`,
     );
   }
   return voters;
 }
 
-/** A name as people type it; from a script, it may be anything. */
-export function checkName(given: string): string {
-  const name = v.safeParse(NameSchema, given);
+/** Validates and normalises a display name. Throws `bad-name`; scripts can pass a value of any type. */
+export function checkDisplayName(given: string): string {
+  const name = v.safeParse(DisplayNameSchema, given);
   if (name.success) return name.output;
-  throw new QuorateError('bad-name', `The ${describeIssues(name.issues, 'name')}.`);
+  throw new QuorateError('bad-name', `The ${describeValidationIssues(name.issues, 'name')}.`);
+}
+
+/** Throws `name-taken` if a participant other than `node` already has this name. */
+export function assertNameIsFree(tabs: readonly TabInfo[], node: string, name: string): void {
+  const others = tabs.filter((tab) => tab.id !== node && !tab.watching && tab.presence !== 'left');
+  if (others.some((tab) => normalizeNameForComparison(tab.name) === normalizeNameForComparison(name)))
+    throw new QuorateError('name-taken', `Another node is already called ${name}. Choose a different name.`);
 }

@@ -1,71 +1,71 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Change } from '../document/changes.js';
-import { createDocument } from '../document/document.js';
+import type { DocumentChange } from '../document/changes.js';
+import { createRoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
-import { runEntry } from '../testing/run-entry.js';
-import { quietPage } from '../testing/virtual-page.js';
-import type { Done } from '../tools/done.js';
-import { RoomFaults } from './faults.js';
-import { RoomLies } from './lies.js';
-import { RoomAccess } from './room-access.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { createFakePageEnvironment } from '../testing/virtual-page.js';
+import type { DoneCallback } from '../tools/done.js';
+import { RoomByzantineApi } from './byzantine.js';
+import { RoomFaultsApi } from './faults.js';
+import { RoomApiPreconditions } from './room-access.js';
 
 const nodes = ['a', 'b', 'c'].map((name) => name.padEnd(26, 'x'));
 const [a = '', b = ''] = nodes;
-const run = runEntry('run', nodes, { protocol: 'pbft' });
+const run = createRunEntry('run', nodes, { protocol: 'pbft' });
 
-let changes: Change[];
-let lies: string[];
-let faults: RoomFaults;
+let changes: DocumentChange[];
+let byzantine: string[];
+let faults: RoomFaultsApi;
 
 beforeEach(() => {
   changes = [];
-  lies = [];
+  byzantine = [];
   const room = {
-    page: quietPage(),
-    mayDrive: true,
-    document: { ...createDocument('maple-otter-42', a, 1), runs: [run] },
+    page: createFakePageEnvironment(),
+    canControl: true,
+    document: { ...createRoomDocument('maple-otter-42', a, 1), runs: [run] },
     runInView: run,
     info: () => ({ tabs: nodes.map((id) => ({ id })) }),
-    change: (change: Change, done: Done) => {
+    change: (change: DocumentChange, done: DoneCallback) => {
       changes.push(change);
       done(null);
     },
-    lies: {
-      add: (_: unknown, node: string, strategy: string, plan: number, done: Done) => {
-        lies.push(`${node} ${strategy} ${plan}`);
+    byzantine: {
+      add: (_: unknown, node: string, strategy: string, plan: number, done: DoneCallback) => {
+        byzantine.push(`${node} ${strategy} ${plan}`);
         done(null);
       },
     },
   };
-  const access = new RoomAccess();
+  const access = new RoomApiPreconditions();
   access.room = room as unknown as Room;
-  faults = new RoomFaults(access, new RoomLies(access));
+  faults = new RoomFaultsApi(access, new RoomByzantineApi(access));
 });
 
-test('faults on links are replaced by themselves: whoever lies goes on lying', async () => {
+test('replacing the list of network faults leaves Byzantine nodes unchanged', async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
   const [id] = await faults.set([cut]);
   expect(changes).toEqual([{ kind: 'faults', run: 'run', end: 'all', add: [{ id, fault: cut }] }]);
-  expect(lies).toEqual([]);
+  expect(byzantine).toEqual([]);
 });
 
-test('one that lies among them is told to, and goes by its own id', async () => {
+test("adding a Byzantine fault sends it to the affected node and returns that node's id as the fault id", async () => {
   const cut = { kind: 'cut', from: a, to: b } as const;
-  const liar = { kind: 'byzantine', node: b, strategy: 'silent' } as const;
-  expect((await faults.set([liar, cut]))[1]).toBe(b);
-  expect(await faults.add({ ...liar, plan: 7 })).toBe(b);
-  expect([changes.length, lies]).toEqual([1, [`${b} silent 1`, `${b} silent 7`]]);
-  // A lie alone leaves the links as they are.
-  await faults.set([liar]);
+  const byzantineNode = { kind: 'byzantine', node: b, strategy: 'silent' } as const;
+  expect((await faults.set([byzantineNode, cut]))[1]).toBe(b);
+  expect(await faults.add({ ...byzantineNode, plan: 7 })).toBe(b);
+  expect([changes.length, byzantine]).toEqual([1, [`${b} silent 1`, `${b} silent 7`]]);
+  // Setting only a Byzantine fault leaves the network faults unchanged.
+  await faults.set([byzantineNode]);
   expect(changes).toHaveLength(1);
 });
 
-test('what names somebody who is not here, or is no fault, changes nothing', async () => {
+test('rejects an unknown node or fault id without changing anything', async () => {
   const stranger = { kind: 'cut', from: 'z', to: '*' } as const;
   await expect(faults.set([stranger])).rejects.toMatchObject({ code: 'unknown-node' });
   await expect(faults.add({ kind: 'byzantine', node: 'z', strategy: 'silent' })).rejects.toMatchObject({
     code: 'unknown-node',
   });
   await expect(faults.remove('nothing')).rejects.toMatchObject({ code: 'bad-fault' });
-  expect([changes, lies]).toEqual([[], []]);
+  expect([changes, byzantine]).toEqual([[], []]);
 });

@@ -1,13 +1,19 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { TabInfo } from '../../api/types.js';
-import type { Change } from '../document/changes.js';
-import { createDocument, type RoomDocument, type RunEntry, runInView, runOf } from '../document/document.js';
+import type { DocumentChange } from '../document/changes.js';
+import {
+  createRoomDocument,
+  findActiveRunForNode,
+  findDisplayedRun,
+  type RoomDocument,
+  type RunEntry,
+} from '../document/document.js';
 import type { Room } from '../room.js';
-import { runEntry } from '../testing/run-entry.js';
-import { quietPage } from '../testing/virtual-page.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { createFakePageEnvironment } from '../testing/virtual-page.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { RoomGroups } from './groups.js';
-import { RoomAccess } from './room-access.js';
+import { RoomGroupsApi } from './groups.js';
+import { RoomApiPreconditions } from './room-access.js';
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 const tab = (n: number): TabInfo => ({
@@ -19,81 +25,81 @@ const tab = (n: number): TabInfo => ({
   watching: false,
   link: n === 0 ? 'self' : 'direct',
   presence: 'here',
-  lab: 'idle',
+  nodeState: 'idle',
   hidden: false,
   browser: '',
   roundTripMs: null,
 });
 
 const group = (number: number, ...nodes: number[]): RunEntry =>
-  runEntry(`run${number}`, nodes.map(node), { group: number });
+  createRunEntry(`run${number}`, nodes.map(node), { group: number });
 
-let asked: Change[];
+let requested: DocumentChange[];
 let document: RoomDocument;
-let mayDrive: boolean;
+let canControl: boolean;
 let picked: string | null;
-let desk: RoomGroups;
+let groups: RoomGroupsApi;
 
-/** The host's tab, node 0, in a room of `count` tabs in which these groups run. */
+/** Sets up the host's tab (node 0) in a room of `count` tabs with the given runs. */
 function room(count: number, ...runs: RunEntry[]): void {
-  document = { ...createDocument('maple-otter-42', node(0), 1), runs };
+  document = { ...createRoomDocument('maple-otter-42', node(0), 1), runs };
   const tabs = Array.from({ length: count }, (_, n) => tab(n));
   const fake: Pick<
     Room,
-    'self' | 'mayDrive' | 'document' | 'run' | 'runInView' | 'change' | 'show' | 'page'
+    'self' | 'canControl' | 'document' | 'run' | 'runInView' | 'change' | 'show' | 'page'
   > & {
     readonly info: () => { readonly tabs: readonly TabInfo[] };
     readonly links: Pick<Room['links'], 'inOrderOfJoining'>;
   } = {
     self: node(0),
-    page: quietPage(),
-    get mayDrive() {
-      return mayDrive;
+    page: createFakePageEnvironment(),
+    get canControl() {
+      return canControl;
     },
     document,
-    run: runOf(document, node(0)),
+    run: findActiveRunForNode(document, node(0)),
     get runInView() {
-      return runInView(document, node(0), picked);
+      return findDisplayedRun(document, node(0), picked);
     },
     info: () => ({ tabs }),
     links: { inOrderOfJoining: (nodes) => [...nodes] },
     change: (change, done) => {
-      asked.push(change);
+      requested.push(change);
       done(null);
     },
     show: (run) => {
       picked = run;
     },
   };
-  const access = new RoomAccess();
+  const access = new RoomApiPreconditions();
   access.room = fake as unknown as Room;
-  desk = new RoomGroups(access, () => new ObservedRuns(node(0), () => true));
+  groups = new RoomGroupsApi(access, () => new ObservedRuns(node(0), () => true));
 }
 
 beforeEach(() => {
-  asked = [];
-  mayDrive = true;
+  requested = [];
+  canControl = true;
   picked = null;
 });
 
-/** The groups that were asked for, by their nodes' numbers. */
-const begun = (): number[][] =>
-  asked.flatMap((change) =>
+/** Returns the requested groups as lists of node numbers. */
+const startedGroups = (): number[][] =>
+  requested.flatMap((change) =>
     change.kind === 'split'
       ? change.runs.map(({ servers }) => servers.map((id) => Number(/\d+/.exec(id)?.[0])))
       : [],
   );
 
 describe('splitting a room', () => {
-  test('makes groups of one size, all in one change, and leaves the rest to watch', async () => {
+  test('divides the tabs into equal-sized clusters and leaves the remaining tabs as observers', async () => {
     room(8);
-    expect(await desk.split(3)).toHaveLength(2);
-    expect(asked).toHaveLength(1);
-    expect(begun()).toEqual([
+    expect(await groups.split(3)).toHaveLength(2);
+    expect(requested).toHaveLength(1);
+    expect(startedGroups()).toEqual([
       [1, 2, 3],
       [4, 5, 6],
     ]);
-    expect(asked[0]).toMatchObject({
+    expect(requested[0]).toMatchObject({
       runs: [
         { group: 1, protocol: 'raft', running: true, faults: [], pace: 1 },
         { group: 2, protocol: 'raft' },
@@ -101,76 +107,76 @@ describe('splitting a room', () => {
     });
   });
 
-  test('takes tabs that are in no group yet', async () => {
+  test('uses only tabs that are not in a group yet', async () => {
     room(7, group(1, 0, 1, 2));
-    await desk.split(3, { protocol: 'gossip' });
-    expect(begun()).toEqual([[3, 4, 5]]);
-    expect(asked[0]).toMatchObject({ runs: [{ protocol: 'gossip' }] });
+    await groups.split(3, { protocol: 'gossip' });
+    expect(startedGroups()).toEqual([[3, 4, 5]]);
+    expect(requested[0]).toMatchObject({ runs: [{ protocol: 'gossip' }] });
   });
 
-  test('takes the groups that were made by hand', async () => {
+  test('accepts explicit member lists', async () => {
     room(6);
-    await desk.split([[node(5)], [node(4), node(0), node(2)]]);
-    expect(begun()).toEqual([[5], [4, 0, 2]]);
+    await groups.split([[node(5)], [node(4), node(0), node(2)]]);
+    expect(startedGroups()).toEqual([[5], [4, 0, 2]]);
   });
 
   test.each<[string, unknown, unknown, string]>([
     ['too few tabs', 7, {}, 'bad-voters'],
-    ['a size that survives nothing', 2, {}, 'bad-voters'],
+    ['a size that tolerates no crash', 2, {}, 'bad-voters'],
     ['no size', 'five', {}, 'bad-voters'],
     ['no groups', [], {}, 'bad-voters'],
-    ['a group of nobody', [[]], {}, 'bad-voters'],
+    ['an empty group', [[]], {}, 'bad-voters'],
     ['no list', [null], {}, 'bad-voters'],
     ['a tab in two groups', [[node(1)], [node(1)]], {}, 'bad-voters'],
     ['a stranger', [[node(9)]], {}, 'unknown-node'],
     ['an unknown protocol', 3, { protocol: 'telepathy' }, 'unknown-protocol'],
     ['bad options', 3, { options: { electionTimeoutMinMs: 'soon' } }, 'bad-options'],
-  ])('refuses %s', async (_, how, options, code) => {
+  ])('rejects %s', async (_, how, options, code) => {
     room(6);
-    await expect(desk.split(how as number, options as object)).rejects.toMatchObject({ code });
-    expect(asked).toEqual([]);
+    await expect(groups.split(how as number, options as object)).rejects.toMatchObject({ code });
+    expect(requested).toEqual([]);
   });
 
-  test('is for whoever drives the lab', async () => {
+  test('rejects `split` and `stop` calls from a tab without permission to control the cluster', async () => {
     room(6);
-    mayDrive = false;
-    await expect(desk.split(3)).rejects.toMatchObject({ code: 'not-host' });
-    await expect(desk.stop()).rejects.toMatchObject({ code: 'not-host' });
+    canControl = false;
+    await expect(groups.split(3)).rejects.toMatchObject({ code: 'not-host' });
+    await expect(groups.stop()).rejects.toMatchObject({ code: 'not-host' });
   });
 });
 
-describe('groups that run', () => {
-  test('are listed by their numbers, with the own one and the one that is looked at', () => {
+describe('running groups', () => {
+  test("the list of groups marks this tab's own group and the one that it displays", () => {
     room(6, group(2, 3, 4, 5), group(1, 0, 1, 2));
-    const shown = (): unknown[] => desk.list().map(({ name, own, shown }) => [name, own, shown]);
+    const shown = (): unknown[] => groups.list().map(({ name, own, shown }) => [name, own, shown]);
     expect(shown()).toEqual([
       ['Group 1', true, true],
       ['Group 2', false, false],
     ]);
-    desk.show('run2');
+    groups.show('run2');
     expect(shown()).toEqual([
       ['Group 1', true, false],
       ['Group 2', false, true],
     ]);
-    desk.show();
+    groups.show();
     expect(picked).toBeNull();
-    expect(() => desk.show('run3')).toThrow('No run run3 is on.');
+    expect(() => groups.show('run3')).toThrow('Run run3 is not active.');
   });
 
-  test('stop one by one, or all', async () => {
+  test('stops one group or all of them', async () => {
     room(6, group(1, 0, 1, 2), group(2, 3, 4, 5), { ...group(3, 1), running: false });
-    await desk.stop('run2');
-    await desk.stop();
-    expect(asked).toEqual([
+    await groups.stop('run2');
+    await groups.stop();
+    expect(requested).toEqual([
       { kind: 'stopGroups', runs: ['run2'] },
       { kind: 'stopGroups', runs: ['run1', 'run2'] },
     ]);
-    await expect(desk.stop('run3')).rejects.toMatchObject({ code: 'not-running' });
+    await expect(groups.stop('run3')).rejects.toMatchObject({ code: 'not-running' });
   });
 
-  test('are none where a run is the whole room’s', async () => {
+  test('lists no groups when the whole room runs as one cluster', async () => {
     room(3, { ...group(1, 0, 1, 2), group: null });
-    expect(desk.list()).toEqual([]);
-    await expect(desk.stop()).rejects.toMatchObject({ code: 'not-running' });
+    expect(groups.list()).toEqual([]);
+    await expect(groups.stop()).rejects.toMatchObject({ code: 'not-running' });
   });
 });

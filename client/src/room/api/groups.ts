@@ -1,25 +1,25 @@
 import { QuorateError } from '../../api/error.js';
-import { groupsMax, planGroups } from '../../api/plan-groups.js';
+import { divideTabsIntoGroups, maxGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
-import { type RoomDocument, runOn, runsOn } from '../document/document.js';
+import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
 import type { ObservedRuns } from '../trace/observed-runs.js';
 import { checkVoters } from './checks.js';
-import { newRun, startable } from './new-run.js';
-import type { RoomAccess } from './room-access.js';
-import { changeRoom, restartCrashed } from './when-done.js';
+import { buildNewRunEntry, requireProtocol } from './new-run.js';
+import type { RoomApiPreconditions } from './room-access.js';
+import { changeRoomDocument, restartCrashedNodes } from './when-done.js';
 
-/** A group's name in scripts; screens have it in their own language. */
-export function groupName(number: number): string {
+/** Returns a group's English name for the API. The UI has its own localised names. */
+export function formatEnglishGroupName(number: number): string {
   return `Group ${number}`;
 }
 
-/** `quorate.groups` over a room. */
-export class RoomGroups implements GroupsApi {
-  readonly #access: RoomAccess;
+/** Implements `window.quorate.groups`, the scripting API that splits a room's tabs into separate clusters. */
+export class RoomGroupsApi implements GroupsApi {
+  readonly #access: RoomApiPreconditions;
   readonly #observed: () => ObservedRuns | null;
 
-  constructor(access: RoomAccess, observed: () => ObservedRuns | null) {
+  constructor(access: RoomApiPreconditions, observed: () => ObservedRuns | null) {
     this.#access = access;
     this.#observed = observed;
   }
@@ -28,19 +28,19 @@ export class RoomGroups implements GroupsApi {
     const { room } = this.#access;
     if (room === null) return [];
     const [own, shown] = [room.run?.id, room.runInView?.id];
-    return runsOn(room.document).flatMap((run): readonly GroupInfo[] => {
+    return listActiveRuns(room.document).flatMap((run): readonly GroupInfo[] => {
       if (run.group === null) return [];
       const seen = this.#observed()?.of(run.id) ?? null;
-      const { leader = null, reign = 0, lastIndex = 0, commitIndex = 0 } = seen?.fromOutside(null) ?? {};
+      const { leader = null, epoch = 0, lastIndex = 0, commitIndex = 0 } = seen?.clusterStatus(null) ?? {};
       return [
         {
           run: run.id,
           number: run.group,
-          name: groupName(run.group),
+          name: formatEnglishGroupName(run.group),
           protocol: run.protocol,
           voters: seen?.membership(run.voters).voters ?? run.voters,
           leader,
-          reign,
+          epoch,
           lastIndex,
           commitIndex,
           decided: seen?.decided() ?? [],
@@ -59,64 +59,73 @@ export class RoomGroups implements GroupsApi {
     how: number | readonly (readonly string[])[],
     given: GroupOptions = {},
   ): Promise<readonly string[]> {
-    const { room, document } = this.#access.drives();
+    const { room, document } = this.#access.requireControl();
     const { protocol = 'raft', options } = given;
-    const found = startable(protocol);
-    const lists = membersOf(room, document, how, found.voters.min);
-    if (runsOn(document).length + lists.length > groupsMax)
-      throw new QuorateError('too-large', `At most ${groupsMax} groups at one time.`);
+    const found = requireProtocol(protocol);
+    const lists = resolveGroups(room, document, how, found.voters.min);
+    if (listActiveRuns(document).length + lists.length > maxGroups)
+      throw new QuorateError('too-large', `At most ${maxGroups} groups can run at a time.`);
     const groups = lists.map((list) => checkVoters(room, list ?? [], found.voters.min, found.voters.max));
     const all = groups.flat();
     if (new Set(all).size !== all.length)
-      throw new QuorateError('bad-voters', 'A tab is named in two groups.');
-    const runs = groups.map((voters, i) => newRun(room, document, found, { voters, options, group: i + 1 }));
-    await restartCrashed(room, (node) => all.includes(node));
-    await changeRoom(room, { kind: 'split', runs });
+      throw new QuorateError('bad-voters', 'A tab is listed in two groups.');
+    const runs = groups.map((voters, i) =>
+      buildNewRunEntry(room, document, found, { voters, options, group: i + 1 }),
+    );
+    await restartCrashedNodes(room, (node) => all.includes(node));
+    await changeRoomDocument(room, { kind: 'split', runs });
     return runs.map(({ id }) => id);
   }
 
-  async stop(named?: string): Promise<void> {
-    if (named !== undefined) {
-      const { room, run } = this.#access.drivesRun(named);
-      return changeRoom(room, { kind: 'stopGroups', runs: [run.id] });
+  async stop(runId?: string): Promise<void> {
+    if (runId !== undefined) {
+      const { room, run } = this.#access.requireRunControl(runId);
+      return changeRoomDocument(room, { kind: 'stopGroups', runs: [run.id] });
     }
-    const { room, document } = this.#access.drives();
-    const runs = runsOn(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
-    if (runs.length === 0) throw new QuorateError('not-running', 'No groups run. Split the room first.');
-    return changeRoom(room, { kind: 'stopGroups', runs });
+    const { room, document } = this.#access.requireControl();
+    const runs = listActiveRuns(document).flatMap(({ id, group }) => (group === null ? [] : [id]));
+    if (runs.length === 0)
+      throw new QuorateError('not-running', 'No groups are running. Split the room first.');
+    return changeRoomDocument(room, { kind: 'stopGroups', runs });
   }
 
   show(run?: string): void {
-    const room = this.#access.joined();
-    if (run !== undefined && runOn(room.document, run) === null)
-      throw new QuorateError('not-running', `No run ${String(run)} is on.`);
+    const room = this.#access.requireRoom();
+    if (run !== undefined && findActiveRun(room.document, run) === null)
+      throw new QuorateError('not-running', `Run ${String(run)} is not active.`);
     room.show(run ?? null);
   }
 }
 
-/** The tabs of each new group: as given, or so many each of those that are free. */
-function membersOf(
+/**
+ * Returns the members of each new group: the given lists, or the free tabs divided into groups of the given
+ * size.
+ */
+function resolveGroups(
   room: Room,
   document: RoomDocument,
   how: number | readonly (readonly string[])[],
-  votersMin: number,
+  minVoters: number,
 ): readonly (readonly string[])[] {
   if (Array.isArray(how) && how.length > 0) return how;
-  if (typeof how !== 'number' || !Number.isSafeInteger(how) || (how !== 1 && how < votersMin)) {
+  if (typeof how !== 'number' || !Number.isSafeInteger(how) || (how !== 1 && how < minVoters)) {
     throw new QuorateError(
       'bad-voters',
-      `Give how many tabs a group has, 1 or at least ${votersMin}, or lists of node ids.`,
+      `Pass a group size (1, or at least ${minVoters}) or lists of node ids.`,
     );
   }
   const free = freeTabs(room, document);
-  const { groups } = planGroups(free, how);
+  const { groups } = divideTabsIntoGroups(free, how);
   if (groups.length > 0) return groups;
-  throw new QuorateError('bad-voters', `A group of ${how} takes more tabs than are free: ${free.length}.`);
+  throw new QuorateError(
+    'bad-voters',
+    `A group of ${how} needs more tabs than the ${free.length} that are free.`,
+  );
 }
 
-/** Tabs that take part in no group, in the order of joining. */
+/** Returns the tabs that are in no group, in join order. */
 function freeTabs(room: Room, document: RoomDocument): readonly TabInfo[] {
-  const taken = new Set(runsOn(document).flatMap(({ servers }) => servers));
+  const taken = new Set(listActiveRuns(document).flatMap(({ servers }) => servers));
   const { tabs } = room.info();
   const order = room.links.inOrderOfJoining(tabs.map(({ id }) => id));
   return order.flatMap((id) => tabs.find((tab) => tab.id === id && !taken.has(id)) ?? []);

@@ -1,10 +1,10 @@
 import { checkLinearizability } from '@quorate/shared/check';
 import { describe, expect, test } from 'vitest';
-import { History } from './history.js';
+import { OperationHistory } from './history.js';
 
-describe('the history of a tab', () => {
-  test('has two lines an operation, as an outside checker reads them', () => {
-    const history = new History('node1', 'run', () => 0);
+describe('OperationHistory', () => {
+  test("records an invocation and a completion for each operation in the linearizability checker's format", () => {
+    const history = new OperationHistory('node1', 'run', () => 0);
     const put = history.invoke({ op: 'put', path: '/a', value: 1, ifVersion: 0 });
     const get = history.invoke({ op: 'get', path: '/a' });
     put({ ok: true, op: 'put', path: '/a', version: 1, index: 3 });
@@ -34,8 +34,8 @@ describe('the history of a tab', () => {
     expect(checkLinearizability(history.lines()).verdict).toBe('linearizable');
   });
 
-  test('leaves out looks at what goes by itself, or stands where only its answer told', () => {
-    const history = new History('node1', 'run', () => 0);
+  test('does not record reads of ephemeral or sequentially named store entries', () => {
+    const history = new OperationHistory('node1', 'run', () => 0);
     const owner = { session: 1, client: 'node2', sessionMs: 10_000 };
     const found = { ok: true, op: 'get', value: 'ada', version: 1 } as const;
     history.invoke({ op: 'get', path: '/here/ada' })({ ...found, path: '/here/ada', owner });
@@ -43,20 +43,20 @@ describe('the history of a tab', () => {
     expect(history.lines()).toEqual([]);
   });
 
-  test('has no lines of a command that was certainly not taken, and an open end where a full store refused it', () => {
-    const history = new History('node1', 'run', () => 0);
-    const kept = history.invoke({ op: 'put', path: '/a', value: 1 });
+  test('omits a command only if it is known never to have been executed', () => {
+    const history = new OperationHistory('node1', 'run', () => 0);
+    const stored = history.invoke({ op: 'put', path: '/a', value: 1 });
     history.invoke({ op: 'put', path: '/a', value: 2 })('not-taken');
     const reason = { reason: 'full', value: null, version: 0 } as const;
-    kept({ ok: false, op: 'put', path: '/a', ...reason });
+    stored({ ok: false, op: 'put', path: '/a', ...reason });
     expect(history.lines().map(({ op, type }) => [op, type])).toEqual([
       [1, 'invoke'],
       [1, 'info'],
     ]);
   });
 
-  test('forgets the oldest operations whole: no end is left without its beginning', () => {
-    const history = new History('node1', 'run', () => 0, 8);
+  test("evicts an old operation's invocation and completion together", () => {
+    const history = new OperationHistory('node1', 'run', () => 0, 8);
     const slow = history.invoke({ op: 'put', path: '/slow', value: 1 });
     for (let i = 0; i < 100; i += 1)
       history.invoke({ op: 'get', path: '/a' })({ ok: true, op: 'get', path: '/a', value: null, version: 0 });

@@ -1,47 +1,50 @@
-import type { PlainCommand } from '@quorate/shared/store';
-import type { Command, CommandResult, HistoryLine, Json } from '../../api/types.js';
-
-/** Operations of one run remembered in one tab; the oldest go first, both lines of each. */
-const operationsMax = 50_000;
+import type { BasicStoreCommand } from '@quorate/shared/store';
+import type { Command, CommandResult, Json, OperationHistoryEvent } from '../../api/types.js';
 
 /**
- * This tab's operations of one run, as an outside linearizability checker reads them: each run has a store of its own.
- * Times are ms since 1970, of this machine.
+ * Maximum number of operations that a tab keeps in one run's history. The oldest is evicted first, with both
+ * its invocation and its completion.
  */
-export class History {
+const defaultMaxOperations = 50_000;
+
+/**
+ * Records this tab's operations in one run, in the format that an external linearizability checker reads.
+ * Each run has its own store and so its own history. Times are local ms since the Unix epoch.
+ */
+export class OperationHistory {
   readonly run: string;
   readonly #process: string;
   readonly #wallMs: () => number;
-  readonly #operationsMax: number;
-  #lines: HistoryLine[] = [];
+  readonly #maxOperations: number;
+  #lines: OperationHistoryEvent[] = [];
   #nextOp = 1;
-  /** Operations up to this one have no lines any more. */
-  #forgotten = 0;
+  /** The number of the last operation that was evicted from the history. All earlier ones are evicted too. */
+  #lastEvictedOp = 0;
 
-  /** `wallMs`: ms since 1970, with fractions, alike for all tabs of a machine. */
-  constructor(process: string, run: string, wallMs: () => number, most = operationsMax) {
+  /** `wallMs` returns fractional ms since the Unix epoch, on a clock shared by all tabs of a machine. */
+  constructor(process: string, run: string, wallMs: () => number, maxOperations = defaultMaxOperations) {
     this.#process = process;
     this.run = run;
     this.#wallMs = wallMs;
-    this.#operationsMax = most;
+    this.#maxOperations = maxOperations;
   }
 
-  lines(): readonly HistoryLine[] {
+  lines(): readonly OperationHistoryEvent[] {
     return [...this.#lines];
   }
 
   /**
-   * Writes the invocation down. Answers with a function to call once, with what came of it: a command that was certainly
-   * not carried out (`not-taken`) leaves no line.
+   * Records an invocation and returns a function to call once with its outcome. A command that was definitely
+   * not executed (`not-taken`) is removed from the history.
    */
-  invoke(command: PlainCommand): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
+  invoke(command: BasicStoreCommand): (outcome: CommandResult | 'unknown' | 'not-taken') => void {
     const op = this.#nextOp++;
     const written = writtenValue(command);
     this.#add(op, command, 'invoke', written);
     return (outcome) => {
-      if (outcome === 'not-taken' || goesByItself(outcome)) this.#remove(op);
+      if (outcome === 'not-taken' || isUntrackedRead(outcome)) this.#remove(op);
       else if (outcome === 'unknown') this.#add(op, command, 'info', written);
-      // A full store refused it, whether or not the condition held: to a checker, nothing is known.
+      // A full store rejects the command regardless of its condition, so the checker learns nothing from it.
       else if (!outcome.ok) this.#add(op, command, outcome.reason === 'full' ? 'info' : 'fail', written);
       else this.#add(op, command, 'ok', foundValue(outcome) ?? written);
     };
@@ -52,9 +55,9 @@ export class History {
     if (at >= 0) this.#lines.splice(at, 1);
   }
 
-  #add(op: number, command: PlainCommand, type: HistoryLine['type'], value: Json): void {
-    // An end without its beginning would be none to a checker.
-    if (op <= this.#forgotten) return;
+  #add(op: number, command: BasicStoreCommand, type: OperationHistoryEvent['type'], value: Json): void {
+    // A checker cannot use a completion whose invocation has been evicted.
+    if (op <= this.#lastEvictedOp) return;
     const ifVersion = 'ifVersion' in command ? command.ifVersion : undefined;
     this.#lines.push({
       op,
@@ -66,18 +69,18 @@ export class History {
       ...(ifVersion === undefined ? {} : { ifVersion }),
       timeMs: this.#wallMs(),
     });
-    // Cut in large pieces: a cut for each operation would cost the square.
-    if (this.#nextOp - this.#forgotten <= 1.25 * this.#operationsMax) return;
-    this.#forgotten = this.#nextOp - this.#operationsMax;
-    this.#lines = this.#lines.filter((line) => line.op > this.#forgotten);
+    // Evict in large batches; evicting once per operation would take quadratic time.
+    if (this.#nextOp - this.#lastEvictedOp <= 1.25 * this.#maxOperations) return;
+    this.#lastEvictedOp = this.#nextOp - this.#maxOperations;
+    this.#lines = this.#lines.filter((line) => line.op > this.#lastEvictedOp);
   }
 }
 
 /**
- * The command as a checker knows it; null where no line could explain what becomes of it: an ephemeral entry goes by itself, and where a
- * sequential one is, only its answer tells.
+ * Converts a store command to the linearizability checker's format. Returns null if it creates an ephemeral
+ * or sequentially named entry (as in ZooKeeper), because the checker cannot model those.
  */
-export function asPlain(command: Command): PlainCommand | null {
+export function toCheckableCommand(command: Command): BasicStoreCommand | null {
   if (command.op === 'watch') return null;
   if (command.op !== 'create') return command;
   const { path, value, ephemeral, sequential } = command;
@@ -86,19 +89,22 @@ export function asPlain(command: Command): PlainCommand | null {
 
 const sequentialPath = /\d{10}$/;
 
-/** What was found there has no line that wrote it. */
-function goesByItself(outcome: CommandResult | 'unknown'): boolean {
+/**
+ * Returns true if a read returned an ephemeral or sequentially named store entry. Writes of such entries are
+ * not recorded in the history, so their reads must not be either.
+ */
+function isUntrackedRead(outcome: CommandResult | 'unknown'): boolean {
   if (typeof outcome === 'string' || !outcome.ok || outcome.op !== 'get') return false;
   return outcome.owner !== undefined || sequentialPath.test(outcome.path);
 }
 
-function writtenValue(command: PlainCommand): Json {
+function writtenValue(command: BasicStoreCommand): Json {
   if (command.op === 'put') return command.value;
   if (command.op === 'cas') return [command.from, command.to];
   return null;
 }
 
-/** The answer to a get or a list; undefined where the command writes. */
+/** Returns the result of a `get` or `list`, or undefined for a write. */
 function foundValue(result: CommandResult): Json | undefined {
   if (!result.ok) return undefined;
   if (result.op === 'get') return result.value;

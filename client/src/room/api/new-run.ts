@@ -1,45 +1,48 @@
-import { findFacts, runnableProtocols } from '@quorate/shared/facts';
+import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
-import { checkOptions } from './checks.js';
+import { checkProtocolOptions } from './checks.js';
 
-type FoundFacts = NonNullable<ReturnType<typeof findFacts>>;
+type FoundManifest = NonNullable<ReturnType<typeof findManifest>>;
 
-/** The protocol of this name. Throws `QuorateError` `unknown-protocol`. */
-export function startable(name: string | undefined): FoundFacts {
-  const found = findFacts(name ?? '');
+/**
+ * Looks up a protocol's description (its manifest) by name. Throws a `QuorateError` with code
+ * `unknown-protocol` if there is none.
+ */
+export function requireProtocol(name: string | undefined): FoundManifest {
+  const found = findManifest(name ?? '');
   if (found !== null) return found;
-  const known = runnableProtocols().join(', ');
-  throw new QuorateError(
-    'unknown-protocol',
-    `There is no protocol ${String(name)} here. Give one of: ${known}.`,
-  );
+  const known = listProtocolNames().join(', ');
+  throw new QuorateError('unknown-protocol', `Unknown protocol ${String(name)}. Use one of: ${known}.`);
 }
 
-export function newRunId({ document, page }: Room, protocol: string): string {
-  const chance = Math.floor(page.random() * 2 ** 32).toString(36);
-  return `${protocol}-${(document?.version ?? 0) + 1}-${chance}`;
+export function generateRunId({ document, page }: Room, protocol: string): string {
+  const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
+  return `${protocol}-${(document?.version ?? 0) + 1}-${suffix}`;
 }
 
-/** A run that is about to begin: of the whole room, or of the group with this number. */
-export function newRun(
+/**
+ * Creates the record that describes a new run in the shared room document. The run covers the whole room, or
+ * one group of tabs if `group` is set.
+ */
+export function buildNewRunEntry(
   room: Room,
   document: RoomDocument,
-  protocol: FoundFacts,
+  protocol: FoundManifest,
   { voters, options, group }: Pick<RunEntry, 'voters' | 'options' | 'group'>,
 ): RunEntry {
-  const parsed = checkOptions(() => protocol.parseOptions(options ?? {}));
+  const parsed = checkProtocolOptions(() => protocol.parseOptions(options ?? {}));
   return {
-    id: newRunId(room, protocol.name),
+    id: generateRunId(room, protocol.name),
     protocol: protocol.name,
     group,
     voters,
     servers: voters,
-    // In a group only voters take part.
+    // In a group, only voters take part.
     retired: [],
-    observers: group === null && protocol.voters.observe?.(parsed) === true,
-    salvaged: null,
+    observers: group === null && protocol.voters.allowsObservers?.(parsed) === true,
+    recoveredFrom: null,
     options: parsed,
     running: true,
     pace: document.pace,

@@ -1,181 +1,183 @@
-import { decodeAccepted } from '@quorate/shared/broadcast';
+import { decodeBroadcastReply } from '@quorate/shared/broadcast';
 import { decodeDecision } from '@quorate/shared/consensus/paxos';
 import {
+  type AdminAction,
   type BroadcastId,
-  type ControlAction,
-  clientInstance,
+  clientInstanceName,
   type ProtocolKind,
-  serverInstance,
+  serverInstanceName,
 } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
-import type { InputRecording } from '@quorate/shared/host';
-import { encodeOperation, encodeSaid, isJson, isLook } from '@quorate/shared/store';
-import { previewMax, type TraceEvent } from '@quorate/shared/trace';
-import { encodeValue, readPayload } from '@quorate/shared/wire';
+import { findManifest } from '@quorate/shared/manifest';
+import type { InputRecording } from '@quorate/shared/runtime';
+import { encodeChatCommand, encodeOperation, isJson, isReadCommand } from '@quorate/shared/store';
+import { maxPayloadPreviewLength, type TraceEvent } from '@quorate/shared/trace';
+import { decodePayloadForDisplay, encodeValue } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
-import { lackingMajority } from '../../api/majorities.js';
 import type {
-  Choice,
+  ByzantineApi,
+  ChosenValue,
+  ClusterStatus,
   Command,
   CommandResult,
-  Evidence,
+  EquivocationEvidence,
   FaultsApi,
   GroupsApi,
   Json,
-  LiesApi,
+  ManualStepRequest,
   MembersApi,
   PauseReason,
   QuorateApi,
   RoomInfo,
-  Safety,
-  Salvaged,
+  SafetyReport,
   StartOptions,
-  Status,
-  StepInput,
-  Students,
+  StudentPermissions,
+  SuggestedCommandValues,
+  UnsafeRecoveryResult,
   WatchEvent,
   WatchOptions,
-  Words,
 } from '../../api/types.js';
-import type { InputsOutcome, Lab, LabOutcome } from '../../node/index.js';
-import type { Change } from '../document/changes.js';
+import type { FetchInputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { NodeAction } from '../control-plane/remote-command.js';
+import type { DocumentChange } from '../document/changes.js';
 import {
-  hasServer,
-  paceMin,
+  isRunMember,
+  listActiveRuns,
+  minRunSpeed,
+  nodeRunsServer,
   pauseReasons,
   type RunEntry,
-  runsOn,
-  studentRights,
-  takesPart,
+  studentPermissionLevels,
 } from '../document/document.js';
-import { refuseSecond } from '../document/group-changes.js';
-import { HiddenWordSchema, WordsSchema } from '../document/words.js';
-import type { OrderAction } from '../news/order.js';
-import { resultOf } from '../orders/failures.js';
+import { assertNoActiveRuns } from '../document/group-changes.js';
+import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
+import { toResultBytesOrError } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
-import { nameKey } from '../tabs/unique-names.js';
-import { nothingSeen } from '../trace/observed.js';
+import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { SafetyRuns } from '../trace/safety-runs.js';
-import { checkName, checkVoters, checkWords, encode, readResult, saidName } from './checks.js';
-import { RoomFaults } from './faults.js';
-import { groupName, RoomGroups } from './groups.js';
-import { asPlain, History } from './history.js';
-import { RoomLies } from './lies.js';
-import { newRun, newRunId, startable } from './new-run.js';
-import { onceGone } from './once-gone.js';
-import { RoomQuestions } from './questions.js';
-import { RoomAccess } from './room-access.js';
-import { withServerRights } from './server-rights.js';
-import { findSpokesman } from './spokesman.js';
-import { checkStep } from './step-input.js';
-import { changeRoom, orderNode, restartCrashed, restartForNewRun, whenDone } from './when-done.js';
+import { SafetyMonitor } from '../trace/safety-monitor.js';
+import { RoomByzantineApi } from './byzantine.js';
+import {
+  assertNameIsFree,
+  checkDisplayName,
+  checkVoters,
+  encodeCommandOrThrow,
+  getBroadcastIdFromResult,
+  readCommandResult,
+  validatePresetsOrHiddenWord,
+} from './checks.js';
+import { RoomFaultsApi } from './faults.js';
+import { formatEnglishGroupName, RoomGroupsApi } from './groups.js';
+import { OperationHistory, toCheckableCommand } from './history.js';
+import { buildNewRunEntry, requireProtocol } from './new-run.js';
+import { RoomPollsApi } from './polls.js';
+import { RoomApiPreconditions } from './room-access.js';
+import { changeVotersAndUpdateServers } from './server-rights.js';
+import { onReconfigurationStalled } from './stalled-reconfiguration.js';
+import { validateStepInput } from './step-input.js';
+import { planUnsafeRecovery } from './unsafe-recovery.js';
+import { waitForLeader } from './wait-for-leader.js';
+import {
+  changeRoomDocument,
+  promisify,
+  restartCrashedNodes,
+  restartCrashedNodesForNewRun,
+  sendNodeCommand,
+} from './when-done.js';
 
-/** The right call for a protocol of each kind. */
-const insteadOf: { readonly [kind in ProtocolKind]: string } = {
-  log: 'This protocol agrees on a log: use quorate.submit.',
+/** The hint to show, by protocol kind, when a script calls a method that the protocol does not support. */
+const wrongKindHints: { readonly [kind in ProtocolKind]: string } = {
+  log: 'This protocol replicates a log: use quorate.submit.',
   broadcast: 'This protocol has no store: use quorate.broadcast.',
-  decision: 'This protocol decides on one value: use quorate.propose.',
+  decision: 'This protocol chooses a single value: use quorate.propose.',
 };
 
-/** From a script, a value may be anything. */
-function notJson(): QuorateError {
-  return new QuorateError('bad-command', 'Give a JSON value: a text, a number, a list, an object.');
+/** Returns the error for a script that passes a value that is not JSON. */
+function notJsonError(): QuorateError {
+  return new QuorateError('bad-command', 'Pass a JSON value: a string, number, array or object.');
 }
 
-type Asks = { readonly room: Room; readonly run: RunEntry; readonly lab: Lab };
+type RequestTarget = { readonly room: Room; readonly run: RunEntry; readonly handle: NodeHandle };
 
-/** Has this tab's node ask its cluster; answers with the result, or why there is none. */
-async function ask(
-  { room, run, lab }: Asks,
+/** Sends a request to the cluster through this tab's node. Resolves to the result or an error. */
+async function sendRequest(
+  { room, run, handle }: RequestTarget,
   kind: 'propose' | 'read',
   operation: Uint8Array,
 ): Promise<Uint8Array | QuorateError> {
-  room.links.askServers();
-  return resultOf(await new Promise<LabOutcome>((done) => lab.request(run.id, kind, operation, done)));
+  room.links.ensureServerLinks();
+  return toResultBytesOrError(
+    await new Promise<RequestOutcome>((done) => handle.request(run.id, kind, operation, done)),
+  );
 }
 
-/** `window.quorate` over a room, and before there is one. */
+/** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {
-  readonly #access = new RoomAccess();
-  readonly lies: LiesApi = new RoomLies(this.#access);
-  readonly faults: FaultsApi = new RoomFaults(this.#access, this.lies);
-  readonly groups: GroupsApi = new RoomGroups(this.#access, () => this.#observed);
-  readonly questions: QuorateApi['questions'] = new RoomQuestions(this.#access);
+  readonly #access = new RoomApiPreconditions();
+  readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#access);
+  readonly faults: FaultsApi = new RoomFaultsApi(this.#access, this.byzantine);
+  readonly groups: GroupsApi = new RoomGroupsApi(this.#access, () => this.#observed);
+  readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#access);
   readonly pace: QuorateApi['pace'] = { set: (pace, run) => this.#setPace(pace, run) };
   readonly members: MembersApi = {
     appoint: async (node) => {
-      const { tabs } = this.#access.joined().info();
+      const { tabs } = this.#access.requireRoom().info();
       if (tabs.some((tab) => tab.id === node && tab.watching))
-        throw new QuorateError('watching', 'A watching page has no key to sign with.');
-      await this.#change({ kind: 'appoint', node: this.#access.tab(node) });
+        throw new QuorateError('watching', 'An observer has no key to sign with.');
+      await this.#change({ kind: 'appoint', node: this.#access.requireTab(node) });
     },
-    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.tab(node) }),
+    dismiss: async (node) => this.#change({ kind: 'dismiss', node: this.#access.requireTab(node) }),
     rename: async (node, given) => {
-      const name = checkName(given);
-      const { tabs } = this.#access.joined().info();
-      if (
-        tabs.some(
-          (tab) =>
-            tab.id !== node &&
-            !tab.watching &&
-            tab.presence !== 'left' &&
-            nameKey(tab.name) === nameKey(name),
-        )
-      )
-        throw new QuorateError(
-          'name-taken',
-          `Another node is already called ${name}. Choose a different name.`,
-        );
-      await this.#change({ kind: 'rename', node: this.#access.tab(node), name });
+      const name = checkDisplayName(given);
+      assertNameIsFree(this.#access.requireRoom().info().tabs, node, name);
+      await this.#change({ kind: 'rename', node: this.#access.requireTab(node), name });
     },
-    remove: async (node) => this.#change({ kind: 'remove', node: this.#access.tab(node) }),
-    readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.removed(node) }),
+    remove: async (node) => this.#change({ kind: 'remove', node: this.#access.requireTab(node) }),
+    readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.requireRemovedTab(node) }),
   };
-  #history: History | null = null;
+  #history: OperationHistory | null = null;
   #observed: ObservedRuns | null = null;
-  #safety = new SafetyRuns();
+  #safety = new SafetyMonitor();
 
-  /** Lets the API speak for this room. */
+  /** Connects the API to a room. */
   attach(room: Room): void {
     this.#access.room = room;
     this.#history = null;
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
-    const safety = new SafetyRuns();
+    const safety = new SafetyMonitor();
     this.#safety = safety;
     const { telemetry, summaries } = room.trace;
     telemetry.on((events) =>
-      safety.takeEvents(events, runsOn(room.document), () => telemetry.events(), room.page.wallMs()),
+      safety.addEvents(events, listActiveRuns(room.document), () => telemetry.events(), room.page.wallMs()),
     );
     const observe = (events: readonly TraceEvent[]): void =>
-      observed.takeEvents(
+      observed.addEvents(
         events,
-        runsOn(room.document).map(({ id }) => id),
+        listActiveRuns(room.document).map(({ id }) => id),
       );
     observe(summaries.events());
     summaries.on(observe);
-    // The new lab starts from its disk: the old one's role and state say nothing of it.
+    // A restarted node recovers from disk, so discard the crashed incarnation's state.
     room.onChange(() => {
-      if (room.lab?.alive === false) observed.forgetOwn();
+      if (room.nodeHandle?.alive === false) observed.forgetOwn();
       observed.forget(room.document?.removed ?? []);
     });
   }
 
   nodeId(): string {
-    return this.#access.joined().self;
+    return this.#access.requireRoom().self;
   }
 
   room(): RoomInfo {
-    return this.#access.joined().info();
+    return this.#access.requireRoom().info();
   }
 
-  status(): Status {
+  status(): ClusterStatus {
     const { room } = this.#access;
     const run = room?.runInView ?? null;
     const isOurs = run !== null && room?.run?.id === run.id;
-    // A watching page has no lab, nor has another group's run one here: to them, a run is on when the room says so.
-    const alive = !isOurs || (room?.lab?.alive ?? true);
+    // An observer has no node, and none for another group's run, so rely on the document there.
+    const alive = !isOurs || (room?.nodeHandle?.alive ?? true);
     const seen = run === null ? null : (this.#observed?.of(run.id) ?? null);
     const initial = run?.voters ?? [];
     const membership = seen?.membership(initial) ?? { voters: initial, incoming: [], learners: [] };
@@ -183,8 +185,8 @@ export class Quorate implements QuorateApi {
       protocol: run?.protocol ?? null,
       options: run?.options ?? null,
       run: run?.id ?? null,
-      group: run === null || run.group === null ? null : groupName(run.group),
-      takesPart: isOurs && room?.lab !== null,
+      group: run === null || run.group === null ? null : formatEnglishGroupName(run.group),
+      isMember: isOurs && room?.nodeHandle !== null,
       running: run !== null && alive,
       ...membership,
       nodes: seen?.nodes() ?? {},
@@ -192,54 +194,54 @@ export class Quorate implements QuorateApi {
       paused: run?.paused ?? false,
       until: run?.until?.milestone ?? null,
       stoppedAt: run?.stoppedAt ?? null,
-      salvaged: run?.salvaged ?? null,
-      traced: room?.trace.telemetry.seen ?? 0,
+      recoveredFrom: run?.recoveredFrom ?? null,
+      traceCursor: room?.trace.telemetry.totalCount ?? 0,
     };
-    if (room === null || !base.running || seen === null) return { ...base, ...nothingSeen };
-    if (!isOurs) return { ...base, ...seen.fromOutside(null) };
+    if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };
+    if (!isOurs) return { ...base, ...seen.clusterStatus(null) };
     const { voters, incoming, learners } = membership;
-    if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.own() };
-    if (learners.includes(room.self)) return { ...base, ...seen.own(), role: 'learner' };
-    return { ...base, ...seen.fromOutside(room.lab === null ? null : clientInstance) };
+    if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.ownStatus() };
+    if (learners.includes(room.self)) return { ...base, ...seen.ownStatus(), role: 'learner' };
+    return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstanceName) };
   }
 
   async start(given: StartOptions): Promise<string> {
-    const { room, document } = this.#access.drives();
-    // From a script, it may be anything.
+    const { room, document } = this.#access.requireControl();
+    // Scripts can pass a value of any type.
     const { protocol, voters, options }: Partial<StartOptions> = given ?? {};
-    refuseSecond(runsOn(document));
-    const found = startable(protocol);
+    assertNoActiveRuns(listActiveRuns(document));
+    const found = requireProtocol(protocol);
     const chosen = checkVoters(room, voters, found.voters.min, found.voters.max);
-    const run = newRun(room, document, found, { voters: chosen, options, group: null });
-    await restartForNewRun(room, chosen);
-    await changeRoom(room, { kind: 'start', run });
+    const run = buildNewRunEntry(room, document, found, { voters: chosen, options, group: null });
+    await restartCrashedNodesForNewRun(room, chosen);
+    await changeRoomDocument(room, { kind: 'start', run });
     return run.id;
   }
 
-  async stop(named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    await changeRoom(room, { kind: 'stop', run: run.id });
+  async stop(runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    await changeRoomDocument(room, { kind: 'stop', run: run.id });
   }
 
-  async reconfigure(given: readonly string[], named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    const found = findFacts(run.protocol);
+  async reconfigure(given: readonly string[], runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    const found = findManifest(run.protocol);
     if (found === null || !Array.isArray(given))
-      throw new QuorateError('bad-voters', 'Give the list of node ids that are to vote.');
-    // Two survive no crash; on the way from one to three they are right all the same.
+      throw new QuorateError('bad-voters', 'Pass the list of node ids that should vote.');
+    // Two voters tolerate no crash, but are a valid step between one and three.
     const voters = checkVoters(room, given, 1, found.voters.max);
-    await withServerRights(room, run, voters, () => this.#changeVoters(room, run, voters));
+    await changeVotersAndUpdateServers(room, run, voters, () => this.#changeVoters(room, run, voters));
   }
 
-  /** Gives the change up where it waits for somebody who has gone. */
+  /** Changes the set of voters. Cancels the change if it stalls because a required tab has closed. */
   async #changeVoters(room: Room, run: RunEntry, voters: readonly string[]): Promise<void> {
     const before = (this.#observed?.of(run.id)?.membership(run.voters) ?? run).voters;
     const newcomers = voters.filter((id) => !before.includes(id));
-    const callOff = (): void => {
-      // The change itself answers: that it was called off, or that it had gone too far for that.
+    const cancel = (): void => {
+      // The original request reports whether it was cancelled or had progressed too far.
       this.#control(room, run, { kind: 'reconfigure', voters: before }).catch(() => undefined);
     };
-    const stopWatching = onceGone(room, voters, newcomers, callOff);
+    const stopWatching = onReconfigurationStalled(room, voters, newcomers, cancel);
     try {
       await this.#control(room, run, { kind: 'reconfigure', voters });
     } finally {
@@ -247,198 +249,181 @@ export class Quorate implements QuorateApi {
     }
   }
 
-  async transferLeadership(to: string, named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
+  async transferLeadership(to: string, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
     await this.#control(room, run, { kind: 'transferLeadership', to });
   }
 
-  async salvage(named?: string): Promise<Salvaged> {
-    const { room, run } = this.#access.drivesRun(named);
-    const observed = this.#observed?.of(run.id) ?? null;
-    const known = observed?.membership(run.voters) ?? { voters: run.voters, incoming: [], learners: [] };
-    const left = room.info().tabs.filter((tab) => tab.presence === 'here' && tab.lab === 'running');
-    const isLeft = (id: string): boolean => left.some((tab) => tab.id === id);
-    if (lackingMajority(known, isLeft) === null) {
-      throw new QuorateError(
-        'majority-here',
-        'A majority of the voters is here: nothing has to be given up.',
-      );
-    }
-    // Whoever has the log may have the best one, also who was about to vote.
-    const holders = [...new Set([...known.voters, ...known.incoming, ...known.learners])].filter(isLeft);
-    const kept = observed?.mostAdvanced(holders) ?? null;
-    if (kept === null) throw new QuorateError('unreachable', 'No voter is left whose log is known.');
-    const survivors = [...new Set([kept.node, ...holders])].slice(0, findFacts(run.protocol)?.voters.max);
-    const salvaged = { ...kept, run: run.id };
-    const next: RunEntry = {
-      ...run,
-      id: newRunId(room, run.protocol),
-      voters: [kept.node],
-      servers: survivors,
-      retired: [],
-      salvaged,
-      paused: false,
-      until: null,
-      stoppedAt: null,
-      faults: [],
-      revealed: [],
-    };
-    await changeRoom(room, { kind: 'salvage', run: run.id, next });
+  async unsafeRecovery(runId?: string): Promise<UnsafeRecoveryResult> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    const { next, survivors, recoveredFrom } = planUnsafeRecovery(
+      room,
+      run,
+      this.#observed?.of(run.id) ?? null,
+    );
+    await changeRoomDocument(room, { kind: 'unsafeRecovery', run: run.id, next });
     if (survivors.length > 1) await this.#changeVoters(room, next, survivors);
-    return salvaged;
+    return recoveredFrom;
   }
 
   async submit(command: Command): Promise<CommandResult> {
-    const operation = encode(() => encodeOperation(command));
-    const asks = this.#asks('log');
-    const { room, run } = asks;
+    const operation = encodeCommandOrThrow(() => encodeOperation(command));
+    const target = this.#target('log');
+    const { room, run } = target;
     if (this.#history?.run !== run.id)
-      this.#history = new History(room.self, run.id, () => room.page.wallMs());
-    const plain = asPlain(command);
-    const known = plain === null ? undefined : this.#history.invoke(plain);
-    const kind = isLook(command) ? 'read' : 'propose';
-    const answer = await ask(asks, kind, operation);
+      this.#history = new OperationHistory(room.self, run.id, () => room.page.wallMs());
+    const plain = toCheckableCommand(command);
+    const complete = plain === null ? undefined : this.#history.invoke(plain);
+    const kind = isReadCommand(command) ? 'read' : 'propose';
+    const answer = await sendRequest(target, kind, operation);
     if (answer instanceof QuorateError) {
       const isUnknown = answer.code !== 'busy' && answer.code !== 'too-large';
-      known?.(isUnknown ? 'unknown' : 'not-taken');
+      complete?.(isUnknown ? 'unknown' : 'not-taken');
       const outcome = isUnknown ? ` The outcome of ${command.op} ${command.path} is unknown.` : '';
       throw new QuorateError(answer.code, answer.message + outcome);
     }
-    const result = readResult(answer);
-    known?.(result instanceof QuorateError ? 'unknown' : result);
+    const result = readCommandResult(answer);
+    complete?.(result instanceof QuorateError ? 'unknown' : result);
     if (result instanceof QuorateError) throw result;
     return result;
   }
 
   async openSession(): Promise<void> {
-    const answer = await ask(this.#asks('log'), 'propose', new Uint8Array());
+    const answer = await sendRequest(this.#target('log'), 'propose', new Uint8Array());
     if (answer instanceof QuorateError) throw answer;
   }
 
-  async submitAt(node: string, command: Command, named?: string): Promise<void> {
-    const operation = encode(() => encodeOperation(command));
-    const { room, run } = this.#access.drivesRun(named);
-    const kind = findFacts(run.protocol)?.kind ?? 'log';
-    if (kind !== 'log') throw new QuorateError('unsupported', insteadOf[kind]);
+  async submitAt(node: string, command: Command, runId?: string): Promise<void> {
+    const operation = encodeCommandOrThrow(() => encodeOperation(command));
+    const { room, run } = this.#access.requireRunControl(runId);
+    const kind = findManifest(run.protocol)?.kind ?? 'log';
+    if (kind !== 'log') throw new QuorateError('unsupported', wrongKindHints[kind]);
     const action = {
-      kind: isLook(command) ? ('read' as const) : ('propose' as const),
+      kind: isReadCommand(command) ? ('read' as const) : ('propose' as const),
       operation: new Uint8Array(operation),
     };
-    await orderNode(room, node, { kind: 'control', run: run.id, action });
+    await sendNodeCommand(room, node, { kind: 'control', run: run.id, action });
   }
 
   async watch(
     path: string,
-    told: (event: WatchEvent) => void,
+    onChange: (event: WatchEvent) => void,
     { of = 'value', sessionMs }: WatchOptions = {},
   ): Promise<CommandResult> {
-    if (typeof told !== 'function')
-      throw new QuorateError('bad-command', 'Give a function that is to be told: quorate.watch(path, told).');
-    const { run, lab } = this.#asks('log');
+    if (typeof onChange !== 'function')
+      throw new QuorateError('bad-command', 'Pass a callback: quorate.watch(path, callback).');
+    const { run, handle } = this.#target('log');
     const command = { op: 'watch', path, of } as const;
     const result = await this.submit(sessionMs === undefined ? command : { ...command, sessionMs });
-    const tell = async (index: number | null): Promise<void> => {
-      // What goes wrong in a script is no fault of the lab's.
+    const notify = async (index: number | null): Promise<void> => {
+      // Yield first, so that an error in the script cannot affect the node.
       await undefined;
-      told({ path: result.path, of, index });
+      onChange({ path: result.path, of, index });
     };
-    if ('index' in result) lab.watches.add(run.id, result.index, (index) => void tell(index));
+    if ('index' in result) handle.watches.add(run.id, result.index, (index) => void notify(index));
     return result;
   }
 
   async broadcast(value: Json): Promise<BroadcastId> {
-    if (!isJson(value)) throw notJson();
-    const asks = this.#asks('log', 'broadcast');
-    const { room, run } = asks;
-    const isLog = findFacts(run.protocol)?.kind === 'log';
-    const payload = isLog ? encode(() => encodeSaid(room.self, value)) : encodeValue(value);
-    const answer = await ask(asks, 'propose', payload);
+    if (!isJson(value)) throw notJsonError();
+    const target = this.#target('log', 'broadcast');
+    const { room, run } = target;
+    const isLog = findManifest(run.protocol)?.kind === 'log';
+    const payload = isLog
+      ? encodeCommandOrThrow(() => encodeChatCommand(room.self, value))
+      : encodeValue(value);
+    const answer = await sendRequest(target, 'propose', payload);
     if (answer instanceof QuorateError) throw answer;
-    return isLog ? saidName(room.self, readResult(answer)) : decodeAccepted(answer);
+    return isLog
+      ? getBroadcastIdFromResult(room.self, readCommandResult(answer))
+      : decodeBroadcastReply(answer);
   }
 
-  async propose(value: Json): Promise<Choice> {
-    if (!isJson(value)) throw notJson();
-    const answer = await ask(this.#asks('decision'), 'propose', encodeValue(value));
+  async propose(value: Json): Promise<ChosenValue> {
+    if (!isJson(value)) throw notJsonError();
+    const answer = await sendRequest(this.#target('decision'), 'propose', encodeValue(value));
     if (answer instanceof QuorateError) throw answer;
     const { by, payload } = decodeDecision(answer);
-    return { value: readPayload(payload, previewMax) as Json, by };
+    return { value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json, by };
   }
 
-  /** The parts of a request, where this tab can make one to a protocol of these kinds. */
-  #asks(...kinds: readonly ProtocolKind[]): Asks {
-    const room = this.#access.joined();
-    const { run, lab } = room;
-    if (lab === null)
-      throw new QuorateError('watching', 'This page only watches. Join the room to submit commands.');
-    if (run === null) throw noRun(room);
-    if (!lab.alive)
+  /** Returns the room, run and node for a request. Throws if the protocol's kind is not in `kinds`. */
+  #target(...kinds: readonly ProtocolKind[]): RequestTarget {
+    const room = this.#access.requireRoom();
+    const { run, nodeHandle: handle } = room;
+    if (handle === null)
+      throw new QuorateError('watching', 'This page is only an observer. Join the room to submit commands.');
+    if (run === null) throw noRunError(room);
+    if (!handle.alive)
       throw new QuorateError('crashed', 'This node has crashed. Restart it first: quorate.restart().');
-    const kind = findFacts(run.protocol)?.kind ?? 'log';
-    if (!kinds.includes(kind)) throw new QuorateError('unsupported', insteadOf[kind]);
-    return { room, run, lab };
+    const kind = findManifest(run.protocol)?.kind ?? 'log';
+    if (!kinds.includes(kind)) throw new QuorateError('unsupported', wrongKindHints[kind]);
+    return { room, run, handle };
   }
 
   history(): ReturnType<QuorateApi['history']> {
     return this.#history?.lines() ?? [];
   }
 
-  safety(named?: string): Safety | null {
+  safety(runId?: string): SafetyReport | null {
     const { room } = this.#access;
-    const runs = room === null ? [] : runsOn(room.document);
-    const run = named === undefined ? room?.runInView : runs.find(({ id }) => id === named);
+    const runs = room === null ? [] : listActiveRuns(room.document);
+    const run = runId === undefined ? room?.runInView : runs.find(({ id }) => id === runId);
     if (room === null || run === null || run === undefined) return null;
-    room.trace.lookForAWhile(run.id);
-    // Secret liars, known to their owner or the host, must not show in what others look at.
+    room.trace.followForScript(run.id);
+    // Secret Byzantine nodes must not show up in a verdict that others can see.
     const revealed = run.revealed.map(({ node }) => node);
-    const proved = room.trace.evidence.provedLiars(run.id);
-    const removed = room.document?.removed.filter((node) => hasServer(run, node));
+    const proved = room.trace.evidence.provenByzantineNodes(run.id);
+    const removed = room.document?.removed.filter((node) => nodeRunsServer(run, node));
     return this.#safety.verdict(run, [...new Set([...proved, ...revealed])], removed);
   }
 
   trace(since?: number): readonly TraceEvent[] {
-    const room = this.#access.joined();
-    room.trace.lookForAWhile();
+    const room = this.#access.requireRoom();
+    room.trace.followForScript();
     return room.trace.telemetry.events(since);
   }
 
-  evidence(): readonly Evidence[] {
+  evidence(): readonly EquivocationEvidence[] {
     return this.#access.room?.trace.evidence.entries ?? noEvidence;
   }
 
-  async inputs(instance: string = serverInstance): Promise<InputRecording> {
-    const room = this.#access.joined();
-    const { lab, run } = room;
-    if (lab === null) throw new QuorateError('watching', 'This page only watches: it has no node.');
-    if (run === null) throw noRun(room);
-    const recording = await new Promise<InputsOutcome>((done) => lab.inputs(run.id, instance, done));
+  async inputs(instance: string = serverInstanceName): Promise<InputRecording> {
+    const room = this.#access.requireRoom();
+    const { nodeHandle: handle, run } = room;
+    if (handle === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
+    if (run === null) throw noRunError(room);
+    const recording = await new Promise<FetchInputsOutcome>((done) => handle.inputs(run.id, instance, done));
     if (recording === 'crashed')
-      throw new QuorateError('crashed', 'This node has crashed, and its recording went with it.');
+      throw new QuorateError('crashed', 'This node has crashed, and its recorded inputs were lost.');
     if (recording === null)
       throw new QuorateError(
         'not-running',
-        `This node runs no ${instance}: it has no vote, or no such part.`,
+        `This node runs no ${instance} instance: it is not a voter, or there is no such instance.`,
       );
     return recording;
   }
 
-  async permit(given: Students): Promise<void> {
-    const students = studentRights.find((right) => right === given);
-    if (students === undefined)
-      throw new QuorateError('bad-options', `Give one of: ${studentRights.join(', ')}.`);
-    await this.#change({ kind: 'permit', students });
+  async setStudentPermissions(given: StudentPermissions): Promise<void> {
+    const permissions = studentPermissionLevels.find((right) => right === given);
+    if (permissions === undefined)
+      throw new QuorateError('bad-options', `Use one of: ${studentPermissionLevels.join(', ')}.`);
+    await this.#change({ kind: 'setStudentPermissions', permissions });
   }
 
-  async setWords(given: Words): Promise<void> {
-    await this.#change({ kind: 'words', words: checkWords(WordsSchema, given) });
+  async setPresets(given: SuggestedCommandValues): Promise<void> {
+    await this.#change({
+      kind: 'setPresets',
+      presets: validatePresetsOrHiddenWord(PresetValuesSchema, given),
+    });
   }
 
   async hideWord(word: string): Promise<void> {
-    await this.#change({ kind: 'hideWord', word: checkWords(HiddenWordSchema, word) });
+    await this.#change({ kind: 'hideWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
   }
 
   async showWord(word: string): Promise<void> {
-    await this.#change({ kind: 'showWord', word: checkWords(HiddenWordSchema, word) });
+    await this.#change({ kind: 'showWord', word: validatePresetsOrHiddenWord(HiddenWordSchema, word) });
   }
 
   async endRoom(): Promise<void> {
@@ -446,112 +431,121 @@ export class Quorate implements QuorateApi {
   }
 
   async crash(node?: string): Promise<void> {
-    const room = this.#access.joined();
-    await orderNode(room, node ?? room.self, 'crash');
+    const room = this.#access.requireRoom();
+    await sendNodeCommand(room, node ?? room.self, 'crash');
   }
 
   async restart(node?: string): Promise<void> {
-    const room = this.#access.joined();
-    await orderNode(room, node ?? room.self, 'restart');
+    const room = this.#access.requireRoom();
+    await sendNodeCommand(room, node ?? room.self, 'restart');
   }
 
-  async reveal(node: string, named?: string): Promise<void> {
-    const { room, run } = this.#access.seesRun(named);
-    const liar = this.#access.tab(node);
-    await whenDone((done) => room.lies.reveal(run, liar, done));
+  async reveal(node: string, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRun(runId);
+    const target = this.#access.requireTab(node);
+    await promisify((done) => room.byzantine.reveal(run, target, done));
   }
 
-  async calm(named?: string): Promise<void> {
-    const { room } = this.#access.drives();
-    const run = named === undefined ? room.runInView : this.#access.drivesRun(named).run;
+  async clearFaults(runId?: string): Promise<void> {
+    const { room } = this.#access.requireControl();
+    const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
     if (run !== null && run.faults.length > 0)
-      await changeRoom(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
-    if (run !== null) await whenDone((done) => room.lies.endAll(run, done));
+      await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
+    if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
     if (run !== null && (run.paused || run.until !== null))
-      await changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: null });
-    await restartCrashed(room, (node) => run === null || takesPart(run, node));
+      await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
+    await restartCrashedNodes(room, (node) => run === null || isRunMember(run, node));
   }
 
-  async pause(named?: string, reason?: PauseReason): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    // From a script, it may be anything.
+  async pause(runId?: string, reason?: PauseReason): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    // Scripts can pass a value of any type.
     if (reason !== undefined && !pauseReasons.includes(reason))
-      throw new QuorateError('bad-options', `Give no reason, or one of: ${pauseReasons.join(', ')}.`);
-    const why = reason === undefined ? {} : { reason };
-    await changeRoom(room, { kind: 'pause', run: run.id, paused: true, until: null, ...why });
+      throw new QuorateError('bad-options', `Omit the reason, or use one of: ${pauseReasons.join(', ')}.`);
+    const extra = reason === undefined ? {} : { reason };
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: true, until: null, ...extra });
   }
 
-  async resume(named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    await changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: null });
+  async resume(runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
   }
 
-  async stopIntroductions(): Promise<void> {
-    await this.#change({ kind: 'introductions', wanted: false });
+  async stopSignaling(): Promise<void> {
+    await this.#change({ kind: 'signalingEnabled', wanted: false });
   }
 
-  async resumeIntroductions(): Promise<void> {
-    await this.#change({ kind: 'introductions', wanted: true });
+  async resumeSignaling(): Promise<void> {
+    await this.#change({ kind: 'signalingEnabled', wanted: true });
   }
 
-  async step(next: StepInput, named?: string): Promise<void> {
-    const { room, run } = this.#access.drivesRun(named);
-    const order = checkStep(next);
-    if ('until' in order) {
+  async step(next: ManualStepRequest, runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    const step = validateStepInput(next);
+    if ('until' in step) {
       const committed = this.#observed?.of(run.id)?.committed ?? 0;
-      return changeRoom(room, { kind: 'pause', run: run.id, paused: false, until: order.until, committed });
+      return changeRoomDocument(room, {
+        kind: 'pause',
+        run: run.id,
+        paused: false,
+        until: step.until,
+        committed,
+      });
     }
-    if (!run.paused) throw new QuorateError('not-paused', 'The lab runs. Pause it first: quorate.pause().');
-    if (!takesPart(run, order.node))
-      throw new QuorateError('unknown-node', `${order.node} takes no part in that run.`);
-    await orderNode(room, order.node, order.step);
+    if (!run.paused)
+      throw new QuorateError('not-paused', 'The run is not paused. Pause it first: quorate.pause().');
+    if (!isRunMember(run, step.node))
+      throw new QuorateError('unknown-node', `${step.node} is not part of that run.`);
+    await sendNodeCommand(room, step.node, step.step);
   }
 
-  #change(change: Change): Promise<void> {
-    return changeRoom(this.#access.joined(), change);
+  #change(change: DocumentChange): Promise<void> {
+    return changeRoomDocument(this.#access.requireRoom(), change);
   }
 
-  /** Has a cluster asked: by this tab's node, where it takes part, else by the one that leads it. */
-  async #control(room: Room, run: RunEntry, action: ControlAction): Promise<void> {
-    if (room.lab === null)
-      throw new QuorateError('watching', 'This page only watches: it has no node that could ask.');
-    if (!takesPart(run, room.self)) {
-      const leader = () => this.#observed?.of(run.id)?.fromOutside(null).leader ?? null;
-      return orderNode(room, await findSpokesman(room, run, leader), control(run, action));
+  /** Requests a membership or leader change. A tab outside the run forwards it to the run's leader. */
+  async #control(room: Room, run: RunEntry, action: AdminAction): Promise<void> {
+    if (room.nodeHandle === null)
+      throw new QuorateError('watching', 'This page is an observer and has no node to send from.');
+    if (!isRunMember(run, room.self)) {
+      const leader = () => this.#observed?.of(run.id)?.clusterStatus(null).leader ?? null;
+      return sendNodeCommand(room, await waitForLeader(room, run, leader), control(run, action));
     }
-    room.links.askServers();
-    const { lab } = room;
-    const result = resultOf(await new Promise<LabOutcome>((done) => lab.control(run.id, action, done)));
+    room.links.ensureServerLinks();
+    const { nodeHandle: handle } = room;
+    const result = toResultBytesOrError(
+      await new Promise<RequestOutcome>((done) => handle.control(run.id, action, done)),
+    );
     if (result instanceof QuorateError) throw result;
   }
 
-  async #setPace(given: number, named?: string): Promise<void> {
+  async #setPace(given: number, runId?: string): Promise<void> {
     const pace = given > 1 ? 1 / given : given;
-    if (typeof given !== 'number' || !(pace >= paceMin)) {
+    if (typeof given !== 'number' || !(pace >= minRunSpeed)) {
       throw new QuorateError(
         'bad-pace',
-        'Give 1 for real time, or less: 1/40 is forty times slower, 1/1000 the slowest.',
+        'Use a speed from 1 (real time) down to 1/1000; 1/40 is forty times slower.',
       );
     }
-    const { room } = this.#access.drives();
-    const run = named === undefined ? room.runInView : this.#access.drivesRun(named).run;
-    await changeRoom(
+    const { room } = this.#access.requireControl();
+    const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
+    await changeRoomDocument(
       room,
       run === null || run.group === null ? { kind: 'pace', pace } : { kind: 'groupPace', run: run.id, pace },
     );
   }
 }
 
-const noEvidence: readonly Evidence[] = [];
+const noEvidence: readonly EquivocationEvidence[] = [];
 
-/** Why this tab's node takes part in nothing. */
-function noRun({ document }: Room): QuorateError {
-  return runsOn(document).length === 0
-    ? new QuorateError('not-running', 'No protocol runs. The host starts one.')
-    : new QuorateError('watching', 'This tab is in no group: it only watches.');
+/** Returns the error that explains why this tab's node is in no run. */
+function noRunError({ document }: Room): QuorateError {
+  return listActiveRuns(document).length === 0
+    ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
+    : new QuorateError('watching', 'This tab is in no group and can only observe.');
 }
 
-function control({ id: run }: RunEntry, action: ControlAction): OrderAction {
+function control({ id: run }: RunEntry, action: AdminAction): NodeAction {
   return action.kind === 'reconfigure'
     ? { kind: 'control', run, action: { kind: action.kind, voters: [...action.voters] } }
     : { kind: 'control', run, action };

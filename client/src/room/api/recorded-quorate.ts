@@ -1,46 +1,46 @@
-import { findFacts } from '@quorate/shared/facts';
+import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { RoomInfo, Safety, Status, TabInfo } from '../../api/types.js';
-import { nothingSeen } from '../trace/observed.js';
+import type { ClusterStatus, RoomInfo, SafetyReport, TabInfo } from '../../api/types.js';
+import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
-import { type JudgedRun, SafetyRuns } from '../trace/safety-runs.js';
+import { type MonitoredRun, SafetyMonitor } from '../trace/safety-monitor.js';
 import { Quorate } from './quorate.js';
 
-/** A run that is over, as this API tells of it. */
-export type ToldRun = JudgedRun & {
-  /** Whose reports count for nothing. */
-  readonly liars: readonly string[];
+/** The data of a finished run that `RecordedRunApi` exposes. */
+export type RecordedRunData = MonitoredRun & {
+  /** Byzantine nodes, whose trace events are excluded from invariant checks. */
+  readonly byzantineNodes: readonly string[];
   readonly names: { readonly [node: string]: string };
   readonly hiddenWords: readonly string[];
   readonly events: readonly TraceEvent[];
 };
 
-/** `window.quorate` over a run that is over: it can be asked, and nothing can be done. */
-export class RecordedQuorate extends Quorate {
-  readonly #run: ToldRun;
-  readonly #safety = new SafetyRuns();
-  readonly #status: Status;
+/** A read-only `window.quorate` for a recorded run. Queries work and actions fail. */
+export class RecordedRunApi extends Quorate {
+  readonly #run: RecordedRunData;
+  readonly #safety = new SafetyMonitor();
+  readonly #status: ClusterStatus;
   readonly #room: RoomInfo;
 
-  constructor(run: ToldRun) {
+  constructor(run: RecordedRunData) {
     super();
     this.#run = run;
-    this.#safety.takeEvents([], [run], () => run.events, 0);
+    this.#safety.addEvents([], [run], () => run.events, 0);
     const runs = new ObservedRuns('', () => true);
-    runs.takeEvents(run.events, [run.id]);
+    runs.addEvents(run.events, [run.id]);
     const observed = runs.of(run.id);
-    const asBegun = { voters: run.voters, incoming: [], learners: [] };
+    const initialMembership = { voters: run.voters, incoming: [], learners: [] };
     this.#status = {
       ...super.status(),
-      ...(observed?.fromOutside(null) ?? nothingSeen),
-      ...(observed?.membership(run.voters) ?? asBegun),
+      ...(observed?.clusterStatus(null) ?? emptyObservedStatus),
+      ...(observed?.membership(run.voters) ?? initialMembership),
       protocol: run.protocol,
       options: run.options,
       run: run.id,
       running: true,
       nodes: observed?.nodes() ?? {},
       paused: true,
-      traced: run.events.length,
+      traceCursor: run.events.length,
     };
     const { protocol: lastProtocol, hiddenWords, names } = run;
     this.#room = { ...emptyRoom, lastProtocol, hiddenWords, tabs: Object.entries(names).map(tabOf) };
@@ -50,12 +50,14 @@ export class RecordedQuorate extends Quorate {
     return this.#room;
   }
 
-  override status(): Status {
+  override status(): ClusterStatus {
     return this.#status;
   }
 
-  override safety(): Safety | null {
-    return findFacts(this.#run.protocol) === null ? null : this.#safety.verdict(this.#run, this.#run.liars);
+  override safety(): SafetyReport | null {
+    return findManifest(this.#run.protocol) === null
+      ? null
+      : this.#safety.verdict(this.#run, this.#run.byzantineNodes);
   }
 
   override trace(since = 0): readonly TraceEvent[] {
@@ -67,29 +69,32 @@ const emptyRoom: RoomInfo = {
   code: '',
   host: false,
   coHost: false,
-  mayDrive: false,
-  students: 'nothing',
-  words: null,
+  canControl: false,
+  studentPermissions: 'nothing',
+  presets: null,
   hiddenWords: [],
   hostKey: null,
   trust: null,
-  astray: false,
+  hostMismatch: false,
   version: 1,
-  refused: [],
-  unproven: [],
+  rejectedUpdates: [],
+  authFailures: [],
   server: 'offline',
-  introductions: true,
-  question: null,
-  replayed: null,
-  enlarged: null,
+  signalingEnabled: true,
+  poll: null,
+  projectorReplay: null,
+  projectorOverlay: null,
   lastProtocol: null,
   tabs: [],
   removed: [],
-  unreached: [],
-  liars: [],
+  unreachable: [],
+  byzantineNodes: [],
 };
 
-/** Who has gone by the end is told by the trace. */
+/**
+ * Creates the `TabInfo` for a node in a recording. Every node is marked as present, even one that left before
+ * the recording ended.
+ */
 function tabOf([id, name]: readonly [string, string]): TabInfo {
   return {
     id,
@@ -100,7 +105,7 @@ function tabOf([id, name]: readonly [string, string]): TabInfo {
     watching: false,
     link: 'direct',
     presence: 'here',
-    lab: 'running',
+    nodeState: 'running',
     hidden: false,
     browser: '',
     roundTripMs: null,

@@ -1,17 +1,22 @@
-import { serverInstance } from '@quorate/shared/core';
-import { type LabStep, type Milestone, milestones } from '@quorate/shared/host';
+import { serverInstanceName } from '@quorate/shared/core';
+import { type ManualStep, type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { QuorateError } from '../../api/error.js';
-import type { StepInput } from '../../api/types.js';
+import type { ManualStepRequest } from '../../api/types.js';
 
-/** One step as `step` was asked for it: a thing that is to happen at one node, or something to run on to. */
-export type CheckedStep = { readonly node: string; readonly step: LabStep } | { readonly until: Milestone };
+/**
+ * A validated argument of `quorate.step()`: either one event to execute at a paused node, or a protocol event
+ * to run until.
+ */
+export type ValidatedStepInput =
+  | { readonly node: string; readonly step: ManualStep }
+  | { readonly until: PauseTrigger };
 
-/** Checks what a script gave to `step`. Throws `QuorateError` `bad-step`. */
-export function checkStep(given: StepInput): CheckedStep {
-  // From a script, it may be anything.
-  const asked: { readonly [key: string]: unknown } = { ...given };
-  const { node, deliver, lose, fire, instance = serverInstance, until } = asked;
-  const milestone = milestones.find((each) => each === until);
+/** Validates the argument of `step`. Throws a `bad-step` `QuorateError` if it is invalid. */
+export function validateStepInput(given: ManualStepRequest): ValidatedStepInput {
+  // Scripts can pass a value of any type.
+  const requested: { readonly [key: string]: unknown } = { ...given };
+  const { node, deliver, lose, fire, instance = serverInstanceName, until } = requested;
+  const milestone = pauseTriggers.find((each) => each === until);
   if (milestone !== undefined) return { until: milestone };
   if (until === undefined && typeof node === 'string') {
     if (typeof deliver === 'string') return { node, step: { kind: 'deliver', message: deliver } };
@@ -21,6 +26,6 @@ export function checkStep(given: StepInput): CheckedStep {
   }
   throw new QuorateError(
     'bad-step',
-    `Give {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${milestones.join("' | '")}'}.`,
+    `Pass {node, deliver: message id}, {node, lose: message id}, {node, fire: timer}, or {until: '${pauseTriggers.join("' | '")}'}.`,
   );
 }

@@ -1,42 +1,50 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Change } from '../document/changes.js';
-import type { OrderAction } from '../news/order.js';
+import type { NodeAction } from '../control-plane/remote-command.js';
+import type { DocumentChange } from '../document/changes.js';
 import type { Room } from '../room.js';
-import type { Done } from '../tools/done.js';
+import type { DoneCallback } from '../tools/done.js';
 
-/** A promise for scripts, of a call that answers by callback. Rejects with the `QuorateError` that it answers. */
-export function whenDone(ask: (done: Done) => void): Promise<void> {
+/** Converts a callback-style call into a promise that rejects with the call's `QuorateError`. */
+export function promisify(call: (done: DoneCallback) => void): Promise<void> {
   return new Promise((resolve, reject) => {
-    ask((error) => {
+    call((error) => {
       if (error === null) resolve();
       else reject(error);
     });
   });
 }
 
-export function changeRoom(room: Room, change: Change): Promise<void> {
-  return whenDone((done) => room.change(change, done));
+export function changeRoomDocument(room: Room, change: DocumentChange): Promise<void> {
+  return promisify((done) => room.change(change, done));
 }
 
-export function orderNode(room: Room, node: NodeId, action: OrderAction): Promise<void> {
-  return whenDone((done) => room.order(node, action, done));
+export function sendNodeCommand(room: Room, node: NodeId, action: NodeAction): Promise<void> {
+  return promisify((done) => room.sendCommand(node, action, done));
 }
 
-/** Brings back the nodes among these that have crashed while their tabs are still here. Rejects when one could not be reached. */
-export async function restartCrashed(room: Room, isMeant: (node: NodeId) => boolean): Promise<void> {
+/**
+ * Restarts the selected nodes that have crashed while their tabs are still present. Rejects if one is
+ * unreachable.
+ */
+export async function restartCrashedNodes(room: Room, isSelected: (node: NodeId) => boolean): Promise<void> {
   const crashed = room
     .info()
-    .tabs.filter(({ id, presence, lab }) => presence === 'here' && lab === 'crashed' && isMeant(id));
-  const restarts = await Promise.allSettled(crashed.map(({ id }) => orderNode(room, id, 'restart')));
+    .tabs.filter(
+      ({ id, presence, nodeState }) => presence === 'here' && nodeState === 'crashed' && isSelected(id),
+    );
+  const restarts = await Promise.allSettled(crashed.map(({ id }) => sendNodeCommand(room, id, 'restart')));
   for (const restart of restarts) if (restart.status === 'rejected') throw restart.reason;
 }
 
-/** Restarts every crashed node, so that a new run begins with all of them. Rejects only if a voter is unreachable. */
-export async function restartForNewRun(room: Room, voters: readonly NodeId[]): Promise<void> {
+/**
+ * Restarts every crashed node, so that a new run begins with all of them. Rejects only if a voter is
+ * unreachable.
+ */
+export async function restartCrashedNodesForNewRun(room: Room, voters: readonly NodeId[]): Promise<void> {
   await Promise.all([
-    restartCrashed(room, (node) => voters.includes(node)),
-    restartCrashed(room, (node) => !voters.includes(node)).catch((error: unknown) =>
-      console.warn('A crashed node without a vote could not be restarted:', error),
+    restartCrashedNodes(room, (node) => voters.includes(node)),
+    restartCrashedNodes(room, (node) => !voters.includes(node)).catch((error: unknown) =>
+      console.warn('A crashed non-voting node could not be restarted:', error),
     ),
   ]);
 }

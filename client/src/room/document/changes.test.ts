@@ -1,45 +1,52 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { groupsMax } from '../../api/plan-groups.js';
-import { changed, open, person } from '../testing/cast.js';
-import { runEntry } from '../testing/run-entry.js';
-import { applyChange, type Change } from './changes.js';
-import { namesMax, type RoomDocument, type RunEntry, removedMax, runOf, signersMax } from './document.js';
-import { coHostsMax, type RoomVersion, type Signer } from './signed.js';
-import { hiddenWordsMax } from './words.js';
+import { maxGroups } from '../../api/plan-groups.js';
+import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
+import { createRunEntry } from '../testing/run-entry.js';
+import { applyDocumentChange, type DocumentChange } from './changes.js';
+import {
+  findActiveRunForNode,
+  maxDocumentSigners,
+  maxRemovedTabs,
+  maxRenamedTabs,
+  type RoomDocument,
+  type RunEntry,
+} from './document.js';
+import { maxHiddenWords } from './presets.js';
+import { maxCoHosts, type RoomDocumentVersion, type Signer } from './signed.js';
 
 let host: Signer;
-let version: RoomVersion;
+let version: RoomDocumentVersion;
 
 beforeAll(async () => {
-  host = await person();
-  version = await open(host);
+  host = await createSigner();
+  version = await openTestRoom(host);
 });
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
-const run = (id: string): RunEntry => runEntry(id, [node(1)]);
+const run = (id: string): RunEntry => createRunEntry(id, [node(1)]);
 
-/** The run of the whole room. */
-const currentRun = (document: RoomDocument): RunEntry | null => runOf(document, node(0));
+/** Returns the room-wide run. */
+const currentRun = (document: RoomDocument): RunEntry | null => findActiveRunForNode(document, node(0));
 
-/** The version after these changes, all by the host. */
-async function after(changes: readonly Change[], base = version): Promise<RoomVersion> {
+/** Returns the version that results from the host making these changes. */
+async function after(changes: readonly DocumentChange[], base = version): Promise<RoomDocumentVersion> {
   let last = base;
-  for (const change of changes) last = await changed(last, host, change);
+  for (const change of changes) last = await signChange(last, host, change);
   return last;
 }
 
-const codeOf = (base: RoomVersion, change: Change): string | null => {
+const codeOf = (base: RoomDocumentVersion, change: DocumentChange): string | null => {
   try {
-    applyChange(base, change, host.node, 1);
+    applyDocumentChange(base, change, host.node, 1);
     return null;
   } catch (error) {
     return error instanceof Error && 'code' in error ? String(error.code) : 'another error';
   }
 };
 
-describe('a change', () => {
-  test('counts for its signer, rises in version, and never back in time', () => {
-    const { document } = applyChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
+describe('applyDocumentChange', () => {
+  test("each change advances the document's version number and counters", () => {
+    const { document } = applyDocumentChange(version, { kind: 'pace', pace: 0.5 }, host.node, 5);
     expect(document).toMatchObject({
       version: 2,
       changedAtMs: version.document.changedAtMs,
@@ -48,7 +55,7 @@ describe('a change', () => {
     });
   });
 
-  test('revives no run that is over: its nodes would contradict what they once signed in it', async () => {
+  test('refuses to restart a run that has ended', async () => {
     const over = await after([
       { kind: 'start', run: run('one') },
       { kind: 'stop', run: 'one' },
@@ -58,7 +65,7 @@ describe('a change', () => {
     expect(codeOf(over, { kind: 'start', run: run('two') })).toBeNull();
   });
 
-  test('starts one run at a time, changes the one that is on, and stops it', async () => {
+  test('allows only one room-wide run at a time, which can be modified until it is stopped', async () => {
     const started = await after([{ kind: 'start', run: run('one') }]);
     expect(codeOf(started, { kind: 'start', run: run('two') })).toBe('already-running');
     const fault = { kind: 'cut', from: '*', to: '*' } as const;
@@ -90,35 +97,35 @@ describe('a change', () => {
     expect(currentRun(cleared.document)?.faults).toEqual([]);
     const stopped = await after([{ kind: 'stop', run: 'one' }], cleared);
     expect(currentRun(stopped.document)).toBeNull();
-    const late: readonly Change[] = [
+    const late: readonly DocumentChange[] = [
       { kind: 'stop', run: 'one' },
       { kind: 'pause', run: 'one', paused: true, until: null },
       { kind: 'addServers', run: 'one', servers: [node(3)] },
-      { kind: 'salvage', run: 'one', next: run('two') },
+      { kind: 'unsafeRecovery', run: 'one', next: run('two') },
       { kind: 'faults', run: 'one', end: 'all', add: [] },
     ];
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
   });
 
-  test('ends one run and begins another where one is salvaged', async () => {
-    const salvaged = await after([
+  test('stops the old run and starts a new one on unsafe recovery', async () => {
+    const recovered = await after([
       { kind: 'start', run: run('one') },
-      { kind: 'salvage', run: 'one', next: run('two') },
+      { kind: 'unsafeRecovery', run: 'one', next: run('two') },
     ]);
-    expect(salvaged.document.runs.map(({ id, running }) => [id, running])).toEqual([
+    expect(recovered.document.runs.map(({ id, running }) => [id, running])).toEqual([
       ['one', false],
       ['two', true],
     ]);
   });
 
-  test('that names too many is refused: names, removed tabs, co-hosts, hidden words', async () => {
-    const many = (count: number, change: (n: number) => Change): Change[] =>
+  test('enforces the limits on names, removed tabs, co-hosts and hidden words', async () => {
+    const many = (count: number, change: (n: number) => DocumentChange): DocumentChange[] =>
       Array.from({ length: count }, (_, n) => change(n));
-    const cases: [number, (n: number) => Change][] = [
-      [namesMax, (n) => ({ kind: 'rename', node: node(n), name: `name ${n}` })],
-      [removedMax, (n) => ({ kind: 'remove', node: node(n) })],
-      [coHostsMax, (n) => ({ kind: 'appoint', node: node(n) })],
-      [hiddenWordsMax, (n) => ({ kind: 'hideWord', word: `word ${n}` })],
+    const cases: [number, (n: number) => DocumentChange][] = [
+      [maxRenamedTabs, (n) => ({ kind: 'rename', node: node(n), name: `name ${n}` })],
+      [maxRemovedTabs, (n) => ({ kind: 'remove', node: node(n) })],
+      [maxCoHosts, (n) => ({ kind: 'appoint', node: node(n) })],
+      [maxHiddenWords, (n) => ({ kind: 'hideWord', word: `word ${n}` })],
     ];
     for (const [most, change] of cases) {
       const full = await after(many(most, change));
@@ -127,7 +134,7 @@ describe('a change', () => {
     }
   });
 
-  test('removes neither the host nor a co-host, and appoints nobody who was removed', async () => {
+  test('refuses to remove the host or a co-host from the room, or to make a removed tab a co-host', async () => {
     const appointed = await after([{ kind: 'appoint', node: node(1) }]);
     expect(codeOf(appointed, { kind: 'remove', node: node(1) })).toBe('not-allowed');
     expect(codeOf(appointed, { kind: 'remove', node: host.node })).toBe('not-allowed');
@@ -138,19 +145,19 @@ describe('a change', () => {
     expect(codeOf(dismissed, { kind: 'remove', node: node(1) })).toBeNull();
   });
 
-  test('that ends the room stops every run, and nothing follows it', async () => {
+  test('stops every run when the room ends and rejects later changes', async () => {
     const ended = await after([{ kind: 'start', run: run('one') }, { kind: 'end' }]);
     expect(ended.document).toMatchObject({ ended: true });
     expect(currentRun(ended.document)).toBeNull();
     expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
   });
 
-  test('forgets the count of those who sign no more, never of those who do', async () => {
-    const others = Array.from({ length: signersMax - 1 }, (_, n) => ({ by: node(n), count: 1 }));
+  test("evicts a former co-host's change counter when the list of counters is full", async () => {
+    const others = Array.from({ length: maxDocumentSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
-    const next = applyChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
-    expect(next).toHaveLength(signersMax);
+    const next = applyDocumentChange(full, { kind: 'pace', pace: 0.5 }, node(99), 1).document.changes;
+    expect(next).toHaveLength(maxDocumentSigners);
     for (const by of [host.node, node(0), node(99)]) expect(next.map((entry) => entry.by)).toContain(by);
     expect(next.map((entry) => entry.by)).not.toContain(node(1));
   });
@@ -164,42 +171,42 @@ describe('groups', () => {
     servers: nodes.map(node),
   });
   const [one, two] = [group('one', 1, 1, 2, 3), group('two', 2, 4, 5, 6)];
-  const split = { kind: 'split', runs: [one, two] } as const satisfies Change;
-  const onIn = (base: RoomVersion): (string | number | null)[][] =>
+  const split = { kind: 'split', runs: [one, two] } as const satisfies DocumentChange;
+  const activeIn = (base: RoomDocumentVersion): (string | number | null)[][] =>
     base.document.runs.filter(({ running }) => running).map(({ id, group: number }) => [id, number]);
-  const entry = (base: RoomVersion, id: string): RunEntry | undefined =>
+  const entry = (base: RoomDocumentVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
-  test('begin together in one version, and not beside a run of the whole room', async () => {
+  test('starts several groups at once, unless the whole room is already running as one cluster', async () => {
     const begun = await after([split]);
     expect(begun.document.version).toBe(version.document.version + 1);
-    expect(onIn(begun)).toEqual([
+    expect(activeIn(begun)).toEqual([
       ['one', 1],
       ['two', 2],
     ]);
     expect(codeOf(begun, { kind: 'start', run: run('room') })).toBe('already-running');
     const whole = await after([{ kind: 'start', run: { ...run('room'), group: 7 } }]);
-    expect(onIn(whole)).toEqual([['room', null]]);
+    expect(activeIn(whole)).toEqual([['room', null]]);
     expect(codeOf(whole, split)).toBe('already-running');
   });
 
-  test('share no node: neither at the start, nor by joining later, nor by salvage', async () => {
+  test('refuses every kind of change that would put a node in two groups', async () => {
     const begun = await after([split]);
-    const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies Change;
+    const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies DocumentChange;
     expect(codeOf(begun, over)).toBe('in-another-group');
     expect(codeOf(version, { kind: 'split', runs: [one, group('three', 3, 3)] })).toBe('in-another-group');
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(4)] })).toBe('in-another-group');
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(1), node(7)] })).toBeNull();
     const next = group('next', 1, 1, 5);
-    expect(codeOf(begun, { kind: 'salvage', run: 'one', next })).toBe('in-another-group');
+    expect(codeOf(begun, { kind: 'unsafeRecovery', run: 'one', next })).toBe('in-another-group');
     const free = await after([{ kind: 'stop', run: 'two' }], begun);
-    expect(codeOf(free, { kind: 'salvage', run: 'one', next })).toBeNull();
+    expect(codeOf(free, { kind: 'unsafeRecovery', run: 'one', next })).toBeNull();
     expect(codeOf(free, over)).toBeNull();
   });
 
-  test('that began at the same time all begin: whoever comes second gets the next number', async () => {
+  test('gives a group the next free number when its preferred number is taken', async () => {
     const begun = await after([split, { kind: 'split', runs: [group('three', 1, 7), group('four', 2, 8)] }]);
-    expect(onIn(begun)).toEqual([
+    expect(activeIn(begun)).toEqual([
       ['one', 1],
       ['two', 2],
       ['three', 3],
@@ -207,16 +214,16 @@ describe('groups', () => {
     ]);
   });
 
-  test('are at most so many', async () => {
-    const many = Array.from({ length: groupsMax }, (_, n) => group(`group${n}`, n + 1, n));
+  test('enforces the maximum number of groups', async () => {
+    const many = Array.from({ length: maxGroups }, (_, n) => group(`group${n}`, n + 1, n));
     const full = await after([{ kind: 'split', runs: many }]);
-    expect(codeOf(full, { kind: 'split', runs: [group('more', 1, groupsMax)] })).toBe('too-large');
+    expect(codeOf(full, { kind: 'split', runs: [group('more', 1, maxGroups)] })).toBe('too-large');
   });
 
-  test('have faults, pace, pause and nodes of their own: what is done to one leaves the other as it was', async () => {
+  test("changes one group's faults, speed, pause state and nodes without affecting another", async () => {
     const begun = await after([split]);
     const fault = { id: 'a', fault: { kind: 'cut', from: '*', to: '*' } } as const;
-    const changes: readonly Change[] = [
+    const changes: readonly DocumentChange[] = [
       { kind: 'faults', run: 'one', end: [], add: [fault] },
       { kind: 'groupPace', run: 'one', pace: 0.5 },
       { kind: 'pause', run: 'one', paused: true, until: null },
@@ -240,12 +247,12 @@ describe('groups', () => {
     expect(last.document.pace).toBe(1);
   });
 
-  test('keep their pace where that of the room is changed', async () => {
+  test("changing the room's default speed does not affect running groups", async () => {
     const slower = await after([split, { kind: 'pace', pace: 0.5 }]);
     expect(slower.document).toMatchObject({ pace: 0.5, runs: [{ pace: 1 }, { pace: 1 }] });
   });
 
-  test('let go whom they do not need, but not everybody', async () => {
+  test('a node that was removed from one group can join another', async () => {
     const begun = await after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
     expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
     expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
@@ -253,31 +260,31 @@ describe('groups', () => {
     );
   });
 
-  test('stop together: those that are still on, and none that has begun since', async () => {
+  test('stops the listed groups that are still active and leaves newer groups running', async () => {
     const begun = await after([
       split,
       { kind: 'stop', run: 'one' },
       { kind: 'split', runs: [group('three', 3, 7)] },
     ]);
-    const stop = { kind: 'stopGroups', runs: ['one', 'two'] } as const satisfies Change;
+    const stop = { kind: 'stopGroups', runs: ['one', 'two'] } as const satisfies DocumentChange;
     const stopped = await after([{ ...stop, runs: [...stop.runs] }], begun);
-    expect(onIn(stopped)).toEqual([['three', 3]]);
+    expect(activeIn(stopped)).toEqual([['three', 3]]);
     expect(codeOf(stopped, { ...stop, runs: [...stop.runs] })).toBe('not-running');
   });
 
-  test('stay groups when they are salvaged', async () => {
-    const salvaged = await after([
+  test('a group keeps its number when it is restarted after losing its quorum (`unsafeRecovery`)', async () => {
+    const recovered = await after([
       split,
-      { kind: 'salvage', run: 'two', next: { ...group('next', 9, 4), group: null } },
+      { kind: 'unsafeRecovery', run: 'two', next: { ...group('next', 9, 4), group: null } },
     ]);
-    expect(onIn(salvaged)).toEqual([
+    expect(activeIn(recovered)).toEqual([
       ['one', 1],
       ['next', 2],
     ]);
   });
 
-  test('reveals a liar with a server of the run, in its newest ways alone, until the run ends', async () => {
-    const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): Change => ({
+  test('records which Byzantine strategies of a node have been made public', async () => {
+    const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): DocumentChange => ({
       kind: 'reveal',
       run: 'a',
       node: node(n),
@@ -289,7 +296,12 @@ describe('groups', () => {
       { node: node(1), strategy: 'random', ended: false },
       { node: node(1), strategy: 'replay', ended: false },
     ]);
-    const recant: Change = { kind: 'recant', run: 'a', node: node(1), strategies: ['random', 'silent'] };
+    const recant: DocumentChange = {
+      kind: 'endByzantine',
+      run: 'a',
+      node: node(1),
+      strategies: ['random', 'silent'],
+    };
     expect(currentRun((await after([recant], revealed)).document)?.revealed).toEqual([
       { node: node(1), strategy: 'random', ended: true },
       { node: node(1), strategy: 'replay', ended: false },

@@ -1,209 +1,243 @@
-import { CounterSchema, type NodeId, nextCounter, type RunId } from '@quorate/shared/core';
-import { liarSpecSchema } from '@quorate/shared/faults';
-import { milestones } from '@quorate/shared/host';
-import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
+import { byzantineSpecSchema } from '@quorate/shared/faults';
+import { pauseTriggers } from '@quorate/shared/runtime';
+import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
-import { groupsMax } from '../../api/plan-groups.js';
+import { maxGroups } from '../../api/plan-groups.js';
 import {
-  changeRun,
-  changesBy,
+  countChangesBySigner,
   FaultEntrySchema,
-  faultsMax,
-  namesMax,
-  PaceSchema,
+  findActiveRun,
+  listActiveRuns,
+  maxDocumentSigners,
+  maxFaults,
+  maxRemovedTabs,
+  maxRenamedTabs,
   pauseReasons,
   type RoomDocument,
   type RunEntry,
   RunEntrySchema,
-  removedMax,
-  runOn,
-  runsOn,
-  ServersSchema,
-  signersMax,
-  studentRights,
-  withRun,
+  RunSpeedSchema,
+  ServerIdListSchema,
+  studentPermissionLevels,
+  updateRun,
+  upsertRun,
 } from './document.js';
-import { leftAfter, refuseSecond, refuseStrangers, splitAfter, stoppedAfter } from './group-changes.js';
-import { AskedSchema, OutcomeSchema, questionPhases, takesAnswers } from './question.js';
 import {
-  askedAfter,
-  nextPhaseAfter,
-  questionAfter,
-  recountedAfter,
-  withdrawnAfter,
-} from './question-changes.js';
+  assertNoActiveRuns,
+  assertNotInOtherGroup,
+  removeGroupMembers,
+  startGroups,
+  stopGroups,
+} from './group-changes.js';
+import { isPollAcceptingAnswers, PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
+import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
+import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
-import { coHostsMax, type RoomVersion } from './signed.js';
-import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
+import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
-/** A node, and ways in which it lies in a run. */
-const lies = { run: RunIdSchema, node: NodeIdSchema, strategies: liarSpecSchema.entries.strategies };
+/** The fields that identify a node's Byzantine strategies in a run. */
+const byzantineFields = {
+  run: RunIdSchema,
+  node: NodeIdSchema,
+  strategies: byzantineSpecSchema.entries.strategies,
+};
 const FaultIdSchema = v.pipe(v.string(), v.maxLength(64));
 
 /**
- * The changes that the room document can have. A change is data: a tab that may not sign sends it to one that may, and a change that
- * another one has overtaken is made again on top of it.
+ * The changes that can be made to the shared room document. They are plain data, so that they can be sent to
+ * the host for signing and reapplied after a conflict.
  */
-export const ChangeSchema = v.variant('kind', [
-  /** One run of the whole room. */
+export const DocumentChangeSchema = v.variant('kind', [
+  /** Starts a run for the whole room. */
   v.object({ kind: v.literal('start'), run: RunEntrySchema }),
-  /** Runs side by side, each with its own nodes. */
+  /** Starts several concurrent runs, each with its own nodes. */
   v.object({
     kind: v.literal('split'),
-    runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(groupsMax)),
+    runs: v.pipe(v.array(RunEntrySchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
   v.object({ kind: v.literal('stop'), run: RunIdSchema }),
-  /** Stops the groups that were on when somebody asked for it. Groups that have begun since go on. */
+  /**
+   * Stops the listed groups (clusters formed from part of the room). Groups started after the request was
+   * made keep running.
+   */
   v.object({
     kind: v.literal('stopGroups'),
-    runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(groupsMax)),
+    runs: v.pipe(v.array(RunIdSchema), v.minLength(1), v.maxLength(maxGroups)),
   }),
-  v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServersSchema }),
-  /** Revokes the server rights of nodes that have no vote. In a group they also leave it, and are free to join another. */
-  v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServersSchema }),
-  /** UNSAFE: ends one run and begins another with what is left of it. */
-  v.object({ kind: v.literal('salvage'), run: RunIdSchema, next: RunEntrySchema }),
-  /** `until`: what the lab goes on to, and then pauses; null where it just runs, or stands still. */
+  v.object({ kind: v.literal('addServers'), run: RunIdSchema, servers: ServerIdListSchema }),
+  /**
+   * Removes non-voting nodes from a run's active servers. If the run covers only a group of tabs, the nodes
+   * are then free to join another group.
+   */
+  v.object({ kind: v.literal('retireServers'), run: RunIdSchema, nodes: ServerIdListSchema }),
+  /**
+   * Stops a run that has lost its quorum and starts a new one from a surviving node's log. Committed entries
+   * may be lost.
+   */
+  v.object({ kind: v.literal('unsafeRecovery'), run: RunIdSchema, next: RunEntrySchema }),
+  /**
+   * Pauses or resumes a run. `until` is the protocol event, such as a commit, at which a resumed run pauses
+   * again, or null for none.
+   */
   v.object({
     kind: v.literal('pause'),
     run: RunIdSchema,
     paused: v.boolean(),
-    until: v.nullable(v.picklist(milestones)),
-    /** Up to there some node is known to have decided. */
+    until: v.nullable(v.picklist(pauseTriggers)),
+    /** The highest index that any node is known to have committed. */
     committed: v.optional(CounterSchema),
-    /** What it stands still for. */
+    /** Why the run is being paused. */
     reason: v.optional(v.picklist(pauseReasons)),
   }),
-  /** Some node has come to what the run was to go on to: it pauses. */
+  /**
+   * Pauses the run because a node has reached the protocol event, such as a commit, at which it was asked to
+   * pause.
+   */
   v.object({ kind: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
-  /** The pace of the whole room's run, if one is on, and of later runs. */
-  v.object({ kind: v.literal('pace'), pace: PaceSchema }),
-  v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: PaceSchema }),
+  /** Sets the speed of the room-wide run, if there is one, and of future runs. */
+  v.object({ kind: v.literal('pace'), pace: RunSpeedSchema }),
+  v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: RunSpeedSchema }),
   v.object({
     kind: v.literal('faults'),
     run: RunIdSchema,
-    /** Ids of those to end; `all` ends all of them. */
-    end: v.union([v.literal('all'), v.pipe(v.array(FaultIdSchema), v.maxLength(faultsMax))]),
-    add: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),
+    /** The ids of the faults to remove, or `all`. */
+    end: v.union([v.literal('all'), v.pipe(v.array(FaultIdSchema), v.maxLength(maxFaults))]),
+    add: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
   }),
-  /** Tells everybody that a node lies, and in which ways. */
-  v.object({ kind: v.literal('reveal'), ...lies }),
-  /** Tells everybody that a node that was revealed lies in these ways no more. */
-  v.object({ kind: v.literal('recant'), ...lies }),
-  /** Whether tabs keep their connection to the signaling server. */
-  v.object({ kind: v.literal('introductions'), wanted: v.boolean() }),
-  /** Puts a question to everybody, in the place of the last one. */
-  v.object({ kind: v.literal('ask'), question: AskedSchema }),
-  /** Has the question go a step further; `outcome` when it is told. */
+  /** Makes a node's Byzantine strategies public. */
+  v.object({ kind: v.literal('reveal'), ...byzantineFields }),
+  /** Announces that a node which was publicly shown to be Byzantine no longer uses these strategies. */
+  v.object({ kind: v.literal('endByzantine'), ...byzantineFields }),
+  /** Sets whether tabs stay connected to the signaling server. */
+  v.object({ kind: v.literal('signalingEnabled'), wanted: v.boolean() }),
+  /** Opens a poll, replacing the previous one. */
+  v.object({ kind: v.literal('openPoll'), content: PollContentSchema }),
+  /** Moves the poll to a later phase. `outcome` is set when the result is revealed. */
   v.object({
-    kind: v.literal('askOn'),
-    question: CounterSchema,
-    phase: v.picklist(questionPhases),
-    outcome: v.nullable(OutcomeSchema),
+    kind: v.literal('advancePoll'),
+    serial: CounterSchema,
+    phase: v.picklist(pollPhases),
+    outcome: v.nullable(PollOutcomeSchema),
   }),
-  /** Corrects the counts of a revealed result. */
+  /** Corrects the answer counts of a poll whose result has been published. */
   v.object({
     kind: v.literal('recount'),
-    question: CounterSchema,
-    ...v.omit(OutcomeSchema, ['right']).entries,
+    serial: CounterSchema,
+    ...v.omit(PollOutcomeSchema, ['correctChoice']).entries,
   }),
-  v.object({ kind: v.literal('withdraw'), question: CounterSchema }),
-  v.object({ kind: v.literal('permit'), students: v.picklist(studentRights) }),
-  v.object({ kind: v.literal('words'), words: WordsSchema }),
-  /** Covers a word on every screen. */
+  v.object({ kind: v.literal('withdraw'), serial: CounterSchema }),
+  v.object({ kind: v.literal('setStudentPermissions'), permissions: v.picklist(studentPermissionLevels) }),
+  v.object({ kind: v.literal('setPresets'), presets: PresetValuesSchema }),
+  /** Redacts a word on every screen. */
   v.object({ kind: v.literal('hideWord'), word: HiddenWordSchema }),
   v.object({ kind: v.literal('showWord'), word: HiddenWordSchema }),
-  v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: NameSchema }),
+  v.object({ kind: v.literal('rename'), node: NodeIdSchema, name: DisplayNameSchema }),
   v.object({ kind: v.literal('remove'), node: NodeIdSchema }),
-  /** Lets in again who was removed. */
+  /** Allows a removed tab to join again. */
   v.object({ kind: v.literal('readmit'), node: NodeIdSchema }),
   v.object({ kind: v.literal('appoint'), node: NodeIdSchema }),
   v.object({ kind: v.literal('dismiss'), node: NodeIdSchema }),
   v.object({ kind: v.literal('end') }),
 ]);
-export type Change = v.InferOutput<typeof ChangeSchema>;
-export type ChangeKind = Change['kind'];
+export type DocumentChange = v.InferOutput<typeof DocumentChangeSchema>;
+export type DocumentChangeKind = DocumentChange['kind'];
 
 type Runs = RoomDocument['runs'];
-type Made<Kind extends ChangeKind> = Extract<Change, { kind: Kind }>;
+type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
 type Applied = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
 
-/** The version that follows when `signer` makes this change; not signed yet. Throws `QuorateError` where it can't be made any more. */
-export function applyChange(version: RoomVersion, change: Change, signer: NodeId, nowMs: number): Applied {
+/**
+ * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
+ * `QuorateError` if the change no longer applies.
+ */
+export function applyDocumentChange(
+  version: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+  nowMs: number,
+): Applied {
   const { document, charter } = version;
   if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
   const fields = fieldsAfter(version, change, signer);
-  refuseRevival(document, fields.runs ?? []);
-  const { runs, question } = { ...document, ...fields };
+  assertNoRevivedRun(document, fields.runs ?? []);
+  const { runs, poll } = { ...document, ...fields };
   return {
     coHosts: coHostsAfter(charter.coHosts, document, change),
     document: {
       ...document,
       ...fields,
-      question: questionAfter({ runs, question }),
-      version: nextCounter(document.version),
+      poll: getPollIfRunActive({ runs, poll }),
+      version: nextCounterValue(document.version),
       changedAtMs: Math.max(nowMs, document.changedAtMs),
       changes: countChange(version, signer),
     },
   };
 }
 
-/** Nodes have freed what they knew of a run that is over: in a second life of it they would contradict what they once signed. */
-function refuseRevival({ runs }: RoomDocument, after: Runs): void {
+/**
+ * Throws if a change would restart a run that has been stopped. That is unsafe, because the run's nodes have
+ * deleted their state and could contradict their earlier messages.
+ */
+function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
   const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
   if (after.some((run) => run.running && isOver(run.id)))
-    throw new QuorateError('not-running', 'That run is over. Start a new one: quorate.start().');
+    throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
 }
 
-function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Partial<RoomDocument> {
+function fieldsAfter(
+  version: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+): Partial<RoomDocument> {
   const { document } = version;
   switch (change.kind) {
     case 'start':
-      refuseSecond(runsOn(document));
-      return { runs: withRun(document.runs, { ...change.run, group: null }) };
+      assertNoActiveRuns(listActiveRuns(document));
+      return { runs: upsertRun(document.runs, { ...change.run, group: null }) };
     case 'split':
-      return { runs: splitAfter(document, change.runs) };
+      return { runs: startGroups(document, change.runs) };
     case 'stop':
-      return { runs: changeRun(document.runs, running(document, change.run).id, { running: false }) };
+      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
     case 'stopGroups':
-      return { runs: stoppedAfter(document, change.runs) };
+      return { runs: stopGroups(document, change.runs) };
     case 'addServers':
       return { runs: serversAfter(document, change) };
     case 'retireServers':
       return { runs: retiredAfter(document, change) };
-    case 'salvage':
-      return { runs: salvagedAfter(document, change) };
+    case 'unsafeRecovery':
+      return { runs: recoveredAfter(document, change) };
     case 'pause':
       return { runs: pausedAfter(document, change) };
     case 'reached':
       return { runs: reachedAfter(document, change) };
     case 'pace':
-      return { pace: change.pace, runs: roomsPaceAfter(document.runs, change.pace) };
+      return { pace: change.pace, runs: roomPaceAfter(document.runs, change.pace) };
     case 'groupPace':
       return {
-        runs: changeRun(document.runs, running(document, change.run).id, { pace: change.pace }),
+        runs: updateRun(document.runs, requireRun(document, change.run).id, { pace: change.pace }),
       };
     case 'faults':
       return { runs: faultsAfter(document, change) };
     case 'reveal':
       return { runs: revealedAfter(document, change) };
-    case 'recant':
-      return { runs: recantedAfter(document, change) };
-    case 'introductions':
-      return { introductions: change.wanted };
-    case 'ask':
-      return askedAfter(document, change.question, signer);
-    case 'askOn':
-      return nextPhaseAfter(document, change.question, change.phase, change.outcome);
+    case 'endByzantine':
+      return { runs: byzantineEndedAfter(document, change) };
+    case 'signalingEnabled':
+      return { signalingEnabled: change.wanted };
+    case 'openPoll':
+      return openPoll(document, change.content, signer);
+    case 'advancePoll':
+      return advancePoll(document, change.serial, change.phase, change.outcome);
     case 'recount':
-      return recountedAfter(document, change.question, change);
+      return recountPoll(document, change.serial, change);
     case 'withdraw':
-      return withdrawnAfter(document, change.question);
-    case 'permit':
-      return { students: change.students };
-    case 'words':
-      return { words: change.words };
+      return withdrawPoll(document, change.serial);
+    case 'setStudentPermissions':
+      return { studentPermissions: change.permissions };
+    case 'setPresets':
+      return { presets: change.presets };
     case 'hideWord':
       return { hiddenWords: hiddenAfter(document, change.word) };
     case 'showWord':
@@ -222,147 +256,147 @@ function fieldsAfter(version: RoomVersion, change: Change, signer: NodeId): Part
   }
 }
 
-function running(document: RoomDocument, id: RunId): RunEntry {
-  const run = runOn(document, id);
+function requireRun(document: RoomDocument, id: RunId): RunEntry {
+  const run = findActiveRun(document, id);
   if (run !== null) return run;
   throw new QuorateError('not-running', 'That run has been stopped.');
 }
 
-function serversAfter(document: RoomDocument, { run: id, servers }: Made<'addServers'>): Runs {
-  const run = running(document, id);
-  if (run.group !== null) refuseStrangers(document, run, servers);
-  const all = v.safeParse(ServersSchema, [...new Set([...run.servers, ...servers])]);
+function serversAfter(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) assertNotInOtherGroup(document, run, servers);
+  const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
   if (!all.success)
     throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
   const retired = run.retired.filter((node) => !servers.includes(node));
-  return changeRun(document.runs, id, { servers: all.output, retired });
+  return updateRun(document.runs, id, { servers: all.output, retired });
 }
 
-function retiredAfter(document: RoomDocument, { run: id, nodes }: Made<'retireServers'>): Runs {
-  const run = running(document, id);
-  if (run.group !== null) return leftAfter(document, run, nodes);
+function retiredAfter(document: RoomDocument, { run: id, nodes }: ChangeOf<'retireServers'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) return removeGroupMembers(document, run, nodes);
   const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
-  return changeRun(document.runs, id, { retired });
+  return updateRun(document.runs, id, { retired });
 }
 
-function salvagedAfter(document: RoomDocument, { run: id, next }: Made<'salvage'>): Runs {
-  const run = running(document, id);
-  if (run.group !== null) refuseStrangers(document, run, next.servers);
-  return withRun(changeRun(document.runs, id, { running: false }), { ...next, group: run.group });
+function recoveredAfter(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeRecovery'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) assertNotInOtherGroup(document, run, next.servers);
+  return upsertRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
 }
 
-function roomsPaceAfter(runs: Runs, pace: number): Runs {
+function roomPaceAfter(runs: Runs, pace: number): Runs {
   return runs.map((run) => (run.running && run.group === null ? { ...run, pace } : run));
 }
 
 function pausedAfter(
   document: RoomDocument,
-  { run: id, paused, until, committed = 0, reason }: Made<'pause'>,
+  { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
 ): Runs {
-  const { question } = document;
-  if (!paused && question?.run === id && takesAnswers(question))
-    throw new QuorateError(
-      'question-stands',
-      'The class is being asked something: close the question first.',
-    );
-  const wish = until === null ? null : { milestone: until, committed, serial: document.version };
+  const { poll } = document;
+  if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
+    throw new QuorateError('poll-open', 'A poll is open. Close it first.');
+  const stopCondition = until === null ? null : { milestone: until, committed, serial: document.version };
   const stoppedAt = paused ? (reason ?? null) : null;
-  return changeRun(document.runs, running(document, id).id, { paused, until: wish, stoppedAt });
+  return updateRun(document.runs, requireRun(document, id).id, { paused, until: stopCondition, stoppedAt });
 }
 
-function reachedAfter(document: RoomDocument, { run: id, serial }: Made<'reached'>): Runs {
-  const { until } = running(document, id);
+function reachedAfter(document: RoomDocument, { run: id, serial }: ChangeOf<'reached'>): Runs {
+  const { until } = requireRun(document, id);
   if (until?.serial !== serial)
     throw new QuorateError(
-      'nothing-waits',
-      'The run goes on to something else by now, or has paused already.',
+      'not-pending',
+      'The run has already paused or is now waiting for another milestone.',
     );
-  return changeRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });
+  return updateRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });
 }
 
-function faultsAfter(document: RoomDocument, { run: id, end, add }: Made<'faults'>): Runs {
-  const before = running(document, id).faults;
-  const kept = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
-  const faults = [...kept.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
-  if (faults.length > faultsMax) {
+function faultsAfter(document: RoomDocument, { run: id, end, add }: ChangeOf<'faults'>): Runs {
+  const before = requireRun(document, id).faults;
+  const stored = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
+  const faults = [...stored.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
+  if (faults.length > maxFaults) {
     throw new QuorateError(
       'bad-fault',
-      `At most ${faultsMax} faults at a time. Use '*' for every node, or clear some.`,
+      `At most ${maxFaults} faults can be active at a time. Use '*' for every node, or clear some.`,
     );
   }
-  return changeRun(document.runs, id, { faults });
+  return updateRun(document.runs, id, { faults });
 }
 
-function revealedAfter(document: RoomDocument, { run: id, node, strategies }: Made<'reveal'>): Runs {
-  const { revealed, servers } = running(document, id);
+function revealedAfter(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'reveal'>): Runs {
+  const { revealed, servers } = requireRun(document, id);
   if (!servers.includes(node))
-    throw new QuorateError(
-      'unknown-node',
-      `${node} has no server in that run: there is nothing to lie with.`,
-    );
-  const others = revealed.filter((liar) => liar.node !== node);
-  return changeRun(document.runs, id, {
+    throw new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
+  const others = revealed.filter((entry) => entry.node !== node);
+  return updateRun(document.runs, id, {
     revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))],
   });
 }
 
-function recantedAfter(document: RoomDocument, { run: id, node, strategies }: Made<'recant'>): Runs {
-  const revealed = running(document, id).revealed.map((liar) =>
-    liar.node === node && strategies.includes(liar.strategy) ? { ...liar, ended: true } : liar,
+function byzantineEndedAfter(
+  document: RoomDocument,
+  { run: id, node, strategies }: ChangeOf<'endByzantine'>,
+): Runs {
+  const revealed = requireRun(document, id).revealed.map((entry) =>
+    entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
   );
-  return changeRun(document.runs, id, { revealed });
+  return updateRun(document.runs, id, { revealed });
 }
 
 function hiddenAfter({ hiddenWords }: RoomDocument, word: string): RoomDocument['hiddenWords'] {
   if (hiddenWords.includes(word)) return hiddenWords;
-  if (hiddenWords.length >= hiddenWordsMax)
+  if (hiddenWords.length >= maxHiddenWords)
     throw new QuorateError(
       'too-large',
-      `At most ${hiddenWordsMax} words can be hidden: show one of them again.`,
+      `At most ${maxHiddenWords} words can be hidden. Show one of them again first.`,
     );
   return [...hiddenWords, word];
 }
 
 function namesAfter({ names }: RoomDocument, node: NodeId, name: string): RoomDocument['names'] {
   const others = names.filter((entry) => entry.node !== node);
-  if (others.length >= namesMax)
-    throw new QuorateError('too-large', `At most ${namesMax} tabs of a room can be renamed.`);
+  if (others.length >= maxRenamedTabs)
+    throw new QuorateError('too-large', `At most ${maxRenamedTabs} tabs of a room can be renamed.`);
   return [...others, { node, name }];
 }
 
-function removedAfter({ document, charter }: RoomVersion, node: NodeId): RoomDocument['removed'] {
+function removedAfter({ document, charter }: RoomDocumentVersion, node: NodeId): RoomDocument['removed'] {
   const { removed, host } = document;
   if (node === host || charter.coHosts.includes(node)) {
     throw new QuorateError(
       'not-allowed',
-      'Neither the host nor a co-host can be removed: the host dismisses a co-host first.',
+      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
     );
   }
   if (removed.includes(node)) return removed;
-  if (removed.length >= removedMax)
-    throw new QuorateError('too-large', `At most ${removedMax} tabs can be removed from a room.`);
+  if (removed.length >= maxRemovedTabs)
+    throw new QuorateError('too-large', `At most ${maxRemovedTabs} tabs can be removed from a room.`);
   return [...removed, node];
 }
 
 function coHostsAfter(
   coHosts: readonly NodeId[],
   { host, removed }: RoomDocument,
-  change: Change,
+  change: DocumentChange,
 ): readonly NodeId[] {
   if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
   if (change.kind !== 'appoint' || change.node === host || coHosts.includes(change.node)) return coHosts;
   if (removed.includes(change.node))
     throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
-  if (coHosts.length >= coHostsMax)
-    throw new QuorateError('too-large', `A room has at most ${coHostsMax} co-hosts.`);
+  if (coHosts.length >= maxCoHosts)
+    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
   return [...coHosts, change.node];
 }
 
-/** Counts one more change of `signer`. Who signs no more is forgotten first. */
-function countChange({ document, charter }: RoomVersion, signer: NodeId): RoomDocument['changes'] {
-  const count = nextCounter(changesBy(document, signer));
+/**
+ * Returns the document's per-signer change counters with `signer`'s incremented. If there are too many
+ * counters, those of former co-hosts are dropped.
+ */
+function countChange({ document, charter }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+  const count = nextCounterValue(countChangesBySigner(document, signer));
   const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
-  while (changes.length > signersMax) {
+  while (changes.length > maxDocumentSigners) {
     const former = changes.findIndex(({ by }) => by !== document.host && !charter.coHosts.includes(by));
     changes.splice(former, 1);
   }

@@ -1,128 +1,187 @@
-import { CounterSchema, type NodeId, protocolNames, type RunId, speedMin } from '@quorate/shared/core';
-import { faultSchema, strategies } from '@quorate/shared/faults';
-import { milestones } from '@quorate/shared/host';
-import { NameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
+import { CounterSchema, minClusterSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
+import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
+import { pauseTriggers } from '@quorate/shared/runtime';
+import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import type { RoomInfo, Words } from '../../api/types.js';
-import { QuestionSchema } from './question.js';
+import type { RoomInfo, SuggestedCommandValues } from '../../api/types.js';
+import { PollSchema } from './poll.js';
+import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
-import { HiddenWordSchema, hiddenWordsMax, WordsSchema } from './words.js';
 
-/** The slowest pace: one lab millisecond takes a second. */
-export const paceMin = speedMin;
-/** Faults of one run at a time: each pair of nine voters in both directions, and some to spare. */
-export const faultsMax = 128;
-/** Voters of one run; where a broadcast reaches more tabs, they take part without a vote. */
-export const votersMax = 9;
-/** Nodes that have a server of one run: its voters, and whoever was to become one. */
-const serversMax = 64;
-/** Runs remembered, more than there can be groups at one time; the oldest that has stopped goes first. */
-export const runsMax = 16;
+/** The slowest speed at which a cluster can run: one simulated millisecond per real second. */
+export const minRunSpeed = minClusterSpeed;
+/**
+ * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
+ * with some to spare.
+ */
+export const maxFaults = 128;
+/**
+ * Maximum number of voters (nodes that count towards a quorum) in a run. It does not limit the number of
+ * other nodes.
+ */
+export const maxVoters = 9;
+/**
+ * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
+ * are about to become voters.
+ */
+const maxServers = 64;
+/**
+ * Maximum number of runs, active or stopped, that the room document lists. The oldest stopped run is evicted
+ * first.
+ */
+export const maxRunsInDocument = 16;
 
-/** What a story has a run stand still for: a question to everybody, or a word from each side. */
-export const pauseReasons = ['question', 'words'] as const;
+/**
+ * The reasons why a scripted scenario can pause a run: to put a question to the class, or to wait for a
+ * command from each side of a network partition.
+ */
+export const pauseReasons = ['poll', 'commands'] as const;
 
-export const PaceSchema = v.pipe(v.number(), v.minValue(paceMin), v.maxValue(1));
+export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minRunSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
 
 const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-/** The nodes that have a server of a run. */
-export const ServersSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(serversMax));
-/** A node that lies, and one way in which it does, once everybody may know; `ended`: it did, and does not any more. */
-export const RevealedSchema = v.object({
+/** The ids of the nodes that act as servers in a run, as opposed to being only clients. */
+export const ServerIdListSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
+/** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
+export const RevealedByzantineStrategySchema = v.object({
   node: NodeIdSchema,
-  strategy: v.picklist(strategies),
+  strategy: v.picklist(byzantineStrategies),
   ended: v.optional(v.boolean(), false),
 });
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
   protocol: v.picklist(protocolNames),
-  /** The number of a group, in which its servers alone take part; null for a run of the whole room. */
+  /**
+   * The number of the group (a subset of the room's tabs) that this run belongs to. Null if the run covers
+   * the whole room.
+   */
   group: v.optional(v.nullable(v.pipe(v.number(), v.safeInteger(), v.minValue(1), v.maxValue(999))), null),
-  /** The voters that the run began with. Only the protocol knows who votes now. */
-  voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(votersMax)),
-  /** The nodes that have a server of this run: its first voters, and all that were to become voters since. */
-  servers: ServersSchema,
-  /** Those of `servers` that have lost their vote, or never obtained it. Other servers ignore their messages. */
-  retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(serversMax)), []),
-  /** Whether everybody else who takes part has a server, too, without a vote. */
+  /** The voters at the start of the run. This list is not updated by membership changes. */
+  voters: v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxVoters)),
+  /**
+   * The nodes that run the protocol's server in this run: the initial voters, and every node added later to
+   * become a voter.
+   */
+  servers: ServerIdListSchema,
+  /**
+   * The nodes in `servers` that were removed from the voters, or whose addition failed. Other servers ignore
+   * their messages.
+   */
+  retired: v.optional(v.pipe(v.array(NodeIdSchema), v.maxLength(maxServers)), []),
+  /**
+   * True if every participant that is not a voter also runs the protocol's server, as a non-voting observer.
+   */
   observers: v.optional(v.boolean(), false),
   /**
-   * UNSAFE: the run that this one goes on from, with what one node kept of it, when its majority had gone for good: up to
-   * `lastIndex`, of which `committedIndex` is certain. Null for one that begins with nothing.
+   * Where this run's initial log came from, or null if it started empty. It is set when the run replaces an
+   * earlier `run` that lost its majority. The log is `node`'s, up to `lastIndex`, and is known to be
+   * committed up to `committedIndex`.
    */
-  salvaged: v.nullable(
+  recoveredFrom: v.nullable(
     v.object({ run: RunIdSchema, node: NodeIdSchema, lastIndex: indexSchema, committedIndex: indexSchema }),
   ),
-  /** As the protocol's `parseOptions` answered at the host. */
+  /** The protocol's options, as returned by its `parseOptions` on the host. */
   options: v.unknown(),
   running: v.boolean(),
-  pace: PaceSchema,
+  pace: RunSpeedSchema,
   paused: v.boolean(),
-  /** The milestone at which the lab pauses, as `Until` has it; `serial` tells one such wish from the next. Null where it just runs. */
+  /**
+   * The protocol event, such as a commit, at which the run will pause (see `PauseCondition`), or null for
+   * none. `serial` distinguishes consecutive requests.
+   */
   until: v.optional(
     v.nullable(
       v.object({
-        milestone: v.picklist(milestones),
+        milestone: v.picklist(pauseTriggers),
         committed: v.optional(CounterSchema, 0),
         serial: CounterSchema,
       }),
     ),
     null,
   ),
-  /** The milestone at which it has paused, or what a story has paused it for; null where somebody has just paused it, and where it runs. */
-  stoppedAt: v.optional(v.nullable(v.picklist([...milestones, ...pauseReasons])), null),
-  faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(faultsMax)),
-  /** How each liar that has been revealed lies, until the run ends; who lies in secret stands in no document. */
-  revealed: v.optional(v.pipe(v.array(RevealedSchema), v.maxLength(serversMax * strategies.length)), []),
+  /**
+   * Why the run is paused: the protocol event that it reached, or the reason given by a scripted scenario.
+   * Null if it is running or was paused manually.
+   */
+  stoppedAt: v.optional(v.nullable(v.picklist([...pauseTriggers, ...pauseReasons])), null),
+  faults: v.pipe(v.array(FaultEntrySchema), v.maxLength(maxFaults)),
+  /**
+   * The Byzantine strategies that have been revealed in this run. Secret ones never appear in the document.
+   */
+  revealed: v.optional(
+    v.pipe(v.array(RevealedByzantineStrategySchema), v.maxLength(maxServers * byzantineStrategies.length)),
+    [],
+  ),
 });
 
-/** Rights that the host gives everybody else: none, to crash and restart their own node, or all that a lesson takes. */
-export const studentRights = ['nothing', 'own-node', 'everything'] as const;
+/**
+ * The permission levels for students: nothing, crashing and restarting their own node, or all the controls of
+ * a lesson.
+ */
+export const studentPermissionLevels = ['nothing', 'own-node', 'everything'] as const;
 
-/** Names that host and co-hosts have given to tabs: one for each tab of a full room. */
-export const namesMax = 128;
-/** Tabs that may not come back. */
-export const removedMax = 128;
-/** Keys whose changes are counted: the host's, its co-hosts', and those of some who were co-hosts. */
-export const signersMax = 16;
+/** Maximum number of tabs that the host and co-hosts can rename: one for each tab in a full room. */
+export const maxRenamedTabs = 128;
+/** Maximum number of tabs that can be removed from a room. */
+export const maxRemovedTabs = 128;
+/** Maximum number of signers whose changes are counted: the host, the co-hosts and some former co-hosts. */
+export const maxDocumentSigners = 16;
 
-/** The room document: one versioned value that the whole room agrees on, told by its host and co-hosts, on every tab's disk. */
+/**
+ * The room document: a versioned value that the whole room agrees on. The host and co-hosts sign it, and
+ * every tab stores it on disk.
+ */
 export const RoomDocumentSchema = v.object({
   code: RoomCodeSchema,
   host: NodeIdSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
-  /** When its signer made this version; tells two versions of one number apart after the signer lost its newest. */
+  /**
+   * When this version of the document was signed. It breaks ties, because a signer that has lost its latest
+   * version can reuse a version number.
+   */
   changedAtMs: CounterSchema,
-  /** How many changes of each signer this version holds: what tells a signer that its own got lost. */
-  changes: v.pipe(v.array(v.object({ by: NodeIdSchema, count: CounterSchema })), v.maxLength(signersMax)),
-  students: v.picklist(studentRights),
-  names: v.pipe(v.array(v.object({ node: NodeIdSchema, name: NameSchema })), v.maxLength(namesMax)),
-  removed: v.pipe(v.array(NodeIdSchema), v.maxLength(removedMax)),
-  /** The host has ended the room, for good. */
+  /**
+   * The number of changes by each signer (the host or a co-host) that this version includes. A signer
+   * compares it with its own count to detect that a change was overwritten.
+   */
+  changes: v.pipe(
+    v.array(v.object({ by: NodeIdSchema, count: CounterSchema })),
+    v.maxLength(maxDocumentSigners),
+  ),
+  studentPermissions: v.picklist(studentPermissionLevels),
+  names: v.pipe(
+    v.array(v.object({ node: NodeIdSchema, name: DisplayNameSchema })),
+    v.maxLength(maxRenamedTabs),
+  ),
+  removed: v.pipe(v.array(NodeIdSchema), v.maxLength(maxRemovedTabs)),
+  /** True if the host has ended the room permanently. */
   ended: v.boolean(),
-  /** The pace of runs to come. */
-  pace: PaceSchema,
-  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(runsMax)),
-  /** False: all tabs do without the signaling server. Documents of older pages do not say. */
-  introductions: v.optional(v.boolean(), true),
-  /** What everybody is asked; null: nothing. */
-  question: v.optional(v.nullable(QuestionSchema), null),
-  /** Null: each tab has its own language's. */
-  words: v.optional(v.nullable(WordsSchema), null),
-  /** Words that no screen may show. */
-  hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(hiddenWordsMax)), []),
+  /** The speed at which future runs start. */
+  pace: RunSpeedSchema,
+  runs: v.pipe(v.array(RunEntrySchema), v.maxLength(maxRunsInDocument)),
+  /** False if all tabs must run without the signaling server. */
+  signalingEnabled: v.optional(v.boolean(), true),
+  /** The current poll, or null if there is none. */
+  poll: v.optional(v.nullable(PollSchema), null),
+  /**
+   * The values that participants can submit with one click. If null, each tab uses the defaults for its
+   * language.
+   */
+  presets: v.optional(v.nullable(PresetValuesSchema), null),
+  /** Words that are redacted on every screen. */
+  hiddenWords: v.optional(v.pipe(v.array(HiddenWordSchema), v.maxLength(maxHiddenWords)), []),
 });
 
 export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema>;
 export type RunEntry = v.InferOutput<typeof RunEntrySchema>;
 
-/** A room that has just been opened by `host`. */
-export function createDocument(
+/** Creates the initial document of a room that `host` has just opened. */
+export function createRoomDocument(
   code: string,
   host: NodeId,
   changedAtMs: number,
-  words: Words | null = null,
+  presets: SuggestedCommandValues | null = null,
 ): RoomDocument {
   return {
     code,
@@ -130,89 +189,100 @@ export function createDocument(
     version: 1,
     changedAtMs,
     changes: [{ by: host, count: 1 }],
-    students: 'own-node',
+    studentPermissions: 'own-node',
     names: [],
     removed: [],
     ended: false,
     pace: 1,
     runs: [],
-    introductions: true,
-    question: null,
-    words,
+    signalingEnabled: true,
+    poll: null,
+    presets,
     hiddenWords: [],
   };
 }
 
-/** What the document has all tabs show of the room, and what holds before one has come. */
-export function agreedOn(
+/** Returns the `RoomInfo` fields that come from the document, with defaults if it has not arrived yet. */
+export function getRoomSettings(
   document: RoomDocument | null,
-): Pick<RoomInfo, 'students' | 'words' | 'hiddenWords' | 'version' | 'introductions' | 'lastProtocol'> {
+): Pick<
+  RoomInfo,
+  'studentPermissions' | 'presets' | 'hiddenWords' | 'version' | 'signalingEnabled' | 'lastProtocol'
+> {
   return {
-    students: document?.students ?? 'own-node',
-    words: document?.words ?? null,
+    studentPermissions: document?.studentPermissions ?? 'own-node',
+    presets: document?.presets ?? null,
     hiddenWords: document?.hiddenWords ?? [],
     version: document?.version ?? 0,
-    introductions: document?.introductions ?? true,
+    signalingEnabled: document?.signalingEnabled ?? true,
     lastProtocol: document?.runs.at(-1)?.protocol ?? null,
   };
 }
 
-/** How many changes of `signer` a version holds. */
-export function changesBy(document: RoomDocument, signer: NodeId): number {
+/** Returns how many of `signer`'s changes the document includes. */
+export function countChangesBySigner(document: RoomDocument, signer: NodeId): number {
   return document.changes.find(({ by }) => by === signer)?.count ?? 0;
 }
 
-/** The runs that are on: one of the whole room, or groups in the order of their numbers. */
-export function runsOn(document: RoomDocument | null): RunEntry[] {
-  const running = document?.runs.filter((run) => run.running) ?? [];
-  return running.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
+/** Returns the active runs: either one run of the whole room, or the groups ordered by number. */
+export function listActiveRuns(document: RoomDocument | null): RunEntry[] {
+  const active = document?.runs.filter((run) => run.running) ?? [];
+  return active.sort((a, b) => (a.group ?? 0) - (b.group ?? 0));
 }
 
-/** The run with this id, while it is on. */
-export function runOn(document: RoomDocument | null, id: RunId | null): RunEntry | null {
+/** Returns the run with this id, or null if it is not active. */
+export function findActiveRun(document: RoomDocument | null, id: RunId | null): RunEntry | null {
   return document?.runs.find((run) => run.running && run.id === id) ?? null;
 }
 
 /**
- * The run that `node` takes part in: its group, or the newest of the whole room, in which everybody takes part, with a vote or
- * without. Null for a node that is in no group, which watches.
+ * Returns the active run that `node` takes part in, or null if there is none. If the room is split into
+ * groups, that is the run of the node's group.
  */
-export function runOf(document: RoomDocument | null, node: NodeId): RunEntry | null {
-  return document?.runs.findLast((run) => run.running && takesPart(run, node)) ?? null;
+export function findActiveRunForNode(document: RoomDocument | null, node: NodeId): RunEntry | null {
+  return document?.runs.findLast((run) => run.running && isRunMember(run, node)) ?? null;
 }
 
-export function hasServer(
+export function nodeRunsServer(
   { servers, observers }: Pick<RunEntry, 'servers' | 'observers'>,
   node: NodeId,
 ): boolean {
   return observers || servers.includes(node);
 }
 
-export function takesPart({ group, servers }: Pick<RunEntry, 'group' | 'servers'>, node: NodeId): boolean {
+export function isRunMember({ group, servers }: Pick<RunEntry, 'group' | 'servers'>, node: NodeId): boolean {
   return group === null || servers.includes(node);
 }
 
-/** The run that a tab looks at: the one that it has picked while that is on, else its own, else the first. */
-export function runInView(
+/**
+ * Returns the run that a tab is viewing: the selected run if it is active, otherwise the tab's own run,
+ * otherwise the first.
+ */
+export function findDisplayedRun(
   document: RoomDocument | null,
   node: NodeId,
-  picked: RunId | null,
+  selected: RunId | null,
 ): RunEntry | null {
-  return runOn(document, picked) ?? runOf(document, node) ?? runsOn(document)[0] ?? null;
+  return (
+    findActiveRun(document, selected) ??
+    findActiveRunForNode(document, node) ??
+    listActiveRuns(document)[0] ??
+    null
+  );
 }
 
-/** Replaces one run, and forgets the oldest stopped ones beyond what is remembered. */
-export function withRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
+/** Adds or replaces a run, evicting the oldest stopped runs beyond the limit. */
+export function upsertRun(runs: readonly RunEntry[], entry: RunEntry): RunEntry[] {
   const replaced = runs.some((run) => run.id === entry.id)
     ? runs.map((run) => (run.id === entry.id ? entry : run))
     : [...runs, entry];
-  while (replaced.length > runsMax) {
+  while (replaced.length > maxRunsInDocument) {
     const oldest = replaced.findIndex((run) => !run.running);
     replaced.splice(oldest === -1 ? 0 : oldest, 1);
   }
   return replaced;
 }
 
-export function changeRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {
+export function updateRun(runs: readonly RunEntry[], id: RunId, change: Partial<RunEntry>): RunEntry[] {
   return runs.map((run) => (run.id === id ? { ...run, ...change } : run));
 }

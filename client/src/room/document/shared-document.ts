@@ -1,136 +1,164 @@
 import { equalBytes, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { Refused } from '../../api/types.js';
-import { PeerBudgets } from '../../mesh/index.js';
+import type { RejectedRoomUpdate } from '../../api/types.js';
+import { PeerRateLimiter } from '../../mesh/index.js';
 import { CountedLog } from '../tools/counted-log.js';
-import { type Done, orRefusal } from '../tools/done.js';
-import { InOrder } from '../tools/in-order.js';
-import { refusalLimits } from '../tools/refusals.js';
-import { applyChange, type Change } from './changes.js';
-import { changesBy } from './document.js';
-import { changeRefusal, notTheHost, roleOf } from './rights.js';
+import { catchQuorateError, type DoneCallback } from '../tools/done.js';
+import { FairTaskQueue } from '../tools/fair-task-queue.js';
+import { rejectionNoticeRateLimits } from '../tools/refusals.js';
+import { applyDocumentChange, type DocumentChange } from './changes.js';
+import { countChangesBySigner } from './document.js';
+import { checkDocumentChangePermission, createPermissionDeniedError, getRoomRole } from './permissions.js';
 import {
-  compareVersions,
-  ForgedError,
-  type RoomVersion,
-  readVersion,
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  InvalidDocumentVersionError,
+  type RoomDocumentVersion,
+  type SignatureVerifier,
   type SignedDocument,
   type Signer,
-  signNext,
-  type Verify,
-  verifyVersion,
+  signNextDocumentVersion,
+  verifyDocumentSignatures,
 } from './signed.js';
 
-/** This tab's changes that are remembered, to make them again if others' overtake them. */
-const ownChangesMax = 64;
-/** Refused versions and changes that are remembered. */
-const refusedMax = 32;
+/**
+ * Maximum number of this tab's own changes that are remembered so that they can be reapplied after a
+ * conflict.
+ */
+const maxOwnChanges = 64;
+/** Maximum number of rejected versions and changes that are remembered. */
+const maxRejections = 32;
 /** Maximum number of queued changes per requesting tab. */
-const waitingMax = 64;
-/** Rate limit for the changes that any student may request. Each one is broadcast, and can overtake a co-host's concurrent change. */
-const ownNodeChangeLimits = { messagesMax: 32, messagesPerSecond: 1 } as const;
-/** Others' versions may come while one's own is being signed; then it is made again on top of theirs. */
-const triesMax = 16;
-/** After so long no copy of what was told before is under way any more, over however many links. Real ms. */
-const spreadMs = 5_000;
-/** Tabs of which it is known what they have told; beyond, who has not told anything for the longest is forgotten. */
-const tellersMax = 256;
+const maxQueuedChanges = 64;
+/**
+ * The rate limit on the document changes that a student may request for their own node. It is low because
+ * every change is broadcast to the whole room.
+ */
+const ownNodeChangeLimits = { maxMessages: 32, messagesPerSecond: 1 } as const;
+/**
+ * Maximum number of attempts to make a document change. A change is retried if another version arrives while
+ * it is being signed.
+ */
+const maxAttempts = 16;
+/** The longest time that a document version is assumed to take to reach every tab, in real ms. */
+const propagationMs = 5_000;
+/**
+ * Maximum number of peers whose newest version is tracked. The least recently active peer is evicted first.
+ */
+const maxTrackedPeers = 256;
 
-export type SharedDocumentOptions = {
+export type RoomDocumentReplicaOptions = {
   readonly code: string;
   readonly self: NodeId;
-  /** Null where the page only watches. */
+  /** Signs with this tab's key. Null if the page only observes. */
   readonly signer: Signer | null;
-  readonly verify: Verify;
-  /** The beginning of the host's id, where the link has named it; null: the first version that comes is trusted. */
+  readonly verify: SignatureVerifier;
+  /**
+   * A prefix of the host's id from the invite link. If null, the host of the first version to arrive is
+   * trusted.
+   */
   readonly hostKey: string | null;
-  /** The version that this tab kept on its disk, verified. */
-  readonly kept: RoomVersion | null;
-  /** A version has come into force; `mustTell`: it did not come to all alike. */
-  readonly onVersion: (version: RoomVersion, mustTell: boolean) => void;
-  /** A version of `from` was refused. */
-  readonly onRefused: (from: NodeId, code: Refused['kind'], message: string) => void;
-  /** Something else that the screen shows has changed. */
+  /** The verified version that this tab loaded from disk, if any. */
+  readonly stored: RoomDocumentVersion | null;
+  /** Called when a version takes effect. `mustBroadcast` is true if other tabs may not have received it. */
+  readonly onVersion: (version: RoomDocumentVersion, mustBroadcast: boolean) => void;
+  /** Called when a version sent by `from` is rejected. */
+  readonly onRejected: (from: NodeId, code: RejectedRoomUpdate['kind'], message: string) => void;
+  /** Called when other state that the UI shows has changed. */
   readonly onChange: () => void;
-  /** This machine's date, ms since 1970. */
+  /** Returns the local time in ms since the Unix epoch. */
   readonly dateMs: () => number;
 };
 
-type Offer = { readonly signed: SignedDocument; readonly mustTell: boolean };
+type Offer = { readonly signed: SignedDocument; readonly mustBroadcast: boolean };
 
-/** A peer's versions: one is being checked, and of those that follow meanwhile only the last one waits. */
+/**
+ * The verification queue for document versions from one peer. One version is verified at a time, and of those
+ * that arrive meanwhile only the latest is kept.
+ */
 type Incoming = {
   isChecking: boolean;
   waiting: Offer | null;
-  /** Called once nothing waits any more. */
+  /** Callbacks to run once no version is queued or being verified. */
   readonly onSettled: (() => void)[];
-  /** The newest that it has told over this link. */
-  told: RoomVersion | null;
+  /** The newest version that the peer has sent over this link. */
+  newestReceived: RoomDocumentVersion | null;
 };
 
-type OwnChange = { readonly number: number; readonly change: Change };
+type OwnChange = { readonly number: number; readonly change: DocumentChange };
 
 /**
- * The room document as this tab holds it: takes versions that are signed and newer, makes its own where this tab may, and sees
- * to it that what it has changed is never lost without a word. Signing and checking answer later; nothing waits for them.
+ * This tab's replica of the room document, which holds the room's shared settings. It adopts newer signed
+ * versions from other tabs and, if permitted, signs new ones. If a concurrent version overwrites one of this
+ * tab's changes, it reapplies the change or reports it as lost.
  */
-export class SharedDocument {
-  readonly #options: SharedDocumentOptions;
-  readonly #log = new CountedLog<Omit<Refused, 'times'>>(
-    refusedMax,
+export class RoomDocumentReplica {
+  readonly #options: RoomDocumentReplicaOptions;
+  readonly #log = new CountedLog<Omit<RejectedRoomUpdate, 'count'>>(
+    maxRejections,
     (a, b) => a.kind === b.kind && a.from === b.from && a.message === b.message,
   );
   readonly #incoming = new Map<NodeId, Incoming>();
-  /** Checking costs; who has sent so many bad versions is not listened to for a while. */
-  readonly #failures = new PeerBudgets(refusalLimits);
-  /** The beginning of the id of the one host that is believed; null: the first one that is met. */
+  /**
+   * Rate-limits failed verifications, which are expensive. A peer that exceeds the limit is ignored for a
+   * while.
+   */
+  readonly #failures = new PeerRateLimiter(rejectionNoticeRateLimits);
+  /** A prefix of the trusted host's id. If null, the first host seen is trusted. */
   readonly #hostKey: string | null;
-  #version: RoomVersion | null;
+  #version: RoomDocumentVersion | null;
   #inForceSinceMs: number;
   #own: readonly OwnChange[] = [];
-  readonly #changing = new InOrder(waitingMax);
-  readonly #ownNodeChanges = new PeerBudgets(ownNodeChangeLimits);
-  /** A version of another host came while this tab had none: the server, or the link, has led it astray. */
-  #isAstray = false;
+  readonly #changing = new FairTaskQueue(maxQueuedChanges);
+  readonly #ownNodeChanges = new PeerRateLimiter(ownNodeChangeLimits);
+  /**
+   * True if this tab appears to have reached the wrong room: it has no document yet, and has received one
+   * from an unexpected host.
+   */
+  #hasHostMismatch = false;
 
-  constructor(options: SharedDocumentOptions) {
+  constructor(options: RoomDocumentReplicaOptions) {
     this.#options = options;
-    const { self, kept, hostKey } = options;
-    // Who was removed may have been let in again since: only the same host's room can tell.
-    const isOut = kept?.document.removed.includes(self) === true;
-    this.#version = isOut ? null : kept;
-    this.#hostKey = isOut ? kept.document.host : hostKey;
+    const { self, stored, hostKey } = options;
+    // A removed tab may have been readmitted since, so discard its version and wait for one from the same
+    // host.
+    const wasRemoved = stored?.document.removed.includes(self) === true;
+    this.#version = wasRemoved ? null : stored;
+    this.#hostKey = wasRemoved ? stored.document.host : hostKey;
     this.#inForceSinceMs = options.dateMs();
   }
 
-  get version(): RoomVersion | null {
+  get version(): RoomDocumentVersion | null {
     return this.#version;
   }
 
-  get refused(): readonly Refused[] {
+  get rejectedUpdates(): readonly RejectedRoomUpdate[] {
     return this.#log.entries;
   }
 
-  /** The link named a host, and whoever the server led here knows only another one. */
-  get isAstray(): boolean {
-    return this.#isAstray && this.#version === null;
+  /** True if the invite link named a host but the peers reached so far belong to another host's room. */
+  get hasHostMismatch(): boolean {
+    return this.#hasHostMismatch && this.#version === null;
   }
 
-  /** A tab tells its version. `mustTell`: it told this tab alone, which has to tell the others. */
-  offer(from: NodeId, signed: SignedDocument, mustTell = true): void {
+  /**
+   * Handles a version sent by a peer. `mustBroadcast` means that only this tab received it and must pass it
+   * on.
+   */
+  offer(from: NodeId, signed: SignedDocument, mustBroadcast = true): void {
     const incoming = this.#incoming.get(from) ?? {
       isChecking: false,
       waiting: null,
       onSettled: [],
-      told: null,
+      newestReceived: null,
     };
     this.#remember(from, incoming);
-    incoming.waiting = { signed, mustTell };
+    incoming.waiting = { signed, mustBroadcast };
     if (!incoming.isChecking) this.#checkNext(from, incoming);
   }
 
-  /** Calls back once all versions that have come so far have been looked at, perhaps at once. */
-  settled(done: () => void): void {
+  /** Calls `done`, possibly synchronously, once every version received so far has been processed. */
+  whenSettled(done: () => void): void {
     const checking = [...this.#incoming.values()].filter(({ isChecking }) => isChecking);
     let left = checking.length;
     if (left === 0) done();
@@ -144,27 +172,28 @@ export class SharedDocument {
   #remember(from: NodeId, incoming: Incoming): void {
     this.#incoming.delete(from);
     this.#incoming.set(from, incoming);
-    if (this.#incoming.size <= tellersMax) return;
+    if (this.#incoming.size <= maxTrackedPeers) return;
     const [idle] = [...this.#incoming].find(([, { isChecking }]) => !isChecking) ?? [];
     if (idle !== undefined) this.#incoming.delete(idle);
   }
 
-  /** The link to a peer has ended. */
+  /** Discards a peer's state after its link has ended. */
   forget(peer: NodeId): void {
     this.#incoming.delete(peer);
   }
 
   /**
-   * Makes a change in the name of `by`: this tab, or a student who has asked it. Answers with a refusal where they may not, where
-   * the change can't be made, and where this tab can't sign.
+   * Makes a change on behalf of `by`, which is this tab or a student who requested it. Calls `done` with an
+   * error if `by` lacks permission, the change does not apply, or this tab cannot sign.
    */
-  change(change: Change, by: NodeId, done: Done): void {
+  change(change: DocumentChange, by: NodeId, done: DoneCallback): void {
     const isLimited =
-      (change.kind === 'reveal' || change.kind === 'recant') && roleOf(this.#version, by) === 'student';
-    if (isLimited && !this.#ownNodeChanges.spend(by, this.#options.dateMs()))
+      (change.kind === 'reveal' || change.kind === 'endByzantine') &&
+      getRoomRole(this.#version, by) === 'student';
+    if (isLimited && !this.#ownNodeChanges.tryConsume(by, this.#options.dateMs()))
       return done(new QuorateError('busy', 'Too many requests from this tab. Try again in a few seconds.'));
     const make = (ended: () => void): void =>
-      this.#make(change, by, triesMax, (error) => {
+      this.#make(change, by, maxAttempts, (error) => {
         try {
           done(error);
         } finally {
@@ -172,32 +201,38 @@ export class SharedDocument {
         }
       });
     if (!this.#changing.add(make, by))
-      done(new QuorateError('busy', 'Too many changes of the room wait. Try again.'));
+      done(new QuorateError('busy', 'Too many room changes are queued. Try again.'));
   }
 
-  #make(change: Change, by: NodeId, triesLeft: number, done: Done): void {
+  #make(change: DocumentChange, by: NodeId, triesLeft: number, done: DoneCallback): void {
     const { signer, self, dateMs } = this.#options;
     const base = this.#version;
-    if (base === null || signer === null) return done(notTheHost());
-    const refusal = changeRefusal(base, by, change) ?? changeRefusal(base, self, change);
-    if (refusal !== null) return done(notTheHost(refusal));
-    // While this change waited. Students who may do everything ask somebody who signs.
-    if (roleOf(base, self) === 'student')
-      return done(new QuorateError('busy', 'This tab is co-host no more. Try again.'));
+    if (base === null || signer === null) return done(createPermissionDeniedError());
+    const refusal =
+      checkDocumentChangePermission(base, by, change) ?? checkDocumentChangePermission(base, self, change);
+    if (refusal !== null) return done(createPermissionDeniedError(refusal));
+    // This tab was dismissed while the change was queued. Even students with full permissions cannot sign.
+    if (getRoomRole(base, self) === 'student')
+      return done(new QuorateError('busy', 'This tab is no longer a co-host. Try again.'));
     if (triesLeft === 0)
-      return done(new QuorateError('busy', 'Others change the room all the time. Try again.'));
-    const next = orRefusal(() => applyChange(base, change, self, dateMs()));
+      return done(new QuorateError('busy', 'The change kept conflicting with other changes. Try again.'));
+    const next = catchQuorateError(() => applyDocumentChange(base, change, self, dateMs()));
     if (next instanceof QuorateError) return done(next);
     const { document, coHosts } = next;
-    signNext(signer, base, document, coHosts, (version) => {
+    signNextDocumentVersion(signer, base, document, coHosts, (version) => {
       if (version === null)
         return done(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
-      if (compareVersions(version, base) <= 0)
+      if (compareDocumentVersions(version, base) <= 0)
         return done(
-          new QuorateError('not-allowed', 'This co-host has no versions left: the host appoints another.'),
+          new QuorateError(
+            'not-allowed',
+            'This co-host has run out of version numbers. The host must appoint another.',
+          ),
         );
-      this.#own = [...this.#own, { number: changesBy(document, self), change }].slice(-ownChangesMax);
+      this.#own = [...this.#own, { number: countChangesBySigner(document, self), change }].slice(
+        -maxOwnChanges,
+      );
       this.#adopt(version, true, true);
       done(null);
     });
@@ -208,42 +243,47 @@ export class SharedDocument {
     incoming.waiting = null;
     incoming.isChecking = next !== null;
     if (next !== null) this.#check(from, incoming, next, () => this.#checkNext(from, incoming));
-    else for (const settled of incoming.onSettled.splice(0)) settled();
+    else for (const whenSettled of incoming.onSettled.splice(0)) whenSettled();
   }
 
-  #check(from: NodeId, incoming: Incoming, { signed, mustTell }: Offer, checked: () => void): void {
-    const version = this.#failures.isSpent(from, this.#options.dateMs()) ? null : this.#read(from, signed);
+  #check(from: NodeId, incoming: Incoming, { signed, mustBroadcast }: Offer, checked: () => void): void {
+    const version = this.#failures.isExhausted(from, this.#options.dateMs())
+      ? null
+      : this.#read(from, signed);
     if (version === null) return checked();
     const current = this.#version;
     if (current !== null && isSameVersion(version, current)) {
-      // All who tell the same version share one copy of it here.
-      incoming.told = current;
+      // Peers that send the same version share one copy of it.
+      incoming.newestReceived = current;
       return checked();
     }
-    if (current !== null && compareVersions(version, current) <= 0) {
-      this.#takeOlder(from, incoming, version, current);
+    if (current !== null && compareDocumentVersions(version, current) <= 0) {
+      this.#handleOlder(from, incoming, version, current);
       return checked();
     }
-    verifyVersion(version, this.#options.verify, (holds) => {
-      if (holds) {
-        incoming.told = version;
-        // Another may have come into force meanwhile.
-        // The first one is told on in any case: this tab has greeted others without it.
-        if (this.#version === null || compareVersions(version, this.#version) > 0)
-          this.#adopt(version, mustTell || this.#version === null, false);
-      } else this.#refuse(from, 'forged', 'a room document whose signature does not hold');
+    verifyDocumentSignatures(version, this.#options.verify, (isValid) => {
+      if (isValid) {
+        incoming.newestReceived = version;
+        // Another version may have been adopted meanwhile. Always broadcast the first one, because this tab's
+        // hello messages did not include it.
+        if (this.#version === null || compareDocumentVersions(version, this.#version) > 0)
+          this.#adopt(version, mustBroadcast || this.#version === null, false);
+      } else this.#refuse(from, 'forged', 'a room document with an invalid signature');
       checked();
     });
   }
 
-  /** Reads a version and checks what needs no signature; null where it was refused. */
-  #read(from: NodeId, signed: SignedDocument): RoomVersion | null {
-    let version: RoomVersion;
+  /**
+   * Decodes a version and runs the checks that need no signature verification. Returns null if it is
+   * rejected.
+   */
+  #read(from: NodeId, signed: SignedDocument): RoomDocumentVersion | null {
+    let version: RoomDocumentVersion;
     try {
-      version = readVersion(signed, this.#options.code);
+      version = decodeDocumentVersion(signed, this.#options.code);
     } catch (error) {
-      if (!(error instanceof ForgedError)) throw error;
-      this.#refuse(from, 'forged', `a room document that nobody here believes: ${error.message}`);
+      if (!(error instanceof InvalidDocumentVersionError)) throw error;
+      this.#refuse(from, 'forged', `an invalid room document: ${error.message}`);
       return null;
     }
     const { host } = version.document;
@@ -252,38 +292,44 @@ export class SharedDocument {
         ? this.#hostKey === null || host.startsWith(this.#hostKey)
         : host === this.#version.document.host;
     if (isTrusted) return version;
-    this.#isAstray ||= this.#version === null;
-    this.#refuse(from, 'other-host', `a room document of another host, ${host}`);
+    this.#hasHostMismatch ||= this.#version === null;
+    this.#refuse(from, 'other-host', `a room document from another host, ${host}`);
     return null;
   }
 
   /**
-   * A tab may tell an old version: it was away, or frozen, and learns better; or a copy came by a longer way. But an honest tab
-   * goes forward: once no copy can be under way any more, a version that it has told before, or an older one, is replayed.
+   * Handles a document version that is older than the current one. That is usually harmless, because the peer
+   * was offline or the message was delayed. It counts as a replay attack only if the peer has already sent a
+   * version at least as new and `propagationMs` has passed.
    */
-  #takeOlder(from: NodeId, incoming: Incoming, version: RoomVersion, current: RoomVersion): void {
-    const { told } = incoming;
-    if (told === null || compareVersions(version, told) > 0) {
-      incoming.told = version;
-    } else if (this.#options.dateMs() - this.#inForceSinceMs >= spreadMs) {
-      const numbers = `version ${version.document.version}, where version ${current.document.version} stands`;
+  #handleOlder(
+    from: NodeId,
+    incoming: Incoming,
+    version: RoomDocumentVersion,
+    current: RoomDocumentVersion,
+  ): void {
+    const { newestReceived } = incoming;
+    if (newestReceived === null || compareDocumentVersions(version, newestReceived) > 0) {
+      incoming.newestReceived = version;
+    } else if (this.#options.dateMs() - this.#inForceSinceMs >= propagationMs) {
+      const numbers = `version ${version.document.version}, but the current version is ${current.document.version}`;
       this.#refuse(from, 'older', `an older room document: ${numbers}`);
     }
   }
 
-  #adopt(version: RoomVersion, mustTell: boolean, isOwn: boolean): void {
+  #adopt(version: RoomDocumentVersion, mustBroadcast: boolean, isOwn: boolean): void {
     const before = this.#version;
     this.#version = version;
     this.#inForceSinceMs = this.#options.dateMs();
-    this.#options.onVersion(version, mustTell);
-    if (!isOwn) this.#makeAgain(before, version);
+    this.#options.onVersion(version, mustBroadcast);
+    if (!isOwn) this.#reapplyLostChanges(before, version);
   }
 
-  /** Makes those of this tab's changes again that a version of others does not hold. */
-  #makeAgain(before: RoomVersion | null, version: RoomVersion): void {
+  /** Reapplies this tab's changes that are missing from a version signed by another tab. */
+  #reapplyLostChanges(before: RoomDocumentVersion | null, version: RoomDocumentVersion): void {
     const { self } = this.#options;
-    const held = changesBy(version.document, self);
-    const made = before === null ? 0 : changesBy(before.document, self);
+    const held = countChangesBySigner(version.document, self);
+    const made = before === null ? 0 : countChangesBySigner(before.document, self);
     if (made <= held) return;
     const lost = this.#own.filter(({ number }) => number > held);
     this.#own = this.#own.filter(({ number }) => number <= held);
@@ -294,25 +340,27 @@ export class SharedDocument {
     }
     for (const { change } of lost) {
       this.change(change, self, (error) => {
-        if (error !== null) this.#note('overtaken', version.signer, `${change.kind}: ${error.message}`);
+        if (error !== null) this.#note('conflict', version.signer, `${change.kind}: ${error.message}`);
       });
     }
   }
 
-  #refuse(from: NodeId, kind: Refused['kind'], message: string): void {
-    this.#failures.spend(from, this.#options.dateMs());
+  #refuse(from: NodeId, kind: RejectedRoomUpdate['kind'], message: string): void {
+    this.#failures.tryConsume(from, this.#options.dateMs());
     this.#note(kind, from, message);
-    this.#options.onRefused(from, kind, message);
+    this.#options.onRejected(from, kind, message);
   }
 
-  #note(kind: Refused['kind'], from: NodeId, message: string): void {
+  #note(kind: RejectedRoomUpdate['kind'], from: NodeId, message: string): void {
     this.#log.add({ kind, from, message, atMs: this.#options.dateMs() });
     this.#options.onChange();
   }
 }
 
-/** The very same bytes under the very same signatures: what has been verified once. */
-function isSameVersion(a: RoomVersion, b: RoomVersion): boolean {
+/**
+ * Returns true if both versions have identical bytes and signatures, so that one verification covers both.
+ */
+function isSameVersion(a: RoomDocumentVersion, b: RoomDocumentVersion): boolean {
   const one = a.signed;
   const other = b.signed;
   return (

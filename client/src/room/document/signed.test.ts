@@ -1,50 +1,58 @@
-import { counterMax } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
-import { changed, code, made, open, person, signatureOf, verify } from '../testing/cast.js';
+import {
+  createSigner,
+  fakeSignature,
+  openTestRoom,
+  runSigningSynchronously,
+  signChange,
+  testRoomCode,
+  verifyFakeSignature,
+} from '../testing/fixtures.js';
 import type { RoomDocument } from './document.js';
 import {
-  compareVersions,
-  ForgedError,
-  foundRoom,
-  type RoomVersion,
-  readVersion,
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  InvalidDocumentVersionError,
+  type RoomDocumentVersion,
   type SignedDocument,
   type Signer,
-  signNext,
-  verifyVersion,
+  signFirstDocumentVersion,
+  signNextDocumentVersion,
+  verifyDocumentSignatures,
 } from './signed.js';
 
 let host: Signer;
 let ada: Signer;
 let eve: Signer;
-let first: RoomVersion;
-/** Ada is co-host. */
-let appointed: RoomVersion;
-let byAda: RoomVersion;
+let first: RoomDocumentVersion;
+/** A version in which Ada is a co-host. */
+let appointed: RoomDocumentVersion;
+let byAda: RoomDocumentVersion;
 
 beforeAll(async () => {
-  [host, ada, eve] = await Promise.all([person(), person(), person()]);
-  first = await open(host);
-  appointed = await changed(first, host, { kind: 'appoint', node: ada.node });
-  byAda = await changed(appointed, ada, { kind: 'pace', pace: 0.5 });
+  [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
+  first = await openTestRoom(host);
+  appointed = await signChange(first, host, { kind: 'appoint', node: ada.node });
+  byAda = await signChange(appointed, ada, { kind: 'pace', pace: 0.5 });
 });
 
-/** Whether a tab of this room that sees it for the first time believes it. */
-async function isBelieved(signed: SignedDocument): Promise<boolean> {
+/** Returns whether a tab of this room would accept the version on first receiving it. */
+async function isAccepted(signed: SignedDocument): Promise<boolean> {
   try {
-    const version = readVersion(signed, code);
-    return await new Promise((done) => verifyVersion(version, verify, done));
+    const version = decodeDocumentVersion(signed, testRoomCode);
+    return await new Promise((done) => verifyDocumentSignatures(version, verifyFakeSignature, done));
   } catch (error) {
-    if (error instanceof ForgedError) return false;
+    if (error instanceof InvalidDocumentVersionError) return false;
     throw error;
   }
 }
 
-/** Signs whatever it is given, past all that honest code would refuse to. */
+/** Signs an arbitrary document, bypassing the checks that correct code performs. */
 async function forge(
-  base: RoomVersion,
+  base: RoomDocumentVersion,
   signer: Signer,
   document: Partial<RoomDocument>,
 ): Promise<SignedDocument> {
@@ -53,37 +61,43 @@ async function forge(
     document: { ...base.document, version: base.document.version + 1, ...document },
   });
   const tag = new TextEncoder().encode('quorate room document 1\n');
-  const signature = signatureOf(signer.publicKey, new Uint8Array([...tag, ...body]));
+  const signature = fakeSignature(signer.publicKey, new Uint8Array([...tag, ...body]));
   return { ...base.signed, body, key: signer.publicKey, signature };
 }
 
-function digestIn({ signed }: RoomVersion): Uint8Array {
-  // The body is a map whose first entry is the charter's digest: fixmap, fixstr 7, "charter", bin8, 32.
+function digestIn({ signed }: RoomDocumentVersion): Uint8Array {
+  // The body is a MessagePack map whose first entry is the charter's digest: fixmap, fixstr 7, "charter",
+  // bin8, 32.
   return signed.body.slice(1 + 8 + 2, 1 + 8 + 2 + 32);
 }
 
-describe('a signed version', () => {
-  test('of the host is believed, and of a co-host whom the host appointed', async () => {
-    for (const version of [first, appointed, byAda]) expect(await isBelieved(version.signed)).toBe(true);
+describe('version verification', () => {
+  test('accepts versions signed by the host or an appointed co-host', async () => {
+    for (const version of [first, appointed, byAda]) expect(await isAccepted(version.signed)).toBe(true);
     expect(byAda.signer).toBe(ada.node);
     expect(byAda.document).toMatchObject({ host: host.node, pace: 0.5, version: 3 });
   });
 
-  test('with any bit changed is never believed', async () => {
+  test('rejects a version with any bit flipped', async () => {
     const fields = ['charter', 'charterSignature', 'body', 'key', 'signature'] as const;
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...fields), fc.nat(), fc.nat(7), async (field, at, bit) => {
         const bytes = byAda.signed[field].slice();
         const index = at % bytes.length;
         bytes[index] = (bytes[index] ?? 0) ^ (1 << bit);
-        expect(await isBelieved({ ...byAda.signed, [field]: bytes })).toBe(false);
+        expect(await isAccepted({ ...byAda.signed, [field]: bytes })).toBe(false);
       }),
       { numRuns: 300 },
     );
   });
 
-  test('put together from the parts of others is believed only where it is one of them', async () => {
-    const others = [first, appointed, byAda, await changed(byAda, host, { kind: 'dismiss', node: ada.node })];
+  test('rejects a new version that is assembled from parts of valid versions', async () => {
+    const others = [
+      first,
+      appointed,
+      byAda,
+      await signChange(byAda, host, { kind: 'dismiss', node: ada.node }),
+    ];
     const part = fc.constantFrom(...others);
     const whole = new Set(others.map(({ digest, signer }) => `${digest} ${signer}`));
     await fc.assert(
@@ -95,102 +109,108 @@ describe('a signed version', () => {
           key: d.signed.key,
           signature: e.signed.signature,
         };
-        if (!(await isBelieved(mixed))) return;
-        const version = readVersion(mixed, code);
+        if (!(await isAccepted(mixed))) return;
+        const version = decodeDocumentVersion(mixed, testRoomCode);
         expect(whole).toContain(`${version.digest} ${version.signer}`);
-        expect(others.some((other) => compareVersions(other, version) === 0)).toBe(true);
+        expect(others.some((other) => compareDocumentVersions(other, version) === 0)).toBe(true);
       }),
       { numRuns: 500 },
     );
   });
 
-  test('by somebody whom no charter names is not believed', async () => {
-    expect(await isBelieved(await forge(appointed, eve, {}))).toBe(false);
-    expect(await isBelieved(await forge(appointed, ada, {}))).toBe(true);
-    // Appointed under a later charter, but not under this one.
-    expect(await isBelieved(await forge(first, ada, {}))).toBe(false);
+  test('rejects a version whose signer is neither the host nor a listed co-host', async () => {
+    expect(await isAccepted(await forge(appointed, eve, {}))).toBe(false);
+    expect(await isAccepted(await forge(appointed, ada, {}))).toBe(true);
+    // Ada was appointed in a later charter, not in this one.
+    expect(await isAccepted(await forge(first, ada, {}))).toBe(false);
   });
 
-  test('whose charter somebody has made for themselves is another host’s', async () => {
-    const own = made((done) => foundRoom(eve, { ...first.document, host: eve.node }, done));
-    expect(await isBelieved(own.signed)).toBe(true);
+  test('an outsider can sign a co-host list only for a document that names that outsider as host', async () => {
+    const own = runSigningSynchronously((done) =>
+      signFirstDocumentVersion(eve, { ...first.document, host: eve.node }, done),
+    );
+    expect(await isAccepted(own.signed)).toBe(true);
     expect(own.document.host).not.toBe(host.node);
-    // The same under the true host's name is none.
-    expect(() => made((done) => foundRoom(eve, first.document, done))).toThrow(ForgedError);
+    // The same charter is rejected if its document names the real host.
+    expect(() =>
+      runSigningSynchronously((done) => signFirstDocumentVersion(eve, first.document, done)),
+    ).toThrow(InvalidDocumentVersionError);
   });
 
-  test('that ends the room is the host’s alone', async () => {
-    expect(await isBelieved(await forge(appointed, ada, { ended: true }))).toBe(false);
-    expect(await isBelieved(await forge(appointed, host, { ended: true }))).toBe(true);
+  test('accepts a version that ends the room only if the host signed it', async () => {
+    expect(await isAccepted(await forge(appointed, ada, { ended: true }))).toBe(false);
+    expect(await isAccepted(await forge(appointed, host, { ended: true }))).toBe(true);
   });
 
-  test('of another room, or one that removes the host, is not believed', async () => {
-    expect(() => readVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
-    expect(await isBelieved(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
+  test('rejects a version from another room or one that removes the host', async () => {
+    expect(() => decodeDocumentVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
+    expect(await isAccepted(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
   });
 });
 
-describe('the order of versions', () => {
-  test('is total, whatever two were made at the same time', async () => {
-    const dismissed = await changed(byAda, host, { kind: 'dismiss', node: ada.node });
+describe('compareDocumentVersions', () => {
+  test('defines a total order, including concurrent versions', async () => {
+    const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     const versions = [
       first,
       appointed,
       byAda,
       dismissed,
-      await changed(first, host, { kind: 'pace', pace: 0.25 }),
-      await changed(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
-      await changed(appointed, host, { kind: 'pace', pace: 0.5 }),
-      await changed(byAda, ada, { kind: 'pace', pace: 0.1 }),
-      await changed(byAda, host, { kind: 'end' }),
+      await signChange(first, host, { kind: 'pace', pace: 0.25 }),
+      await signChange(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
+      await signChange(appointed, host, { kind: 'pace', pace: 0.5 }),
+      await signChange(byAda, ada, { kind: 'pace', pace: 0.1 }),
+      await signChange(byAda, host, { kind: 'end' }),
     ];
     const one = fc.constantFrom(...versions);
     await fc.assert(
       fc.asyncProperty(one, one, one, async (a, b, c) => {
-        expect(Math.sign(compareVersions(a, b))).toBe(0 - Math.sign(compareVersions(b, a)));
-        expect(compareVersions(a, b) === 0).toBe(a === b);
-        if (compareVersions(a, b) > 0 && compareVersions(b, c) > 0)
-          expect(compareVersions(a, c)).toBeGreaterThan(0);
+        expect(Math.sign(compareDocumentVersions(a, b))).toBe(0 - Math.sign(compareDocumentVersions(b, a)));
+        expect(compareDocumentVersions(a, b) === 0).toBe(a === b);
+        if (compareDocumentVersions(a, b) > 0 && compareDocumentVersions(b, c) > 0)
+          expect(compareDocumentVersions(a, c)).toBeGreaterThan(0);
       }),
     );
   });
 
-  test('has what follows a version after it', () => {
-    expect(compareVersions(appointed, first)).toBeGreaterThan(0);
-    expect(compareVersions(byAda, appointed)).toBeGreaterThan(0);
+  test('ranks a version above its predecessor', () => {
+    expect(compareDocumentVersions(appointed, first)).toBeGreaterThan(0);
+    expect(compareDocumentVersions(byAda, appointed)).toBeGreaterThan(0);
   });
 
-  test('has the host’s before a co-host’s where both made one at the same time', async () => {
-    const byHost = await changed(appointed, host, { kind: 'pace', pace: 0.1 });
-    expect(compareVersions(byHost, byAda)).toBeGreaterThan(0);
+  test("ranks the host's version above a co-host's concurrent one", async () => {
+    const byHost = await signChange(appointed, host, { kind: 'pace', pace: 0.1 });
+    expect(compareDocumentVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
-  test('has a dismissal before all that the former co-host signs, however high its number', async () => {
-    const high = readVersion(await forge(byAda, ada, { version: counterMax }), code);
-    const dismissed = await changed(byAda, host, { kind: 'dismiss', node: ada.node });
-    expect(compareVersions(dismissed, high)).toBeGreaterThan(0);
-    const next = await changed(dismissed, host, { kind: 'pace', pace: 0.1 });
-    expect(compareVersions(next, dismissed)).toBeGreaterThan(0);
+  test('a co-host cannot override their own dismissal by signing a higher version number', async () => {
+    const high = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter }), testRoomCode);
+    const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
+    expect(compareDocumentVersions(dismissed, high)).toBeGreaterThan(0);
+    const next = await signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
+    expect(compareDocumentVersions(next, dismissed)).toBeGreaterThan(0);
   });
 
-  test('lets the host go on after a co-host has used up all numbers', async () => {
-    const last = readVersion(await forge(byAda, ada, { version: counterMax - 5 }), code);
-    const byHost = await changed(last, host, { kind: 'pace', pace: 0.1 });
-    expect(compareVersions(byHost, last)).toBeGreaterThan(0);
+  test('lets the host continue after a co-host has exhausted the version numbers', async () => {
+    const last = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
+    const byHost = await signChange(last, host, { kind: 'pace', pace: 0.1 });
+    expect(compareDocumentVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
   });
 
-  test('has the end of a room last, whatever else was signed meanwhile', async () => {
-    const ended = await changed(appointed, host, { kind: 'end' });
+  test('ranks the end of the room above every other version', async () => {
+    const ended = await signChange(appointed, host, { kind: 'end' });
     let other = byAda;
-    for (let i = 0; i < 5; i += 1) other = await changed(other, ada, { kind: 'pace', pace: 0.5 });
-    other = await changed(other, host, { kind: 'appoint', node: eve.node });
-    expect(compareVersions(ended, other)).toBeGreaterThan(0);
+    for (let i = 0; i < 5; i += 1) other = await signChange(other, ada, { kind: 'pace', pace: 0.5 });
+    other = await signChange(other, host, { kind: 'appoint', node: eve.node });
+    expect(compareDocumentVersions(ended, other)).toBeGreaterThan(0);
   });
 });
 
-test('a charter can be made by the host alone', async () => {
+test('rejects a co-host list (charter) that is not signed by the host', async () => {
   const next = { ...appointed.document, version: 3 };
-  const bad = made((done) => signNext(ada, appointed, next, [ada.node, eve.node], done));
-  expect(await isBelieved(bad.signed)).toBe(false);
+  const bad = runSigningSynchronously((done) =>
+    signNextDocumentVersion(ada, appointed, next, [ada.node, eve.node], done),
+  );
+  expect(await isAccepted(bad.signed)).toBe(false);
 });

@@ -2,162 +2,183 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import {
   CounterSchema,
   compareIds,
-  counterMax,
   equalBytes,
+  maxCounter,
   type NodeId,
-  nextCounter,
+  nextCounterValue,
 } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema, RoomCodeSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { nodeIdOf } from '../../node/index.js';
+import { deriveNodeId } from '../../node/index.js';
 import { type RoomDocument, RoomDocumentSchema } from './document.js';
 
-/** Bytes with a buffer of their own: a view would keep the whole frame that they came in. */
-const bytesUpTo = (bytesMax: number) =>
+/**
+ * A schema for a byte array that copies its input, because a view would keep the whole incoming frame alive.
+ */
+const bytesUpTo = (maxBytes: number) =>
   v.pipe(
     v.instance(Uint8Array),
-    v.maxLength(bytesMax),
+    v.maxLength(maxBytes),
     v.transform((bytes) => bytes.slice()),
   );
 const bytesOf = (bytes: number) => v.pipe(bytesUpTo(bytes), v.minLength(bytes));
 
 /**
- * A version of the room document as tabs pass it on. Two statements stand in it: the **charter**, signed by the host's key,
- * says who the host is and whom it has made co-host; the **document**, signed by one of those, stands on that very charter.
- * The signatures are of the bytes that travel, so every tab checks what the signer wrote, not what it reads into it.
+ * A signed version of the room document, as tabs exchange it. It has two parts:
+ *
+ * - The charter lists the host and co-hosts, and is signed by the host.
+ * - The document refers to that charter, and is signed by the host or a co-host.
+ *
+ * The signatures cover the transmitted bytes, so verification does not depend on how a tab decodes them.
  */
 export const SignedDocumentSchema = v.object({
   charter: bytesUpTo(4_096),
   charterSignature: bytesOf(64),
-  /** A document at all its bounds is about half of this. */
+  /** The encoded room document. The largest valid document is about half of this size limit. */
   body: bytesUpTo(1024 * 1024),
-  /** The key that has signed the document. */
+  /** The public key that signed the document. */
   key: bytesOf(32),
   signature: bytesOf(64),
 });
 export type SignedDocument = v.InferOutput<typeof SignedDocumentSchema>;
 
-export const coHostsMax = 8;
+export const maxCoHosts = 8;
 
 const CharterSchema = v.object({
   code: RoomCodeSchema,
   version: v.pipe(CounterSchema, v.minValue(1)),
-  /** The host's public key, on which everything that this tab believes of the room rests. */
+  /** The host's public key, which is the root of trust for the room. */
   key: bytesOf(32),
-  coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(coHostsMax)),
+  coHosts: v.pipe(v.array(NodeIdSchema), v.maxLength(maxCoHosts)),
 });
-export type Charter = v.InferOutput<typeof CharterSchema>;
+export type HostSignedCoHostList = v.InferOutput<typeof CharterSchema>;
 
 const BodySchema = v.object({
-  /** The charter's digest: no document can be moved onto another charter. */
+  /**
+   * The digest of the charter, which is the host-signed list of co-hosts. It prevents the document from being
+   * combined with another charter.
+   */
   charter: bytesOf(32),
   document: RoomDocumentSchema,
 });
 
-export type RoomVersion = {
+export type RoomDocumentVersion = {
   readonly signed: SignedDocument;
-  readonly charter: Charter;
+  readonly charter: HostSignedCoHostList;
   readonly document: RoomDocument;
   readonly signer: NodeId;
-  /** The digest of the document's bytes, as text. */
+  /** The digest of the document's bytes, as a string. */
   readonly digest: string;
 };
 
-/** The identity that signs for this tab. */
+/** The identity that this tab signs document versions with. */
 export type Signer = {
   readonly node: NodeId;
-  /** Ed25519, 32 bytes. */
+  /** The Ed25519 public key, 32 bytes. */
   readonly publicKey: Uint8Array<ArrayBuffer>;
-  /** Answers later, perhaps at once; null where the browser has failed to sign. */
+  /** Calls `done`, possibly synchronously, with the signature, or with null if the browser failed to sign. */
   sign(bytes: Uint8Array, done: (signature: Uint8Array | null) => void): void;
 };
 
-/** Says, later or at once, whether this key has signed these bytes. */
-export type Verify = (
+/** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
+export type SignatureVerifier = (
   publicKey: Uint8Array,
   bytes: Uint8Array,
   signature: Uint8Array,
-  done: (holds: boolean) => void,
+  done: (isValid: boolean) => void,
 ) => void;
 
-type Signed = (version: RoomVersion | null) => void;
+type OnSigned = (version: RoomDocumentVersion | null) => void;
 
-/** Why a version is not believed; the message says it to its sender. */
-export class ForgedError extends Error {
-  override readonly name = 'ForgedError';
+/**
+ * Thrown when a document version fails validation. The message is sent back to the peer that sent the
+ * version.
+ */
+export class InvalidDocumentVersionError extends Error {
+  override readonly name = 'InvalidDocumentVersionError';
 }
 
-/** Each kind of statement begins with a tag of its own, so that a signature of one kind can't pass for another. */
+/**
+ * Domain separation tags, which prevent a signature on one kind of statement from being used as another kind.
+ */
 const charterTag = new TextEncoder().encode('quorate room charter 1\n');
 const documentTag = new TextEncoder().encode('quorate room document 1\n');
 
 /**
- * Reads a version, and checks all that needs no signature: form, room, and that its signer may sign it. Throws `ForgedError`.
- * It proves nothing yet: `verifyVersion` does.
+ * Decodes a version and checks its format, its room and that its signer is authorised. Throws
+ * `InvalidDocumentVersionError`. It does not verify the signatures; call `verifyDocumentSignatures` for that.
  */
-export function readVersion(signed: SignedDocument, code: string): RoomVersion {
+export function decodeDocumentVersion(signed: SignedDocument, code: string): RoomDocumentVersion {
   const charter = parsed(CharterSchema, signed.charter, 'charter');
   const body = parsed(BodySchema, signed.body, 'document');
   const { document } = body;
-  const signer = nodeIdOf(signed.key);
-  const host = nodeIdOf(charter.key);
-  if (document.code !== code || charter.code !== code) throw new ForgedError('it is another room’s');
-  if (document.host !== host) throw new ForgedError('its charter is another host’s');
-  if (!equalBytes(body.charter, digestOf(signed.charter)))
-    throw new ForgedError('it stands on another charter');
+  const signer = deriveNodeId(signed.key);
+  const host = deriveNodeId(charter.key);
+  if (document.code !== code || charter.code !== code)
+    throw new InvalidDocumentVersionError('it belongs to another room');
+  if (document.host !== host) throw new InvalidDocumentVersionError('its charter belongs to another host');
+  if (!equalBytes(body.charter, computeSha256(signed.charter)))
+    throw new InvalidDocumentVersionError('it is bound to another charter');
   if (signer !== host && !charter.coHosts.includes(signer))
-    throw new ForgedError('its signer is neither the host nor a co-host');
-  if (document.ended && signer !== host) throw new ForgedError('only the host ends a room');
-  if (document.removed.includes(host)) throw new ForgedError('it removes the host');
-  return { signed, charter, document, signer, digest: digestOf(signed.body).join() };
+    throw new InvalidDocumentVersionError('its signer is neither the host nor a co-host');
+  if (document.ended && signer !== host)
+    throw new InvalidDocumentVersionError('only the host can end a room');
+  if (document.removed.includes(host)) throw new InvalidDocumentVersionError('it removes the host');
+  return { signed, charter, document, signer, digest: computeSha256(signed.body).join() };
 }
 
-/** Whether both signatures hold: the host's under the charter, the signer's under the document. */
-export function verifyVersion(
-  { signed, charter }: RoomVersion,
-  verify: Verify,
-  done: (holds: boolean) => void,
+/**
+ * Verifies a document version's two signatures: the host's on the list of co-hosts (the charter), and the
+ * signer's on the document.
+ */
+export function verifyDocumentSignatures(
+  { signed, charter }: RoomDocumentVersion,
+  verify: SignatureVerifier,
+  done: (isValid: boolean) => void,
 ): void {
-  verify(charter.key, tagged(charterTag, signed.charter), signed.charterSignature, (holds) => {
-    if (!holds) return done(false);
+  verify(charter.key, tagged(charterTag, signed.charter), signed.charterSignature, (isValid) => {
+    if (!isValid) return done(false);
     verify(signed.key, tagged(documentTag, signed.body), signed.signature, done);
   });
 }
 
-/** The first version of a room, by its host; null where it could not be signed. */
-export function foundRoom(signer: Signer, document: RoomDocument, done: Signed): void {
+/** Signs a room's first version as its host. Calls `done` with null if signing fails. */
+export function signFirstDocumentVersion(signer: Signer, document: RoomDocument, done: OnSigned): void {
   const charter = { code: document.code, version: 1, key: signer.publicKey, coHosts: [] };
   signAll(signer, charter, document, done);
 }
 
 /**
- * The next version after `base`, signed; null where it could not be. Other `coHosts` than before take a new charter, which only the
- * host signs.
+ * Signs the document version that follows `base`, and calls `done` with null if signing fails. Only the host
+ * can change `coHosts`, because that list carries the host's signature.
  */
-export function signNext(
+export function signNextDocumentVersion(
   signer: Signer,
-  base: RoomVersion,
+  base: RoomDocumentVersion,
   document: RoomDocument,
   coHosts: readonly NodeId[],
-  done: Signed,
+  done: OnSigned,
 ): void {
   const isSame =
     coHosts.length === base.charter.coHosts.length &&
     coHosts.every((id, i) => id === base.charter.coHosts[i]);
-  // A co-host can sign any version number. The host then starts the numbers again, under a new charter.
-  const mustRenumber = document.version > counterMax / 2 && signer.node === document.host;
+  // A co-host can sign any version number. If numbers get too high, the host restarts them under a new
+  // charter.
+  const mustRenumber = document.version > maxCounter / 2 && signer.node === document.host;
   if (isSame && !mustRenumber) return signDocument(signer, base.signed, document, done);
-  const version = nextCounter(base.charter.version);
+  const version = nextCounterValue(base.charter.version);
   const first = mustRenumber ? { ...document, version: 1 } : document;
   signAll(signer, { ...base.charter, version, coHosts: [...coHosts] }, first, done);
 }
 
 /**
- * A total order on the versions of one host: above 0 when `a` goes before `b` in force, 0 only for the very same version. The
- * end of a room is last; a newer charter beats whatever was signed under an older one; then the version's number counts; and
- * of two made at the same time the host's, then the one of the higher key.
+ * Orders two versions of a room's document. Returns a positive number if `a` takes precedence, and 0 only if
+ * they are identical.
+ *
+ * The criteria, in order: ending the room, a newer co-host list, a higher version number, being signed by the
+ * host, and a higher signer id.
  */
-export function compareVersions(a: RoomVersion, b: RoomVersion): number {
+export function compareDocumentVersions(a: RoomDocumentVersion, b: RoomDocumentVersion): number {
   return (
     Number(a.document.ended) - Number(b.document.ended) ||
     a.charter.version - b.charter.version ||
@@ -169,14 +190,19 @@ export function compareVersions(a: RoomVersion, b: RoomVersion): number {
   );
 }
 
-/** SHA-256, also where there is no WebCrypto. */
-export function digestOf(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+/** Returns the SHA-256 digest of the bytes. Works without WebCrypto. */
+export function computeSha256(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return sha256(bytes).slice();
 }
 
 type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
 
-function signAll(signer: Signer, charter: Charter, document: RoomDocument, done: Signed): void {
+function signAll(
+  signer: Signer,
+  charter: HostSignedCoHostList,
+  document: RoomDocument,
+  done: OnSigned,
+): void {
   const bytes = encodeValue(charter);
   signer.sign(tagged(charterTag, bytes), (signature) => {
     if (signature === null) return done(null);
@@ -188,13 +214,13 @@ function signDocument(
   signer: Signer,
   { charter, charterSignature }: SignedCharter,
   document: RoomDocument,
-  done: Signed,
+  done: OnSigned,
 ): void {
-  const body = encodeValue({ charter: digestOf(charter), document });
+  const body = encodeValue({ charter: computeSha256(charter), document });
   signer.sign(tagged(documentTag, body), (signature) => {
     if (signature === null) return done(null);
     const signed = { charter, charterSignature, body, key: signer.publicKey, signature: signature.slice() };
-    done(readVersion(signed, document.code));
+    done(decodeDocumentVersion(signed, document.code));
   });
 }
 
@@ -206,14 +232,17 @@ function parsed<Schema extends v.GenericSchema>(
   const result = v.safeParse(schema, decoded(bytes, what));
   if (result.success) return result.output;
   const [issue] = result.issues;
-  throw new ForgedError(`its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`);
+  throw new InvalidDocumentVersionError(
+    `its ${what} is malformed: ${v.getDotPath(issue) ?? ''}: ${issue.message}`,
+  );
 }
 
 function decoded(bytes: Uint8Array, what: string): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {
-    if (error instanceof WireError) throw new ForgedError(`its ${what} can’t be read: ${error.message}`);
+    if (error instanceof WireError)
+      throw new InvalidDocumentVersionError(`its ${what} cannot be decoded: ${error.message}`);
     throw error;
   }
 }

@@ -1,46 +1,53 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
 import { hashText } from '../tools/hash.js';
 
-/** Up to so many tabs, each is linked to each, unless a tab's address says otherwise. */
-export const fullMeshMax = 12;
-/** A room that has outgrown the full mesh goes back to it only when it is clearly smaller: its links must not flap. */
-const fullAgainShare = 3 / 4;
+/** Rooms of up to this many tabs form a full mesh, unless a URL parameter overrides the limit. */
+export const maxFullMeshSize = 12;
+/**
+ * A room switches from gossip back to a full mesh only when it shrinks to this fraction of the maximum mesh
+ * size. This avoids switching repeatedly near the limit.
+ */
+const fullMeshHysteresis = 3 / 4;
 
-/** The links that the overlay (HyParView) asks for. */
-export type OverlayWishes = {
-  /** The links to its neighbours, and to those whom it asks to be one. */
-  readonly wished: ReadonlySet<NodeId>;
-  /** It has no neighbour: it needs a contact, by which it can join. */
+/** The part of the HyParView overlay that determines which links a tab needs. */
+export type GossipOverlayView = {
+  /** The overlay's neighbours, and the peers that it is inviting to become neighbours. */
+  readonly requestedPeers: ReadonlySet<NodeId>;
+  /** True if the overlay has no neighbour and needs a contact through which to join. */
   readonly isAlone: boolean;
-  /** Looks for a tab that is there, but to which no links lead. */
+  /** Makes the overlay look for a tab that is present but unreachable. */
   lookFor(peer: NodeId): void;
 };
 
 /**
- * The links that keep the room's tabs joined, so that news reaches them all. All of a small room. In a larger one those that the overlay asks for, and, while it has none, two contacts: who comes next to this
- * tab, and before it, in an order of all tabs that is drawn from the room's code, so that not all newcomers ask the same.
+ * Chooses which tabs this tab connects to, so that broadcasts reach the whole room. A small room is a full
+ * mesh, and a larger one follows the gossip overlay. A tab without gossip neighbours connects to two
+ * bootstrap peers: the tabs next to it in a ring of all tabs.
  */
-export class OverlayOrMesh {
+export class RoomTopology {
   readonly #self: NodeId;
   readonly #seed: string;
-  readonly #overlay: OverlayWishes;
-  readonly #fullMax: number;
+  readonly #overlay: GossipOverlayView;
+  readonly #maxFullSize: number;
   #isFull = true;
-  /** Contacts that the overlay was told to look for. */
-  #apart: ReadonlySet<NodeId> = new Set();
+  /** The unreachable bootstrap peers that the gossip overlay has already been asked to search for. */
+  #searchedContacts: ReadonlySet<NodeId> = new Set();
 
-  constructor(self: NodeId, seed: string, overlay: OverlayWishes, fullMax = fullMeshMax) {
-    this.#fullMax = fullMax;
+  constructor(self: NodeId, seed: string, overlay: GossipOverlayView, maxFullSize = maxFullMeshSize) {
+    this.#maxFullSize = maxFullSize;
     this.#self = self;
     this.#seed = seed;
     this.#overlay = overlay;
   }
 
-  /** The neighbours of this tab among those present, itself included in them or not. `joined`: those to whom links lead. */
+  /**
+   * Returns the tabs that this tab should link to. `present` may or may not include this tab, and `joined`
+   * lists the tabs that are reachable over links.
+   */
   neighbours(present: Iterable<NodeId>, joined: ReadonlySet<NodeId>): ReadonlySet<NodeId> {
     const tabs = new Set(present).add(this.#self);
-    this.#isFull = tabs.size <= this.#fullMax * (this.#isFull ? 1 : fullAgainShare);
-    const chosen = new Set(this.#isFull ? tabs : this.#overlay.wished);
+    this.#isFull = tabs.size <= this.#maxFullSize * (this.#isFull ? 1 : fullMeshHysteresis);
+    const chosen = new Set(this.#isFull ? tabs : this.#overlay.requestedPeers);
     const contacts = this.#isFull ? [] : this.#contacts([...tabs]);
     if (this.#overlay.isAlone) for (const contact of contacts) chosen.add(contact);
     else this.#lookFor(contacts.filter((contact) => !joined.has(contact)));
@@ -48,21 +55,24 @@ export class OverlayOrMesh {
     return chosen;
   }
 
-  /** If the overlay has come up in two parts, some tab has its contact in the other part. */
-  #lookFor(apart: readonly NodeId[]): void {
-    const before = this.#apart;
-    this.#apart = new Set(apart);
-    for (const contact of apart) if (!before.has(contact)) this.#overlay.lookFor(contact);
+  /**
+   * Asks the gossip overlay to search for bootstrap peers that this tab cannot reach. If the overlay has
+   * split in two, this reconnects the parts.
+   */
+  #lookFor(unreachable: readonly NodeId[]): void {
+    const before = this.#searchedContacts;
+    this.#searchedContacts = new Set(unreachable);
+    for (const contact of unreachable) if (!before.has(contact)) this.#overlay.lookFor(contact);
   }
 
   #contacts(tabs: readonly NodeId[]): NodeId[] {
-    const order = inOrderOf(tabs, this.#seed);
+    const order = shuffleBySeed(tabs, this.#seed);
     const at = order.indexOf(this.#self);
     return [1, order.length - 1].flatMap((step) => order[(at + step) % order.length] ?? []);
   }
 }
 
-function inOrderOf(tabs: readonly NodeId[], seed: string): NodeId[] {
+function shuffleBySeed(tabs: readonly NodeId[], seed: string): NodeId[] {
   const places = tabs.map((id) => ({ id, place: hashText(`${seed}/${id}`) }));
   places.sort((a, b) => a.place - b.place || compareIds(a.id, b.id));
   return places.map(({ id }) => id);

@@ -1,15 +1,15 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { Presence } from './presence.js';
+import { TabPresenceTracker } from './presence.js';
 import type { TabRecord } from './roster.js';
 
 const self: NodeId = 'self'.padEnd(26, 'a');
 
 function presence(tabCount = 2) {
-  const told: TabRecord[] = [];
+  const published: TabRecord[] = [];
   const clock = new VirtualClock();
-  const made = new Presence({
+  const made = new TabPresenceTracker({
     self,
     name: 'ada',
     publicKey: null,
@@ -20,56 +20,56 @@ function presence(tabCount = 2) {
     peers: new Set(),
     links: () => new Map(),
     version: () => null,
-    takesPart: () => true,
+    canTakePart: () => true,
     tabCount: () => tabCount,
-    isHere: () => true,
+    isPresent: () => true,
     isConfirmed: () => true,
     sendToOwner: () => undefined,
     onForget: () => undefined,
     onWrite: () => undefined,
-    onTell: (own) => told.push(own),
+    onPublish: (own) => published.push(own),
   });
-  return { made, told, clock };
+  return { made, published, clock };
 }
 
-test('its own words that come back are no news; a stamp of an earlier life that is higher is outdone', () => {
-  const { made, told, clock } = presence();
+test('a tab republishes its status when a peer holds a higher-numbered copy from before a reload', () => {
+  const { made, published, clock } = presence();
   made.write({});
   clock.advance(10_000);
-  expect(told).toHaveLength(1);
-  const [own] = told;
+  expect(published).toHaveLength(1);
+  const [own] = published;
   if (own === undefined) expect.fail();
-  expect(made.hearRecord(own, 'b')).toBe(false);
+  expect(made.receiveRecord(own, 'b')).toBe(false);
   clock.advance(10_000);
-  expect(told).toHaveLength(1);
-  made.hearRecord({ ...own, stamp: own.stamp + 60_000 }, 'b');
+  expect(published).toHaveLength(1);
+  made.receiveRecord({ ...own, stamp: own.stamp + 60_000 }, 'b');
   clock.advance(10_000);
-  expect(told).toHaveLength(2);
-  expect(told[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
+  expect(published).toHaveLength(2);
+  expect(published[1]?.stamp).toBeGreaterThan(own.stamp + 60_000);
 });
 
-test('what somebody shows on the walls is believed of their own tab alone, whoever passes it on', () => {
+test("a tab's instructions for the projector screen are ignored if another tab forwards them", () => {
   const { made } = presence();
   made.write({});
-  const [own] = made.told();
+  const [own] = made.sharedRecords();
   if (own === undefined) expect.fail();
-  const replayed = { serial: 1, run: 'raft-1-a', from: 1, to: 1, forMs: 1 };
+  const projectorReplay = { serial: 1, run: 'raft-1-a', from: 1, to: 1, durationMs: 1 };
   const host = { ...own, id: 'host', stamp: 5 };
-  const shown = (): unknown => made.roster.get('host')?.replayed;
-  made.hearRecord({ ...host, replayed }, 'joker');
+  const shown = (): unknown => made.roster.get('host')?.projectorReplay;
+  made.receiveRecord({ ...host, projectorReplay }, 'joker');
   expect(shown()).toBeNull();
-  made.hearRecord({ ...host, stamp: 6, replayed }, 'host');
-  expect(shown()).toEqual(replayed);
-  made.hearRecord({ ...host, stamp: 7, replayed: null }, 'joker');
-  expect(shown()).toEqual(replayed);
+  made.receiveRecord({ ...host, stamp: 6, projectorReplay }, 'host');
+  expect(shown()).toEqual(projectorReplay);
+  made.receiveRecord({ ...host, stamp: 7, projectorReplay: null }, 'joker');
+  expect(shown()).toEqual(projectorReplay);
 });
 
-test('changes go out together, and in a large room more of them', () => {
-  const { made, told, clock } = presence(40);
+test("changes to a tab's status record are batched for longer in a large room", () => {
+  const { made, published, clock } = presence(40);
   made.write({});
   clock.advance(900);
-  made.write({ lab: 'crashed' });
-  expect(told).toEqual([]);
+  made.write({ nodeState: 'crashed' });
+  expect(published).toEqual([]);
   clock.advance(100);
-  expect(told).toMatchObject([{ lab: 'crashed' }]);
+  expect(published).toMatchObject([{ nodeState: 'crashed' }]);
 });

@@ -1,57 +1,66 @@
-import { equalBytes, type NodeId, nextCounter } from '@quorate/shared/core';
-import type { Enlarged, Replayed, RoomInfo, TabInfo } from '../../api/types.js';
+import { equalBytes, type NodeId, nextCounterValue } from '@quorate/shared/core';
+import type { ProjectorOverlay, ProjectorReplay, RoomInfo, TabInfo } from '../../api/types.js';
 import type { LinkInfo, Scheduler } from '../../mesh/index.js';
-import { runsOn } from '../document/document.js';
-import { isRemoved, roleOf } from '../document/rights.js';
-import type { RoomVersion, SignedDocument } from '../document/signed.js';
-import { Roster, type TabRecord, tabsMax } from './roster.js';
-import { uniqueNames } from './unique-names.js';
+import { listActiveRuns } from '../document/document.js';
+import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
+import type { RoomDocumentVersion, SignedDocument } from '../document/signed.js';
+import { maxTabs, Roster, type TabRecord } from './roster.js';
+import { assignUniqueNames } from './unique-names.js';
 
-/** Changes of one's own record within this time go out together. Real ms. */
-const recordEveryMs = 150;
-/** So many ms for each tab of a large room: while forty meet, each has a new link all the time, and all would hear of each. */
-const recordEveryMsATab = 25;
+/** Changes to this tab's status record within this many real ms are broadcast together. */
+const recordBatchMs = 150;
+/**
+ * How long changes to this tab's status are batched before being broadcast, in real ms per tab in the room.
+ * Larger rooms wait longer, because every change is sent to every tab.
+ */
+const recordBatchMsPerTab = 25;
 
-export type PresenceContext = {
+export type PresenceDependencies = {
   readonly self: NodeId;
   readonly name: string;
-  /** Null where the page only watches. */
+  /** This tab's public key, or null if the page only observes. */
   readonly publicKey: Uint8Array<ArrayBuffer> | null;
   readonly browser: string;
   readonly scheduler: Scheduler;
-  /** Whether nobody sees this page. */
+  /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
   readonly tabs: readonly TabRecord[];
   readonly peers: ReadonlySet<NodeId>;
   readonly links: () => ReadonlyMap<NodeId, LinkInfo>;
-  readonly version: () => RoomVersion | null;
-  /** Whether this tab can be chosen for a run: not where it only watches, and not in another host's room. */
-  readonly takesPart: () => boolean;
-  /** How many tabs are there, this one included. */
+  readonly version: () => RoomDocumentVersion | null;
+  /**
+   * Returns whether this tab can take part in a run. It cannot if it is only an observer or has joined the
+   * wrong room.
+   */
+  readonly canTakePart: () => boolean;
+  /** Returns the number of present tabs, including this one. */
   readonly tabCount: () => number;
-  /** Whether a tab is there, this one included. */
-  readonly isHere: (node: NodeId) => boolean;
-  /** Whether a link or the server confirms that a tab is there. */
+  /** Returns whether a tab is present. This tab always is. */
+  readonly isPresent: (node: NodeId) => boolean;
+  /** Returns whether a link or the server confirms that a tab is present. */
   readonly isConfirmed: (node: NodeId) => boolean;
   readonly onForget: (node: NodeId) => void;
-  /** Sends a record to the linked tab that it describes. */
+  /** Sends a connected tab the status record that this tab has stored about it. */
   readonly sendToOwner: (tab: TabRecord) => void;
   readonly onWrite: () => void;
-  /** This tab's record is to be told to everybody. */
-  readonly onTell: (own: TabRecord) => void;
+  /** Called to broadcast this tab's record to the room. */
+  readonly onPublish: (own: TabRecord) => void;
 };
 
-/** The tabs of the room and how each is, this one included: its record is written here. */
-export class Presence {
+/** Tracks the room's tabs and their state, and maintains this tab's own record. */
+export class TabPresenceTracker {
   readonly roster: Roster;
   server: RoomInfo['server'] = 'online';
-  readonly #context: PresenceContext;
-  /** Tabs in the roster that a link or the server has confirmed at some time. Any other record may be invented. */
+  readonly #context: PresenceDependencies;
+  /**
+   * The tabs whose existence a direct link or the signaling server has confirmed at some time. The record of
+   * any other tab may be forged.
+   */
   readonly #verified: Set<NodeId>;
   #removedBefore: readonly NodeId[];
   #cancelTimer: (() => void) | null = null;
 
-  constructor(context: PresenceContext) {
+  constructor(context: PresenceDependencies) {
     this.#context = context;
     this.#removedBefore = context.version()?.document.removed ?? [];
     this.#verified = new Set(context.tabs.map(({ id }) => id));
@@ -61,99 +70,123 @@ export class Presence {
     });
   }
 
-  /** All that the room tells of its tabs. */
-  info(): Pick<RoomInfo, 'tabs' | 'removed' | 'replayed' | 'enlarged'> {
-    const enlarged = this.#hosts().find((record) => record.enlarged !== null)?.enlarged ?? null;
+  /** Returns the `RoomInfo` fields that are derived from the tabs' records. */
+  info(): Pick<RoomInfo, 'tabs' | 'removed' | 'projectorReplay' | 'projectorOverlay'> {
+    const projectorOverlay =
+      this.#hosts().find((record) => record.projectorOverlay !== null)?.projectorOverlay ?? null;
     const names = this.#displayNames();
-    return { tabs: this.#tabs(names), removed: this.#removed(names), replayed: this.#replayed(), enlarged };
+    return {
+      tabs: this.#tabs(names),
+      removed: this.#removed(names),
+      projectorReplay: this.#projectorReplay(),
+      projectorOverlay,
+    };
   }
 
-  /** All tabs but those that were removed from the room. */
+  /** Returns all tabs except those that were removed from the room. */
   #tabs(names: ReadonlyMap<NodeId, string>): TabInfo[] {
     const { links, version } = this.#context;
     const linkOf = links();
     return this.roster
       .list()
-      .filter((record) => !isRemoved(version(), record.id))
+      .filter((record) => !isRemovedFromRoom(version(), record.id))
       .map((record) => this.#tabInfo(record, names.get(record.id), linkOf.get(record.id)));
   }
 
-  /** Nodes that were removed from the room, as far as this tab has heard of them. A page that watched would come back as another. */
+  /**
+   * Returns the known tabs that were removed from the room. Observers are omitted, because they return with a
+   * new identity.
+   */
   #removed(names: ReadonlyMap<NodeId, string>): RoomInfo['removed'] {
     const { version } = this.#context;
     return this.roster
       .list()
-      .filter(({ id, watching }) => !watching && isRemoved(version(), id))
+      .filter(({ id, watching }) => !watching && isRemovedFromRoom(version(), id))
       .map((record) => ({ id: record.id, name: names.get(record.id) ?? record.name }));
   }
 
-  /** The records that this tab passes on. Those of watching pages are passed on only while these are here. */
-  told(): TabRecord[] {
-    const { isHere } = this.#context;
-    return this.roster.list().filter((record) => !record.watching || isHere(record.id));
+  /**
+   * Returns the records that this tab shares with others. Observers' records are shared only while they are
+   * present.
+   */
+  sharedRecords(): TabRecord[] {
+    const { isPresent } = this.#context;
+    return this.roster.list().filter((record) => !record.watching || isPresent(record.id));
   }
 
-  /** The records that are kept on disk: those of verified tabs, except watching pages. */
-  kept(): TabRecord[] {
+  /**
+   * Returns the tab records to store on disk: those of tabs that are known to exist, except pages that only
+   * observe.
+   */
+  recordsToStore(): TabRecord[] {
     return this.roster.list().filter(({ id, watching }) => !watching && this.#isVerified(id));
   }
 
   /**
-   * After each new removal, forgets absent tabs that this one knows only from other tabs' reports, since the removed tab may
-   * have invented them. Anti-entropy restores the real ones from the tabs that have verified them.
+   * Handles an update of the list of tabs removed from the room. A removed tab may have invented other tabs,
+   * so a new removal discards the records of absent, unverified tabs. Anti-entropy later restores the real
+   * ones.
    */
   followRemovals(removed: readonly NodeId[]): void {
     const hasNew = removed.some((node) => !this.#removedBefore.includes(node));
     this.#removedBefore = removed;
     if (!hasNew) return;
     for (const { id } of this.roster.list())
-      if (!this.#isVerified(id) && !this.#context.isHere(id)) this.roster.forget(id);
+      if (!this.#isVerified(id) && !this.#context.isPresent(id)) this.roster.forget(id);
   }
 
   /**
-   * Returns the records to accept from a neighbour that has this document. With another version, it may have missed a removal and
-   * still hold records that the removed tab invented; its records of absent tabs wait for the next anti-entropy exchange.
+   * Returns the tab records from a neighbour that are safe to accept. If the neighbour's room `document`
+   * differs from this tab's, only records of present tabs are kept. That neighbour may still hold records
+   * forged by a tab that has since been removed.
    */
-  acceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
-    const { isHere, isConfirmed } = this.#context;
+  filterAcceptable(tabs: readonly TabRecord[], document: SignedDocument | null): readonly TabRecord[] {
+    const { isPresent, isConfirmed } = this.#context;
     const version = this.#context.version();
     if (version === null || version.document.removed.length === 0) return tabs;
     if (document !== null && equalBytes(document.signature, version.signed.signature)) return tabs;
-    return tabs.filter(({ id }) => isHere(id) || isConfirmed(id));
+    return tabs.filter(({ id }) => isPresent(id) || isConfirmed(id));
   }
 
-  /** Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it. */
+  /**
+   * Whether a tab is known to exist: a link or the server has confirmed it, or the signed document names it.
+   */
   #isVerified(id: NodeId): boolean {
     const version = this.#context.version();
     return (
       this.#verified.has(id) ||
       this.#context.isConfirmed(id) ||
-      isRemoved(version, id) ||
-      roleOf(version, id) !== 'student' ||
-      runsOn(version?.document ?? null).some(({ servers }) => servers.includes(id))
+      isRemovedFromRoom(version, id) ||
+      getRoomRole(version, id) !== 'student' ||
+      listActiveRuns(version?.document ?? null).some(({ servers }) => servers.includes(id))
     );
   }
 
-  /** Merges another tab's record. In a full roster, a verified tab replaces an unverified one. */
+  /**
+   * Stores another tab's status record if it is newer than the stored one. If the list is full, a verified
+   * tab replaces an unverified one.
+   */
   #merge(tab: TabRecord): boolean {
-    const { isConfirmed, isHere } = this.#context;
-    if (this.roster.get(tab.id) === undefined && this.roster.size >= tabsMax) {
+    const { isConfirmed, isPresent } = this.#context;
+    if (this.roster.get(tab.id) === undefined && this.roster.size >= maxTabs) {
       // Invented records must not displace real ones, even those of closed tabs.
       if (!this.#isVerified(tab.id))
-        return this.roster.merge(tab, (id) => isHere(id) || this.#isVerified(id));
+        return this.roster.merge(tab, (id) => isPresent(id) || this.#isVerified(id));
       const unverified = this.roster.list().findLast(({ id }) => !this.#isVerified(id));
       if (unverified !== undefined) this.roster.forget(unverified.id);
     }
-    const isNews = this.roster.merge(tab, isConfirmed);
+    const isNewer = this.roster.merge(tab, isConfirmed);
     if (isConfirmed(tab.id) && this.roster.get(tab.id) !== undefined) this.#verified.add(tab.id);
-    return isNews;
+    return isNewer;
   }
 
   /**
-   * Merges a tab's record. Answers whether it was news of another tab. This tab's own record is never overwritten: if others
-   * have a newer stamp of it, from before a reload, it is told again with a higher one.
+   * Merges a received status record. Returns true if it updated another tab's record.
+   *
+   * A record about this tab is never stored. If it has a higher version, left from before a reload, this tab
+   * republishes its own record to supersede it.
    */
-  hearRecord(tab: TabRecord, from: NodeId): boolean {
+  receiveRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
     // Records are not signed, so only a linked tab's own link can update its record.
     const current = this.roster.get(tab.id);
@@ -162,125 +195,140 @@ export class Presence {
       if (tab.stamp > current.stamp) this.#context.sendToOwner(tab);
       return false;
     }
-    // Anybody can pass on a record that they have made up: what the walls show is believed of the tab itself alone.
-    const { replayed = null, enlarged = null } = (tab.id === from ? tab : current) ?? {};
-    if (tab.id !== self) return this.#merge({ ...tab, replayed, enlarged });
+    // Any tab can forward a forged record, so accept projector settings only from the tab itself.
+    const { projectorReplay = null, projectorOverlay = null } = (tab.id === from ? tab : current) ?? {};
+    if (tab.id !== self) return this.#merge({ ...tab, projectorReplay, projectorOverlay });
     const own = this.roster.get(self);
-    // Its own words come back with every exchange of news: only what it has not said by itself is answered.
+    // This tab's own record comes back in every anti-entropy exchange. React only to a stamp that it did not
+    // publish.
     if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);
     return false;
   }
 
-  /** A tab has said goodbye for good. */
-  left(node: NodeId): void {
+  /** Marks a tab as having left the room permanently. */
+  markLeft(node: NodeId): void {
     const record = this.roster.get(node);
-    if (record !== undefined) this.roster.merge({ ...record, left: true, stamp: nextCounter(record.stamp) });
+    if (record !== undefined)
+      this.roster.merge({ ...record, left: true, stamp: nextCounterValue(record.stamp) });
   }
 
-  /** Changes this tab's own record, and tells the others soon. */
+  /** Updates this tab's own record and schedules a broadcast of it. */
   write(
-    change: Partial<Pick<TabRecord, 'left' | 'lab' | 'answered' | 'replayed' | 'enlarged'>>,
+    change: Partial<
+      Pick<TabRecord, 'left' | 'nodeState' | 'answered' | 'projectorReplay' | 'projectorOverlay'>
+    >,
     stampAbove = 0,
   ): void {
-    const { self, name, publicKey, browser, scheduler, peers, takesPart, tabCount } = this.#context;
+    const { self, name, publicKey, browser, scheduler, peers, canTakePart, tabCount } = this.#context;
     const before = this.roster.get(self);
-    const detours = this.#detours();
+    const indirectLinks = this.#indirectLinks();
     this.roster.merge({
       id: self,
       publicKey,
       name,
       joinedMs: before?.joinedMs ?? scheduler.dateMs(),
-      stamp: Math.max(scheduler.dateMs(), nextCounter(before?.stamp ?? 0, stampAbove)),
-      watching: !takesPart(),
+      stamp: Math.max(scheduler.dateMs(), nextCounterValue(before?.stamp ?? 0, stampAbove)),
+      watching: !canTakePart(),
       hidden: this.#context.isHidden(),
       left: change.left ?? before?.left ?? false,
-      lab: change.lab ?? (publicKey === null ? 'idle' : (before?.lab ?? 'idle')),
+      nodeState: change.nodeState ?? (publicKey === null ? 'idle' : (before?.nodeState ?? 'idle')),
       browser,
       answered: change.answered ?? before?.answered ?? 0,
-      replayed: change.replayed === undefined ? (before?.replayed ?? null) : change.replayed,
-      enlarged: change.enlarged === undefined ? (before?.enlarged ?? null) : change.enlarged,
+      projectorReplay:
+        change.projectorReplay === undefined ? (before?.projectorReplay ?? null) : change.projectorReplay,
+      projectorOverlay:
+        change.projectorOverlay === undefined ? (before?.projectorOverlay ?? null) : change.projectorOverlay,
       links: [...peers].sort(),
-      ...(detours.length === 0 ? {} : { detours }),
+      ...(indirectLinks.length === 0 ? {} : { indirectLinks }),
     });
     this.#context.onWrite();
-    const waitMs = Math.max(recordEveryMs, recordEveryMsATab * tabCount());
-    this.#cancelTimer ??= scheduler.after(waitMs, () => this.tellOwnRecord());
+    const waitMs = Math.max(recordBatchMs, recordBatchMsPerTab * tabCount());
+    this.#cancelTimer ??= scheduler.after(waitMs, () => this.publishOwnRecord());
   }
 
-  /** Writes this tab's record anew where a link has taken another path. */
-  lookAtPaths(): void {
-    const told = this.roster.get(this.#context.self)?.detours ?? [];
-    if (JSON.stringify(told) !== JSON.stringify(this.#detours())) this.write({});
+  /**
+   * Updates this tab's status record if any link has switched between a direct connection, TURN and the
+   * server relay.
+   */
+  refreshPaths(): void {
+    const published = this.roster.get(this.#context.self)?.indirectLinks ?? [];
+    if (JSON.stringify(published) !== JSON.stringify(this.#indirectLinks())) this.write({});
   }
 
-  #detours(): NonNullable<TabRecord['detours']> {
+  #indirectLinks(): NonNullable<TabRecord['indirectLinks']> {
     return [...this.#context.links()].flatMap(([to, { state: by }]) =>
       by === 'turn' || by === 'relayed' ? [{ to, by }] : [],
     );
   }
 
-  /** Tells this tab's own record at once. */
-  tellOwnRecord(): void {
+  /** Broadcasts this tab's own record immediately. */
+  publishOwnRecord(): void {
     this.#cancelTimer?.();
     this.#cancelTimer = null;
     const own = this.roster.get(this.#context.self);
-    if (own !== undefined) this.#context.onTell(own);
+    if (own !== undefined) this.#context.onPublish(own);
   }
 
-  /** Has this tab want every wall to show what was, at once; null: what is now. */
-  replay(replayed: Replayed | null): void {
+  /** Makes the classroom's projector screens show a replay. Null returns them to the live run. */
+  setProjectorReplay(projectorReplay: ProjectorReplay | null): void {
     const { self, scheduler } = this.#context;
-    if (replayed === null && this.roster.get(self)?.replayed === null) return;
-    this.write({ replayed: replayed && { ...replayed, serial: scheduler.dateMs() } });
-    this.tellOwnRecord();
+    if (projectorReplay === null && this.roster.get(self)?.projectorReplay === null) return;
+    this.write({ projectorReplay: projectorReplay && { ...projectorReplay, serial: scheduler.dateMs() } });
+    this.publishOwnRecord();
   }
 
-  /** Has this tab want every wall to show something in large, at once; null: nothing. */
-  enlarge(enlarged: Enlarged | null): void {
-    if ((this.roster.get(this.#context.self)?.enlarged ?? null) === enlarged) return;
-    this.write({ enlarged });
-    this.tellOwnRecord();
+  /**
+   * Makes the classroom's projector screens show a panel, such as the room code, over the cluster. Null
+   * removes it.
+   */
+  setProjectorOverlay(projectorOverlay: ProjectorOverlay | null): void {
+    if ((this.roster.get(this.#context.self)?.projectorOverlay ?? null) === projectorOverlay) return;
+    this.write({ projectorOverlay });
+    this.publishOwnRecord();
   }
 
-  /** What the first of host and co-hosts who are here and want it shows on every wall. */
-  #replayed(): RoomInfo['replayed'] {
-    const by = this.#hosts().find(({ replayed }) => replayed !== null);
-    return by?.replayed ? { ...by.replayed, by: by.id } : null;
+  /** Returns the replay that the host or a co-host has requested for the projector screens, if any. */
+  #projectorReplay(): RoomInfo['projectorReplay'] {
+    const by = this.#hosts().find(({ projectorReplay }) => projectorReplay !== null);
+    return by?.projectorReplay ? { ...by.projectorReplay, by: by.id } : null;
   }
 
-  /** Host and co-hosts who are here. */
+  /** Returns the records of the host and co-hosts that are present. */
   #hosts(): readonly TabRecord[] {
-    const { version, isHere } = this.#context;
-    return this.roster.list().filter(({ id }) => isHere(id) && roleOf(version(), id) !== 'student');
+    const { version, isPresent } = this.#context;
+    return this.roster.list().filter(({ id }) => isPresent(id) && getRoomRole(version(), id) !== 'student');
   }
 
-  /** Returns each node's unique name. A closed tab keeps its name, because it may come back; one that left or was removed does not. */
+  /**
+   * Returns each node's unique name. A closed tab keeps its name, because it may come back; one that left or
+   * was removed does not.
+   */
   #displayNames(): ReadonlyMap<NodeId, string> {
     const version = this.#context.version();
     // A tab reports its own join time and could claim to have been earlier, so whatever the host has signed comes first.
     const rank = ({ id, left }: TabRecord): number => {
-      const role = roleOf(version, id);
+      const role = getRoomRole(version, id);
       if (role === 'host') return 0;
-      if (left || isRemoved(version, id)) return 3;
+      if (left || isRemovedFromRoom(version, id)) return 3;
       return role === 'co-host' || version?.document.names.some(({ node }) => node === id) ? 1 : 2;
     };
     const nodes = this.roster
       .list()
       .filter(({ watching }) => !watching)
       .sort((a, b) => rank(a) - rank(b));
-    return uniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
+    return assignUniqueNames(nodes.map((record) => ({ id: record.id, name: this.#nameOf(record) })));
   }
 
-  /** Host and co-hosts may have given it another. */
+  /** Returns a tab's name, or the one that the host or a co-host has assigned to it. */
   #nameOf({ id, name }: TabRecord): string {
     return this.#context.version()?.document.names.find(({ node }) => node === id)?.name ?? name;
   }
 
-  /** A tab as the API tells of it: what it says of itself, and how this tab sees it. */
+  /** Builds a `TabInfo` from the tab's own record and this tab's view of it. */
   #tabInfo(record: TabRecord, displayName: string | undefined, link: LinkInfo | undefined): TabInfo {
-    const { self, version, isHere } = this.#context;
-    const { id, watching, lab, hidden, browser, links, detours } = record;
-    const role = roleOf(version(), id);
+    const { self, version, isPresent } = this.#context;
+    const { id, watching, nodeState, hidden, browser, links, indirectLinks } = record;
+    const role = getRoomRole(version(), id);
     const isSelf = id === self;
     const chosenName = this.#nameOf(record);
     const name = displayName ?? chosenName;
@@ -292,14 +340,14 @@ export class Presence {
       host: role === 'host',
       coHost: role === 'co-host',
       watching,
-      link: isSelf ? 'self' : (link?.state ?? (isHere(id) ? 'indirect' : 'closed')),
-      presence: isHere(id) ? 'here' : record.left ? 'left' : 'crashed',
-      lab,
+      link: isSelf ? 'self' : (link?.state ?? (isPresent(id) ? 'indirect' : 'closed')),
+      presence: isPresent(id) ? 'here' : record.left ? 'left' : 'crashed',
+      nodeState,
       hidden,
       browser,
       roundTripMs: link?.roundTripMs ?? null,
       links,
-      ...(detours === undefined ? {} : { detours }),
+      ...(indirectLinks === undefined ? {} : { indirectLinks }),
     };
   }
 }

@@ -1,26 +1,26 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import type { Done } from '../tools/done.js';
-import { OverlayOrMesh } from './overlay-links.js';
+import type { DoneCallback } from '../tools/done.js';
+import { unusedLinkLingerMs } from './link-request-set.js';
+import { RoomTopology } from './overlay-links.js';
 import { RoomLinks } from './room-links.js';
-import { lingerMs } from './wishes.js';
 
 const id = (name: string | number): NodeId => `tab${name}`.padEnd(26, 'a');
 const member = (node: NodeId) => ({ nodeId: node, name: node, watch: false });
 
-/** One tab's links over a mesh that does nothing by itself. */
+/** Creates one tab's `RoomLinks` on a fake mesh that only records requests. */
 function roomLinks() {
   const wanted = new Set<string>();
   const linked = new Set<NodeId>();
   const removed = new Set<NodeId>();
-  const told = new Map<NodeId, readonly NodeId[]>();
+  const reportedLinks = new Map<NodeId, readonly NodeId[]>();
   const looks = { count: 0 };
   const clock = new VirtualClock();
   const self = id('self');
-  /** Links that the overlay asks for. */
-  const asked = {
-    wished: new Set([100, 101, 102, 103, 104].map(id)),
+  /** A fake overlay that requests these links. */
+  const overlay = {
+    requestedPeers: new Set([100, 101, 102, 103, 104].map(id)),
     isAlone: false,
     lookFor: () => undefined,
   };
@@ -31,57 +31,59 @@ function roomLinks() {
       links: () => new Map(),
       release: (peer, owner) => wanted.delete(`${owner} ${peer}`),
     },
-    overlay: new OverlayOrMesh(self, 'room', asked),
+    overlay: new RoomTopology(self, 'room', overlay),
     linked,
     linksOf: (node) => {
       looks.count += 1;
-      return told.get(node) ?? [];
+      return reportedLinks.get(node) ?? [];
     },
     isRemoved: (node) => removed.has(node),
     scheduler: clock,
   });
   const of = (owner: string) =>
-    [...wanted].filter((wish) => wish.startsWith(`${owner} `)).map((wish) => wish.slice(owner.length + 1));
-  return { links, linked, removed, told, looks, clock, self, of };
+    [...wanted]
+      .filter((request) => request.startsWith(`${owner} `))
+      .map((request) => request.slice(owner.length + 1));
+  return { links, linked, removed, reportedLinks, looks, clock, self, of };
 }
 
 const others = (count: number) => Array.from({ length: count }, (_, i) => id(i));
 
-describe('who is here', () => {
-  test('are those the server lists, as long as it can be heard', () => {
+describe('presence', () => {
+  test('treats the tabs that the server lists as present while the server is connected', () => {
     const { links, of } = roomLinks();
     links.setMembers([member(id(1)), member(id(2))]);
-    expect([links.isHere(id(1)), links.isHere(id(3))]).toEqual([true, false]);
+    expect([links.isPresent(id(1)), links.isPresent(id(3))]).toEqual([true, false]);
     expect(of('room')).toEqual([id(1), id(2)]);
     links.serverLost();
-    expect(links.isHere(id(1))).toBe(false);
+    expect(links.isPresent(id(1))).toBe(false);
     expect(of('room')).toEqual([]);
-    // The order of joining is remembered.
+    // The join order is remembered.
     expect(links.inOrderOfJoining([id(3), id(2), id(1)])).toEqual([id(1), id(2), id(3)]);
   });
 
-  test('are without a server those to whom links lead, over any number of others', () => {
-    const { links, linked, told } = roomLinks();
+  test('treats tabs that are reachable over any number of links as present without a server', () => {
+    const { links, linked, reportedLinks } = roomLinks();
     linked.add(id(1));
-    told.set(id(1), [id(2)]);
-    told.set(id(2), [id(3), id('self')]);
-    told.set(id(8), [id(9)]);
+    reportedLinks.set(id(1), [id(2)]);
+    reportedLinks.set(id(2), [id(3), id('self')]);
+    reportedLinks.set(id(8), [id(9)]);
     links.update();
-    expect([1, 2, 3, 8, 9].filter((name) => links.isHere(id(name)))).toEqual([1, 2, 3]);
+    expect([1, 2, 3, 8, 9].filter((name) => links.isPresent(id(name)))).toEqual([1, 2, 3]);
     expect(links.isPartial).toBe(true);
     linked.delete(id(1));
     links.update();
-    expect(links.isHere(id(2))).toBe(false);
+    expect(links.isPresent(id(2))).toBe(false);
   });
 });
 
-test('reported links are ignored while the server confirms a full mesh, but not once most tabs have lost the server', () => {
-  const { links, linked, told, self } = roomLinks();
+test("a tab known only from a peer's report is ignored when the signaling server confirms a full mesh", () => {
+  const { links, linked, reportedLinks, self } = roomLinks();
   for (const node of others(3)) linked.add(node);
-  told.set(id(0), [id(9)]);
+  reportedLinks.set(id(0), [id(9)]);
   const isHereWith = (listed: readonly NodeId[]): boolean => {
     links.setMembers([self, ...listed].map(member));
-    return links.isHere(id(9));
+    return links.isPresent(id(9));
   };
   expect(isHereWith(others(3))).toBe(false);
   expect(isHereWith([id(1), id(2)])).toBe(false);
@@ -89,8 +91,8 @@ test('reported links are ignored while the server confirms a full mesh, but not 
   expect(isHereWith(others(4))).toBe(true);
 });
 
-describe('the links wished for', () => {
-  test('are all up to twelve tabs, and those of the overlay beyond; those not needed any more go once the new ones are up', () => {
+describe('link requests', () => {
+  test('switches from a full mesh to gossip neighbours when the room exceeds twelve tabs', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(11).map(member));
     expect(of('room')).toHaveLength(11);
@@ -98,115 +100,115 @@ describe('the links wished for', () => {
     links.setMembers(others(30).map(member));
     const atFirst = of('room');
     expect(atFirst.length).toBeGreaterThan(11);
-    clock.advance(lingerMs);
+    clock.advance(unusedLinkLingerMs);
     for (const node of atFirst) linked.add(node);
     links.update();
     expect(of('room')).toHaveLength(5);
   });
 
-  test('stay while what takes their place is not up', () => {
+  test('keeps old links while their replacements are not up', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(11).map(member));
     for (const node of others(11)) linked.add(node);
     links.setMembers(others(200).slice(8).map(member));
     for (const node of others(8)) linked.add(node);
-    const wished = of('room').length;
-    clock.advance(10 * lingerMs);
+    const requestedPeers = of('room').length;
+    clock.advance(10 * unusedLinkLingerMs);
     links.update();
-    expect(of('room')).toHaveLength(wished);
+    expect(of('room')).toHaveLength(requestedPeers);
   });
 
-  test('do not flap: one that is wished for again in time is never let go', () => {
+  test('keeps an unused link open if it is needed again before its grace period ends', () => {
     const { links, linked, clock, of } = roomLinks();
     links.setMembers(others(5).map(member));
     for (const node of others(5)) linked.add(node);
     links.setRunServers([id('self'), id(1), id(2)]);
     for (let round = 0; round < 10; round += 1) {
       links.setRunServers(round % 2 === 0 ? [] : [id('self'), id(1), id(2)]);
-      clock.advance(lingerMs - 1);
+      clock.advance(unusedLinkLingerMs - 1);
       links.update();
-      expect(of('lab/servers')).toEqual([id(1), id(2)]);
+      expect(of('node/servers')).toEqual([id(1), id(2)]);
     }
     links.setRunServers([]);
-    clock.advance(lingerMs);
+    clock.advance(unusedLinkLingerMs);
     links.update();
-    expect(of('lab/servers')).toEqual([]);
+    expect(of('node/servers')).toEqual([]);
   });
 
-  test('of the run’s servers are each other; of another tab they are the servers, while it asks them for something', () => {
+  test('connects servers to each other, and a client to the servers only while it sends requests', () => {
     const { links, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     const servers = others(5);
     links.setRunServers([id('self'), ...servers, id('closed')]);
-    expect(of('lab/servers')).toEqual(servers);
+    expect(of('node/servers')).toEqual(servers);
     links.setRunServers(servers);
-    expect([of('lab/servers'), of('lab/client')]).toEqual([[], []]);
-    links.askServers();
-    expect(of('lab/client')).toEqual(servers);
+    expect([of('node/servers'), of('node/client')]).toEqual([[], []]);
+    links.ensureServerLinks();
+    expect(of('node/client')).toEqual(servers);
     clock.advance(60_000);
     links.update();
-    expect(of('lab/client')).toEqual([]);
+    expect(of('node/client')).toEqual([]);
   });
 
-  test('are not looked through again for each thing that a busy tab asks', () => {
+  test('does not recompute links for every request from a busy client', () => {
     const { links, looks, clock, of } = roomLinks();
     links.setMembers(others(30).map(member));
     links.setRunServers(others(5));
-    links.askServers();
+    links.ensureServerLinks();
     const { count } = looks;
     for (let i = 0; i < 10; i += 1) {
       clock.advance(10_000);
-      links.askServers();
+      links.ensureServerLinks();
     }
     expect(looks.count).toBe(count);
     links.update();
-    expect(of('lab/client')).toEqual(others(5));
+    expect(of('node/client')).toEqual(others(5));
   });
 });
 
-describe('a link for one order', () => {
-  test('is opened, used and let go, and is there as long as another order needs it', () => {
+describe('on-demand links for commands', () => {
+  test('opens a link for each command and releases it when that command completes', () => {
     const { links, linked, of } = roomLinks();
-    const said: string[] = [];
-    const answers: Done[] = [];
+    const results: string[] = [];
+    const answers: DoneCallback[] = [];
     for (const name of ['one', 'two'])
       links.withLink(
         id(1),
         (answered) => answers.push(answered),
-        (error) => said.push(`${name} ${error?.code ?? 'done'}`),
+        (error) => results.push(`${name} ${error?.code ?? 'done'}`),
       );
-    expect([of('order/1'), of('order/2'), answers]).toEqual([[id(1)], [id(1)], []]);
+    expect([of('command/1'), of('command/2'), answers]).toEqual([[id(1)], [id(1)], []]);
     linked.add(id(1));
     links.linkUp(id(1));
     answers[0]?.(null);
-    expect([of('order/1'), of('order/2'), said]).toEqual([[], [id(1)], ['one done']]);
+    expect([of('command/1'), of('command/2'), results]).toEqual([[], [id(1)], ['one done']]);
     answers[1]?.(null);
-    expect([of('order/2'), said]).toEqual([[], ['one done', 'two done']]);
+    expect([of('command/2'), results]).toEqual([[], ['one done', 'two done']]);
   });
 
-  test('is given up where it does not come up', () => {
+  test('fails a command with an `unreachable` error if the link does not come up', () => {
     const { links, clock, of } = roomLinks();
-    const said: (string | undefined)[] = [];
+    const results: (string | undefined)[] = [];
     links.withLink(
       id(1),
       () => expect.fail('there is no link'),
-      (error) => said.push(error?.code),
+      (error) => results.push(error?.code),
     );
     clock.advance(10_000);
     links.linkUp(id(1));
-    expect([said, of('order/1')]).toEqual([['unreachable'], []]);
+    expect([results, of('command/1')]).toEqual([['unreachable'], []]);
   });
 });
 
-test('whoever was removed is not here, though it is linked and the server lists it', () => {
-  const { links, linked, removed, told, of } = roomLinks();
+test('does not treat a removed tab as present even if the server and other tabs list it', () => {
+  const { links, linked, removed, reportedLinks, of } = roomLinks();
   links.setMembers([id(0), id(1), id(2)].map((nodeId) => ({ nodeId, name: nodeId, watch: false })));
   linked.add(id(0));
-  told.set(id(0), [id(1)]);
+  reportedLinks.set(id(0), [id(1)]);
   links.update();
   expect(of('room').sort()).toEqual([id(0), id(1), id(2)].sort());
   removed.add(id(1));
   links.update();
-  expect(links.isHere(id(1))).toBe(false);
-  expect(links.isHere(id(0))).toBe(true);
+  expect(links.isPresent(id(1))).toBe(false);
+  expect(links.isPresent(id(0))).toBe(true);
 });

@@ -1,6 +1,6 @@
-import { counterMax } from '@quorate/shared/core';
+import { maxCounter } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { Roster, type TabRecord, tabsMax } from './roster.js';
+import { maxTabs, Roster, type TabRecord } from './roster.js';
 
 function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
   return {
@@ -12,39 +12,39 @@ function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
     watching: false,
     hidden: false,
     left: false,
-    lab: 'idle',
+    nodeState: 'idle',
     browser: 'Chrome, laptop',
     answered: 0,
-    replayed: null,
-    enlarged: null,
+    projectorReplay: null,
+    projectorOverlay: null,
     links: [],
     ...change,
   };
 }
 
-describe('the roster', () => {
-  test('keeps the newest record of each tab, in whatever order they come', () => {
+describe('Roster', () => {
+  test('keeps the newest record of each tab regardless of arrival order', () => {
     const roster = new Roster([tab(1, { stamp: 5, hidden: true })]);
     expect(roster.merge(tab(1, { stamp: 4 }))).toBe(false);
     expect(roster.merge(tab(1, { stamp: 5 }))).toBe(false);
     expect(roster.get(tab(1).id)?.hidden).toBe(true);
-    expect(roster.merge(tab(1, { stamp: 6, lab: 'crashed' }))).toBe(true);
-    expect(roster.get(tab(1).id)?.lab).toBe('crashed');
+    expect(roster.merge(tab(1, { stamp: 6, nodeState: 'crashed' }))).toBe(true);
+    expect(roster.get(tab(1).id)?.nodeState).toBe('crashed');
   });
 
-  test('lets a tab speak whose stamp somebody has driven to the end', () => {
-    const roster = new Roster([tab(1, { stamp: counterMax })]);
-    expect(roster.merge(tab(1, { stamp: counterMax, lab: 'crashed' }))).toBe(true);
-    expect(roster.get(tab(1).id)?.lab).toBe('crashed');
+  test('accepts updates from a tab whose record version (`stamp`) has reached the maximum', () => {
+    const roster = new Roster([tab(1, { stamp: maxCounter })]);
+    expect(roster.merge(tab(1, { stamp: maxCounter, nodeState: 'crashed' }))).toBe(true);
+    expect(roster.get(tab(1).id)?.nodeState).toBe('crashed');
   });
 
-  test('lists tabs in the order of joining, ties by id', () => {
+  test('lists tabs in join order and breaks ties by id', () => {
     const roster = new Roster([tab(3), tab(1), tab(2), tab(9, { joinedMs: 2 })]);
     expect(roster.list().map((record) => record.name)).toEqual(['name 1', 'name 2', 'name 9', 'name 3']);
   });
 
-  test('is bounded: who left makes room first, then who has been gone the longest, never who is linked', () => {
-    const records = Array.from({ length: tabsMax }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
+  test('a full roster evicts departed or long-absent tabs, never a connected one', () => {
+    const records = Array.from({ length: maxTabs }, (_, i) => tab(i, { left: i === 7, stamp: 100 + i }));
     const forgotten: string[] = [];
     const roster = new Roster(records, (id) => forgotten.push(id));
     const isLinked = (id: string): boolean => id !== tab(7).id && id !== tab(9).id && id !== tab(8).id;
@@ -53,7 +53,7 @@ describe('the roster', () => {
     expect(roster.merge(tab(1001), isLinked)).toBe(true);
     expect(roster.get(tab(8).id)).toBeUndefined();
     expect(roster.merge(tab(1002), () => true)).toBe(false);
-    expect(roster.list()).toHaveLength(tabsMax);
+    expect(roster.list()).toHaveLength(maxTabs);
     expect(forgotten).toEqual([tab(7).id, tab(8).id]);
   });
 });

@@ -1,59 +1,77 @@
-import { CounterSchema, compareIds, counterMax, type NodeId } from '@quorate/shared/core';
-import { NameSchema, NodeIdSchema } from '@quorate/shared/wire';
+import { CounterSchema, compareIds, maxCounter, type NodeId } from '@quorate/shared/core';
+import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { RunIdSchema } from '../document/run-id.js';
 
-/** Tabs remembered in one room, closed ones included; those that left go first. */
-export const tabsMax = 256;
+/** Maximum number of tabs remembered in a room, including closed ones. Tabs that left are evicted first. */
+export const maxTabs = 256;
 
-const PlaceSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
-const ReplayedSchema = v.object({
+const TimelinePositionSchema = v.pipe(v.number(), v.finite(), v.minValue(0));
+const ProjectorReplaySchema = v.object({
   serial: CounterSchema,
   run: RunIdSchema,
-  from: PlaceSchema,
-  to: PlaceSchema,
-  forMs: v.pipe(CounterSchema, v.maxValue(60_000)),
+  from: TimelinePositionSchema,
+  to: TimelinePositionSchema,
+  durationMs: v.pipe(CounterSchema, v.maxValue(60_000)),
 });
 
-/** A tab's record of itself, which it alone changes; `stamp` rises with each change, over all its lives. */
+/**
+ * The record that a tab publishes about itself. Only that tab changes it, and `stamp` increases with every
+ * change, across reloads.
+ */
 export const TabRecordSchema = v.object({
   id: NodeIdSchema,
-  /** Its Ed25519 key, which its id is derived from; a page that only watches has none. */
+  /** The Ed25519 public key from which the tab's id is derived. Null for an observer. */
   publicKey: v.nullable(v.pipe(v.instance(Uint8Array), v.length(32))),
-  name: NameSchema,
-  /** When it first joined, in ms since 1970. */
+  name: DisplayNameSchema,
+  /** When the tab first joined, in ms since the Unix epoch. */
   joinedMs: CounterSchema,
   stamp: CounterSchema,
   watching: v.boolean(),
   hidden: v.boolean(),
   left: v.boolean(),
-  lab: v.picklist(['idle', 'running', 'crashed']),
+  nodeState: v.picklist(['idle', 'running', 'crashed']),
   browser: v.pipe(v.string(), v.maxLength(80)),
-  /** The question that it has answered last; what, it tells to who asked alone. */
+  /**
+   * The serial number of the last poll that the tab answered. It shows that the tab has answered without
+   * revealing its choice.
+   */
   answered: v.optional(CounterSchema, 0),
-  /** What it would show on every wall; only host and co-hosts are believed. */
-  replayed: v.optional(v.nullable(ReplayedSchema), null),
-  /** What it would show there in large: the same. */
-  enlarged: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
-  /** The ids it has an open link to. */
-  links: v.pipe(v.array(NodeIdSchema), v.maxLength(tabsMax)),
-  /** Those of them that are not direct. */
-  detours: v.exactOptional(
+  /**
+   * The replay that the tab asks the classroom's projector screens to show. It is ignored unless the tab is
+   * the host or a co-host.
+   */
+  projectorReplay: v.optional(v.nullable(ProjectorReplaySchema), null),
+  /**
+   * The panel that the tab asks the classroom's projector screens to show over the cluster. It is ignored
+   * unless the tab is the host or a co-host.
+   */
+  projectorOverlay: v.optional(v.nullable(v.picklist(['code', 'evidence'])), null),
+  /** The ids of the tabs to which it has an open link. */
+  links: v.pipe(v.array(NodeIdSchema), v.maxLength(maxTabs)),
+  /**
+   * The tab's links that are not direct, because they go through a TURN server or the application server's
+   * relay.
+   */
+  indirectLinks: v.exactOptional(
     v.pipe(
       v.array(v.object({ to: NodeIdSchema, by: v.picklist(['turn', 'relayed']) })),
-      v.maxLength(tabsMax),
+      v.maxLength(maxTabs),
     ),
   ),
 });
 
 export type TabRecord = v.InferOutput<typeof TabRecordSchema>;
 
-/** At the end of the stamps a tab must still be able to say how it is: there, the last word counts. */
-function isNews(record: TabRecord, current: TabRecord): boolean {
-  return record.stamp > current.stamp || (record.stamp === counterMax && current.stamp === counterMax);
+/**
+ * Returns true if `record` has a higher version (`stamp`) than `current`. Once the version has reached its
+ * maximum, the record received last wins, so that a tab can still publish updates.
+ */
+function isNewer(record: TabRecord, current: TabRecord): boolean {
+  return record.stamp > current.stamp || (record.stamp === maxCounter && current.stamp === maxCounter);
 }
 
-/** The tabs of a room, as far as this one has heard: each tab's newest record. */
+/** Stores the newest known record of each tab in the room. */
 export class Roster {
   readonly #records = new Map<NodeId, TabRecord>();
 
@@ -73,13 +91,14 @@ export class Roster {
   }
 
   /**
-   * Takes a record if it is news. Answers whether it was. When there is no room, who left is forgotten first, then who
-   * has been gone the longest; `isLinked` tells who is not gone.
+   * Stores a record if it is newer than the current one, and returns whether it was stored. A full roster
+   * first evicts tabs that left, then the one absent the longest. Tabs for which `isLinked` is true are never
+   * evicted.
    */
   merge(record: TabRecord, isLinked: (id: NodeId) => boolean = () => false): boolean {
     const current = this.#records.get(record.id);
-    if (current !== undefined && !isNews(record, current)) return false;
-    if (current === undefined && this.#records.size >= tabsMax && !this.#forgetOne(isLinked)) return false;
+    if (current !== undefined && !isNewer(record, current)) return false;
+    if (current === undefined && this.#records.size >= maxTabs && !this.#forgetOne(isLinked)) return false;
     this.#records.set(record.id, record);
     return true;
   }
@@ -88,7 +107,7 @@ export class Roster {
     if (this.#records.delete(id)) this.#onForget(id);
   }
 
-  /** All records in the order of joining. */
+  /** Returns all records in join order. */
   list(): TabRecord[] {
     return [...this.#records.values()].sort((a, b) => a.joinedMs - b.joinedMs || compareIds(a.id, b.id));
   }

@@ -1,58 +1,66 @@
 import type { NodeId } from '@quorate/shared/core';
 
-/** A tab with fewer links than this could lose them all at once, and without the server nothing would lead back to the others. */
-export const linksMin = 4;
-/** A full view of the overlay. */
-const linksPlenty = 5;
-/** The time that the overlay has to fill its view, and a link to come up, before spare links are chosen. Real ms. */
-const patienceMs = 10_000;
-const patienceMsATab = 1_000;
+/**
+ * The minimum number of peer connections that a tab should have. With fewer, it could easily lose them all
+ * and be cut off if the signaling server is unavailable.
+ */
+export const minLinksPerTab = 4;
+/** The number of neighbours in a full HyParView active view. */
+const fullViewSize = 5;
+/**
+ * How long a tab may have too few connections before it opens extra ones, in real ms. An extra connection
+ * gets the same time to open.
+ */
+const graceMs = 10_000;
+const graceMsPerTab = 1_000;
 
-export type LinksSeen = {
-  /** Everybody who is there, but this tab. */
-  readonly here: ReadonlySet<NodeId>;
-  /** Tabs to which this one has an open link. */
+export type TabConnectivitySnapshot = {
+  /** All present tabs except this one. */
+  readonly present: ReadonlySet<NodeId>;
+  /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
-  /** How many links a tab says it has. */
+  /** Returns the number of links that a tab reports having. */
   readonly countOf: (node: NodeId) => number;
   readonly nowMs: number;
 };
 
 /**
- * Links beside those of the overlay, for a tab that has few: HyParView refuses whoever asks where a view is full, which in a small
- * room can leave a tab with a single neighbour.
+ * Chooses extra links for a tab that has too few. HyParView rejects neighbour requests when a view is full,
+ * which in a small room can leave a tab with a single neighbour.
  */
-export class SpareLinks {
+export class SpareLinkSelector {
   #held: ReadonlySet<NodeId> = new Set();
   #shortSinceMs: number | null = null;
 
-  /** More tabs to be linked to, beside the neighbours. */
-  choose(seen: LinksSeen): ReadonlySet<NodeId> {
-    const { here, linked, countOf, nowMs } = seen;
-    const patience = Math.max(patienceMs, patienceMsATab * here.size);
-    const isEnough = linked.size >= Math.min(linksMin, here.size);
-    this.#held = new Set([...this.#held].filter((node) => here.has(node)));
+  /** Returns the tabs to link to in addition to the overlay's neighbours. */
+  choose(seen: TabConnectivitySnapshot): ReadonlySet<NodeId> {
+    const { present, linked, countOf, nowMs } = seen;
+    const waitMs = Math.max(graceMs, graceMsPerTab * present.size);
+    const isEnough = linked.size >= Math.min(minLinksPerTab, present.size);
+    this.#held = new Set([...this.#held].filter((node) => present.has(node)));
     const others = [...linked].filter((node) => !this.#held.has(node));
     if (isEnough) this.#shortSinceMs = null;
     else this.#shortSinceMs ??= nowMs;
-    // A spare link stays where its other end would be short of it.
-    if (others.length >= linksPlenty)
-      this.#held = new Set([...this.#held].filter((node) => countOf(node) <= linksMin));
-    else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= patience) {
+    // Keep a spare link if the other end would have too few links without it.
+    if (others.length >= fullViewSize)
+      this.#held = new Set([...this.#held].filter((node) => countOf(node) <= minLinksPerTab));
+    else if (this.#shortSinceMs !== null && nowMs - this.#shortSinceMs >= waitMs) {
       this.#shortSinceMs = nowMs;
       this.#held = this.#refill(seen);
     }
     return this.#held;
   }
 
-  /** Keeps those that are linked, and takes others for those that did not come up: first who has few links itself. */
-  #refill({ here, linked, countOf }: LinksSeen): ReadonlySet<NodeId> {
-    const kept = [...this.#held].filter((node) => linked.has(node));
-    const candidates = [...here]
+  /**
+   * Keeps the spare links that are up and replaces the rest, preferring tabs that have few links themselves.
+   */
+  #refill({ present, linked, countOf }: TabConnectivitySnapshot): ReadonlySet<NodeId> {
+    const stored = [...this.#held].filter((node) => linked.has(node));
+    const candidates = [...present]
       .filter((node) => !linked.has(node) && !this.#held.has(node))
       .map((node) => ({ node, links: countOf(node) }))
       .sort((a, b) => a.links - b.links);
-    const chosen = candidates.slice(0, linksMin - linked.size).map(({ node }) => node);
-    return new Set([...kept, ...chosen]);
+    const chosen = candidates.slice(0, minLinksPerTab - linked.size).map(({ node }) => node);
+    return new Set([...stored, ...chosen]);
   }
 }

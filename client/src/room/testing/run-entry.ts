@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { RunEntry } from '../document/document.js';
 
-/** A run of Raft by the whole room, as it stands when it has just begun; `others`: what is different about it. */
-export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry> = {}): RunEntry {
+/** Creates the document entry of a newly started, room-wide Raft run, with optional overrides. */
+export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<RunEntry> = {}): RunEntry {
   return {
     id,
     protocol: 'raft',
@@ -11,7 +11,7 @@ export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry>
     servers: voters,
     retired: [],
     observers: false,
-    salvaged: null,
+    recoveredFrom: null,
     options: {},
     running: true,
     pace: 1,
@@ -20,6 +20,6 @@ export function runEntry(id: string, voters: NodeId[], others: Partial<RunEntry>
     stoppedAt: null,
     faults: [],
     revealed: [],
-    ...others,
+    ...overrides,
   };
 }

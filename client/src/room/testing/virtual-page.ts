@@ -1,15 +1,20 @@
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import type { PagePort } from '../room-options.js';
-import { verify } from './cast.js';
+import type { PageEnvironment } from '../room-options.js';
+import { verifyFakeSignature } from './fixtures.js';
 
-/** For tests: a page in virtual time that somebody sees. */
-export function quietPage(scheduler = new VirtualClock()): PagePort & { readonly scheduler: VirtualClock } {
+/**
+ * Creates a fake browser page environment for tests. It has a simulated clock and never reports the tab as
+ * hidden.
+ */
+export function createFakePageEnvironment(
+  scheduler = new VirtualClock(),
+): PageEnvironment & { readonly scheduler: VirtualClock } {
   return {
     scheduler,
     wallMs: () => scheduler.dateMs(),
     random: () => 0.5,
     isHidden: () => false,
     onVisibility: () => undefined,
-    verify,
+    verify: verifyFakeSignature,
   };
 }

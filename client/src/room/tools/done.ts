@@ -1,10 +1,15 @@
 import { QuorateError } from '../../api/error.js';
 
-/** The end of something, told once, perhaps at once: null when it is done, else why it is not. */
-export type Done = (error: QuorateError | null) => void;
+/**
+ * A completion callback. It is called once, possibly synchronously, with null on success or with the error.
+ */
+export type DoneCallback = (error: QuorateError | null) => void;
 
-/** The answer of `make`, or the refusal that it throws. Any other error is a fault of ours, and goes on. */
-export function orRefusal<Made>(make: () => Made): Made | QuorateError {
+/**
+ * Returns the result of `make`, or the `QuorateError` that it throws. Any other error is a bug and is
+ * rethrown.
+ */
+export function catchQuorateError<Result>(make: () => Result): Result | QuorateError {
   try {
     return make();
   } catch (error) {
@@ -13,8 +18,8 @@ export function orRefusal<Made>(make: () => Made): Made | QuorateError {
   }
 }
 
-/** Returns a callback for work that nobody waits for. It logs a failure with this description. */
-export function logFailure(description: string): Done {
+/** Returns a completion callback for background work. It logs a failure with this description. */
+export function createFailureLogger(description: string): DoneCallback {
   return (error) => {
     if (error !== null) console.error(`${description}:`, error);
   };

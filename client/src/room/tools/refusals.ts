@@ -1,2 +1,5 @@
-/** A peer is told so often that something was refused, and it is logged so often: garbage must not cause a storm of answers. */
-export const refusalLimits = { messagesMax: 5, messagesPerSecond: 0.5 } as const;
+/**
+ * The per-peer rate limit for sending and logging notices that a message was rejected, so that a flood of
+ * invalid messages does not cause a flood of replies.
+ */
+export const rejectionNoticeRateLimits = { maxMessages: 5, messagesPerSecond: 0.5 } as const;

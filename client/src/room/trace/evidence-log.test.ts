@@ -5,44 +5,44 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { pbft } from '@quorate/shared/consensus/pbft';
 import { raft } from '@quorate/shared/consensus/raft';
-import type { AnyFacts } from '@quorate/shared/core';
-import { statementBytes } from '@quorate/shared/evidence';
+import type { AnyProtocolManifest } from '@quorate/shared/core';
+import { encodeStatement } from '@quorate/shared/evidence';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { verifyLater } from '../../live/signatures.js';
-import { generateKeys, nodeIdOf, type StoredKeys, signWith } from '../../node/keys/index.js';
+import { verifySignatureWithCallback } from '../../live/signatures.js';
+import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';
 const run = 'pbft-1';
 let keys: StoredKeys;
-let liar: string;
+let byzantineNode: string;
 let voters: string[];
 
 beforeAll(async () => {
   keys = await generateKeys();
-  liar = nodeIdOf(keys.publicKey);
-  voters = [liar, 'b', 'c', 'd'];
+  byzantineNode = deriveNodeId(keys.publicKey);
+  voters = [byzantineNode, 'b', 'c', 'd'];
   vi.spyOn(console, 'warn').mockImplementation(() => undefined);
 });
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** A pre-prepare of the liar's. */
+/** Returns a pre-prepare signed by the Byzantine node. */
 function statement(digest: string, sequence = 1, by = keys) {
   return signedBy('pre-prepare', { view: 0, sequence, digest: digest.repeat(64) }, by);
 }
 
-/** A statement of the liar's, as its host signs it. */
+/** Returns a statement by the Byzantine node, signed as its runtime would sign it. */
 async function signedBy(type: string, body: object, by = keys) {
-  const part = { signer: liar, instance: 'server', statement: type, body, signature: null };
-  const bytes = statementBytes(room, run, part);
-  return { bytes: hex(bytes), signature: hex(await signWith(by, bytes)), from: 'c' };
+  const part = { signer: byzantineNode, instance: 'server', statement: type, body, signature: null };
+  const bytes = encodeStatement(room, run, part);
+  return { bytes: hex(bytes), signature: hex(await signWithKeys(by, bytes)), from: 'c' };
 }
 type Part = Awaited<ReturnType<typeof statement>>;
 
 const envelope = {
-  life: 1,
+  incarnation: 1,
   seq: 1,
   count: 1,
   report: 1,
@@ -58,166 +58,169 @@ function event(first: Part, second: Part, node = 'b', sequence = 1): TraceEvent 
     ...envelope,
     type: 'evidence',
     node,
-    signer: liar,
+    signer: byzantineNode,
     publicKey: hex(keys.publicKey),
     slot: `pre-prepare 0/${sequence}`,
     statements: [first, second],
   };
 }
 
-function makeLog(isKnown = () => true, protocol: AnyFacts = pbft) {
+function makeLog(isKnown = () => true, protocol: AnyProtocolManifest = pbft) {
   return new EvidenceLog({
     room,
-    verify: verifyLater,
+    verify: verifySignatureWithCallback,
     runOf: () => (isKnown() ? { protocol, voters } : null),
   });
 }
 
-/** Some of what its nodes say is signed, and some is not. */
-const halfSigned: AnyFacts = { ...pbft, rules: { ...pbft.rules, sayings: () => [] } };
+/** A protocol in which some messages are signed and others are not. */
+const halfSigned: AnyProtocolManifest = { ...pbft, invariants: { ...pbft.invariants, claims: () => [] } };
 
-/** Two receivers tell of so many slots that `from` told each something else. */
+/**
+ * Fabricates reports from two nodes that `from` sent them conflicting messages. `slots` is the number of
+ * conflicts.
+ */
 function madeUp(from: string, slots: number): TraceEvent[] {
   return Array.from({ length: slots }, (_, i) => i + 1).flatMap((sequence) =>
     ['c', 'd'].map((node): TraceEvent => {
-      return { ...envelope, type: 'told', node, from, sayings: [[`pre-prepare 0/${sequence}`, node]] };
+      return { ...envelope, type: 'claims', node, from, claims: [[`pre-prepare 0/${sequence}`, node]] };
     }),
   );
 }
 
-describe('what nodes tell as evidence', () => {
-  it('is shown once its signatures were found to hold, with both statements to be read', async () => {
+describe('signed evidence', () => {
+  it('lists evidence of equivocation, with both conflicting messages, once their signatures are verified', async () => {
     const log = makeLog();
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
-    expect([...log.provedLiars(run)]).toEqual([liar]);
-    expect([...log.provedLiars('pbft-2')]).toEqual([]);
+    expect([...log.provenByzantineNodes(run)]).toEqual([byzantineNode]);
+    expect([...log.provenByzantineNodes('pbft-2')]).toEqual([]);
     expect(log.entries).toMatchObject([
       {
         kind: 'signed',
-        sender: liar,
+        sender: byzantineNode,
         slot: 'pre-prepare 0/1',
         foundBy: 'b',
         atMs: 5,
         statements: [
-          { from: 'c', says: { statement: 'pre-prepare', body: { digest: '0'.repeat(64) } } },
-          { from: 'c', says: { statement: 'pre-prepare', body: { digest: '1'.repeat(64) } } },
+          { from: 'c', decoded: { statement: 'pre-prepare', body: { digest: '0'.repeat(64) } } },
+          { from: 'c', decoded: { statement: 'pre-prepare', body: { digest: '1'.repeat(64) } } },
         ],
       },
     ]);
   });
 
-  it('is refused where it is made up, and shown when somebody else has the real one', async () => {
+  it('rejects fabricated evidence of equivocation and still accepts genuine evidence afterwards', async () => {
     vi.mocked(console.warn).mockClear();
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
     const other = await generateKeys();
     const made = event(first, {
       ...second,
-      signature: hex(await signWith(other, Buffer.from(second.bytes, 'hex'))),
+      signature: hex(await signWithKeys(other, Buffer.from(second.bytes, 'hex'))),
     });
     const otherKey = {
       ...event(await statement('0', 1, other), await statement('1', 1, other)),
       publicKey: hex(other.publicKey),
     };
-    log.takeEvents([
+    log.addEvents([
       made,
       otherKey,
       event(first, first),
       { ...event(first, second), slot: 'pre-prepare 0/2' },
     ]);
     await vi.waitFor(() => expect(console.warn).toHaveBeenCalledTimes(4));
-    expect([...log.provedLiars(run)]).toEqual([]);
-    log.takeEvents([event(first, second, 'd'), event(first, second, 'b')]);
+    expect([...log.provenByzantineNodes(run)]).toEqual([]);
+    log.addEvents([event(first, second, 'd'), event(first, second, 'b')]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
     expect(log.entries).toMatchObject([{ foundBy: 'd' }]);
   });
 
-  it('is looked at whatever else was made up in the name of who found it', async () => {
+  it("fabricated evidence sent in a node's name does not block genuine evidence from that node", async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
-    log.takeEvents(Array.from({ length: 20 }, () => event(first, first)));
-    log.takeEvents([event(first, second)]);
+    log.addEvents(Array.from({ length: 20 }, () => event(first, first)));
+    log.addEvents([event(first, second)]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('is looked at however much the liar tells meanwhile', async () => {
+  it('verifies genuine evidence while the Byzantine node floods the evidence log with fakes', async () => {
     const log = makeLog();
     const [first, second] = [await statement('0'), await statement('1')];
-    const madeUp = Array.from({ length: 200 }, () => event(first, first, liar));
-    for (const told of [madeUp, [event(first, second)], madeUp]) log.takeEvents(told);
+    const madeUp = Array.from({ length: 200 }, () => event(first, first, byzantineNode));
+    for (const reported of [madeUp, [event(first, second)], madeUp]) log.addEvents(reported);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('is not driven out by what anybody can make up', async () => {
+  it('does not evict signed evidence to make room for unsigned accusations', async () => {
     const log = makeLog(undefined, halfSigned);
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
-    for (let i = 0; i < 200; i += 1) log.takeEvents(madeUp(`x${i}`, 1));
+    for (let i = 0; i < 200; i += 1) log.addEvents(madeUp(`x${i}`, 1));
     expect(log.entries).toHaveLength(128);
     expect(log.entries[0]?.kind).toBe('signed');
   });
 
-  it('is shown however much was made up about the liar before', async () => {
+  it('accepts signed evidence against a node after many unsigned accusations against it', async () => {
     const log = makeLog(undefined, halfSigned);
-    log.takeEvents(madeUp(liar, 8));
+    log.addEvents(madeUp(byzantineNode, 8));
     expect(log.entries).toHaveLength(8);
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries.at(-1)?.kind).toBe('signed'));
   });
 
-  it('waits until the room says what runs', async () => {
+  it('defers verifying evidence until the room document lists its run', async () => {
     let isKnown = false;
     const log = makeLog(() => isKnown);
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     isKnown = true;
     expect(log.entries).toEqual([]);
-    log.takeEvents([]);
+    log.addEvents([]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
   });
 
-  it('is shown of one sender no more often than a person needs', async () => {
+  it('keeps at most eight pieces of evidence against each node', async () => {
     const log = makeLog();
     const many = Array.from({ length: 12 }, async (_, i) =>
       event(await statement('0', i + 1), await statement('1', i + 1), 'b', i + 1),
     );
-    log.takeEvents(await Promise.all(many));
+    log.addEvents(await Promise.all(many));
     await vi.waitFor(() => expect(log.entries).toHaveLength(8));
   });
 });
 
-describe('what nodes say that they were told', () => {
-  it('is nothing under a protocol that signs all that it could be', () => {
+describe("nodes' reports of unsigned messages that they received", () => {
+  it('are ignored in a protocol that signs all its messages', () => {
     const log = makeLog();
-    log.takeEvents(madeUp('a', 1));
+    log.addEvents(madeUp('a', 1));
     expect(log.entries).toEqual([]);
   });
 
-  it('is nothing where no server tells it: only those hear what is said to servers', () => {
+  it('are ignored unless the reporting node is a server', () => {
     const log = makeLog(undefined, raft);
-    log.takeEvents(madeUp('a', 1).map((told) => ({ ...told, instance: 'client' })));
+    log.addEvents(madeUp('a', 1).map((reported) => ({ ...reported, instance: 'client' })));
     expect(log.entries).toEqual([]);
   });
 
-  it('is shown as unsigned, each hearing with its receiver', () => {
+  it('two conflicting reports are listed as unsigned evidence of equivocation', () => {
     const log = makeLog(undefined, raft);
-    const told = (node: string, what: string): TraceEvent => {
+    const reported = (node: string, what: string): TraceEvent => {
       const { statements, signer, publicKey, slot, ...envelope } = event(
         ...([{}, {}] as unknown as [Part, Part]),
         node,
       );
-      return { ...envelope, type: 'told', from: 'a', sayings: [['vote 3', what]] };
+      return { ...envelope, type: 'claims', from: 'a', claims: [['vote 3', what]] };
     };
-    log.takeEvents([told('b', 'b'), told('c', 'c')]);
-    expect([...log.provedLiars(run)]).toEqual([]);
+    log.addEvents([reported('b', 'b'), reported('c', 'c')]);
+    expect([...log.provenByzantineNodes(run)]).toEqual([]);
     expect(log.entries).toMatchObject([
       {
         kind: 'unsigned',
         sender: 'a',
         slot: 'vote 3',
-        hearings: [
-          { by: 'b', what: 'b' },
-          { by: 'c', what: 'c' },
+        claims: [
+          { reportedBy: 'b', value: 'b' },
+          { reportedBy: 'c', value: 'c' },
         ],
       },
     ]);
@@ -225,7 +228,7 @@ describe('what nodes say that they were told', () => {
 });
 
 describe('docs/evidence.md', () => {
-  /** The lines that its script prints of a saved file. */
+  /** Runs the script from docs/evidence.md on a saved file and returns its output. */
   const check = async (saved: unknown): Promise<string> => {
     const docs = await readFile(new URL('../../../../docs/evidence.md', import.meta.url), 'utf8');
     const [, script = ''] = /```js\n([\s\S]*?)```/.exec(docs) ?? [];
@@ -236,27 +239,29 @@ describe('docs/evidence.md', () => {
     return (await node(process.execPath, ['check.mjs', 'evidence.json'], { cwd: folder })).stdout;
   };
 
-  it('says with these very lines how anybody can check what was saved', async () => {
+  it('contains a script that accepts genuine saved evidence and rejects forged evidence', async () => {
     const log = makeLog();
-    log.takeEvents([event(await statement('0'), await statement('1'))]);
+    log.addEvents([event(await statement('0'), await statement('1'))]);
     await vi.waitFor(() => expect(log.entries).toHaveLength(1));
-    const told = await check(log.entries);
-    expect(told).toContain(`${liar} pre-prepare 0/1: it has signed both, and they exclude each other`);
-    expect(told).toContain(`"view":0,"sequence":1} {"digest":"${'0'.repeat(64)}"}`);
+    const reported = await check(log.entries);
+    expect(reported).toContain(
+      `${byzantineNode} pre-prepare 0/1: it has signed both, and they exclude each other`,
+    );
+    expect(reported).toContain(`"view":0,"sequence":1} {"digest":"${'0'.repeat(64)}"}`);
     const [entry] = log.entries;
     expect(await check([{ ...entry, sender: 'b' }])).toContain('NOT PROVEN');
     const forged = JSON.parse(JSON.stringify(entry).replace('"signature":"', '"signature":"00'));
     expect(await check([forged])).toContain('NOT PROVEN');
-    // An honest node signs thousands of statements: only those that exclude each other are told against it.
-    const honest = [await statement('0', 70_000), await statement('1', 70_001)];
-    expect(await check([{ ...entry, statements: honest }])).toContain('NOT PROVEN');
+    // A correct node signs thousands of statements. Only conflicting ones count as evidence.
+    const compatible = [await statement('0', 70_000), await statement('1', 70_001)];
+    expect(await check([{ ...entry, statements: compatible }])).toContain('NOT PROVEN');
   });
 
-  it('holds views with the same beginning, signed anew, against nobody', async () => {
+  it('two PBFT new-view messages that differ only in their signatures are not evidence of equivocation', async () => {
     const newView = async (digest: string, signature: number) => {
       const proposal = { view: 1, sequence: 300, digest: digest.repeat(64) };
       const prePrepare = {
-        signer: liar,
+        signer: byzantineNode,
         instance: 'server',
         statement: 'pre-prepare',
         body: proposal,
@@ -265,14 +270,16 @@ describe('docs/evidence.md', () => {
       const voted = voters.slice(0, 3).map((voter) => [voter, 'f'.repeat(64)]);
       return signedBy('new-view', { view: 1, viewChanges: voted, prePrepares: [prePrepare] });
     };
-    const said = (first: Part, second: Part) => ({
+    const evidenceOf = (first: Part, second: Part) => ({
       kind: 'signed',
-      sender: liar,
+      sender: byzantineNode,
       publicKey: hex(keys.publicKey),
       slot: 'new-view 1',
       statements: [first, second],
     });
-    expect(await check([said(await newView('0', 1), await newView('0', 2))])).toContain('NOT PROVEN');
-    expect(await check([said(await newView('0', 1), await newView('1', 1))])).toContain('exclude each other');
+    expect(await check([evidenceOf(await newView('0', 1), await newView('0', 2))])).toContain('NOT PROVEN');
+    expect(await check([evidenceOf(await newView('0', 1), await newView('1', 1))])).toContain(
+      'exclude each other',
+    );
   });
 });

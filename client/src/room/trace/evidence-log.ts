@@ -1,185 +1,217 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { type AnyFacts, forgetOldest, type NodeId, type RunId, serverInstance } from '@quorate/shared/core';
 import {
-  type ClaimedEvidence,
-  Contradictions,
-  type ReadStatement,
-  readEvidence,
+  type AnyProtocolManifest,
+  evictOldest,
+  type NodeId,
+  type RunId,
+  serverInstanceName,
+} from '@quorate/shared/core';
+import {
+  type DecodedStatement,
+  parseEvidence,
+  UnsignedEquivocationDetector,
+  type UnverifiedEvidence,
 } from '@quorate/shared/evidence';
 import type { Json } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Evidence, SignedStatement } from '../../api/evidence.js';
-import { nodeIdOf } from '../../node/index.js';
-import type { Verify } from '../document/signed.js';
-import { proofsMax } from '../news/messages.js';
+import type { EquivocationEvidence, SignedStatement } from '../../api/evidence.js';
+import { deriveNodeId } from '../../node/index.js';
+import { maxEvidencePerMessage } from '../control-plane/messages.js';
+import type { SignatureVerifier } from '../document/signed.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
-/** `by`: who has told it here; another may have found it. */
-type Claim = { readonly event: EvidenceEvent; readonly by: NodeId };
+/**
+ * A piece of unverified evidence. `by` is the tab that sent it here, which may not be the node that found it.
+ */
+type PendingEvidence = { readonly event: EvidenceEvent; readonly by: NodeId };
 
-/** More of one node in one run shows nothing more. */
-const perSenderMax = 8;
-const entriesMax = 128;
-/** Runs of which it is remembered who was proved to lie, the newest ones. */
-const runsMax = 64;
-/** Claims of one node whose signatures wait to be checked, or whose run this tab does not know of yet. */
-const waitingMax = 32;
+/**
+ * Maximum number of pieces of signed evidence kept against one node in one run. More would prove nothing
+ * further.
+ */
+const maxEntriesPerSender = 8;
+const maxEntries = 128;
+/** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
+const maxRuns = 64;
+/** Maximum number of unverified pieces of evidence that are queued from one tab. */
+const maxPendingClaims = 32;
 
-export type EvidenceLogContext = {
-  /** The room's code, which signatures cover. */
+export type EvidenceLogDependencies = {
+  /** The room's code, which is part of every signed statement. */
   readonly room: string;
-  readonly verify: Verify;
-  /** The run of this id with its voters; null where the room does not say, or not yet. */
-  readonly runOf: (run: RunId) => { readonly protocol: AnyFacts; readonly voters: readonly NodeId[] } | null;
+  readonly verify: SignatureVerifier;
+  /** Returns a run's protocol and voters, or null if the room document does not list the run yet. */
+  readonly runOf: (
+    run: RunId,
+  ) => { readonly protocol: AnyProtocolManifest; readonly voters: readonly NodeId[] } | null;
 };
 
 /**
- * The nodes' contradictions, as others tell of them. This tab checks signed statements itself, by key, signatures and contents, so a tab that
- * makes up evidence is found out. Unsigned words stand for what they are: their receiver's.
+ * Collects the evidence of equivocation that nodes report. This tab verifies signed evidence itself, so
+ * fabricated evidence is rejected. Evidence about unsigned messages cannot be verified, and is only as
+ * trustworthy as the nodes that reported it.
  */
 export class EvidenceLog {
-  readonly #context: EvidenceLogContext;
-  readonly #contradictions = new Contradictions();
-  #waiting: readonly Claim[] = [];
-  #entries: readonly Evidence[] = [];
+  readonly #context: EvidenceLogDependencies;
+  readonly #contradictions = new UnsignedEquivocationDetector();
+  #waiting: readonly PendingEvidence[] = [];
+  #entries: readonly EquivocationEvidence[] = [];
   #proofs: readonly EvidenceEvent[] = [];
-  /** Longer than the entries are there. */
+  /** The proven Byzantine nodes of each run. They are remembered even after their entries are evicted. */
   readonly #proved = new Map<RunId, ReadonlySet<NodeId>>();
-  #isAtWork = false;
+  #isVerifying = false;
 
-  constructor(context: EvidenceLogContext) {
+  constructor(context: EvidenceLogDependencies) {
     this.#context = context;
   }
 
-  /** In the order in which they came to this tab; another array when there is another. */
-  get entries(): readonly Evidence[] {
+  /** The evidence in order of arrival. The array is replaced whenever it changes. */
+  get entries(): readonly EquivocationEvidence[] {
     return this.#entries;
   }
 
-  /** The newest signed entries, as somebody is told them who has not heard of them. */
+  /** The newest signed evidence of equivocation, as trace events that can be sent to a newly linked tab. */
   get proofs(): readonly TraceEvent[] {
     return this.#proofs;
   }
 
-  /** Nodes whose own signatures prove a lie in this run, as this tab has checked. */
-  provedLiars(run: RunId): ReadonlySet<NodeId> {
-    return this.#proved.get(run) ?? nobody;
+  /**
+   * Returns the nodes whose equivocation in this run has been proven by signatures that this tab verified.
+   */
+  provenByzantineNodes(run: RunId): ReadonlySet<NodeId> {
+    return this.#proved.get(run) ?? noNodes;
   }
 
-  takeEvents(events: readonly TraceEvent[]): void {
-    for (const { hearings, ...rest } of this.#contradictions.take(
-      events.filter((event) => this.#isHearsay(event)),
+  addEvents(events: readonly TraceEvent[]): void {
+    for (const { claims, ...rest } of this.#contradictions.addEvents(
+      events.filter((event) => this.#isUnsignedClaim(event)),
     ))
-      this.#add({ kind: 'unsigned', ...rest, hearings, atMs: events.at(-1)?.wallMs ?? 0 });
-    this.takeClaims(events);
+      this.#add({ kind: 'unsigned', ...rest, claims, atMs: events.at(-1)?.wallMs ?? 0 });
+    this.addClaims(events);
   }
 
-  /** Takes evidence; `by`: who passes it on, where that is not whoever found it. */
-  takeClaims(events: readonly TraceEvent[], by?: NodeId): void {
+  /**
+   * Queues evidence events for verification. `by` is the tab that forwarded them, if it is not the node that
+   * found them.
+   */
+  addClaims(events: readonly TraceEvent[], by?: NodeId): void {
     const claims = events.flatMap((event) =>
       event.type === 'evidence' ? [{ event, by: by ?? event.node }] : [],
     );
     if (claims.length === 0 && this.#waiting.length === 0) return;
     this.#waiting = newestOfEach([...this.#waiting, ...claims]);
-    if (!this.#isAtWork) this.#judgeNext();
+    if (!this.#isVerifying) this.#verifyNext();
   }
 
-  /** A server's own word on what it was told, where the protocol has something that is said to each and signed by nobody. */
-  #isHearsay({ type, run, instance }: TraceEvent): boolean {
-    if (type !== 'told' || instance !== serverInstance) return false;
-    return this.#context.runOf(run)?.protocol.rules.sayings !== undefined;
+  /**
+   * Returns true if the event is a server's report of an unsigned message that it received. Such reports
+   * count only in protocols that compare them to detect equivocation.
+   */
+  #isUnsignedClaim({ type, run, instance }: TraceEvent): boolean {
+    if (type !== 'claims' || instance !== serverInstanceName) return false;
+    return this.#context.runOf(run)?.protocol.invariants.claims !== undefined;
   }
 
-  /** One after the other: checking signatures may take the page's own time. */
-  #judgeNext(): void {
+  /**
+   * Verifies the next piece of queued evidence. Only one is verified at a time, because signature checks may
+   * run on the page's thread.
+   */
+  #verifyNext(): void {
     const next = this.#next();
-    this.#isAtWork = next !== undefined;
+    this.#isVerifying = next !== undefined;
     if (next === undefined) return;
     const [event, claimed] = next;
-    holds(claimed, this.#context.verify, (proved) => {
-      this.#judged(event, proved);
-      this.#judgeNext();
+    verifyClaim(claimed, this.#context.verify, (proved) => {
+      this.#onVerified(event, proved);
+      this.#verifyNext();
     });
   }
 
-  /** Takes out the first claim that can be judged. */
-  #next(): readonly [EvidenceEvent, ClaimedEvidence | null] | undefined {
+  /** Removes and returns the first piece of queued evidence whose run is listed in the room document. */
+  #next(): readonly [EvidenceEvent, UnverifiedEvidence | null] | undefined {
     this.#waiting = this.#waiting.filter(({ event }) => !this.#isKnown(event));
     for (const claim of this.#waiting) {
       const { event } = claim;
       const run = this.#context.runOf(event.run);
       if (run === null) continue;
       this.#waiting = this.#waiting.filter((other) => other !== claim);
-      return [event, readEvidence(event, { room: this.#context.room, run: event.run, ...run })];
+      return [event, parseEvidence(event, { room: this.#context.room, run: event.run, ...run })];
     }
     return undefined;
   }
 
-  /** Whether it would show nothing new. Only signed entries count: unsigned ones would keep the proof out. */
+  /**
+   * Returns true if the stored signed evidence already makes this evidence of equivocation redundant. Stored
+   * unsigned evidence is ignored, so that it cannot block a real proof.
+   */
   #isKnown({ run, signer, slot }: EvidenceEvent): boolean {
     const same = this.#entries.filter(
       (entry) => entry.kind === 'signed' && entry.run === run && entry.sender === signer,
     );
-    return same.length >= perSenderMax || same.some((entry) => entry.slot === slot);
+    return same.length >= maxEntriesPerSender || same.some((entry) => entry.slot === slot);
   }
 
-  #judged(event: EvidenceEvent, claimed: ClaimedEvidence | null): void {
+  #onVerified(event: EvidenceEvent, claimed: UnverifiedEvidence | null): void {
     if (claimed === null) {
-      // The tab that passed it on may have made it up in that node's name: nobody is listened to less for it.
-      console.warn(
-        `${event.node} tells as evidence what proves nothing against ${event.signer} (${event.slot})`,
-      );
+      // The forwarding tab may have fabricated it in that node's name, so the node is not penalised.
+      console.warn(`${event.node} reported invalid evidence against ${event.signer} (${event.slot})`);
       return;
     }
     const [first, second] = claimed.statements;
     this.#prove(event.run, claimed.signer);
-    this.#proofs = [...this.#proofs, event].slice(-proofsMax);
+    this.#proofs = [...this.#proofs, event].slice(-maxEvidencePerMessage);
     this.#add({
       kind: 'signed',
       run: event.run,
       slot: claimed.slot,
       sender: claimed.signer,
       publicKey: event.publicKey,
-      statements: [shown(first), shown(second)],
+      statements: [toSignedStatement(first), toSignedStatement(second)],
       foundBy: event.node,
       atMs: event.wallMs,
     });
   }
 
-  #prove(run: RunId, liar: NodeId): void {
-    this.#proved.set(run, new Set([...this.provedLiars(run), liar]));
-    forgetOldest(this.#proved, runsMax);
+  #prove(run: RunId, byzantineNode: NodeId): void {
+    this.#proved.set(run, new Set([...this.provenByzantineNodes(run), byzantineNode]));
+    evictOldest(this.#proved, maxRuns);
   }
 
-  #add(entry: Evidence): void {
+  #add(entry: EquivocationEvidence): void {
     const entries = [...this.#entries, entry];
-    // Unsigned entries go first: anybody can make them up, and they must not drive out proofs.
+    // Evict unsigned entries first. Any node can fabricate them, so they must not displace proofs.
     const unsigned = entries.findIndex(({ kind }) => kind === 'unsigned');
-    if (entries.length > entriesMax) entries.splice(Math.max(unsigned, 0), 1);
+    if (entries.length > maxEntries) entries.splice(Math.max(unsigned, 0), 1);
     this.#entries = entries;
   }
 }
 
-/** For each node by itself: a liar that makes claims up without end would drive out those that prove its lies. */
-function newestOfEach(claims: readonly Claim[]): readonly Claim[] {
+/**
+ * Trims the queue of unverified evidence to the newest items from each sending tab, so that a Byzantine node
+ * cannot displace evidence against itself by flooding.
+ */
+function newestOfEach(claims: readonly PendingEvidence[]): readonly PendingEvidence[] {
   const counts = new Map<NodeId, number>();
-  const isKept = ({ by }: Claim): boolean => {
+  const isKept = ({ by }: PendingEvidence): boolean => {
     const count = (counts.get(by) ?? 0) + 1;
     counts.set(by, count);
-    return count <= waitingMax;
+    return count <= maxPendingClaims;
   };
   return [...claims].reverse().filter(isKept).reverse();
 }
 
-const nobody: ReadonlySet<NodeId> = new Set();
+const noNodes: ReadonlySet<NodeId> = new Set();
 
-/** Answers with the claim where the id is the key's, and the key has signed both statements; else with null. */
-function holds(
-  claimed: ClaimedEvidence | null,
-  verify: Verify,
-  done: (proved: ClaimedEvidence | null) => void,
+/**
+ * Verifies that the accused node really signed both conflicting messages. Calls `done` with the evidence if
+ * so, and with null otherwise.
+ */
+function verifyClaim(
+  claimed: UnverifiedEvidence | null,
+  verify: SignatureVerifier,
+  done: (proved: UnverifiedEvidence | null) => void,
 ): void {
-  if (claimed === null || nodeIdOf(claimed.publicKey) !== claimed.signer) return done(null);
+  if (claimed === null || deriveNodeId(claimed.publicKey) !== claimed.signer) return done(null);
   const [first, second] = claimed.statements;
   verify(claimed.publicKey, first.bytes, first.signature, (isFirst) => {
     if (!isFirst) return done(null);
@@ -187,21 +219,21 @@ function holds(
   });
 }
 
-function shown({ bytes, signature, from, says }: ReadStatement): SignedStatement {
-  const { instance, statement, body } = says;
+function toSignedStatement({ bytes, signature, from, decoded }: DecodedStatement): SignedStatement {
+  const { instance, statement, body } = decoded;
   return {
     bytes: bytesToHex(bytes),
     signature: bytesToHex(signature),
-    says: { instance, statement, body: readable(body) },
+    decoded: { instance, statement, body: toJson(body) },
     from,
   };
 }
 
-/** Plain data as JSON; what is binary in hexadecimal. */
-function readable(value: unknown): Json {
+/** Converts plain data to JSON, encoding binary values as hex. */
+function toJson(value: unknown): Json {
   if (value instanceof Uint8Array) return bytesToHex(value);
-  if (Array.isArray(value)) return value.map(readable);
+  if (Array.isArray(value)) return value.map(toJson);
   if (typeof value === 'object' && value !== null)
-    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, readable(field)]));
+    return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, toJson(field)]));
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? value : null;
 }

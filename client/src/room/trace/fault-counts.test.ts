@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { FaultCounts } from './fault-counts.js';
+import { FaultedMessageCounter } from './fault-counts.js';
 
-test('what a fault touched is added up over all nodes, by what each has told last', () => {
-  const counts = new FaultCounts();
-  counts.takeCounts('n1', { f: 3 });
-  counts.takeCounts('n2', { f: 4, g: 1 });
-  counts.takeCounts('n1', { f: 5 });
-  expect(['f', 'g', 'h'].map((fault) => counts.of(fault))).toEqual([9, 1, 0]);
+test("the number of messages that a fault has affected is the sum of every node's latest count", () => {
+  const counts = new FaultedMessageCounter();
+  counts.setCounts('n1', { f: 3 });
+  counts.setCounts('n2', { f: 4, g: 1 });
+  counts.setCounts('n1', { f: 5 });
+  expect(['f', 'g', 'h'].map((fault) => counts.total(fault))).toEqual([9, 1, 0]);
   counts.forget('n2');
-  expect(counts.of('f')).toBe(5);
+  expect(counts.total('f')).toBe(5);
 });

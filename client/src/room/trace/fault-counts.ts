@@ -1,25 +1,25 @@
 import type { NodeId } from '@quorate/shared/core';
 
-/** Messages that each fault has touched at a node. */
-export type Touched = { readonly [fault: string]: number };
+/** The number of messages that each fault has affected at one node, by fault id. */
+export type FaultedMessageCountsByFault = { readonly [fault: string]: number };
 
-/** How many messages each fault has touched, as the nodes tell. */
-export class FaultCounts {
-  readonly #touched = new Map<NodeId, Touched>();
+/** Aggregates the nodes' reports of how many messages each fault has affected. */
+export class FaultedMessageCounter {
+  readonly #countsByNode = new Map<NodeId, FaultedMessageCountsByFault>();
 
-  takeCounts(node: NodeId, counts: Touched): void {
-    this.#touched.set(node, counts);
+  setCounts(node: NodeId, counts: FaultedMessageCountsByFault): void {
+    this.#countsByNode.set(node, counts);
   }
 
-  /** At all nodes together. */
-  of(fault: string): number {
+  /** Returns the number of messages that a fault has affected across all nodes. */
+  total(fault: string): number {
     let sum = 0;
-    for (const counts of this.#touched.values()) sum += counts[fault] ?? 0;
+    for (const counts of this.#countsByNode.values()) sum += counts[fault] ?? 0;
     return sum;
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the counts of a tab that the room has forgotten. */
   forget(node: NodeId): void {
-    this.#touched.delete(node);
+    this.#countsByNode.delete(node);
   }
 }

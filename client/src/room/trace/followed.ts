@@ -1,38 +1,46 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Shown } from '../../api/types.js';
-import { type RoomDocument, type RunEntry, runsOn } from '../document/document.js';
+import type { TraceScope } from '../../api/types.js';
+import { listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
 
-/** In a larger room, clients of a run are not followed: each would be heard by all. */
-const clientsFollowedMax = 12;
+/**
+ * In rooms with more tabs than this, pages do not subscribe to the trace events of nodes that are only
+ * clients. Sending those events to every tab would cost too much.
+ */
+const maxRoomSizeForClientTraces = 12;
 
-/** What a page shows, or a script of it wants: that asks for all runs. */
-export type Wanted = Shown | 'all';
+/**
+ * Which nodes' trace events a page subscribes to: those of the nodes that it displays, or `all` for every
+ * run.
+ */
+export type TraceSubscriptionScope = TraceScope | 'all';
 
-export type Followers = {
+export type TraceSubscriptionInputs = {
   readonly document: RoomDocument | null;
   readonly self: NodeId;
-  readonly shown: Wanted;
+  readonly shown: TraceSubscriptionScope;
   readonly inView: RunEntry | null;
-  /** Whether others ask this tab for a node's trace once its own tab has gone. */
-  readonly isKept: (node: NodeId) => boolean;
-  /** All that have been in the room. */
+  /**
+   * Returns whether this tab keeps a backup of the node's trace, to serve to others if the node's tab closes.
+   */
+  readonly isBackedUpHere: (node: NodeId) => boolean;
+  /** All tabs that have been in the room. */
   readonly tabs: readonly NodeId[];
 };
 
 /**
- * The nodes whose traces a page follows: those that it shows, or else its own; and the voters for which it speaks once they are closed, also
- * while nobody sees it.
+ * Returns the nodes whose trace events this page subscribes to. These are the nodes that it displays, and the
+ * servers whose traces it backs up in case their tabs close.
  */
-export function followedNodes(followers: Followers): ReadonlySet<NodeId> {
-  const { document, self, shown, inView, isKept, tabs } = followers;
+export function selectNodesToSubscribeTo(inputs: TraceSubscriptionInputs): ReadonlySet<NodeId> {
+  const { document, self, shown, inView, isBackedUpHere, tabs } = inputs;
   // A run that has just ended is still shown.
   const last = document?.runs.slice(-1) ?? [];
-  const on = runsOn(document);
-  const all = on.length > 0 ? on : last;
+  const active = listActiveRuns(document);
+  const all = active.length > 0 ? active : last;
   const shownRuns = { nothing: [], own: [], run: inView === null ? last : [inView], all }[shown];
   const serversOf = (runs: readonly RunEntry[]) => runs.flatMap((run) => [...run.voters, ...run.servers]);
-  const isSmall = tabs.length <= clientsFollowedMax;
+  const isSmall = tabs.length <= maxRoomSizeForClientTraces;
   const clients = isSmall && shownRuns.some(({ group }) => group === null) ? tabs : [];
-  const servers = [...serversOf(shownRuns), ...serversOf(all).filter(isKept)];
+  const servers = [...serversOf(shownRuns), ...serversOf(all).filter(isBackedUpHere)];
   return new Set([...(shown === 'nothing' ? [] : [self]), ...servers, ...clients]);
 }

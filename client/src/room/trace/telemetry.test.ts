@@ -1,26 +1,26 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
-import { Telemetry } from './telemetry.js';
+import { TraceEventBuffer } from './telemetry.js';
 
-function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'life'>> = {}): TraceEvent {
+function event(seq: number, change: Partial<Pick<TraceEvent, 'node' | 'incarnation'>> = {}): TraceEvent {
   const at = { count: seq, clock: seq, atMs: seq, wallMs: seq };
-  const envelope = { node: 'n1', life: 1, run: 'r', instance: 'server', ...at };
+  const envelope = { node: 'n1', incarnation: 1, run: 'r', instance: 'server', ...at };
   return { type: 'timerFired', timer: 'election', seq, ...envelope, ...change };
 }
 
-/** A tab whose room has a run where one node votes. */
-function inRoom(): Telemetry {
-  const telemetry = new Telemetry(20_000);
+/** Creates the telemetry of a tab in a room with a single-voter run. */
+function inRoom(): TraceEventBuffer {
+  const telemetry = new TraceEventBuffer(20_000);
   telemetry.followRuns([
     { id: 'r', protocol: 'raft', group: null, voters: ['n1'], servers: ['n1'], observers: false },
   ]);
   return telemetry;
 }
 
-describe('what another node tells', () => {
-  test('is only about itself, and what is no event is left out, counted and named', () => {
+describe('receiving trace events', () => {
+  test('drops and reports events that are invalid or that describe a node other than their sender', () => {
     const telemetry = inRoom();
-    const wrong = telemetry.heard('n1', [
+    const wrong = telemetry.receive('n1', [
       event(1),
       { ...event(2), type: 'state', timers: null },
       event(2, { node: 'n2' }),
@@ -29,32 +29,32 @@ describe('what another node tells', () => {
       event(3),
     ]);
     expect(telemetry.events()).toEqual([event(1), event(3)]);
-    expect(wrong).toBe('4 of 6 trace events, the first state whose observation is wrong');
-    expect(telemetry.heard('n1', [event(4)])).toBeNull();
+    expect(wrong).toBe('4 of 6 trace events are invalid; the first: state has an invalid field: observation');
+    expect(telemetry.receive('n1', [event(4)])).toBeNull();
   });
 
-  test('may be of a kind that only newer tabs know, which is passed over', () => {
+  test('skips event types from newer versions without an error', () => {
     const telemetry = inRoom();
-    expect(telemetry.heard('n1', [event(1), { ...event(2), type: 'suspected' }])).toBeNull();
+    expect(telemetry.receive('n1', [event(1), { ...event(2), type: 'suspected' }])).toBeNull();
     expect(telemetry.events()).toEqual([event(1)]);
   });
 });
 
-describe('the trace of a tab', () => {
-  test('is told to listeners in batches, until they go', () => {
+describe('the trace buffer', () => {
+  test('emits events to listeners in batches until they unsubscribe', () => {
     const telemetry = inRoom();
     const batches: (readonly TraceEvent[])[] = [];
     const stop = telemetry.on((events) => batches.push(events));
-    telemetry.heard('n1', [event(1), event(2)]);
+    telemetry.receive('n1', [event(1), event(2)]);
     stop();
-    telemetry.heard('n1', [event(3)]);
+    telemetry.receive('n1', [event(3)]);
     expect(batches).toEqual([[event(1), event(2)]]);
   });
 
-  test('answers what came after a number, counted over all it has seen, and is bounded', () => {
+  test('returns the events after a given position, counting events that the bounded buffer has evicted', () => {
     const telemetry = inRoom();
     for (let batch = 0; batch < 300; batch++) {
-      telemetry.heard(
+      telemetry.receive(
         'n1',
         Array.from({ length: 100 }, (_, i) => event(batch * 100 + i + 1)),
       );

@@ -1,52 +1,58 @@
 import type { NodeId } from '@quorate/shared/core';
-import { readEvent, type TraceEvent } from '@quorate/shared/trace';
-import { Admission, type ServedRun } from './admission.js';
+import { parseTraceEvent, type TraceEvent } from '@quorate/shared/trace';
+import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
 
 export type TraceListener = (events: readonly TraceEvent[]) => void;
 
-/** Events that nodes have told, as this tab has read them: bounded, in order of arrival. */
-export class Telemetry {
-  readonly #admission = new Admission();
+/** A bounded buffer of the validated trace events that this tab has received, in order of arrival. */
+export class TraceEventBuffer {
+  readonly #admission = new TraceAdmissionFilter();
   readonly #listeners = new Set<TraceListener>();
-  readonly #eventsMax: number;
+  readonly #maxEvents: number;
   #events: TraceEvent[] = [];
   #forgotten = 0;
 
-  constructor(eventsMax: number) {
-    this.#eventsMax = eventsMax;
-  }
-
-  /** The room's word on its runs: who has no server in one is not heard as one. */
-  followRuns(runs: readonly ServedRun[]): void {
-    this.#keep(this.#admission.followRuns(runs));
+  constructor(maxEvents: number) {
+    this.#maxEvents = maxEvents;
   }
 
   /**
-   * A node's events. It speaks only for itself, and kinds that only newer tabs know are passed over. Answers with what was wrong
-   * with those that were dropped, or null.
+   * Sets the room's current runs. Their membership determines which nodes may report events as protocol
+   * servers rather than only as clients.
    */
-  heard(from: NodeId, values: readonly unknown[]): string | null {
-    const events: TraceEvent[] = [];
-    const wrong: string[] = [];
-    for (const value of values) {
-      const read = readEvent(value);
-      if (read.kind === 'bad') wrong.push(read.why);
-      else if (read.event.node !== from) wrong.push('an event of another node');
-      else if (read.kind === 'event') events.push(read.event);
-    }
-    this.#keep(this.#admission.admit(events));
-    return wrong.length === 0
-      ? null
-      : `${wrong.length} of ${values.length} trace events, the first ${wrong[0]}`;
+  followRuns(runs: readonly RunMembership[]): void {
+    this.#append(this.#admission.followRuns(runs));
   }
 
-  /** The events held, or those after number `since`, counted over all that this tab has read. */
+  /**
+   * Validates and stores events from a node. A node may report only about itself, and event types from newer
+   * versions are skipped. Returns a description of any invalid events, or null.
+   */
+  receive(from: NodeId, values: readonly unknown[]): string | null {
+    const events: TraceEvent[] = [];
+    const errors: string[] = [];
+    for (const value of values) {
+      const read = parseTraceEvent(value);
+      if (read.kind === 'bad') errors.push(read.why);
+      else if (read.event.node !== from) errors.push('an event from another node');
+      else if (read.kind === 'event') events.push(read.event);
+    }
+    this.#append(this.#admission.admit(events));
+    return errors.length === 0
+      ? null
+      : `${errors.length} of ${values.length} trace events are invalid; the first: ${errors[0]}`;
+  }
+
+  /**
+   * Returns the buffered events, skipping the first `since` of all the events that this tab has ever
+   * received.
+   */
   events(since = 0): readonly TraceEvent[] {
     return this.#events.slice(Math.max(0, since - this.#forgotten));
   }
 
-  /** How many events this tab has read, those no longer held included. */
-  get seen(): number {
+  /** The total number of events received, including those already evicted. */
+  get totalCount(): number {
     return this.#forgotten + this.#events.length;
   }
 
@@ -55,12 +61,12 @@ export class Telemetry {
     return () => this.#listeners.delete(listener);
   }
 
-  #keep(events: readonly TraceEvent[]): void {
+  #append(events: readonly TraceEvent[]): void {
     if (events.length === 0) return;
     for (const event of events) this.#events.push(event);
-    // Cut in large pieces: a shift for each event would cost the square.
-    if (this.#events.length > this.#eventsMax * 1.25) {
-      const surplus = this.#events.length - this.#eventsMax;
+    // Evict in large batches; shifting once per event would take quadratic time.
+    if (this.#events.length > this.#maxEvents * 1.25) {
+      const surplus = this.#events.length - this.#maxEvents;
       this.#events = this.#events.slice(surplus);
       this.#forgotten += surplus;
     }

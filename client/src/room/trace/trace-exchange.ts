@@ -1,273 +1,320 @@
-import { Coalesced, type NodeId, type RunId } from '@quorate/shared/core';
-import { findFacts } from '@quorate/shared/facts';
-import { readEvent } from '@quorate/shared/trace';
-import type { Shown } from '../../api/types.js';
+import { type NodeId, type RunId, Throttle } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import { parseTraceEvent } from '@quorate/shared/trace';
+import type { TraceScope } from '../../api/types.js';
 import type { Scheduler } from '../../mesh/index.js';
-import type { Lab, LabListener, TraceChunk } from '../../node/index.js';
-import { type RunEntry, runOn } from '../document/document.js';
-import type { RoomVersion } from '../document/signed.js';
-import type { SystemMessage } from '../news/messages.js';
-import type { SystemPlane } from '../news/system-plane.js';
-import { EvidenceLog, type EvidenceLogContext } from './evidence-log.js';
-import { FaultCounts } from './fault-counts.js';
-import { followedNodes, type Wanted } from './followed.js';
-import { KeptTraces } from './kept-traces.js';
-import { Telemetry } from './telemetry.js';
-import { TraceFollower } from './trace-follower.js';
+import type { NodeHandle, NodeListener, TraceChunk } from '../../node/index.js';
+import type { ControlPlane } from '../control-plane/control-plane.js';
+import type { ControlMessage } from '../control-plane/messages.js';
+import { findActiveRun, type RunEntry } from '../document/document.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import { EvidenceLog, type EvidenceLogDependencies } from './evidence-log.js';
+import { FaultedMessageCounter } from './fault-counts.js';
+import { selectNodesToSubscribeTo, type TraceSubscriptionScope } from './followed.js';
+import { findNextHop } from './next-hop.js';
+import { TraceEventBuffer } from './telemetry.js';
+import { TraceFetcher } from './trace-follower.js';
 import { TraceReader } from './trace-reader.js';
-import { wayTo } from './way-to.js';
+import { TraceStore } from './trace-store.js';
 
-/** Events that are kept once they are read: some minutes of a class in slow motion, some seconds at real time. */
-const eventsMax = 20_000;
-/** The newest of each node, for whoever begins to listen. Each takes some kilobytes. */
-const summariesMax = 128;
-/** An answer that tells a longer time than this is of the past. */
-const pastMs = 2_000;
-/** Everybody hears of this node at most so often: forty are told, and where forty come at once, nobody answers each. Real ms. */
-const tellEveryMs = (): number => 400;
-/** A page that does not show what it asks for asks so seldom. Real ms. */
-const unseenRestMs = 1_000;
-/** In a room of so many tabs and more, each batch is read by so many that they take more at a time. */
-const restFromTabs = 12;
-const restMsATab = 8;
-/** A node that has told so much noise since its last keyframe gives another: what came before is soon forgotten. */
+/** Maximum number of decoded events to keep: a few minutes in slow motion, or a few seconds at full speed. */
+const maxEvents = 20_000;
+/**
+ * Maximum number of node state summaries kept for listeners that subscribe later. Each takes a few kilobytes.
+ */
+const maxSummaries = 128;
+/**
+ * If a received batch of trace events covers more time than this, it is treated as old history rather than as
+ * live events.
+ */
+const backlogThresholdMs = 2_000;
+/**
+ * The minimum interval, in real ms, between broadcasts of this node's state summary. Many tabs that join at
+ * once thus share one broadcast.
+ */
+const summaryIntervalMs = (): number => 400;
+/** The delay between trace requests, in real ms, for a page that is not showing those traces. */
+const backgroundPollDelayMs = 1_000;
+/**
+ * In rooms with more tabs than this, a tab waits between its requests for traces and so receives larger
+ * batches.
+ */
+const pollDelayFromTabs = 12;
+const pollDelayMsPerTab = 8;
+/**
+ * A node adds its full state (a keyframe) to its trace after every this many bytes of detailed events. Old
+ * detailed events are soon dropped, so a late reader needs a recent starting point.
+ */
 const keyframeEveryBytes = 16 * 1024;
-/** A script that wants the trace asks for it again within this time. Real ms. */
-const askedAgainWithinMs = 60_000;
+/** How long a page keeps fetching trace events after a script last asked for them, in real ms. */
+const scriptInterestMs = 60_000;
 
-type Summary = Extract<SystemMessage, { type: 'summary' }>;
-type Headlines = Parameters<LabListener['onHeadlines']>[0];
+type Summary = Extract<ControlMessage, { type: 'summary' }>;
+type Headlines = Parameters<NodeListener['onSummary']>[0];
 
-export type TraceExchangeContext = Pick<EvidenceLogContext, 'room' | 'verify'> & {
+export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | 'verify'> & {
   readonly self: NodeId;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  readonly plane: Pick<SystemPlane, 'peers' | 'send' | 'spread' | 'sendTrace' | 'refuse'>;
-  /** Whether nobody sees this page. */
+  readonly controlPlane: Pick<ControlPlane, 'peers' | 'send' | 'broadcast' | 'sendTrace' | 'refuse'>;
+  /** Returns true if the page is not visible. */
   readonly isHidden: () => boolean;
-  readonly version: () => RoomVersion | null;
+  readonly version: () => RoomDocumentVersion | null;
   readonly runInView: () => RunEntry | null;
-  /** Whether a tab is there, as far as this one knows. */
-  readonly isHere: (node: NodeId) => boolean;
-  /** All that have been in the room. */
+  /** Returns whether a tab is present, as far as this tab knows. */
+  readonly isPresent: (node: NodeId) => boolean;
+  /** Returns all tabs that have been in the room. */
   readonly tabs: () => readonly NodeId[];
   readonly linksOf: (node: NodeId) => readonly NodeId[];
-  /** How many tabs are here, this one included. */
+  /** Returns the number of present tabs, including this one. */
   readonly tabCount: () => number;
-  /** Whether it is a tab of this room, and was not removed. */
+  /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
-  /** This node's lab; null where the page only watches. */
-  readonly lab: () => Pick<Lab, 'read' | 'keyframe'> | null;
+  /** Returns this tab's node, or null if the page only observes. */
+  readonly nodeHandle: () => Pick<NodeHandle, 'setTraceLive' | 'requestKeyframe'> | null;
 };
 
-/** This node's trace for those who follow it, theirs for this page, and everybody's summary. */
+/**
+ * Exchanges trace events between tabs. It serves this node's trace to subscribers, fetches the traces that
+ * this page displays, and shares a short summary of each node's state with all tabs.
+ */
 export class TraceExchange {
-  /** The events of the nodes that this page shows. */
-  readonly telemetry = new Telemetry(eventsMax);
-  /** The newest states of all nodes, and all evidence. */
-  readonly summaries = new Telemetry(summariesMax);
-  readonly faultCounts = new FaultCounts();
+  /** The trace events of the nodes that this page shows. */
+  readonly telemetry = new TraceEventBuffer(maxEvents);
+  /**
+   * The events that every tab receives without subscribing: each node's latest state, and evidence of
+   * equivocation.
+   */
+  readonly summaries = new TraceEventBuffer(maxSummaries);
+  readonly faultCounts = new FaultedMessageCounter();
   readonly evidence: EvidenceLog;
-  readonly #context: TraceExchangeContext;
-  readonly #traces = new KeptTraces();
-  readonly #follower: TraceFollower;
+  readonly #context: TraceExchangeDependencies;
+  readonly #traces = new TraceStore();
+  readonly #follower: TraceFetcher;
   readonly #reader: TraceReader;
-  /** This node's last word to everybody, and to those who come later. */
+  /** This node's latest summary, kept so that it can be repeated for tabs that join later. */
   #summary: Summary | null = null;
-  readonly #telling: Coalesced;
+  readonly #summaryBroadcast: Throttle;
   #bytesSinceKeyframe = 0;
-  #isShown: Shown = 'nothing';
-  /** Until when a script wants the traces of all nodes of what runs, by the scheduler's clock. */
-  #askedUntilMs = Number.NEGATIVE_INFINITY;
+  #scope: TraceScope = 'nothing';
+  /** The time at which this page stops fetching the trace events that a script asked for. */
+  #scriptInterestUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: TraceExchangeContext) {
-    const { self, scheduler, plane, tabCount } = context;
+  constructor(context: TraceExchangeDependencies) {
+    const { self, scheduler, controlPlane, tabCount } = context;
     this.#context = context;
     const refuse = (peer: NodeId, message: string): void =>
-      plane.refuse(peer, { plane: 'system', code: 'malformed', message });
-    this.#follower = new TraceFollower({
+      controlPlane.refuse(peer, { plane: 'control', code: 'malformed', message });
+    this.#follower = new TraceFetcher({
       ...context,
-      send: (to, frame) => plane.sendTrace(to, frame),
-      wayTo: (node) => {
-        // For a closed tab, and for this one's own past, somebody else speaks.
-        const source = context.isHere(node) && node !== self ? node : this.#keeperOf(node);
-        return source === null || source === self ? null : wayTo(source, plane.peers, context.linksOf);
+      send: (to, frame) => controlPlane.sendTrace(to, frame),
+      nextHopTo: (node) => {
+        // A backup tab serves the trace of a closed tab, and this tab's own trace from before a reload.
+        const source = context.isPresent(node) && node !== self ? node : this.#backupTabOf(node);
+        return source === null || source === self
+          ? null
+          : findNextHop(source, controlPlane.peers, context.linksOf);
       },
       traces: this.#traces,
       followed: () => this.#followed(),
-      restMs: () => {
-        if (this.#shown === 'nothing' || this.#shown === 'own') return unseenRestMs;
-        return tabCount() <= restFromTabs ? 0 : restMsATab * tabCount();
+      pollDelayMs: () => {
+        if (this.#effectiveScope === 'nothing' || this.#effectiveScope === 'own')
+          return backgroundPollDelayMs;
+        return tabCount() <= pollDelayFromTabs ? 0 : pollDelayMsPerTab * tabCount();
       },
       onChunks: (chunks) => {
-        this.#reader.readPast(chunks);
+        this.#reader.readLate(chunks);
         const times = chunks.map(({ chunk }) => chunk.wallMs);
-        this.#reader.readOn(Math.max(...times) - Math.min(...times) > pastMs);
+        this.#reader.readNew(Math.max(...times) - Math.min(...times) > backlogThresholdMs);
       },
-      onBad: refuse,
+      onInvalid: refuse,
     });
     this.#reader = new TraceReader({
       traces: this.#traces,
       scheduler,
       shown: () => this.#followed(() => false),
       onEvents: (node, events) => {
-        const wrong = this.telemetry.heard(node, events);
-        if (wrong !== null) refuse(node, wrong);
+        const error = this.telemetry.receive(node, events);
+        if (error !== null) refuse(node, error);
       },
-      onBad: refuse,
+      onInvalid: refuse,
     });
     this.evidence = new EvidenceLog({
       ...context,
       runOf: (id) => {
-        const run = runOn(context.version()?.document ?? null, id);
-        const protocol = findFacts(run?.protocol ?? '');
+        const run = findActiveRun(context.version()?.document ?? null, id);
+        const protocol = findManifest(run?.protocol ?? '');
         return run === null || protocol === null ? null : { protocol, voters: run.voters };
       },
     });
-    for (const told of [this.telemetry, this.summaries])
-      told.on((events) => this.evidence.takeEvents(events));
-    this.#telling = new Coalesced(
-      () => this.#summary !== null && plane.spread(this.#summary),
-      tellEveryMs,
+    for (const source of [this.telemetry, this.summaries])
+      source.on((events) => this.evidence.addEvents(events));
+    this.#summaryBroadcast = new Throttle(
+      () => this.#summary !== null && controlPlane.broadcast(this.#summary),
+      summaryIntervalMs,
       scheduler,
     );
   }
 
-  /** From now on this page shows these traces, and reads them while somebody sees it. */
-  look(shown: Shown): void {
-    if (this.#isShown === shown) return;
-    this.#isShown = shown;
-    this.#lookNow();
+  /** Sets which traces this page shows. They are decoded while the page is visible. */
+  setScope(shown: TraceScope): void {
+    if (this.#scope === shown) return;
+    this.#scope = shown;
+    this.#followNow();
   }
 
-  /** Whether this page reads stories alone. It asks and keeps as ever, so no other tab can tell. */
-  skim(isSkimming: boolean): void {
+  /**
+   * Sets whether this page skips decoding non-essential trace events, such as individual messages. It still
+   * requests and stores everything, so other tabs see no difference.
+   */
+  setSkimming(isSkimming: boolean): void {
     this.#reader.isSkimming = isSkimming;
   }
 
-  /** A script asks for what nodes tell of this run, null: of the one in view. It will ask again. */
-  lookForAWhile(run: RunId | null = null): void {
+  /**
+   * Fetches a run's trace events for a limited time, on behalf of a script. `run` defaults to the displayed
+   * run.
+   */
+  followForScript(run: RunId | null = null): void {
     const { isHidden, runInView } = this.#context;
     const isInView = run === null || run === runInView()?.id;
-    if (!isHidden() && this.#isShown === 'run' && isInView) return;
+    if (!isHidden() && this.#scope === 'run' && isInView) return;
     const now = this.#context.scheduler.now();
-    const wasAsked = this.#askedUntilMs > now;
-    this.#askedUntilMs = now + askedAgainWithinMs;
-    if (!wasAsked) this.#lookNow();
+    const wasAsked = this.#scriptInterestUntilMs > now;
+    this.#scriptInterestUntilMs = now + scriptInterestMs;
+    if (!wasAsked) this.#followNow();
   }
 
-  #lookNow(): void {
+  #followNow(): void {
     this.#follower.followNow();
     this.follow();
   }
 
-  /** Looks whose trace this page lacks: to be called when it shows others, when links are others, and now and then. */
+  /**
+   * Requests the trace events that this page is missing. Call it periodically, and whenever the displayed
+   * nodes or the peer connections change.
+   */
   follow(): void {
     for (const node of this.#context.version()?.document.removed ?? []) this.faultCounts.forget(node);
     this.#follower.follow();
-    this.#reader.readOn();
-    this.#tellLab();
+    this.#reader.readNew();
+    this.#updateTraceLive();
   }
 
-  /** Keeps what this node's lab tells. */
-  own(chunk: TraceChunk): void {
-    const { self, lab } = this.#context;
+  /**
+   * Stores a chunk of trace events from this tab's own node and sends it to the tabs that subscribe to them.
+   */
+  addOwnChunk(chunk: TraceChunk): void {
+    const { self, nodeHandle } = this.#context;
     this.#traces.add(self, chunk);
-    this.#follower.ownNews();
-    this.#reader.readOn();
-    this.#bytesSinceKeyframe += chunk.noise?.length ?? 0;
+    this.#follower.notifyOwnChunk();
+    this.#reader.readNew();
+    this.#bytesSinceKeyframe += chunk.detail?.length ?? 0;
     if (this.#bytesSinceKeyframe < keyframeEveryBytes) return;
     this.#bytesSinceKeyframe = 0;
-    lab()?.keyframe();
+    nodeHandle()?.requestKeyframe();
   }
 
-  /** Tells everybody what is new of this node. */
-  ownHeadlines({ events, touched }: Headlines): void {
-    const { self, plane } = this.#context;
-    this.summaries.heard(self, events);
-    this.faultCounts.takeCounts(self, touched);
-    const summary: Summary = { type: 'summary', events: [...events], touched: { ...touched } };
-    // Whoever lies is known to all at once.
-    if (events.some(({ type }) => type === 'evidence')) return plane.spread(summary);
+  /** Broadcasts this node's latest summary to the room. */
+  publishSummary({ events, faultCounts }: Headlines): void {
+    const { self, controlPlane } = this.#context;
+    this.summaries.receive(self, events);
+    this.faultCounts.setCounts(self, faultCounts);
+    const summary: Summary = { type: 'summary', events: [...events], touched: { ...faultCounts } };
+    // Evidence of equivocation is broadcast without delay.
+    if (events.some(({ type }) => type === 'evidence')) return controlPlane.broadcast(summary);
     this.#summary = summary;
-    this.#telling.ask();
+    this.#summaryBroadcast.request();
   }
 
-  hearSummary(from: NodeId, { events, touched }: Summary): void {
-    this.faultCounts.takeCounts(from, touched);
-    const wrong = this.summaries.heard(from, events);
-    if (wrong !== null)
-      this.#context.plane.refuse(from, { plane: 'system', code: 'malformed', message: wrong });
+  receiveSummary(from: NodeId, { events, touched: faultCounts }: Summary): void {
+    this.faultCounts.setCounts(from, faultCounts);
+    const error = this.summaries.receive(from, events);
+    if (error !== null)
+      this.#context.controlPlane.refuse(from, { plane: 'control', code: 'malformed', message: error });
   }
 
-  /** Somebody may not have heard this node's summary. */
+  /** Broadcasts this node's summary again, for tabs that may have missed it. */
   repeatSummary(): void {
-    this.#telling.ask();
+    this.#summaryBroadcast.request();
   }
 
-  /** A neighbour has come, who may have heard of no lie. */
+  /** Sends this node's summary and all known proofs of equivocation to a new neighbour. */
   greet(peer: NodeId): void {
-    const { plane } = this.#context;
+    const { controlPlane } = this.#context;
     this.repeatSummary();
     const events = [...this.evidence.proofs];
-    if (events.length > 0) plane.send(peer, { type: 'proofs', events });
+    if (events.length > 0) controlPlane.send(peer, { type: 'proofs', events });
   }
 
-  /** Signatures speak for these: so a neighbour may tell what others have found. */
-  hearProofs(from: NodeId, values: readonly unknown[]): void {
-    const read = values.map(readEvent);
-    this.evidence.takeClaims(
+  /**
+   * Handles signed evidence of equivocation from a neighbour. Because it is signed, the neighbour may forward
+   * evidence that other nodes found.
+   */
+  receiveProofs(from: NodeId, values: readonly unknown[]): void {
+    const read = values.map(parseTraceEvent);
+    this.evidence.addClaims(
       read.flatMap((each) => (each.kind === 'event' ? [each.event] : [])),
       from,
     );
   }
 
-  /** A neighbour asks for traces, or answers. */
+  /** Handles a trace request or response from a neighbour. */
   receive(from: NodeId, frame: Uint8Array): void {
     this.#follower.receive(from, frame);
-    this.#tellLab();
+    this.#updateTraceLive();
   }
 
   linkLost(peer: NodeId): void {
     this.#follower.linkLost(peer);
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the trace data of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
     this.#traces.forget(node);
     this.#reader.forget(node);
     this.faultCounts.forget(node);
   }
 
-  /** Tells this node's lab whether somebody reads its trace as it comes. */
-  #tellLab(): void {
-    const restMs = this.#follower.restMsFor(this.#context.self) ?? unseenRestMs;
-    this.#context.lab()?.read(this.#shown !== 'nothing' || restMs < unseenRestMs);
+  /**
+   * Reports to this tab's node whether any tab is displaying its trace. If so, the node flushes its trace
+   * more often.
+   */
+  #updateTraceLive(): void {
+    const pollDelayMs = this.#follower.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
+    this.#context
+      .nodeHandle()
+      ?.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
   }
 
-  get #shown(): Wanted {
+  get #effectiveScope(): TraceSubscriptionScope {
     const { scheduler, isHidden } = this.#context;
-    if (scheduler.now() < this.#askedUntilMs) return 'all';
-    return isHidden() ? 'nothing' : this.#isShown;
+    if (scheduler.now() < this.#scriptInterestUntilMs) return 'all';
+    return isHidden() ? 'nothing' : this.#scope;
   }
 
-  #followed(isKept = (node: NodeId) => this.#keeperOf(node) === this.#context.self): ReadonlySet<NodeId> {
+  #followed(
+    isBackedUpHere = (node: NodeId) => this.#backupTabOf(node) === this.#context.self,
+  ): ReadonlySet<NodeId> {
     const { self, version, runInView, tabs } = this.#context;
-    return followedNodes({
+    return selectNodesToSubscribeTo({
       document: version()?.document ?? null,
       self,
-      shown: this.#shown,
+      shown: this.#effectiveScope,
       inView: runInView(),
-      isKept,
+      isBackedUpHere,
       tabs: tabs(),
     });
   }
 
-  /** Another tab, which speaks for this one once it is closed or loaded anew: the host's, or else a co-host's, or whoever joined first. */
-  #keeperOf(node: NodeId): NodeId | null {
-    const { version, isHere, tabs } = this.#context;
+  /**
+   * Returns the tab that serves a node's trace after that node closes or reloads: the host, otherwise a
+   * co-host, otherwise the tab that joined first.
+   */
+  #backupTabOf(node: NodeId): NodeId | null {
+    const { version, isPresent, tabs } = this.#context;
     const { document, charter } = version() ?? {};
     const signers = document === undefined ? [] : [document.host, ...(charter?.coHosts ?? [])];
-    const isOther = (tab: NodeId): boolean => tab !== node && isHere(tab);
+    const isOther = (tab: NodeId): boolean => tab !== node && isPresent(tab);
     return signers.find(isOther) ?? tabs().find(isOther) ?? null;
   }
 }

@@ -1,16 +1,19 @@
 import { encodeValue } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { systemVersion } from '../news/messages.js';
-import { beginning, KeptTraces } from './kept-traces.js';
-import { TraceFollower } from './trace-follower.js';
-import { answersMax } from './trace-messages.js';
-import { wayTo } from './way-to.js';
+import { controlPlaneVersion } from '../control-plane/messages.js';
+import { findNextHop } from './next-hop.js';
+import { TraceFetcher } from './trace-follower.js';
+import { maxResponsesPerTraceRequest } from './trace-messages.js';
+import { initialTraceCursor, TraceStore } from './trace-store.js';
 
 const idOf = (n: number): string => `tab${n}`.padEnd(26, 'a');
 
-/** Tabs with these links between them, the first of which speaks for those that have gone, whose frames take a millisecond. */
-function room(links: readonly (readonly [number, number])[], restMs = 0) {
+/**
+ * Creates tabs with the given links and a latency of 1 ms. The first tab serves the traces of tabs that have
+ * gone.
+ */
+function room(links: readonly (readonly [number, number])[], pollDelayMs = 0) {
   const clock = new VirtualClock();
   const frames: string[] = [];
   const bad: string[] = [];
@@ -20,9 +23,9 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
     links.flatMap(([a, b]) => (idOf(a) === id ? [idOf(b)] : idOf(b) === id ? [idOf(a)] : []));
   const tabs = new Map<string, ReturnType<typeof open>>();
   const open = (id: string) => {
-    const traces = new KeptTraces();
+    const traces = new TraceStore();
     const followed = new Set<string>();
-    const follower = new TraceFollower({
+    const follower = new TraceFetcher({
       self: id,
       traces,
       scheduler: clock,
@@ -32,24 +35,24 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
         return !isFull;
       },
       followed: () => followed,
-      wayTo: (node) => {
+      nextHopTo: (node) => {
         const source = node === id ? idOf(1) : node;
-        return source === id ? null : wayTo(source, new Set(linksOf(id)), linksOf);
+        return source === id ? null : findNextHop(source, new Set(linksOf(id)), linksOf);
       },
       isKnown: (node) => node.length === 26,
-      restMs: () => restMs,
+      pollDelayMs: () => pollDelayMs,
       onChunks: () => undefined,
-      onBad: (peer, why) => bad.push(`${peer} ${why}`),
+      onInvalid: (peer, reason) => bad.push(`${peer} ${reason}`),
     });
     let number = 0;
     opened += 1;
-    const life = opened;
-    const tell = (bytes = 1): void => {
+    const incarnation = opened;
+    const emitChunk = (bytes = 1): void => {
       number += 1;
-      traces.add(id, { life, number, wallMs: number, story: new Uint8Array(bytes), noise: null });
-      follower.ownNews();
+      traces.add(id, { incarnation, number, wallMs: number, essential: new Uint8Array(bytes), detail: null });
+      follower.notifyOwnChunk();
     };
-    return { traces, followed, follower, tell };
+    return { traces, followed, follower, emitChunk };
   };
   for (const id of new Set(links.flat().map(idOf))) tabs.set(id, open(id));
   const tab = (n: number) => tabs.get(idOf(n)) ?? expect.fail(`there is no ${n}`);
@@ -58,7 +61,7 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
     frames,
     bad,
     tab,
-    /** The tab is loaded anew: what its page had kept is gone. */
+    /** Reloads a tab, which discards the traces that its page had stored. */
     reload: (n: number) => {
       for (const { follower } of tabs.values()) follower.linkLost(idOf(n));
       tabs.set(idOf(n), open(idOf(n)));
@@ -71,36 +74,36 @@ function room(links: readonly (readonly [number, number])[], restMs = 0) {
       tab(by).followed.add(idOf(node));
       tab(by).follower.follow();
     },
-    has: (by: number, node: number) => tab(by).traces.after(idOf(node), beginning).length,
+    has: (by: number, node: number) => tab(by).traces.after(idOf(node), initialTraceCursor).length,
   };
 }
 
-test('who follows a node gets all that it has told and tells, and who does not gets nothing', () => {
+test("a node's past and future trace chunks are sent only to the tabs that subscribe to them", () => {
   const { clock, tab, follow, has, frames } = room([
     [1, 2],
     [1, 3],
   ]);
-  for (let i = 0; i < 5; i += 1) tab(1).tell(40_000);
+  for (let i = 0; i < 5; i += 1) tab(1).emitChunk(40_000);
   follow(2, 1);
   clock.advance(20);
   expect([has(2, 1), has(3, 1)]).toEqual([5, 0]);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(2);
   expect(has(2, 1)).toBe(6);
-  // It looks away: what it had asked for still comes, and then nothing more.
+  // The tab stops following: responses that it had already requested still arrive, and then no more.
   tab(2).followed.clear();
   for (let i = 0; i < 40; i += 1) {
-    tab(1).tell();
+    tab(1).emitChunk();
     clock.advance(20);
   }
-  expect(has(2, 1)).toBeLessThanOrEqual(6 + answersMax);
+  expect(has(2, 1)).toBeLessThanOrEqual(6 + maxResponsesPerTraceRequest);
   expect(frames.some((frame) => frame.includes(idOf(3)))).toBe(false);
   follow(2, 1);
   clock.advance(20);
   expect(has(2, 1)).toBe(46);
 });
 
-test('a trace comes over as many links as it takes, and over each of them once', () => {
+test('a trace is forwarded over several hops and crosses each link only once', () => {
   const { clock, tab, follow, has, frames } = room([
     [1, 2],
     [2, 3],
@@ -108,12 +111,12 @@ test('a trace comes over as many links as it takes, and over each of them once',
     [3, 5],
     [2, 6],
   ]);
-  tab(1).tell();
+  tab(1).emitChunk();
   for (const by of [4, 5, 6]) follow(by, 1);
   clock.advance(100);
   frames.length = 0;
   for (let i = 0; i < 10; i += 1) {
-    tab(1).tell();
+    tab(1).emitChunk();
     clock.advance(100);
   }
   expect([4, 5, 6].map((by) => has(by, 1))).toEqual([11, 11, 11]);
@@ -121,16 +124,16 @@ test('a trace comes over as many links as it takes, and over each of them once',
   expect(toNeighbour).toHaveLength(10);
 });
 
-test('a tab that was loaded anew gets back what it had told, so that whoever comes late finds all of it there', () => {
+test('a reloaded tab fetches its own earlier trace back, so that later subscribers receive all of it', () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
   ]);
   follow(1, 2);
-  for (let i = 0; i < 3; i += 1) tab(2).tell();
+  for (let i = 0; i < 3; i += 1) tab(2).emitChunk();
   clock.advance(10);
   reload(2);
-  tab(2).tell();
+  tab(2).emitChunk();
   clock.advance(10);
   expect(has(2, 2)).toBe(4);
   follow(3, 2);
@@ -138,16 +141,16 @@ test('a tab that was loaded anew gets back what it had told, so that whoever com
   expect(has(3, 2)).toBe(4);
 });
 
-test('who asks a tab before it has its past back hears of it, too', () => {
+test("a tab that subscribes just after another tab reloads still receives that tab's trace from before the reload", () => {
   const { clock, tab, follow, has, reload } = room([
     [1, 2],
     [2, 3],
   ]);
   follow(1, 2);
-  for (let i = 0; i < 3; i += 1) tab(2).tell();
+  for (let i = 0; i < 3; i += 1) tab(2).emitChunk();
   clock.advance(10);
   reload(2);
-  tab(2).tell();
+  tab(2).emitChunk();
   follow(3, 2);
   clock.advance(1);
   expect(has(2, 2)).toBe(1);
@@ -155,29 +158,29 @@ test('who asks a tab before it has its past back hears of it, too', () => {
   expect(has(3, 2)).toBe(4);
 });
 
-test('a long past comes back whole, though the page rests between its questions', () => {
+test('a reloaded tab that polls slowly still recovers its whole trace from before the reload', () => {
   const { clock, tab, follow, has, reload } = room([[1, 2]], 1_000);
   follow(1, 2);
   for (let i = 0; i < 6; i += 1) {
-    tab(2).tell(40_000);
+    tab(2).emitChunk(40_000);
     clock.advance(2_000);
   }
   reload(2);
-  tab(2).tell();
+  tab(2).emitChunk();
   clock.advance(10_000);
   expect(has(2, 2)).toBe(7);
 });
 
-test('what finds no room in a link is told with what comes next, and asked for again', () => {
+test('trace chunks still arrive after a full send queue or a lost request', () => {
   const { clock, tab, follow, has, fill } = room([[1, 2]]);
   follow(2, 1);
   clock.advance(10);
   fill(true);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(100);
   fill(false);
   expect(has(2, 1)).toBe(0);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(10);
   expect(has(2, 1)).toBe(2);
   tab(2).followed.clear();
@@ -185,7 +188,7 @@ test('what finds no room in a link is told with what comes next, and asked for a
   fill(true);
   follow(2, 1);
   fill(false);
-  tab(1).tell();
+  tab(1).emitChunk();
   clock.advance(4_000);
   expect(has(2, 1)).toBe(2);
   clock.advance(1_000);
@@ -194,14 +197,14 @@ test('what finds no room in a link is told with what comes next, and asked for a
   expect(has(2, 1)).toBe(3);
 });
 
-test('nobody tells what was not asked for, or of whom it was not asked', () => {
+test('a tab ignores trace chunks that it did not request from their sender, and reports malformed frames', () => {
   const { clock, tab, follow, has, bad } = room([
     [1, 2],
     [3, 2],
   ]);
   const chunkOf = (node: number): Uint8Array => {
     const chunk = [idOf(node), 9, 9, 1, new Uint8Array(1), null];
-    return encodeValue([systemVersion, { type: 'chunks', chunks: [chunk] }]);
+    return encodeValue([controlPlaneVersion, { type: 'chunks', chunks: [chunk] }]);
   };
   tab(2).follower.receive(idOf(3), chunkOf(3));
   follow(2, 1);
@@ -213,14 +216,17 @@ test('nobody tells what was not asked for, or of whom it was not asked', () => {
   expect(bad).toEqual([expect.stringContaining(idOf(3))]);
 });
 
-test('who asks without end is answered only so often', () => {
+test('a tab rate-limits its responses to a neighbour that floods it with trace requests', () => {
   const { clock, tab, frames } = room([[1, 2]]);
-  tab(1).tell(1_000);
-  const question = encodeValue([systemVersion, { type: 'follow', restMs: 1, after: [[idOf(1), 0, 0]] }]);
-  for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), question);
+  tab(1).emitChunk(1_000);
+  const request = encodeValue([
+    controlPlaneVersion,
+    { type: 'follow', pollDelayMs: 1, after: [[idOf(1), 0, 0]] },
+  ]);
+  for (let i = 0; i < 2_000; i += 1) tab(1).follower.receive(idOf(2), request);
   const answers = (): number => frames.filter((frame) => frame.startsWith(idOf(1))).length;
   expect(answers()).toBe(400);
   clock.advance(1_000);
-  tab(1).follower.receive(idOf(2), question);
+  tab(1).follower.receive(idOf(2), request);
   expect(answers()).toBe(401);
 });

@@ -1,225 +1,276 @@
-import { Coalesced, type NodeId } from '@quorate/shared/core';
-import { PeerBudgets, type Scheduler } from '../../mesh/index.js';
-import { beginning, type Cursor, isAfter, type KeptTraces } from './kept-traces.js';
+import { type NodeId, Throttle } from '@quorate/shared/core';
+import { PeerRateLimiter, type Scheduler } from '../../mesh/index.js';
 import {
-  answersMax,
-  encodeFollow,
-  encodeNews,
-  type Places,
+  encodeChunksAfter,
+  encodeTraceRequest,
+  maxResponsesPerTraceRequest,
+  type NodeTraceChunk,
   readTraceMessage,
-  type ToldChunk,
+  type TraceCursors,
 } from './trace-messages.js';
-
-/** A question is asked again after this time: it may have been lost, and whoever was asked forgets it at last. Real ms. */
-const askAgainMs = 5_000;
-const forgetAfterMs = 15_000;
-/** A page that has just come is to know its own past before anybody asks for it. Real ms. */
-const firstRestMs = 100;
-/** A bound on the answers to one neighbour: ten megabytes a second. */
-const answerLimits = { messagesMax: 400, messagesPerSecond: 200 } as const;
-
-export type TraceFollowerContext = {
-  readonly self: NodeId;
-  readonly traces: KeptTraces;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  readonly send: (to: NodeId, frame: Uint8Array) => boolean;
-  /** The nodes that this page follows for itself. */
-  readonly followed: () => ReadonlySet<NodeId>;
-  /** The neighbour to ask for a node's trace; null where nobody can be asked. */
-  readonly wayTo: (node: NodeId) => NodeId | null;
-  /** Whether it is a tab of this room, and was not removed. */
-  readonly isKnown: (node: NodeId) => boolean;
-  /** How long this page waits after an answer before it asks on. Real ms. */
-  readonly restMs: () => number;
-  /** Chunks have come, and were kept. */
-  readonly onChunks: (chunks: readonly ToldChunk[]) => void;
-  readonly onBad: (peer: NodeId, why: string) => void;
-};
-
-/** A neighbour's question, and how many answers it may still have. */
-type Question = { after: Places; readonly restMs: number; readonly askedMs: number; left: number };
-/** This tab's question to a neighbour, and how many answers may come before it asks on. */
-type Asked = { readonly nodes: ReadonlySet<NodeId>; readonly askedMs: number; left: number };
+import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
 /**
- * Brings the traces of other nodes to this tab, and to its neighbours. It asks for what comes after a place, and is answered whenever there is
- * something, some times, before it asks on: so nothing is sent that nobody waits for, nothing is missing, and who is slow is told more at a time. A neighbour that
- * asks for a node to which it has no link is answered by asking on: each trace takes every way once.
+ * The interval at which a trace request is repeated, in real ms. Repeating it covers a lost request and
+ * renews the subscription before it expires.
  */
-export class TraceFollower {
-  readonly #context: TraceFollowerContext;
-  readonly #asked = new Map<NodeId, Asked>();
-  readonly #questions = new Map<NodeId, Question>();
-  readonly #budget = new PeerBudgets(answerLimits);
-  /** Others have the past of a node whose page was loaded anew: it asks for that, so that whoever comes late finds all in one place. */
-  #hasOwnPast = false;
-  #pastUpTo: Cursor = beginning;
-  /** The first life of this node on this page; null until it has told something. */
-  #ownLife: number | null = null;
-  #hasAsked = false;
-  readonly #asking: Coalesced;
+const requestRetryMs = 5_000;
+const subscriptionTtlMs = 15_000;
+/**
+ * The maximum delay of a page's first trace request, in real ms. It is short so that a reloaded page recovers
+ * its own trace before other tabs ask for it.
+ */
+const initialPollDelayMs = 100;
+/** The rate limit on responses to one neighbour: about ten megabytes per second. */
+const responseLimits = { maxMessages: 400, messagesPerSecond: 200 } as const;
 
-  constructor(context: TraceFollowerContext) {
+export type TraceFetcherDependencies = {
+  readonly self: NodeId;
+  readonly traces: TraceStore;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly send: (to: NodeId, frame: Uint8Array) => boolean;
+  /** Returns the nodes whose traces this page needs itself, rather than to forward to neighbours. */
+  readonly followed: () => ReadonlySet<NodeId>;
+  /** Returns the neighbour to ask for a node's trace, or null if there is none. */
+  readonly nextHopTo: (node: NodeId) => NodeId | null;
+  /** Returns whether a tab belongs to this room and was not removed. */
+  readonly isKnown: (node: NodeId) => boolean;
+  /** Returns how long this page waits after a response before its next request, in real ms. */
+  readonly pollDelayMs: () => number;
+  /** Called after new chunks have arrived and been stored. */
+  readonly onChunks: (chunks: readonly NodeTraceChunk[]) => void;
+  readonly onInvalid: (peer: NodeId, reason: string) => void;
+};
+
+/** A neighbour's request for traces, with the number of responses that it may still receive. */
+type Subscription = {
+  after: TraceCursors;
+  readonly pollDelayMs: number;
+  readonly requestedAtMs: number;
+  credit: number;
+};
+/** This tab's request to a neighbour, with the number of responses to expect before it is renewed. */
+type OutgoingRequest = {
+  readonly nodes: ReadonlySet<NodeId>;
+  readonly requestedAtMs: number;
+  credit: number;
+};
+
+/**
+ * Fetches other nodes' traces from neighbouring tabs, and forwards them to the neighbours that ask.
+ *
+ * Each request gives the position to continue from and allows a limited number of responses (credit-based
+ * flow control). A slow reader therefore gets larger batches and misses nothing.
+ */
+export class TraceFetcher {
+  readonly #context: TraceFetcherDependencies;
+  readonly #requests = new Map<NodeId, OutgoingRequest>();
+  readonly #subscriptions = new Map<NodeId, Subscription>();
+  readonly #budget = new PeerRateLimiter(responseLimits);
+  /**
+   * True once this tab has fetched back, from another tab, the trace that its node wrote before the page was
+   * reloaded.
+   */
+  #hasOwnHistory = false;
+  #historyCursor: TraceCursor = initialTraceCursor;
+  /**
+   * The incarnation number in the first trace chunk that this node wrote since the page loaded, or null
+   * before that chunk.
+   */
+  #firstIncarnation: number | null = null;
+  #hasAsked = false;
+  readonly #asking: Throttle;
+
+  constructor(context: TraceFetcherDependencies) {
     this.#context = context;
-    this.#asking = new Coalesced(
-      () => this.#askAll(),
-      () => this.#restMs(),
+    this.#asking = new Throttle(
+      () => this.#requestAll(),
+      () => this.#pollDelayMs(),
       context.scheduler,
     );
   }
 
-  /** Looks whom to ask for what: to be called when links or wishes are others, and now and then. */
+  /**
+   * Schedules the trace requests that are needed. Call it periodically, and when the links or the set of
+   * needed traces change.
+   */
   follow(): void {
-    this.#asking.ask();
+    this.#asking.request();
   }
 
-  /** As `follow`, without a rest: somebody waits in front of the screen. */
+  /** Sends the needed trace requests immediately instead of scheduling them, for when a user is waiting. */
   followNow(): void {
-    this.#askAll();
+    this.#requestAll();
   }
 
-  /** The shortest rest between two questions for this trace, of those who ask for it; null where nobody does. */
-  restMsFor(node: NodeId): number | null {
-    const rests = [...this.#questions.values()]
+  /**
+   * Returns how long the fastest subscriber to a node's trace waits between requests, or null if there is no
+   * subscriber.
+   */
+  pollDelayMsFor(node: NodeId): number | null {
+    const rests = [...this.#subscriptions.values()]
       .filter(({ after }) => after.has(node))
-      .map(({ restMs }) => restMs);
+      .map(({ pollDelayMs }) => pollDelayMs);
     return rests.length === 0 ? null : Math.min(...rests);
   }
 
-  /** This node has told something. */
-  ownNews(): void {
+  /** Sends this node's new chunk to its subscribers. */
+  notifyOwnChunk(): void {
     const { self, traces } = this.#context;
-    this.#ownLife ??= traces.newest(self)[0];
-    this.#tellNews(self);
+    this.#firstIncarnation ??= traces.newest(self)[0];
+    this.#notifySubscribers(self);
   }
 
-  #tellNews(node: NodeId): void {
-    for (const [peer, { after }] of this.#questions) if (after.has(node)) this.#answer(peer);
+  #notifySubscribers(node: NodeId): void {
+    for (const [peer, { after }] of this.#subscriptions) if (after.has(node)) this.#respond(peer);
   }
 
-  /** Whoever passes traces on asks as often as those who wait for them. */
-  #restMs(): number {
-    const { restMs, self } = this.#context;
-    const others = [...this.#questions.values()].filter(({ after }) =>
+  /**
+   * Returns how long this tab waits between trace requests. A tab that forwards traces waits no longer than
+   * its fastest subscriber.
+   */
+  #pollDelayMs(): number {
+    const { pollDelayMs, self } = this.#context;
+    const others = [...this.#subscriptions.values()].filter(({ after }) =>
       [...after.keys()].some((node) => node !== self),
     );
-    const first = this.#hasAsked ? [] : [firstRestMs];
-    return Math.min(restMs(), ...first, ...others.map((question) => question.restMs));
+    const first = this.#hasAsked ? [] : [initialPollDelayMs];
+    return Math.min(pollDelayMs(), ...first, ...others.map((subscription) => subscription.pollDelayMs));
   }
 
   linkLost(peer: NodeId): void {
-    this.#asked.delete(peer);
-    this.#questions.delete(peer);
+    this.#requests.delete(peer);
+    this.#subscriptions.delete(peer);
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
-    const { isKnown, onBad, scheduler } = this.#context;
+    const { isKnown, onInvalid, scheduler } = this.#context;
     if (!isKnown(from)) return;
     const message = readTraceMessage(frame);
-    if (message instanceof Error) return onBad(from, message.message);
-    if (message.type === 'chunks') return this.#takeChunks(from, message.chunks);
-    const told = this.#questions.get(from)?.after;
+    if (message instanceof Error) return onInvalid(from, message.message);
+    if (message.type === 'chunks') return this.#onChunks(from, message.chunks);
+    const sent = this.#subscriptions.get(from)?.after;
     const after = new Map(
       [...message.after]
         .filter(([node]) => isKnown(node))
-        .map(([node, cursor]) => [node, earlier(cursor, told?.get(node) ?? cursor)]),
+        .map(([node, cursor]) => [node, earlier(cursor, sent?.get(node) ?? cursor)]),
     );
-    const { restMs } = message;
-    this.#questions.set(from, { after, restMs, askedMs: scheduler.now(), left: answersFor(restMs) });
-    this.#answer(from);
+    const { pollDelayMs } = message;
+    this.#subscriptions.set(from, {
+      after,
+      pollDelayMs,
+      requestedAtMs: scheduler.now(),
+      credit: creditFor(pollDelayMs),
+    });
+    this.#respond(from);
     if ([...after.keys()].some((node) => node !== this.#context.self)) this.follow();
   }
 
-  #answer(peer: NodeId): void {
+  #respond(peer: NodeId): void {
     const { traces, scheduler, send } = this.#context;
-    const question = this.#questions.get(peer);
-    if (question !== undefined && scheduler.now() - question.askedMs > forgetAfterMs) return;
-    while (question !== undefined && question.left > 0) {
-      const news = encodeNews(traces, question.after);
-      // News that finds no room is told with the next.
-      if (news === null || !this.#budget.spend(peer, scheduler.now()) || !send(peer, news.frame)) return;
-      question.left -= 1;
-      question.after = news.upTo;
+    const subscription = this.#subscriptions.get(peer);
+    if (subscription !== undefined && scheduler.now() - subscription.requestedAtMs > subscriptionTtlMs)
+      return;
+    while (subscription !== undefined && subscription.credit > 0) {
+      const update = encodeChunksAfter(traces, subscription.after);
+      // Chunks that cannot be sent now go out with the next response.
+      if (update === null || !this.#budget.tryConsume(peer, scheduler.now()) || !send(peer, update.frame))
+        return;
+      subscription.credit -= 1;
+      subscription.after = update.upTo;
     }
   }
 
-  #takeChunks(from: NodeId, told: readonly ToldChunk[]): void {
+  #onChunks(from: NodeId, sent: readonly NodeTraceChunk[]): void {
     const { traces, onChunks } = this.#context;
-    const asked = this.#asked.get(from);
-    if (asked !== undefined) asked.left -= 1;
-    if (asked?.left === 0) this.#asked.delete(from);
-    const [self, ownLife] = [this.#context.self, this.#ownLife ?? Number.POSITIVE_INFINITY];
-    for (const { node, chunk } of told) {
+    const request = this.#requests.get(from);
+    if (request !== undefined) request.credit -= 1;
+    if (request?.credit === 0) this.#requests.delete(from);
+    const [self, firstIncarnation] = [this.#context.self, this.#firstIncarnation ?? Number.POSITIVE_INFINITY];
+    for (const { node, chunk } of sent) {
       if (node !== self) continue;
-      // It hears what it has told on this page: that was all there is from before.
-      if (chunk.life >= ownLife) this.#hasOwnPast = true;
-      else this.#pastUpTo = [chunk.life, chunk.number];
+      // A chunk from this page has come back, so all earlier history has been received.
+      if (chunk.incarnation >= firstIncarnation) this.#hasOwnHistory = true;
+      else this.#historyCursor = [chunk.incarnation, chunk.number];
     }
-    // Nobody tells what was not asked for.
-    const news = told.filter(({ node, chunk }) => asked?.nodes.has(node) === true && traces.add(node, chunk));
-    for (const each of news) this.#goBackTo(each);
-    for (const node of new Set(news.map((each) => each.node))) this.#tellNews(node);
-    if (news.length > 0) onChunks(news);
+    // Ignore chunks that were not requested from this peer.
+    const update = sent.filter(
+      ({ node, chunk }) => request?.nodes.has(node) === true && traces.add(node, chunk),
+    );
+    for (const each of update) this.#rewindSubscribers(each);
+    for (const node of new Set(update.map((each) => each.node))) this.#notifySubscribers(node);
+    if (update.length > 0) onChunks(update);
     this.follow();
   }
 
-  /** A chunk that has come here late was not told to those who have heard what follows it. */
-  #goBackTo({ node, chunk }: ToldChunk): void {
-    const before: Cursor = [chunk.life, chunk.number - 1];
-    for (const question of this.#questions.values()) {
-      const told = question.after.get(node);
-      if (told !== undefined) question.after = new Map(question.after).set(node, earlier(before, told));
+  /**
+   * Moves subscribers' read positions back to before a trace chunk that arrived out of order, so that they
+   * still receive it.
+   */
+  #rewindSubscribers({ node, chunk }: NodeTraceChunk): void {
+    const before: TraceCursor = [chunk.incarnation, chunk.number - 1];
+    for (const subscription of this.#subscriptions.values()) {
+      const sent = subscription.after.get(node);
+      if (sent !== undefined)
+        subscription.after = new Map(subscription.after).set(node, earlier(before, sent));
     }
   }
 
-  #askAll(): void {
-    const { wayTo } = this.#context;
-    const byWay = new Map<NodeId, Set<NodeId>>();
+  #requestAll(): void {
+    const { nextHopTo } = this.#context;
+    const byNextHop = new Map<NodeId, Set<NodeId>>();
     for (const [node, askers] of this.#wanted()) {
-      const way = wayTo(node);
-      // A neighbour that asks this tab for it must not be asked: it has another idea of who is linked to whom, for a moment.
-      if (way === null || askers?.has(way) === true) continue;
-      byWay.set(way, (byWay.get(way) ?? new Set()).add(node));
+      const nextHop = nextHopTo(node);
+      // Do not ask a neighbour that is asking this tab for the same trace. Their views of the links briefly
+      // differ.
+      if (nextHop === null || askers?.has(nextHop) === true) continue;
+      byNextHop.set(nextHop, (byNextHop.get(nextHop) ?? new Set()).add(node));
     }
-    for (const [peer, nodes] of byWay) this.#ask(peer, nodes);
+    for (const [peer, nodes] of byNextHop) this.#request(peer, nodes);
   }
 
-  /** The nodes whose traces are wanted here, each with the neighbours that want it; null: this page wants it itself. */
+  /**
+   * Returns the nodes whose traces this tab must fetch. Each maps to the neighbours that asked for the trace,
+   * or to null if this page needs it itself.
+   */
   #wanted(): ReadonlyMap<NodeId, Set<NodeId> | null> {
     const { self, followed, scheduler } = this.#context;
     const wanted = new Map<NodeId, Set<NodeId> | null>();
-    for (const [peer, { after, askedMs }] of this.#questions) {
-      if (scheduler.now() - askedMs > forgetAfterMs) this.#questions.delete(peer);
+    for (const [peer, { after, requestedAtMs }] of this.#subscriptions) {
+      if (scheduler.now() - requestedAtMs > subscriptionTtlMs) this.#subscriptions.delete(peer);
       else for (const node of after.keys()) wanted.set(node, (wanted.get(node) ?? new Set()).add(peer));
     }
     for (const node of followed()) wanted.set(node, null);
-    if (this.#hasOwnPast) wanted.delete(self);
+    if (this.#hasOwnHistory) wanted.delete(self);
     else wanted.set(self, null);
     return wanted;
   }
 
-  #ask(peer: NodeId, nodes: ReadonlySet<NodeId>): void {
+  #request(peer: NodeId, nodes: ReadonlySet<NodeId>): void {
     const { self, scheduler, traces, send } = this.#context;
     const now = scheduler.now();
-    const asked = this.#asked.get(peer);
-    const isAsked = asked !== undefined && now - asked.askedMs < askAgainMs;
-    if (isAsked && [...nodes].every((node) => asked.nodes.has(node))) return;
-    const restMs = this.#restMs();
-    this.#asked.set(peer, { nodes, askedMs: now, left: Math.ceil(answersFor(restMs) / 2) });
+    const request = this.#requests.get(peer);
+    const isAsked = request !== undefined && now - request.requestedAtMs < requestRetryMs;
+    if (isAsked && [...nodes].every((node) => request.nodes.has(node))) return;
+    const pollDelayMs = this.#pollDelayMs();
+    this.#requests.set(peer, { nodes, requestedAtMs: now, credit: Math.ceil(creditFor(pollDelayMs) / 2) });
     const after = new Map(
-      [...nodes].map((node) => [node, node === self ? this.#pastUpTo : traces.newest(node)]),
+      [...nodes].map((node) => [node, node === self ? this.#historyCursor : traces.newest(node)]),
     );
-    const isSent = send(peer, encodeFollow(after, restMs));
+    const isSent = send(peer, encodeTraceRequest(after, pollDelayMs));
     this.#hasAsked ||= isSent;
   }
 }
 
-/** A tab that rests between two questions wants all news at once. */
-function answersFor(restMs: number): number {
-  return restMs === 0 ? answersMax : 1;
+/**
+ * Returns the number of responses that one trace request allows. A tab that waits between requests allows
+ * only one.
+ */
+function creditFor(pollDelayMs: number): number {
+  return pollDelayMs === 0 ? maxResponsesPerTraceRequest : 1;
 }
 
-function earlier(one: Cursor, other: Cursor): Cursor {
-  const [life, number] = other;
-  return isAfter({ life: one[0], number: one[1] }, { life, number }) ? other : one;
+function earlier(one: TraceCursor, other: TraceCursor): TraceCursor {
+  const [incarnation, number] = other;
+  return isAfterCursor({ incarnation: one[0], number: one[1] }, { incarnation, number }) ? other : one;
 }

@@ -2,17 +2,23 @@ import { CounterSchema, type NodeId } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { TraceChunk } from '../../node/index.js';
-import { systemVersion } from '../news/messages.js';
-import type { Cursor, KeptTraces } from './kept-traces.js';
+import { controlPlaneVersion } from '../control-plane/messages.js';
+import type { TraceCursor, TraceStore } from './trace-store.js';
 
-const nodesMax = 512;
-/** In so many answers is told who asks for news as it comes. */
-export const answersMax = 16;
-/** Between two questions for a trace. */
-const restMsMax = 60_000;
-const chunksMax = 1_024;
-/** An answer ends with the chunk that makes it longer than this, so that nobody waits long behind it. */
-const answerBytes = 48 * 1024;
+const maxNodes = 512;
+/**
+ * The number of responses that a neighbour may send for one trace request, when the requester wants live
+ * updates.
+ */
+export const maxResponsesPerTraceRequest = 16;
+/** Maximum delay between two requests for a trace. */
+const maxPollDelayMs = 60_000;
+const maxChunks = 1_024;
+/**
+ * The target size of a trace response. No more chunks are added once it exceeds this size, so that it does
+ * not delay other traffic for long.
+ */
+const responseBytes = 48 * 1024;
 
 const wallMs = v.pipe(v.number(), v.finite());
 const ChunkSchema = v.tuple([
@@ -25,60 +31,68 @@ const ChunkSchema = v.tuple([
 ]);
 
 const TraceMessageSchema = v.variant('type', [
-  /** Asks for the traces of these nodes, after these places. `restMs`: for so long it will not ask again once it has been answered; 0: it is to be told as news comes. */
+  /**
+   * A request for the trace events that follow the given position in each node's trace. `pollDelayMs` is how
+   * long the sender waits between requests, or 0 for live updates.
+   */
   v.object({
     type: v.literal('follow'),
-    restMs: v.pipe(CounterSchema, v.maxValue(restMsMax)),
-    after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(nodesMax)),
+    pollDelayMs: v.pipe(CounterSchema, v.maxValue(maxPollDelayMs)),
+    after: v.pipe(v.array(v.tuple([NodeIdSchema, CounterSchema, CounterSchema])), v.maxLength(maxNodes)),
   }),
-  /** Answers it, as soon as there is something. */
-  v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(chunksMax)) }),
+  /** The response to a trace request (`follow`), sent as soon as there are new chunks of trace events. */
+  v.object({ type: v.literal('chunks'), chunks: v.pipe(v.array(ChunkSchema), v.maxLength(maxChunks)) }),
 ]);
-const FrameSchema = v.tuple([v.literal(systemVersion), TraceMessageSchema]);
+const FrameSchema = v.tuple([v.literal(controlPlaneVersion), TraceMessageSchema]);
 
-export type Places = ReadonlyMap<NodeId, Cursor>;
-export type ToldChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
+export type TraceCursors = ReadonlyMap<NodeId, TraceCursor>;
+export type NodeTraceChunk = { readonly node: NodeId; readonly chunk: TraceChunk };
 export type TraceMessage =
-  | { readonly type: 'follow'; readonly restMs: number; readonly after: Places }
-  | { readonly type: 'chunks'; readonly chunks: readonly ToldChunk[] };
+  | { readonly type: 'follow'; readonly pollDelayMs: number; readonly after: TraceCursors }
+  | { readonly type: 'chunks'; readonly chunks: readonly NodeTraceChunk[] };
 
-export function encodeFollow(after: Places, restMs: number): Uint8Array {
-  const places = [...after].slice(0, nodesMax).map(([node, [life, number]]) => [node, life, number]);
-  return encodeValue([systemVersion, { type: 'follow', restMs, after: places }]);
+export function encodeTraceRequest(after: TraceCursors, pollDelayMs: number): Uint8Array {
+  const places = [...after]
+    .slice(0, maxNodes)
+    .map(([node, [incarnation, number]]) => [node, incarnation, number]);
+  return encodeValue([controlPlaneVersion, { type: 'follow', pollDelayMs, after: places }]);
 }
 
-export type News = { readonly frame: Uint8Array; readonly upTo: Places };
+export type TraceChunkResponse = { readonly frame: Uint8Array; readonly upTo: TraceCursors };
 
-/** The beginning of what there is after these places, and where it ends; null where there is nothing. */
-export function encodeNews(traces: KeptTraces, after: Places): News | null {
+/**
+ * Encodes a response with the next trace chunks after the reader's positions, and returns it with the new
+ * positions. Returns null if there are no new chunks.
+ */
+export function encodeChunksAfter(traces: TraceStore, after: TraceCursors): TraceChunkResponse | null {
   const chunks: unknown[] = [];
   const upTo = new Map(after);
   let bytes = 0;
   for (const [node, cursor] of after) {
-    for (const { life, number, wallMs: toldMs, story, noise } of traces.after(node, cursor)) {
-      if (bytes > answerBytes || chunks.length >= chunksMax) break;
-      bytes += story.length + (noise?.length ?? 0);
-      chunks.push([node, life, number, toldMs, story, noise]);
-      upTo.set(node, [life, number]);
+    for (const { incarnation, number, wallMs: writtenMs, essential, detail } of traces.after(node, cursor)) {
+      if (bytes > responseBytes || chunks.length >= maxChunks) break;
+      bytes += essential.length + (detail?.length ?? 0);
+      chunks.push([node, incarnation, number, writtenMs, essential, detail]);
+      upTo.set(node, [incarnation, number]);
     }
   }
   if (chunks.length === 0) return null;
-  return { frame: encodeValue([systemVersion, { type: 'chunks', chunks }]), upTo };
+  return { frame: encodeValue([controlPlaneVersion, { type: 'chunks', chunks }]), upTo };
 }
 
-/** Checks and decodes a frame. Answers with an error where it is none. */
+/** Decodes and validates a trace frame. Returns an error if it is invalid. */
 export function readTraceMessage(frame: Uint8Array): TraceMessage | Error {
   try {
     const [, message] = v.parse(FrameSchema, decodeValue(frame));
     if (message.type === 'follow')
       return {
         type: 'follow',
-        restMs: message.restMs,
-        after: new Map(message.after.map(([node, life, number]) => [node, [life, number]])),
+        pollDelayMs: message.pollDelayMs,
+        after: new Map(message.after.map(([node, incarnation, number]) => [node, [incarnation, number]])),
       };
-    const chunks = message.chunks.map(([node, life, number, toldMs, story, noise]) => ({
+    const chunks = message.chunks.map(([node, incarnation, number, writtenMs, essential, detail]) => ({
       node,
-      chunk: { life, number, wallMs: toldMs, story, noise },
+      chunk: { incarnation, number, wallMs: writtenMs, essential, detail },
     }));
     return { type: 'chunks', chunks };
   } catch (error) {

@@ -1,11 +1,11 @@
-import { encodeEvents } from '@quorate/shared/wire';
+import { encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { VirtualClock } from '../../mesh/virtual-network.js';
-import { KeptTraces } from './kept-traces.js';
 import { TraceReader } from './trace-reader.js';
+import { TraceStore } from './trace-store.js';
 
-test('what comes late is read once, whether or not anything was read of that node before', () => {
-  const traces = new KeptTraces();
+test('a trace chunk that arrives out of order is read exactly once', () => {
+  const traces = new TraceStore();
   let read = 0;
   const reader = new TraceReader({
     traces,
@@ -14,16 +14,22 @@ test('what comes late is read once, whether or not anything was read of that nod
     onEvents: () => {
       read += 1;
     },
-    onBad: (_, why) => expect.fail(why),
+    onInvalid: (_, reason) => expect.fail(reason),
   });
-  const take = (life: number): void => {
-    const chunk = { life, number: 1, wallMs: life, story: encodeEvents([]), noise: null };
+  const take = (incarnation: number): void => {
+    const chunk = {
+      incarnation,
+      number: 1,
+      wallMs: incarnation,
+      essential: encodeTraceEvents([]),
+      detail: null,
+    };
     traces.add('n', chunk);
-    reader.readPast([{ node: 'n', chunk }]);
-    reader.readOn();
+    reader.readLate([{ node: 'n', chunk }]);
+    reader.readNew();
   };
-  for (const [i, life] of [2, 5, 1, 3].entries()) {
-    take(life);
+  for (const [i, incarnation] of [2, 5, 1, 3].entries()) {
+    take(incarnation);
     expect(read).toBe(i + 1);
   }
 });

@@ -1,45 +1,57 @@
 import type { NodeId } from '@quorate/shared/core';
-import { decodeEvents, WireError } from '@quorate/shared/wire';
+import { decodeTraceEvents, WireError } from '@quorate/shared/wire';
 import type { Scheduler } from '../../mesh/index.js';
-import { beginning, type Cursor, isAfter, type KeptTraces } from './kept-traces.js';
-import type { ToldChunk } from './trace-messages.js';
+import type { NodeTraceChunk } from './trace-messages.js';
+import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 
-const inflatedBytesMax = 4 * 1024 * 1024;
-/** So many chunks are read in one turn: whoever comes late to a long lesson must be able to press something meanwhile. */
-const chunksATurn = 64;
-/** While much of the past is on its way, it is waited for, so that it is read in its order; but not for ever. Real ms. */
+const maxInflatedBytes = 4 * 1024 * 1024;
+/**
+ * The number of chunks decoded per event loop turn, so that the page stays responsive when it joins a long
+ * lesson late.
+ */
+const chunksPerTurn = 64;
+/**
+ * How long to wait for older trace chunks that are still arriving, in real ms, so that chunks are decoded in
+ * order.
+ */
 const pauseMs = 100;
-const waitMsMax = 2_000;
+const maxWaitMs = 2_000;
 
-export type TraceReaderContext = {
-  readonly traces: KeptTraces;
+export type TraceReaderDependencies = {
+  readonly traces: TraceStore;
   readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
-  /** The nodes that this page shows; none while nobody sees it. */
+  /** Returns the nodes that this page shows. Empty while the page is hidden. */
   readonly shown: () => ReadonlySet<NodeId>;
   readonly onEvents: (node: NodeId, events: readonly unknown[]) => void;
-  readonly onBad: (node: NodeId, why: string) => void;
+  readonly onInvalid: (node: NodeId, reason: string) => void;
 };
 
-/** Reads the traces that this tab has kept, from where it had read each, in the order in which all was told. */
+/**
+ * Decodes the stored trace chunks, resuming each node's trace at its cursor and merging them in the order in
+ * which they were written.
+ */
 export class TraceReader {
-  /** Noise is passed over, as if it were old. */
+  /** When true, non-essential trace events, such as individual messages, are not decoded. */
   isSkimming = false;
-  readonly #context: TraceReaderContext;
-  readonly #read = new Map<NodeId, Cursor>();
+  readonly #context: TraceReaderDependencies;
+  readonly #read = new Map<NodeId, TraceCursor>();
   #isDue = false;
-  #pastCameMs = Number.NEGATIVE_INFINITY;
-  /** Since when the past is waited for; null: it is not. */
+  #backlogArrivedMs = Number.NEGATIVE_INFINITY;
+  /** When decoding was first postponed to wait for older trace chunks, or null if it is not postponed. */
   #waitsSinceMs: number | null = null;
 
-  constructor(context: TraceReaderContext) {
+  constructor(context: TraceReaderDependencies) {
     this.#context = context;
   }
 
-  /** Something has come that was not read. `isPast`: there may be more of the same time, from other nodes, too. */
-  readOn(isPast = false): void {
+  /**
+   * Decodes newly stored trace chunks. Set `isBacklog` for old chunks: decoding then waits briefly, because
+   * more old chunks may be on their way.
+   */
+  readNew(isBacklog = false): void {
     const now = this.#context.scheduler.now();
-    if (isPast) {
-      this.#pastCameMs = now;
+    if (isBacklog) {
+      this.#backlogArrivedMs = now;
       this.#waitsSinceMs ??= now;
     }
     if (this.#isDue) return;
@@ -47,16 +59,18 @@ export class TraceReader {
     else this.#later(pauseMs);
   }
 
-  /** Reads those of these chunks that have come late: reading has gone past their places. */
-  readPast(told: readonly ToldChunk[]): void {
-    const isLate = ({ node, chunk }: ToldChunk): boolean => {
-      const [life, number] = this.#read.get(node) ?? beginning;
-      return !isAfter(chunk, { life, number });
+  /**
+   * Reads those of the given chunks that arrived late, after the reader had already passed their position.
+   */
+  readLate(chunks: readonly NodeTraceChunk[]): void {
+    const isLate = ({ node, chunk }: NodeTraceChunk): boolean => {
+      const [incarnation, number] = this.#read.get(node) ?? initialTraceCursor;
+      return !isAfterCursor(chunk, { incarnation, number });
     };
-    for (const each of told.filter(isLate)) this.#readChunk(each);
+    for (const each of chunks.filter(isLate)) this.#readChunk(each);
   }
 
-  /** A tab that the room remembers no more. */
+  /** Discards the read position in the trace of a tab that is no longer listed in the room. */
   forget(node: NodeId): void {
     this.#read.delete(node);
   }
@@ -66,7 +80,8 @@ export class TraceReader {
     this.#context.scheduler.after(ms, () => {
       this.#isDue = false;
       const now = this.#context.scheduler.now();
-      const isComing = now - this.#pastCameMs < pauseMs && now - (this.#waitsSinceMs ?? now) < waitMsMax;
+      const isComing =
+        now - this.#backlogArrivedMs < pauseMs && now - (this.#waitsSinceMs ?? now) < maxWaitMs;
       if (isComing) return this.#later(pauseMs);
       this.#waitsSinceMs = null;
       this.#readSome();
@@ -76,22 +91,24 @@ export class TraceReader {
   #readSome(): void {
     const { traces, shown } = this.#context;
     const unread = [...shown()].flatMap((node) =>
-      traces.after(node, this.#read.get(node) ?? beginning).map((chunk): ToldChunk => ({ node, chunk })),
+      traces
+        .after(node, this.#read.get(node) ?? initialTraceCursor)
+        .map((chunk): NodeTraceChunk => ({ node, chunk })),
     );
     unread.sort((a, b) => a.chunk.wallMs - b.chunk.wallMs);
-    for (const told of unread.slice(0, chunksATurn)) {
-      this.#read.set(told.node, [told.chunk.life, told.chunk.number]);
-      this.#readChunk(told);
+    for (const chunks of unread.slice(0, chunksPerTurn)) {
+      this.#read.set(chunks.node, [chunks.chunk.incarnation, chunks.chunk.number]);
+      this.#readChunk(chunks);
     }
-    if (unread.length > chunksATurn) this.#later(1);
+    if (unread.length > chunksPerTurn) this.#later(1);
   }
 
-  #readChunk({ node, chunk }: ToldChunk): void {
-    const { onEvents, onBad } = this.#context;
-    const noise = this.isSkimming ? null : chunk.noise;
-    const parts = [chunk.story, noise].map((part) => (part === null ? [] : eventsIn(part)));
+  #readChunk({ node, chunk }: NodeTraceChunk): void {
+    const { onEvents, onInvalid } = this.#context;
+    const detail = this.isSkimming ? null : chunk.detail;
+    const parts = [chunk.essential, detail].map((part) => (part === null ? [] : eventsIn(part)));
     const bad = parts.find((part) => part instanceof Error);
-    if (bad !== undefined) onBad(node, bad.message);
+    if (bad !== undefined) onInvalid(node, bad.message);
     const events = parts.flatMap((part) => (part instanceof Error ? [] : part));
     onEvents(
       node,
@@ -100,10 +117,10 @@ export class TraceReader {
   }
 }
 
-/** The events of a part, not checked yet. */
+/** Decodes serialized trace events, without validating them. */
 function eventsIn(part: Uint8Array): readonly unknown[] | Error {
   try {
-    return decodeEvents(part, inflatedBytesMax);
+    return decodeTraceEvents(part, maxInflatedBytes);
   } catch (error) {
     if (error instanceof WireError) return error;
     throw error;

@@ -1,33 +1,49 @@
 import { expect, test } from 'vitest';
-import { firstDifference, type Way } from './difference.js';
+import { type BranchHistory, findFirstBranchDifference } from './difference.js';
 
-/** One thing each 100 ms. */
-function way(nowMs: number, ...said: readonly (string | null)[]): Way {
-  return { nowMs, steps: said.map((each, place) => ({ said: each, place, labMs: place * 100 })) };
+/** Builds a branch history with one event every 100 ms. */
+function history(nowMs: number, ...descriptions: readonly (string | null)[]): BranchHistory {
+  return {
+    nowMs,
+    steps: descriptions.map((each, position) => ({ description: each, position, clusterMs: position * 100 })),
+  };
 }
 
-test('two ways differ where each has come to something else', () => {
-  expect(firstDifference(way(300, 'a leads', 'tea', 'x'), way(300, 'a leads', 'milk', 'y'))).toMatchObject({
+test('finds the first position at which two branches have different events', () => {
+  expect(
+    findFirstBranchDifference(history(300, 'a leads', 'tea', 'x'), history(300, 'a leads', 'milk', 'y')),
+  ).toMatchObject({
     kind: 'other',
-    place: 1,
-    here: { said: 'tea' },
-    there: { said: 'milk' },
+    position: 1,
+    here: { description: 'tea' },
+    there: { description: 'milk' },
   });
-  expect(firstDifference(way(300, 'a leads', 'tea'), way(900, 'a leads', 'tea'))).toBeNull();
+  expect(
+    findFirstBranchDifference(history(300, 'a leads', 'tea'), history(900, 'a leads', 'tea')),
+  ).toBeNull();
 });
 
-test('what happened there and not here is a difference once its time has come, and stands at that time', () => {
-  const there = way(900, 'a leads', 'a crashed');
-  expect(firstDifference(way(99, 'a leads'), there)).toBeNull();
-  expect(firstDifference(way(400, 'a leads'), there)).toMatchObject({ kind: 'only-there', place: 0.25 });
+test('reports an event as missing from a branch only after that branch has passed the event’s time', () => {
+  const there = history(900, 'a leads', 'a crashed');
+  expect(findFirstBranchDifference(history(99, 'a leads'), there)).toBeNull();
+  expect(findFirstBranchDifference(history(400, 'a leads'), there)).toMatchObject({
+    kind: 'only-there',
+    position: 0.25,
+  });
 });
 
-test('of what happened here alone it is said whether the other way has come so far', () => {
-  const here = way(400, 'a leads', 'a crashed');
-  expect(firstDifference(here, way(900, 'a leads'))).toMatchObject({ kind: 'only-here', place: 1 });
-  expect(firstDifference(here, way(50, 'a leads'))).toMatchObject({ kind: 'beyond', place: 1 });
+test('distinguishes an event that the other branch lacks from one that it has not reached yet', () => {
+  const here = history(400, 'a leads', 'a crashed');
+  expect(findFirstBranchDifference(here, history(900, 'a leads'))).toMatchObject({
+    kind: 'only-here',
+    position: 1,
+  });
+  expect(findFirstBranchDifference(here, history(50, 'a leads'))).toMatchObject({
+    kind: 'beyond',
+    position: 1,
+  });
 });
 
-test('a word that is known no more differs from none', () => {
-  expect(firstDifference(way(300, null, 'tea'), way(300, 'milk', 'tea'))).toBeNull();
+test('treats a command with unknown text as matching any command when comparing two branches', () => {
+  expect(findFirstBranchDifference(history(300, null, 'tea'), history(300, 'milk', 'tea'))).toBeNull();
 });

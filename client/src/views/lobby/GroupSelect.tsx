@@ -1,12 +1,12 @@
-import { type GroupPlan, groupsMax } from '../../api/plan-groups.js';
+import { maxGroups, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { strings } from '../../strings/index.js';
 import { groupChoice } from './group-choice.js';
 
 const watches = 'watches';
 
-/** In which group a tab shall be; the host's, before anything runs. */
-export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: GroupPlan }) {
+/** A drop-down with which the host assigns a tab to a group before a run starts. */
+export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: TabGroupAssignment }) {
   const text = strings.value.groups;
   const { tab, plan } = props;
   const at = plan.groups.findIndex((members) => members.includes(tab.id));
@@ -25,7 +25,7 @@ export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: Group
           {text.name(i + 1)}
         </option>
       ))}
-      {length < groupsMax && <option value={String(length)}>{text.newGroup}</option>}
+      {length < maxGroups && <option value={String(length)}>{text.newGroup}</option>}
       <option value={watches}>{text.watches}</option>
     </select>
   );

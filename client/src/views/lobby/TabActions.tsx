@@ -4,9 +4,11 @@ import { strings } from '../../strings/index.js';
 import { Button } from '../parts/Button.js';
 import { useScreen } from '../screen.js';
 
-const nameLettersMax = 32;
+const maxNameLength = 32;
 
-/** Buttons of host and co-hosts for one tab: appoint, rename, remove. */
+/**
+ * The buttons with which the host or a co-host renames or removes a tab. The host can also make it a co-host.
+ */
 export function TabActions(props: { readonly tab: TabInfo; readonly close: () => void }) {
   const screen = useScreen();
   const text = strings.value.control;
@@ -29,13 +31,13 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
       >
         <input
           value={name}
-          maxLength={nameLettersMax}
+          maxLength={maxNameLength}
           aria-label={text.newName(tab.name)}
           autocomplete="off"
           spellcheck={false}
           onInput={(event) => setName(event.currentTarget.value)}
         />
-        <Button kind="main" off={name.trim() === '' ? strings.value.front.needName : null}>
+        <Button kind="main" disabledReason={name.trim() === '' ? strings.value.home.needName : null}>
           {text.save}
         </Button>
         <Button kind="quiet" onClick={() => setName(null)}>
@@ -58,7 +60,7 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
       {!tab.host && (
         <Button
           kind="fault"
-          off={tab.coHost ? text.dismissFirst : null}
+          disabledReason={tab.coHost ? text.dismissFirst : null}
           title={text.removeTitle}
           onClick={() => act(() => members.remove(tab.id))}
         >

@@ -1,63 +1,71 @@
 import { signal } from '@preact/signals';
-import { type GroupPlan, moveTo, planGroups } from '../../api/plan-groups.js';
+import { divideTabsIntoGroups, moveTabToGroup, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
-import { eligible, votersProblem } from '../model/voters.js';
+import { findVoterSelectionProblem, getEligibleVoterTabs } from '../model/voters.js';
 
-/** How many tabs a group may be asked to have. */
+/** The group sizes that the host can choose. */
 export const groupSizes = [3, 4, 5, 7] as const;
 export type GroupSize = (typeof groupSizes)[number];
 
-/** Null: one cluster of the whole room. */
+/** The chosen group size, or null for a single cluster of the whole room. */
 const size = signal<GroupSize | null>(null);
-/** Groups as somebody has made them by hand; null follows the suggestion. */
-const byHand = signal<GroupPlan | null>(null);
+/** The groups that the host has edited manually, or null to use the suggested ones. */
+const manualPlan = signal<TabGroupAssignment | null>(null);
 
-/** The host's choice of groups in the lobby, kept while the page lives. */
+/** The host's choice of groups in the lobby. It lasts until the page is reloaded. */
 export const groupChoice = {
   get size(): GroupSize | null {
     return size.value;
   },
-  get isByHand(): boolean {
-    return byHand.value !== null;
+  get isManual(): boolean {
+    return manualPlan.value !== null;
   },
-  /** Null where it is to be one cluster. */
-  plan(tabs: readonly TabInfo[]): GroupPlan | null {
+  /** Returns the planned groups for the given tabs, or null for a single cluster. */
+  plan(tabs: readonly TabInfo[]): TabGroupAssignment | null {
     if (size.value === null) return null;
-    return byHand.value === null ? planGroups(tabs, size.value) : ofThoseHere(byHand.value, tabs);
+    return manualPlan.value === null
+      ? divideTabsIntoGroups(tabs, size.value)
+      : restrictToPresentTabs(manualPlan.value, tabs);
   },
   choose(next: GroupSize | null): void {
     size.value = next;
-    byHand.value = null;
+    manualPlan.value = null;
   },
-  /** Puts a tab into the group with this index, a new one, or among those that watch. */
-  move(plan: GroupPlan, node: string, group: number | null): void {
-    const { groups, rest } = moveTo(plan, node, group);
-    byHand.value = { groups: groups.filter((members) => members.length > 0), rest };
+  /**
+   * Moves a tab to the group with this index, which may be a new one, or to the spectators if `group` is
+   * null.
+   */
+  move(plan: TabGroupAssignment, node: string, group: number | null): void {
+    const { groups, observers } = moveTabToGroup(plan, node, group);
+    manualPlan.value = { groups: groups.filter((members) => members.length > 0), observers };
   },
   suggest(): void {
-    byHand.value = null;
+    manualPlan.value = null;
   },
 };
 
-/** A tab that has gone is in no group, and one that has come watches until somebody moves it. */
-function ofThoseHere({ groups }: GroupPlan, tabs: readonly TabInfo[]): GroupPlan {
-  const here = eligible(tabs).map((tab) => tab.id);
+/** Updates a manual plan for the current tabs: absent tabs are removed and new tabs become spectators. */
+function restrictToPresentTabs({ groups }: TabGroupAssignment, tabs: readonly TabInfo[]): TabGroupAssignment {
+  const here = getEligibleVoterTabs(tabs).map((tab) => tab.id);
   const present = groups.map((members) => members.filter((id) => here.includes(id)));
   const taken = new Set(present.flat());
   return {
     groups: present.filter((members) => members.length > 0),
-    rest: here.filter((id) => !taken.has(id)),
+    observers: here.filter((id) => !taken.has(id)),
   };
 }
 
-/** The first group that can't start, and why; `none` where there is no group. */
-export function planProblem(
-  { groups }: GroupPlan,
+/**
+ * Returns the first group that cannot start and the reason, or null if all can. The reason is `none` if there
+ * are no groups.
+ */
+export function findGroupPlanProblem(
+  { groups }: TabGroupAssignment,
   protocol: string,
 ): { readonly why: 'none' | 'few' | 'many'; readonly group: number } | null {
   if (groups.length === 0) return { why: 'none', group: 0 };
   for (const [i, members] of groups.entries()) {
-    const why = votersProblem(members, protocol);
+    const why = findVoterSelectionProblem(members, protocol);
     if (why !== null) return { why, group: i + 1 };
   }
   return null;

@@ -1,67 +1,84 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 
-/** From `localMs` of this tab's clock on, lab time runs `rate` times as fast (0 while paused). */
-type Segment = { readonly localMs: number; readonly labMs: number; readonly rate: number };
+/**
+ * A period in which the simulation runs at a constant speed. It starts at `localMs` on this tab's clock,
+ * which is `clusterMs` in cluster time. `rate` is the speed, 0 while paused.
+ */
+type Segment = { readonly localMs: number; readonly clusterMs: number; readonly rate: number };
 
 /**
- * The one clock that every panel shows. Events carry the wall clock of their machine; `offsets` brings it to this tab's
- * clock, and the segments (one for each change of pace) bring that to lab time.
+ * The data that places events from different machines on one time axis.
+ *
+ * `offsets` converts each machine's wall clock to this tab's clock. `segments` converts this tab's clock to
+ * cluster time, which can be slowed and paused.
  */
-export type ViewClock = {
+export type DisplayClock = {
   readonly segments: readonly Segment[];
   readonly offsets: ReadonlyMap<NodeId, number>;
-  readonly pace: number;
+  readonly timeScale: number;
   readonly paused: boolean;
-  /** No node has told its pace yet. */
+  /** True while the run's speed is only assumed, because no node has reported it yet. */
   readonly isGuessed: boolean;
 };
 
-/** An hour of a class that is stopped and goes on again every second: without its past pace no moment could be found. */
-const segmentsMax = 4_096;
-/** What is off by less is left as it was learnt from events that came at once. */
-const muchMs = 300;
-/** A machine's clock that seems to have been set back by more than this is believed. */
+/**
+ * Maximum number of speed changes to remember, enough for an hour with a pause or resume every second. Times
+ * before the oldest one cannot be converted.
+ */
+const maxSegments = 4_096;
+/**
+ * A machine's estimated clock offset is corrected only if message timings show that it is wrong by more than
+ * this many ms.
+ */
+const offsetToleranceMs = 300;
+/** If a machine's offset grows by more than this many ms, its clock is assumed to have been set back. */
 const offsetResetMs = 5000;
 
-export function newClock(): ViewClock {
-  return { segments: [], offsets: new Map(), pace: 1, paused: false, isGuessed: true };
+export function createDisplayClock(): DisplayClock {
+  return { segments: [], offsets: new Map(), timeScale: 1, paused: false, isGuessed: true };
 }
 
-/** Lab time at a moment of this tab's clock; may lie before the first event. */
-export function labAt(clock: ViewClock, localMs: number): number {
+/** Converts a time on this tab's clock to cluster time. Times before the first event are extrapolated. */
+export function localToClusterTime(clock: DisplayClock, localMs: number): number {
   const { segments } = clock;
   for (let i = segments.length - 1; i >= 0; i--) {
     const segment = segments[i];
     if (segment !== undefined && (segment.localMs <= localMs || i === 0)) {
-      return segment.labMs + (localMs - segment.localMs) * segment.rate;
+      return segment.clusterMs + (localMs - segment.localMs) * segment.rate;
     }
   }
   return 0;
 }
 
-/** The moment of this tab's clock at which it was `labMs` first; may lie before the first event. */
-export function localOf({ segments }: ViewClock, labMs: number): number {
+/**
+ * Returns the earliest time on this tab's clock at which the given cluster time was reached. Times before the
+ * first event are extrapolated.
+ */
+export function clusterToLocalTime({ segments }: DisplayClock, clusterMs: number): number {
   const at = Math.max(
     0,
-    segments.findLastIndex((segment) => segment.labMs < labMs),
+    segments.findLastIndex((segment) => segment.clusterMs < clusterMs),
   );
   const segment = segments[at];
   if (segment === undefined) return 0;
-  return segment.localMs + (segment.rate === 0 ? 0 : (labMs - segment.labMs) / segment.rate);
+  return segment.localMs + (segment.rate === 0 ? 0 : (clusterMs - segment.clusterMs) / segment.rate);
 }
 
-/** The moment of this tab's clock at which an event of `node` happened. */
-export function localAt(clock: ViewClock, node: NodeId, wallMs: number): number {
+/** Converts the wall-clock time of an event from `node` to this tab's clock. */
+export function eventToLocalTime(clock: DisplayClock, node: NodeId, wallMs: number): number {
   return wallMs + (clock.offsets.get(node) ?? 0);
 }
 
-/** Learns from a batch how far each machine's clock is off: the least delay seen is taken for none. */
-export function withOffsets(
-  clock: ViewClock,
+/**
+ * Updates each machine's clock offset from a batch of events, by assuming that the fastest event arrived with
+ * no delay.
+ */
+export function estimateClockOffsets(
+  clock: DisplayClock,
   events: readonly { readonly node: NodeId; readonly wallMs: number }[],
   nowMs: number,
-): ViewClock {
+): DisplayClock {
   const best = new Map<NodeId, number>();
   for (const event of events) {
     const offset = nowMs - event.wallMs;
@@ -77,11 +94,8 @@ export function withOffsets(
   return offsets === null ? clock : { ...clock, offsets };
 }
 
-/**
- * Learns the same from messages: none arrives before it was sent. So events of a machine that is gone, or told its past long afterwards, stand where
- * those of others want them, not where they were heard of.
- */
-export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): ViewClock {
+/** Corrects the machines' estimated clock offsets so that no message appears to arrive before it was sent. */
+export function refineOffsetsFromMessages(clock: DisplayClock, events: Iterable<TraceEvent>): DisplayClock {
   const sent = new Map<MessageId, TraceEvent>();
   const arrived: (readonly [MessageId, TraceEvent])[] = [];
   for (const event of events) {
@@ -98,28 +112,43 @@ export function withMessages(clock: ViewClock, events: Iterable<TraceEvent>): Vi
     if (ms < (least.get(link)?.ms ?? Number.POSITIVE_INFINITY)) least.set(link, { from, to, ms });
   }
   const offsets = new Map(clock.offsets);
-  // A machine may be known by one that is itself known by a third.
+  // Repeat, because one machine's offset may depend on another's through a chain of links.
   for (let round = 0; round < offsets.size; round++)
     for (const { from, to, ms } of least.values()) {
       const latest = (offsets.get(to) ?? 0) + ms;
-      // A clock that was set meanwhile would have answers come before what they answer, and each look move both further back.
+      // Skip a link with a negative round trip. It means that a clock was adjusted, and each pass would move
+      // both offsets further back.
       const isSteady = ms + (least.get(`${to} ${from}`)?.ms ?? 0) >= 0;
-      if (isSteady && (offsets.get(from) ?? 0) > latest + muchMs) offsets.set(from, latest);
+      if (isSteady && (offsets.get(from) ?? 0) > latest + offsetToleranceMs) offsets.set(from, latest);
     }
   return { ...clock, offsets };
 }
 
-/** Starts lab time at `localMs`, at real time until a node tells its pace. */
-export function startedAt(clock: ViewClock, localMs: number): ViewClock {
-  return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, labMs: 0, rate: 1 }] };
+/**
+ * Starts cluster time at `localMs` unless it has already started. It runs at real time until a node reports
+ * the speed.
+ */
+export function startClock(clock: DisplayClock, localMs: number): DisplayClock {
+  return clock.segments.length > 0 ? clock : { ...clock, segments: [{ localMs, clusterMs: 0, rate: 1 }] };
 }
 
-/** The pace changes at `localMs`. A change that is older than the last one is ignored. */
-export function withPace(clock: ViewClock, localMs: number, pace: number, paused: boolean): ViewClock {
+/** Records a change of speed at `localMs`. A change that is older than the latest one is ignored. */
+export function recordSpeedChange(
+  clock: DisplayClock,
+  localMs: number,
+  timeScale: number,
+  paused: boolean,
+): DisplayClock {
   const last = clock.segments.at(-1);
-  if (!clock.isGuessed && clock.pace === pace && clock.paused === paused) return clock;
+  if (!clock.isGuessed && clock.timeScale === timeScale && clock.paused === paused) return clock;
   if (!clock.isGuessed && last !== undefined && localMs < last.localMs) return clock;
-  const segment = { localMs, labMs: labAt(clock, localMs), rate: paused ? 0 : pace };
+  const segment = { localMs, clusterMs: localToClusterTime(clock, localMs), rate: paused ? 0 : timeScale };
   const before = clock.isGuessed ? [] : clock.segments;
-  return { ...clock, pace, paused, isGuessed: false, segments: [...before, segment].slice(-segmentsMax) };
+  return {
+    ...clock,
+    timeScale,
+    paused,
+    isGuessed: false,
+    segments: [...before, segment].slice(-maxSegments),
+  };
 }

@@ -1,56 +1,64 @@
-import { clientInstance, type NodeId, serverInstance } from '@quorate/shared/core';
+import { clientInstanceName, type NodeId, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** What one command costs all nodes together. */
-export type Cost = {
-  /** Between two nodes, until it is answered, and their bytes. */
+/** The total cost of one command across all nodes. */
+export type CommandCost = {
+  /** The number and total size of the messages sent between nodes until the command is answered. */
   readonly messages: number;
   readonly bytes: number;
-  /** Each durable by itself. */
+  /** The number of separate durable writes. */
   readonly writes: number;
-  /** The longest chain of messages that wait for each other, from the request to its answer. */
+  /** The number of message delays: the longest causal chain of messages from the request to its response. */
   readonly delays: number;
 };
 
 type Message = { readonly id: string; readonly depth: number; readonly bytes: number };
-/** A command, by what came of it. */
+/** The messages and progress attributed to one command. */
 type Command = {
   readonly sent: Message[];
-  /** Those that came to its client. */
+  /** The ids of the responses that reached the command's client. */
   readonly answers: Set<string>;
-  /** After so many messages, one waiting for the other, its first node applied it, and the client there had an answer from another one. */
+  /** The number of message delays until the first node applied the command, or null if none has yet. */
   appliedAfter: number | null;
   answeredAfter: number | null;
 };
-/** What an instance does, and since when; a command's business, or none. */
+/**
+ * One step in which a protocol process handles an input: its start time, and the client command that caused
+ * it, if any.
+ */
 type Step = { readonly atMs: number; readonly command: Command | null; readonly depth: number };
 
-/** All that a node does at once shares its time, but for the little that it takes. Lab ms. */
+/** Events of one node within this many ms of cluster time belong to the same processing step. */
 const stepMs = 0.5;
 
 /**
- * What a command cost in the median of these, of which each was given to `node` once the one before it was answered; `isElsewhere`: another node leads.
- * Only what came of them counts, message by message, so that heartbeats stay apart. Null where events are missing, or follow each other too fast
- * to find so many commands in them.
+ * Computes the median cost of a command from a trace: its messages, disk writes and message delays, excluding
+ * heartbeats.
+ *
+ * The trace must cover `asked` commands that were submitted to `node` in sequence. Set `isViaFollower` if
+ * `node` is not the leader. Returns null if the trace has gaps or the commands cannot be told apart.
  */
-export function costOf(
+export function measureCommandCost(
   events: readonly TraceEvent[],
   asked: number,
   node: NodeId,
-  isElsewhere: boolean,
-): Cost | null {
+  isViaFollower: boolean,
+): CommandCost | null {
   if (events.some(({ type }) => type === 'gap')) return null;
-  const askedAt = `${node} ${isElsewhere ? clientInstance : serverInstance}`;
+  const askedAt = `${node} ${isViaFollower ? clientInstanceName : serverInstanceName}`;
   const commands: Command[] = [];
   const messages = new Map<string, Step>();
   const steps = new Map<string, Step>();
-  /** The last that an instance had to do with a command: its writes are for that. */
+  /**
+   * The latest step that each protocol process took for a client command. Later disk writes by the process
+   * are charged to that command.
+   */
   const busy = new Map<string, Step>();
   const begin = (at: string, step: Step): void => {
     steps.set(at, step);
     if (step.command !== null) busy.set(at, step);
   };
-  // Effects come after their causes by this clock.
+  // Sorting by the logical clock puts every cause before its effects.
   for (const event of events.toSorted((a, b) => a.clock - b.clock || a.seq - b.seq)) {
     const { instance, atMs } = event;
     const at = `${event.node} ${instance}`;
@@ -58,7 +66,7 @@ export function costOf(
     if (event.type === 'timerFired') begin(at, idle);
     else if (event.type === 'persisted') {
       const before = busy.get(at);
-      // Where the last command is done, and was asked for here, it is the next one that begins with a write.
+      // At the submitting node, a write after the previous command has been applied starts the next command.
       const isNext = at === askedAt && before?.command?.appliedAfter !== null;
       if (before === undefined || isNext) steps.delete(at);
       else begin(at, { ...before, atMs });
@@ -67,7 +75,7 @@ export function costOf(
       const before = busy.get(at);
       const deepest = before?.command === command ? Math.max(before?.depth ?? 0, depth) : depth;
       begin(at, { atMs, command, depth: deepest });
-      if (command !== null && instance === clientInstance) {
+      if (command !== null && instance === clientInstanceName) {
         command.answeredAfter ??= depth;
         command.answers.add(event.message);
       }
@@ -76,7 +84,8 @@ export function costOf(
       if (step?.command) step.command.appliedAfter ??= step.depth;
     } else if (event.type === 'sent') {
       const under = steps.get(at);
-      // Nothing has just come that this node could answer: somebody has asked here. At others it is only late, as what is signed first.
+      // At the submitting node, a message without a recent trigger starts a new command. At other nodes such
+      // a message was only delayed, for example by signing.
       if (at === askedAt && (under === undefined || atMs - under.atMs > stepMs)) {
         const before = busy.get(at);
         if (before?.command?.appliedAfter === null) begin(at, { ...before, atMs });
@@ -94,11 +103,11 @@ export function costOf(
   return medianOf(commands, asked, events.filter(({ type }) => type === 'persisted').length);
 }
 
-function medianOf(commands: readonly Command[], asked: number, writes: number): Cost | null {
+function medianOf(commands: readonly Command[], asked: number, writes: number): CommandCost | null {
   const answered = commands.flatMap(({ sent, answers, appliedAfter, answeredAfter }) => {
     const delays = answeredAfter ?? appliedAfter;
     if (delays === null) return [];
-    // What goes out together with an answer tells others.
+    // Messages at the same depth as the response only notify other nodes, so they do not count.
     const before = answers.size > 0 ? delays - 1 : delays;
     return [{ delays, sent: sent.filter(({ id, depth }) => depth <= before || answers.has(id)) }];
   });

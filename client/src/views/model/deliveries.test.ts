@@ -1,14 +1,20 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { compareOrders, type Delivered, deliveriesMax, referenceOf, withDelivery } from './deliveries.js';
+import {
+  addDeliveredMessage,
+  chooseReferenceDeliveryOrder,
+  compareDeliveryOrders,
+  type DeliveredMessage,
+  maxDeliveries,
+} from './deliveries.js';
 
-const column = (...ids: readonly (string | number)[]): Delivered[] =>
-  ids.map((id) => ({ id: String(id), origin: 'a', preview: `text ${id}`, life: 1 }));
+const column = (...ids: readonly (string | number)[]): DeliveredMessage[] =>
+  ids.map((id) => ({ id: String(id), origin: 'a', preview: `text ${id}`, incarnation: 1 }));
 
 function delivery(sequence: number, isRecovered = false) {
   const where = {
     node: 'n',
-    life: 1,
+    incarnation: 1,
     seq: sequence,
     count: sequence,
     run: 'r',
@@ -17,38 +23,41 @@ function delivery(sequence: number, isRecovered = false) {
     atMs: 1,
     wallMs: 1,
   };
-  const told = { bytes: 1, digest: 'd', preview: 'p', isRecovered };
-  return { type: 'delivery', ...where, origin: 'a', incarnation: 1, sequence, ...told } as const;
+  const payload = { bytes: 1, digest: 'd', preview: 'p', isRecovered };
+  return { type: 'delivery', ...where, origin: 'a', originIncarnation: 1, sequence, ...payload } as const;
 }
 
-describe('two orders of delivery', () => {
-  it('are equal: nothing has moved, nothing is missing', () => {
-    expect(compareOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({ moved: new Set(), missing: [] });
+describe('compareDeliveryOrders', () => {
+  it('reports no reordered or missing messages when two nodes deliver in the same order', () => {
+    expect(compareDeliveryOrders(column(1, 2, 3), column(1, 2, 3))).toEqual({
+      moved: new Set(),
+      missing: [],
+    });
   });
 
-  it('are equal if a node only delivers messages again after a restart', () => {
+  it('ignores messages that a node delivers again after a restart', () => {
     const [restarted, other] = [column(1, 2, 1, 2, 3), column(1, 2, 3)];
-    const reference = referenceOf([restarted, other]);
+    const reference = chooseReferenceDeliveryOrder([restarted, other]);
     for (const own of [restarted, other])
-      expect(compareOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
+      expect(compareDeliveryOrders(own, reference)).toEqual({ moved: new Set(), missing: [] });
   });
 
-  it('differ by the fewest that would have to move', () => {
-    const { moved } = compareOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
+  it('marks the smallest possible set of messages as reordered', () => {
+    const { moved } = compareDeliveryOrders(column(1, 2, 9, 3, 4), column(1, 2, 3, 4, 9));
     expect([...moved]).toEqual(['9']);
   });
 
-  it('what is missing is no other order, nor is what only one has', () => {
-    const { moved, missing } = compareOrders(column(1, 3, 7), column(1, 2, 3));
+  it('does not count missing or extra messages as reordered', () => {
+    const { moved, missing } = compareDeliveryOrders(column(1, 3, 7), column(1, 2, 3));
     expect(moved.size).toBe(0);
     expect(missing.map(({ id }) => id)).toEqual(['2']);
   });
 
-  it('without what has moved, what is left stands in the same order', () => {
+  it('leaves two equal delivery orders once the messages marked as reordered are removed', () => {
     const orders = fc.uniqueArray(fc.nat(30), { maxLength: 20 });
     fc.assert(
       fc.property(orders, orders, (here, there) => {
-        const { moved } = compareOrders(column(...here), column(...there));
+        const { moved } = compareDeliveryOrders(column(...here), column(...there));
         const rest = here.filter((id) => there.includes(id) && !moved.has(String(id)));
         expect(there.filter((id) => rest.includes(id))).toEqual(rest);
         const common = here.filter((id) => there.includes(id));
@@ -57,30 +66,30 @@ describe('two orders of delivery', () => {
     );
   });
 
-  it('are compared with the order that most nodes share', () => {
-    expect(referenceOf([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
+  it('uses the delivery order that most nodes share as the reference for the comparison', () => {
+    expect(chooseReferenceDeliveryOrder([column(2, 1), column(1, 2), column(1, 2)])).toEqual(column(1, 2));
   });
 
-  it('are held against the longest', () => {
-    expect(referenceOf([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
-    expect(referenceOf([])).toEqual([]);
+  it('uses the longest list of deliveries as the reference for the comparison', () => {
+    expect(chooseReferenceDeliveryOrder([column(1), column(2, 3), column(4, 5)])).toEqual(column(2, 3));
+    expect(chooseReferenceDeliveryOrder([])).toEqual([]);
   });
 });
 
-describe('the deliveries of a node', () => {
-  it('stand in their order, and what it tells again after a restart once', () => {
-    let all = withDelivery(new Map(), delivery(1));
-    all = withDelivery(all, delivery(2));
-    all = withDelivery(all, delivery(1, true));
-    all = withDelivery(all, delivery(3, true));
+describe('recording a node’s deliveries', () => {
+  it('keeps deliveries in order and ignores those that a restarted node reports again', () => {
+    let all = addDeliveredMessage(new Map(), delivery(1));
+    all = addDeliveredMessage(all, delivery(2));
+    all = addDeliveredMessage(all, delivery(1, true));
+    all = addDeliveredMessage(all, delivery(3, true));
     expect(all.get('n')?.shown.map(({ id }) => id)).toEqual(['a/1/1', 'a/1/2', 'a/1/3']);
   });
 
-  it('are bounded, and count those that are not shown', () => {
-    let all = withDelivery(new Map(), delivery(1));
-    for (let i = 2; i <= deliveriesMax + 5; i++) all = withDelivery(all, delivery(i));
+  it('evicts the oldest deliveries above the limit and counts them', () => {
+    let all = addDeliveredMessage(new Map(), delivery(1));
+    for (let i = 2; i <= maxDeliveries + 5; i++) all = addDeliveredMessage(all, delivery(i));
     expect(all.get('n')?.before).toBe(5);
-    expect(all.get('n')?.shown).toHaveLength(deliveriesMax);
-    expect(all.get('n')?.shown.at(-1)?.id).toBe(`a/1/${deliveriesMax + 5}`);
+    expect(all.get('n')?.shown).toHaveLength(maxDeliveries);
+    expect(all.get('n')?.shown.at(-1)?.id).toBe(`a/1/${maxDeliveries + 5}`);
   });
 });

@@ -1,72 +1,85 @@
-import { broadcastName, type NodeId } from '@quorate/shared/core';
+import { formatBroadcastId, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 
-/** One broadcast as one node delivered it. */
-export type Delivered = {
+/** One delivery of a broadcast message by one node. */
+export type DeliveredMessage = {
   readonly id: string;
   readonly origin: NodeId;
   readonly preview: string;
-  /** The life of the node that delivered it. */
-  readonly life: number;
+  /** The incarnation of the node when it delivered the message. */
+  readonly incarnation: number;
 };
 
-/** Each node's deliveries in its order: the newest ones, and how many there were before. */
-export type Deliveries = ReadonlyMap<
+/** Each node's most recent deliveries in order, with the number of earlier ones that were evicted. */
+export type DeliveriesByNode = ReadonlyMap<
   NodeId,
-  { readonly before: number; readonly shown: readonly Delivered[] }
+  { readonly before: number; readonly shown: readonly DeliveredMessage[] }
 >;
 
-/** Deliveries that are kept of each node. */
-export const deliveriesMax = 200;
+/** Maximum number of deliveries kept per node. */
+export const maxDeliveries = 200;
 
 /**
- * With one more; a node that has come back tells once more what it had delivered, which is no second delivery. What it had
- * delivered in an earlier life may come late, and stood before.
+ * Adds a delivered message to a node's list, in delivery order. Deliveries that the node reports again after
+ * a restart are ignored.
  */
-export function withDelivery(all: Deliveries, event: TraceEvent & { readonly type: 'delivery' }): Deliveries {
-  const { node, origin, preview, life } = event;
+export function addDeliveredMessage(
+  all: DeliveriesByNode,
+  event: TraceEvent & { readonly type: 'delivery' },
+): DeliveriesByNode {
+  const { node, origin, preview, incarnation } = event;
   const known = all.get(node) ?? { before: 0, shown: [] };
-  const id = broadcastName(event);
-  if (event.isRecovered && known.shown.some((each) => each.id === id && each.life <= life)) return all;
-  const shown = known.shown.filter((each) => each.id !== id || each.life <= life);
-  const later = shown.findIndex((each) => each.life > life);
-  shown.splice(later < 0 ? shown.length : later, 0, { id, origin, preview, life });
-  const tooMany = Math.max(0, shown.length - deliveriesMax);
+  const id = formatBroadcastId(event);
+  if (event.isRecovered && known.shown.some((each) => each.id === id && each.incarnation <= incarnation))
+    return all;
+  const shown = known.shown.filter((each) => each.id !== id || each.incarnation <= incarnation);
+  const later = shown.findIndex((each) => each.incarnation > incarnation);
+  shown.splice(later < 0 ? shown.length : later, 0, { id, origin, preview, incarnation });
+  const tooMany = Math.max(0, shown.length - maxDeliveries);
   const next = { before: known.before + tooMany, shown: shown.slice(tooMany) };
   return new Map(all).set(node, next);
 }
 
-/** How one node's order compares with another's. */
-export type Compared = {
-  /** Delivered in another order than there: the fewest that would have to move. */
+/** The differences between a node's delivery order and a reference order. */
+export type DeliveryOrderComparison = {
+  /** The smallest set of messages that would have to move to match the reference order. */
   readonly moved: ReadonlySet<string>;
-  /** Delivered there, and here not, in the order of there. */
-  readonly missing: readonly Delivered[];
+  /** The messages in the reference that this node has not delivered, in the reference's order. */
+  readonly missing: readonly DeliveredMessage[];
 };
 
-/** Returns the first delivery of each broadcast. A node that keeps no delivery log delivers a broadcast again after a restart. */
-export function firstDeliveries(column: readonly Delivered[]): readonly Delivered[] {
-  const first = new Map<string, Delivered>();
+/**
+ * Returns the first delivery of each broadcast. A node that keeps no delivery log delivers a broadcast again
+ * after a restart.
+ */
+export function dropRepeatedDeliveries(column: readonly DeliveredMessage[]): readonly DeliveredMessage[] {
+  const first = new Map<string, DeliveredMessage>();
   for (const each of column) if (!first.has(each.id)) first.set(each.id, each);
   return [...first.values()];
 }
 
-/** Compares a node's first deliveries with those of `reference`. What only this node has is neither moved nor missing. */
-export function compareOrders(own: readonly Delivered[], reference: readonly Delivered[]): Compared {
-  const placeThere = new Map(reference.map(({ id }, place) => [id, place]));
-  const common = firstDeliveries(own).flatMap(({ id }) => {
-    const place = placeThere.get(id);
-    return place === undefined ? [] : [{ id, place }];
+/**
+ * Compares a node's delivery order with `reference` and returns the reordered and the missing messages. It
+ * ignores repeated deliveries and messages that are not in `reference`.
+ */
+export function compareDeliveryOrders(
+  own: readonly DeliveredMessage[],
+  reference: readonly DeliveredMessage[],
+): DeliveryOrderComparison {
+  const referencePositions = new Map(reference.map(({ id }, position) => [id, position]));
+  const common = dropRepeatedDeliveries(own).flatMap(({ id }) => {
+    const position = referencePositions.get(id);
+    return position === undefined ? [] : [{ id, position }];
   });
-  const kept = longestRising(common.map(({ place }) => place));
+  const kept = longestIncreasingSubsequence(common.map(({ position }) => position));
   const moved = new Set(common.filter((_, i) => !kept.has(i)).map(({ id }) => id));
   const here = new Set(own.map(({ id }) => id));
   return { moved, missing: reference.filter(({ id }) => !here.has(id)) };
 }
 
-/** The positions of a longest rising subsequence, the first such where there are several. */
-function longestRising(numbers: readonly number[]): ReadonlySet<number> {
-  /** At each length, where the subsequence of that length with the lowest end ends. */
+/** Returns the indexes of a longest strictly increasing subsequence. */
+function longestIncreasingSubsequence(numbers: readonly number[]): ReadonlySet<number> {
+  /** For each length, the index of the smallest value that ends a subsequence of that length. */
   const ends: number[] = [];
   const before: (number | undefined)[] = [];
   numbers.forEach((number, i) => {
@@ -80,9 +93,14 @@ function longestRising(numbers: readonly number[]): ReadonlySet<number> {
   return kept;
 }
 
-/** Returns the column to compare the others with: the longest one and, among several, the order that most nodes share. */
-export function referenceOf(columns: readonly (readonly Delivered[])[]): readonly Delivered[] {
-  const orders = columns.map(firstDeliveries);
+/**
+ * Chooses the delivery order that all nodes are compared with: the longest one or, among equally long ones,
+ * the one that most nodes share.
+ */
+export function chooseReferenceDeliveryOrder(
+  columns: readonly (readonly DeliveredMessage[])[],
+): readonly DeliveredMessage[] {
+  const orders = columns.map(dropRepeatedDeliveries);
   const keys = orders.map((order) => order.map(({ id }) => id).join());
   const ranked = orders
     .map((order, i) => ({ order, nodes: keys.filter((key) => key === keys[i]).length }))

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import type { SignedEvidence } from '../../api/types.js';
-import { accusedOf, placeOf, rowsOf } from './evidence.js';
+import { buildEvidenceRows, getAccusedNodes, parseEquivocationPosition } from './evidence.js';
 
-const statement = (body: SignedEvidence['statements'][0]['says']['body']) => ({
+const statement = (body: SignedEvidence['statements'][0]['decoded']['body']) => ({
   bytes: '',
   signature: '',
   from: 'b',
-  says: { instance: 'server', statement: 'pre-prepare', body },
+  decoded: { instance: 'server', statement: 'pre-prepare', body },
 });
 
-test('the two statements stand field by field beside each other, what differs marked', () => {
+test('compares two conflicting signed messages field by field and marks the differences', () => {
   const both = {
     kind: 'signed',
     run: 'r',
@@ -20,46 +20,53 @@ test('the two statements stand field by field beside each other, what differs ma
     foundBy: 'b',
     atMs: 0,
   } as const;
-  expect(rowsOf(both)).toEqual([
+  expect(buildEvidenceRows(both)).toEqual([
     { name: 'view', values: ['0', '0'], differs: false },
     { name: 'digest', values: ['x', 'y'], differs: true },
     { name: 'more', values: ['', '[1]'], differs: true },
   ]);
 });
 
-test('unsigned words are what each was told', () => {
-  const hearings = [
-    { by: 'b', what: 'x' },
-    { by: 'c', what: 'y' },
+test('shows unsigned evidence of equivocation as one row with the value that each node says it received', () => {
+  const claims = [
+    { reportedBy: 'b', value: 'x' },
+    { reportedBy: 'c', value: 'y' },
   ] as const;
-  const rows = rowsOf({ kind: 'unsigned', run: 'r', slot: 'vote 3', sender: 'a', hearings, atMs: 0 });
+  const rows = buildEvidenceRows({
+    kind: 'unsigned',
+    run: 'r',
+    slot: 'vote 3',
+    sender: 'a',
+    claims,
+    atMs: 0,
+  });
   expect(rows).toEqual([{ name: '', values: ['x', 'y'], differs: true }]);
 });
 
-test('those that signatures prove to lie are counted once each, and others’ word against a node beside them is not', () => {
-  const word = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
-  const hearings = [
-    { by: 'b', what: 'x' },
-    { by: 'c', what: 'y' },
+test('lists each accused node once, preferring signed evidence to unsigned claims', () => {
+  const claim = { kind: 'unsigned', run: 'r', slot: 'vote 3', atMs: 0 } as const;
+  const claims = [
+    { reportedBy: 'b', value: 'x' },
+    { reportedBy: 'c', value: 'y' },
   ] as const;
-  const against = (sender: string) => ({ ...word, sender, hearings });
-  expect(accusedOf([])).toEqual({ kind: 'unsigned', nodes: [] });
-  expect(accusedOf([against('a'), against('a'), against('d')])).toEqual({
+  const against = (sender: string) => ({ ...claim, sender, claims });
+  expect(getAccusedNodes([])).toEqual({ kind: 'unsigned', nodes: [] });
+  expect(getAccusedNodes([against('a'), against('a'), against('d')])).toEqual({
     kind: 'unsigned',
     nodes: ['a', 'd'],
   });
   const signed = {
-    ...word,
+    ...claim,
     kind: 'signed',
     sender: 'e',
     publicKey: '',
     statements: [statement({}), statement({})],
     foundBy: 'b',
   } as const;
-  expect(accusedOf([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
+  expect(getAccusedNodes([against('a'), signed, signed])).toEqual({ kind: 'signed', nodes: ['e'] });
 });
 
-test('a slot has a kind and its numbers', () => {
-  expect(placeOf('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
-  expect(placeOf('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
+test('parses a label such as `prepare 0/6` into a message kind and two numbers', () => {
+  expect(parseEquivocationPosition('pre-prepare 2/17')).toEqual({ kind: 'pre-prepare', a: 2, b: 17 });
+  expect(parseEquivocationPosition('vote 3')).toEqual({ kind: 'vote', a: 3, b: 0 });
 });

@@ -1,15 +1,21 @@
-import type { Evidence, Json } from '../../api/types.js';
+import type { EquivocationEvidence, Json } from '../../api/types.js';
 
-/** One line of the two statements, beside each other: `differs` where they say different things. */
+/**
+ * One field of two conflicting messages, for display side by side. `differs` is true if the values are
+ * different.
+ */
 export type EvidenceRow = {
   readonly name: string;
   readonly values: readonly [string, string];
   readonly differs: boolean;
 };
 
-/** The nodes that these speak of, each once: those proved by signatures alone, where there are any. */
-export function accusedOf(pieces: readonly Evidence[]): {
-  readonly kind: Evidence['kind'];
+/**
+ * Returns the distinct nodes that are accused of equivocation. If any evidence is signed, unsigned evidence
+ * is ignored.
+ */
+export function getAccusedNodes(pieces: readonly EquivocationEvidence[]): {
+  readonly kind: EquivocationEvidence['kind'];
   readonly nodes: readonly string[];
 } {
   const kind = pieces.some((piece) => piece.kind === 'signed') ? 'signed' : 'unsigned';
@@ -17,19 +23,29 @@ export function accusedOf(pieces: readonly Evidence[]): {
   return { kind, nodes: [...new Set(senders)] };
 }
 
-/** The two statements, field by field; of unsigned words there is one. */
-export function rowsOf(evidence: Evidence): readonly EvidenceRow[] {
+/**
+ * Builds the table rows that compare an equivocating node's two conflicting messages field by field. Unsigned
+ * evidence yields a single row.
+ */
+export function buildEvidenceRows(evidence: EquivocationEvidence): readonly EvidenceRow[] {
   if (evidence.kind === 'unsigned') {
-    const [first, second] = evidence.hearings;
-    return [row('', first.what, second.what)];
+    const [first, second] = evidence.claims;
+    return [row('', first.value, second.value)];
   }
-  const [first, second] = evidence.statements.map(({ says }) => fieldsOf(says.body));
+  const [first, second] = evidence.statements.map(({ decoded }) => fieldsOf(decoded.body));
   const names = new Set([...Object.keys(first ?? {}), ...Object.keys(second ?? {})]);
   return [...names].map((name) => row(name, textOf(first?.[name]), textOf(second?.[name])));
 }
 
-/** The kind of a slot, and its numbers; 0 where it has none. */
-export function placeOf(slot: string): { readonly kind: string; readonly a: number; readonly b: number } {
+/**
+ * Parses a label that says where a node equivocated, such as `prepare 0/6` (view 0, sequence number 6), into
+ * its kind and two numbers. A missing number is 0.
+ */
+export function parseEquivocationPosition(slot: string): {
+  readonly kind: string;
+  readonly a: number;
+  readonly b: number;
+} {
   const [kind = slot, numbers = ''] = slot.split(' ');
   const [a = 0, b = 0] = numbers.split('/').map(Number);
   return { kind, a, b };

@@ -1,24 +1,25 @@
 import { type FaultInput, parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { partition } from '../../story/index.js';
-import { faultLines } from './fault-lines.js';
+import { createPartitionFaults } from '../../narration/index.js';
+import { groupFaultsForDisplay } from './fault-lines.js';
 
 const shown = (...faults: readonly FaultInput[]): readonly string[] =>
-  faultLines(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map((line) =>
-    'from' in line
-      ? `${line.fault.kind} ${line.from.join('')} ${line.isBoth ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
-      : `clock ${line.fault.node}`,
+  groupFaultsForDisplay(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map(
+    (line) =>
+      'from' in line
+        ? `${line.fault.kind} ${line.from.join('')} ${line.isBidirectional ? '↔' : '→'} ${line.to.join('')} ${line.touched}`
+        : `clock ${line.fault.node}`,
   );
 
-test('a partition is one line, and one for the clients of each side', () => {
-  expect(shown(...partition(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
+test('summarises the many cut links of a network partition in a few list items', () => {
+  expect(shown(...createPartitionFaults(['a', 'b'], ['c', 'd', 'e'], ['v', 'w', 'x', 'y', 'z']))).toEqual([
     'cut ab ↔ cde 12',
     'cut vwy → ab 6',
     'cut xz → cde 6',
   ]);
 });
 
-test('faults of another kind, strength or direction stand apart', () => {
+test('displays faults of a different kind, strength or direction as separate list items', () => {
   expect(
     shown(
       { kind: 'delay', from: 'a', to: '*', ms: 10 },

@@ -1,32 +1,35 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { LossReason, MessageId, TouchedBy, TraceEvent } from '@quorate/shared/trace';
-import { type Flight, flightsMax, landedMax, type ViewState } from './state.js';
+import type { MessageFaultKind, MessageId, MessageLossReason, TraceEvent } from '@quorate/shared/trace';
+import { maxCompletedMessages, maxInFlightMessages, type TrackedMessage, type ViewState } from './state.js';
 
-/** A message that nothing was heard of for so long is forgotten: the events that end it were left out. */
+/**
+ * A message with no trace events for this many ms is discarded, on the assumption that its final event was
+ * dropped.
+ */
 const forgottenAfterMs = 8000;
 
 /**
- * Until the receiver has told of it, a message is between two machines, which takes it no second, in slow motion and in a
- * pause neither: what takes longer has got lost, or the event that ends it was left out.
+ * How long a sent message is shown as in transit without a report of its arrival, in real ms. After that, the
+ * message or the report is assumed to be lost.
  */
-const flyingMaxMs = 2500;
+const maxTransitMs = 2500;
 
-/** Faults that touched one message, as marks beside it: more would not be told apart. */
-const touchesMax = 16;
+/** Maximum number of faults recorded per message. More markers would be illegible. */
+const maxFaultMarks = 16;
 
 type Of<T extends TraceEvent['type']> = TraceEvent & { readonly type: T };
 
-/** The messages of one batch: what starts, waits, ends. Copies the state's collections once. */
-export class Flights {
-  readonly #flights: Map<MessageId, Flight>;
-  readonly #landed: Flight[] = [];
-  readonly #before: readonly Flight[];
-  /** Those that have ended lately; null until it matters. */
+/** Updates the status of messages (sent, queued, delivered or lost) from one batch of trace events. */
+export class InFlightMessageTracker {
+  readonly #flights: Map<MessageId, TrackedMessage>;
+  readonly #completed: TrackedMessage[] = [];
+  readonly #before: readonly TrackedMessage[];
+  /** The ids of the messages that were recently delivered or lost, computed on first use. */
   #ended: Set<MessageId> | null = null;
 
   constructor(state: ViewState) {
     this.#flights = new Map(state.flights);
-    this.#before = state.landed;
+    this.#before = state.completed;
   }
 
   sent(event: Of<'sent'>, atMs: number, nowMs: number): void {
@@ -37,7 +40,7 @@ export class Flights {
       this.#flights.set(id, { ...known, sentMs: Math.min(atMs, known.sentMs) });
       return;
     }
-    const open = { endMs: null, end: 'flying', reason: null, touched: [] } as const;
+    const open = { endMs: null, end: 'in-transit', reason: null, touched: [] } as const;
     this.#flights.set(id, { id, from, to, instance, info, sentMs: atMs, ...open, seenMs: nowMs });
   }
 
@@ -48,7 +51,7 @@ export class Flights {
     this.#flights.set(id, { ...base, instance, end: 'waiting', endMs: dueMs });
   }
 
-  /** At real time its receiver may be the first to tell of it. */
+  /** Records that a message was delivered. The report of its sending may not have arrived yet. */
   delivered(event: Of<'delivered'>, atMs: number, nowMs: number): void {
     if (this.#hasEnded(event.message)) return;
     this.arrived(event, atMs, atMs, nowMs);
@@ -56,54 +59,59 @@ export class Flights {
   }
 
   #hasEnded(id: MessageId): boolean {
-    this.#ended ??= new Set([...this.#before, ...this.#landed].map((flight) => flight.id));
+    this.#ended ??= new Set([...this.#before, ...this.#completed].map((flight) => flight.id));
     return this.#ended.has(id);
   }
 
-  ended(id: MessageId, end: 'delivered' | 'lost', atMs: number, reason: LossReason | null): void {
+  ended(id: MessageId, end: 'delivered' | 'lost', atMs: number, reason: MessageLossReason | null): void {
     const flight = this.#flights.get(id);
     if (flight === undefined) return;
     this.#flights.delete(id);
     this.#ended?.add(id);
-    // Two machines' clocks agree to a millisecond at best; a message never lands before it was sent.
-    this.#landed.push({ ...flight, end, reason, endMs: Math.max(atMs, flight.sentMs) });
+    // Clocks on two machines agree only to about a millisecond, so clamp the end time to the send time.
+    this.#completed.push({ ...flight, end, reason, endMs: Math.max(atMs, flight.sentMs) });
   }
 
-  touched(id: MessageId, by: TouchedBy): void {
+  touched(id: MessageId, by: MessageFaultKind): void {
     const flight = this.#flights.get(id);
-    if (flight === undefined || flight.touched.length >= touchesMax) return;
+    if (flight === undefined || flight.touched.length >= maxFaultMarks) return;
     this.#flights.set(id, { ...flight, touched: [...flight.touched, by] });
   }
 
-  /** Messages that waited in the inbox of a node that crashed are gone with it. */
+  /** Marks the messages queued at a crashed node as lost. */
   inboxLost(node: NodeId, atMs: number): void {
     for (const flight of this.#flights.values()) {
       if (flight.to === node && flight.end === 'waiting') this.ended(flight.id, 'lost', atMs, 'crashed');
     }
   }
 
-  finish(nowMs: number, labMs: number, paused: boolean): Pick<ViewState, 'flights' | 'landed'> {
-    for (const [id, flight] of this.#flights) if (isGone(flight, nowMs)) this.#flights.delete(id);
+  finish(nowMs: number, clusterMs: number, paused: boolean): Pick<ViewState, 'flights' | 'completed'> {
+    for (const [id, flight] of this.#flights) if (isExpired(flight, nowMs)) this.#flights.delete(id);
     for (const [id, flight] of this.#flights) {
-      const tooMany = this.#flights.size > flightsMax;
+      const tooMany = this.#flights.size > maxInFlightMessages;
       const isOld = !paused && nowMs - flight.seenMs > forgottenAfterMs;
       if (!tooMany && !isOld) break;
-      // In slow motion a message may wait long; one that is overdue will not be heard of again.
-      const isDue = flight.endMs === null || flight.endMs < labMs;
+      // In slow motion a message can be queued for a long time, so discard it only once it is overdue.
+      const isDue = flight.endMs === null || flight.endMs < clusterMs;
       if (tooMany || isDue) this.#flights.delete(id);
     }
-    const landed =
-      this.#landed.length === 0 ? this.#before : [...this.#before, ...this.#landed].slice(-landedMax);
-    return { flights: this.#flights, landed };
+    const completed =
+      this.#completed.length === 0
+        ? this.#before
+        : [...this.#before, ...this.#completed].slice(-maxCompletedMessages);
+    return { flights: this.#flights, completed };
   }
 }
 
-/** True when some message is still shown of which nothing will be heard any more. */
-export function hasGone(flights: ReadonlyMap<MessageId, Flight>, nowMs: number): boolean {
-  for (const flight of flights.values()) if (isGone(flight, nowMs)) return true;
+/** Returns whether any in-flight message has exceeded `maxTransitMs` and should be discarded. */
+export function hasExpiredInFlightMessages(
+  flights: ReadonlyMap<MessageId, TrackedMessage>,
+  nowMs: number,
+): boolean {
+  for (const flight of flights.values()) if (isExpired(flight, nowMs)) return true;
   return false;
 }
 
-function isGone({ end, seenMs }: Flight, nowMs: number): boolean {
-  return end === 'flying' && nowMs - seenMs > flyingMaxMs;
+function isExpired({ end, seenMs }: TrackedMessage, nowMs: number): boolean {
+  return end === 'in-transit' && nowMs - seenMs > maxTransitMs;
 }

@@ -1,48 +1,48 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { leaderOf } from './looks.js';
-import { emptyView, type NodeView, type ViewState } from './state.js';
+import { findCurrentLeader } from './node-appearance.js';
+import { emptyViewState, type NodeView, type ViewState } from './state.js';
 
 function viewOf(
-  ...nodes: readonly (readonly [id: NodeId, role: string, reign: number, leader: NodeId])[]
+  ...nodes: readonly (readonly [id: NodeId, role: string, epoch: number, leader: NodeId])[]
 ): ViewState {
-  const views = nodes.map(([id, role, reign, leader]): [NodeId, NodeView] => [
+  const views = nodes.map(([id, role, epoch, leader]): [NodeId, NodeView] => [
     id,
     {
       id,
-      life: 1,
-      lab: 'running',
+      incarnation: 1,
+      nodeState: 'running',
       sinceMs: 0,
       observation: {
         role,
-        reign,
+        epoch,
         leader,
         firstIndex: 1,
         lastIndex: 0,
         commitIndex: 0,
         appliedIndex: 0,
-        logReigns: [],
+        logEpochs: [],
         detail: {},
       },
       digest: null,
       timers: {},
-      reigns: [],
+      epochs: [],
       leases: { held: [], granted: [] },
     },
   ]);
-  return { ...emptyView('r'), nodes: new Map(views) };
+  return { ...emptyViewState('r'), nodes: new Map(views) };
 }
 
-test('who leads is who says so itself in the highest reign, whatever its protocol calls it', () => {
-  expect(leaderOf(viewOf(['a', 'primary', 0, 'a'], ['b', 'backup', 0, 'a']))).toBe('a');
-  expect(leaderOf(viewOf(['a', 'leader', 1, 'a'], ['b', 'leader', 2, 'b']))).toBe('b');
-  expect(leaderOf(viewOf(['b', 'follower', 1, 'a']))).toBeNull();
-  // The old leader of a minority does not know that others have gone on without it.
-  expect(leaderOf(viewOf(['a', 'leader', 1, 'a'], ['b', 'follower', 2, 'c']))).toBeNull();
+test('finds the node that claims leadership in the highest epoch, whatever its role is called', () => {
+  expect(findCurrentLeader(viewOf(['a', 'primary', 0, 'a'], ['b', 'backup', 0, 'a']))).toBe('a');
+  expect(findCurrentLeader(viewOf(['a', 'leader', 1, 'a'], ['b', 'leader', 2, 'b']))).toBe('b');
+  expect(findCurrentLeader(viewOf(['b', 'follower', 1, 'a']))).toBeNull();
+  // The old leader in a minority does not know that the others have moved to a newer epoch.
+  expect(findCurrentLeader(viewOf(['a', 'leader', 1, 'a'], ['b', 'follower', 2, 'c']))).toBeNull();
 });
 
-test('a new leader whose own word comes last is known by those who follow it', () => {
-  expect(leaderOf(viewOf(['a', 'follower', 1, 'c'], ['b', 'follower', 2, 'a']))).toBe('a');
-  // It has told of that reign, and leads it no more.
-  expect(leaderOf(viewOf(['a', 'follower', 2, 'b'], ['b', 'follower', 2, 'a']))).toBeNull();
+test('identifies a new leader from its followers before its own report arrives', () => {
+  expect(findCurrentLeader(viewOf(['a', 'follower', 1, 'c'], ['b', 'follower', 2, 'a']))).toBe('a');
+  // Here the node has reported that epoch itself and is not its leader.
+  expect(findCurrentLeader(viewOf(['a', 'follower', 2, 'b'], ['b', 'follower', 2, 'a']))).toBeNull();
 });

@@ -1,20 +1,23 @@
-import type { Lease } from '@quorate/shared/core';
+import type { LeaseStatus } from '@quorate/shared/core';
 
-/** From when until when a node believes in something, on the view's clock. */
+/** An interval on the view's clock during which a node considers a lease valid. */
 export type TimeSpan = { readonly fromMs: number; readonly untilMs: number };
-/** What each node has believed of leases: those that it held, and those that it had granted. Oldest first. */
+/** The leases that one node has held and granted, as the node itself sees them, oldest first. */
 export type LeaseSpans = { readonly held: readonly TimeSpan[]; readonly granted: readonly TimeSpan[] };
 
 export const noLeases: LeaseSpans = { held: [], granted: [] };
 
-/** As many as a screen shows at once, and some to spare. */
-const spansMax = 40;
+/** Maximum number of lease intervals to keep, a few more than a screen shows at once. */
+const maxSpans = 40;
 
-/** `lease` is what a node tells at `atMs`; `shiftMs` brings its times to the view's clock. */
-export function withLease(
+/**
+ * Updates a node's lease intervals from the state that it reported at `atMs`. `shiftMs` is the offset from
+ * the node's clock to the display's clock.
+ */
+export function updateLeaseSpans(
   spans: LeaseSpans,
   atMs: number,
-  lease: Lease | undefined,
+  lease: LeaseStatus | undefined,
   shiftMs: number,
 ): LeaseSpans {
   if (lease === undefined) return spans;
@@ -25,27 +28,33 @@ export function withLease(
   };
 }
 
-/** A node that is down believes in nothing. */
-export function endedAt(spans: LeaseSpans, atMs: number): LeaseSpans {
-  return withLease(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
+/** Ends all of a node's leases at `atMs`, when it goes down. */
+export function endLeases(spans: LeaseSpans, atMs: number): LeaseSpans {
+  return updateLeaseSpans(spans, atMs, { heldUntilMs: null, grantedUntilMs: null }, 0);
 }
 
-/** One that has not run out is renewed, or given up; else another begins. */
+/**
+ * Returns the lease intervals after a renewal at `atMs`: the last one now ends at `untilMs` or, if it had
+ * expired, a new one is added.
+ */
 function renewed(spans: readonly TimeSpan[], atMs: number, untilMs: number): readonly TimeSpan[] {
   const last = spans.at(-1);
   if (last !== undefined && last.untilMs >= atMs)
     return untilMs === last.untilMs ? spans : [...spans.slice(0, -1), { fromMs: last.fromMs, untilMs }];
-  return untilMs <= atMs ? spans : [...spans, { fromMs: atMs, untilMs }].slice(-spansMax);
+  return untilMs <= atMs ? spans : [...spans, { fromMs: atMs, untilMs }].slice(-maxSpans);
 }
 
-/** When two of these nodes held a lease at once, node by node: each may have answered what the other had changed. */
-export function overlaps(held: readonly (readonly TimeSpan[])[]): readonly (readonly TimeSpan[])[] {
+/**
+ * Returns, for each node, the intervals in which another node also held a lease. Stale reads are possible
+ * during these intervals.
+ */
+export function findLeaseOverlaps(held: readonly (readonly TimeSpan[])[]): readonly (readonly TimeSpan[])[] {
   return held.map((spans, i) =>
     held.flatMap((others, j) => (i === j ? [] : spans.flatMap((span) => within(span, others)))),
   );
 }
 
-/** What of these falls within a span. */
+/** Returns the intersections of `others` with a span. */
 function within(span: TimeSpan, others: readonly TimeSpan[]): readonly TimeSpan[] {
   return others
     .map(({ fromMs, untilMs }) => ({

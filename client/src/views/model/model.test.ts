@@ -1,132 +1,159 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { tab } from '../../api/testing/tab.js';
-import { codeOf } from '../front/code.js';
-import { labelBox, ringOf } from './geometry.js';
-import { isCutOff, lookOf } from './looks.js';
-import { paceOfSlider, paces, sliderOfPace, slowdown } from './pace.js';
-import { newNode } from './reduce.js';
-import { cellAt, columnsOf } from './strip.js';
-import { borneBy, inTurn, nextVoters, suggestVoters, votersProblem } from './voters.js';
+import { fakeTabInfo } from '../../api/testing/tab.js';
+import { parseRoomCode } from '../home/invitation.js';
+import { computeLabelBox, layOutRing } from './geometry.js';
+import { computeLogColumns, getLogCell } from './log-strip.js';
+import { getNodeAppearance, isNodeIsolated } from './node-appearance.js';
+import { newNodeView } from './reduce.js';
+import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from './speed.js';
+import {
+  computeFaultTolerance,
+  findVoterSelectionProblem,
+  moveOwnTabToEnd,
+  rotateVoters,
+  suggestVoters,
+} from './voters.js';
 
 const observation: Observation = {
   role: 'follower',
-  reign: 3,
+  epoch: 3,
   leader: null,
   firstIndex: 3,
   lastIndex: 9,
   commitIndex: 7,
   appliedIndex: 6,
-  logReigns: [
+  logEpochs: [
     [3, 1],
     [6, 3],
   ],
   detail: {},
 };
 
-describe('the log strips', () => {
-  it('show a short log whole and fold a long one in the middle', () => {
-    expect(columnsOf(4, 12).map((column) => column.kind)).toEqual(['index', 'index', 'index', 'index']);
-    const columns = columnsOf(1_000_000, 12);
+describe('layout of a node’s log', () => {
+  it('shows a short log in full and collapses the middle of a long one', () => {
+    expect(computeLogColumns(4, 12).map((column) => column.kind)).toEqual([
+      'index',
+      'index',
+      'index',
+      'index',
+    ]);
+    const columns = computeLogColumns(1_000_000, 12);
     expect(columns).toHaveLength(12);
     expect(columns[0]).toEqual({ kind: 'index', index: 1 });
     expect(columns[2]).toEqual({ kind: 'fold', first: 3, last: 999_991 });
     expect(columns.at(-1)).toEqual({ kind: 'index', index: 1_000_000 });
   });
 
-  it('tell compacted, applied, committed and open entries apart, each with its reign', () => {
-    expect(cellAt(observation, 2)).toEqual({ kind: 'compacted' });
-    expect(cellAt(observation, 5)).toEqual({ kind: 'entry', reign: 1, committed: true, applied: true });
-    expect(cellAt(observation, 7)).toEqual({ kind: 'entry', reign: 3, committed: true, applied: false });
-    expect(cellAt(observation, 8)).toEqual({ kind: 'entry', reign: 3, committed: false, applied: false });
-    expect(cellAt(observation, 10)).toEqual({ kind: 'none' });
+  it('distinguishes compacted, applied, committed and uncommitted entries and gives their epochs', () => {
+    expect(getLogCell(observation, 2)).toEqual({ kind: 'compacted' });
+    expect(getLogCell(observation, 5)).toEqual({ kind: 'entry', epoch: 1, committed: true, applied: true });
+    expect(getLogCell(observation, 7)).toEqual({ kind: 'entry', epoch: 3, committed: true, applied: false });
+    expect(getLogCell(observation, 8)).toEqual({ kind: 'entry', epoch: 3, committed: false, applied: false });
+    expect(getLogCell(observation, 10)).toEqual({ kind: 'none' });
   });
 });
 
-describe('the look of a node', () => {
-  const node = (role: string, reign: number) => ({
-    ...newNode('a', 1),
-    observation: { ...observation, role, reign, leader: role === 'leader' ? 'a' : null },
+describe('node appearance', () => {
+  const node = (role: string, epoch: number) => ({
+    ...newNodeView('a', 1),
+    observation: { ...observation, role, epoch, leader: role === 'leader' ? 'a' : null },
   });
   const known = { tab: undefined, isCut: false, leader: null };
 
-  it('is stale for a leader whose reign others have left behind', () => {
-    expect(lookOf({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
-    expect(lookOf({ ...known, node: node('leader', 2) })).toBe('stale-leader');
+  it('shows a leader as stale once the others have moved to a newer epoch', () => {
+    expect(getNodeAppearance({ ...known, leader: 'a', node: node('leader', 3) })).toBe('leader');
+    expect(getNodeAppearance({ ...known, node: node('leader', 2) })).toBe('stale-leader');
   });
 
-  it('tells crashed, left, silent and cut off apart', () => {
+  it('distinguishes crashed, departed, silent and partitioned nodes', () => {
     const follower = node('follower', 3);
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { presence: 'crashed' }) })).toBe('crashed');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { lab: 'crashed' }) })).toBe('crashed');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { presence: 'left' }) })).toBe('left');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { link: 'silent' }) })).toBe('silent');
-    expect(lookOf({ ...known, node: follower, tab: tab('a', { link: 'indirect' }) })).toBe('running');
-    expect(lookOf({ ...known, node: follower, isCut: true })).toBe('cut');
-    expect(lookOf({ ...known, node: follower })).toBe('running');
+    expect(
+      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'crashed' }) }),
+    ).toBe('crashed');
+    expect(
+      getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { nodeState: 'crashed' }) }),
+    ).toBe('crashed');
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { presence: 'left' }) })).toBe(
+      'left',
+    );
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'silent' }) })).toBe(
+      'silent',
+    );
+    expect(getNodeAppearance({ ...known, node: follower, tab: fakeTabInfo('a', { link: 'indirect' }) })).toBe(
+      'running',
+    );
+    expect(getNodeAppearance({ ...known, node: follower, isCut: true })).toBe('cut');
+    expect(getNodeAppearance({ ...known, node: follower })).toBe('running');
   });
 
-  it('is cut off only when no link is whole', () => {
+  it('treats a node as isolated only if all of its links are cut', () => {
     const cut = (from: string, to: string) => ({
       id: from + to,
       fault: { kind: 'cut' as const, from, to },
       touched: 0,
     });
-    expect(isCutOff('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
-    expect(isCutOff('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
-    expect(isCutOff('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b')])).toBe(false);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('a', 'b'), cut('c', 'a')])).toBe(true);
+    expect(isNodeIsolated('a', ['a', 'b', 'c'], [cut('*', 'a')])).toBe(true);
   });
 });
 
-describe('the voters suggested', () => {
-  it('have whoever starts the run lead last, where they lead by turns', () => {
-    expect(inTurn(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
-    expect(inTurn(['a', 'b'], undefined)).toEqual(['a', 'b']);
+describe('voter selection', () => {
+  it('puts the tab that starts the run last among the voters, so that it is not the first leader', () => {
+    expect(moveOwnTabToEnd(['a', 'b', 'c'], 'a')).toEqual(['b', 'c', 'a']);
+    expect(moveOwnTabToEnd(['a', 'b'], undefined)).toEqual(['a', 'b']);
   });
 
-  it('are those who came first and are easy to reach, an odd number, whichever tab is in front', () => {
+  it('suggests an odd number of voters, preferring well-connected tabs that joined first', () => {
     const tabs = [
-      tab('a', { link: 'self' }),
-      tab('b'),
-      tab('c', { link: 'relayed' }),
-      tab('d', { link: 'silent' }),
-      tab('e'),
-      tab('f'),
+      fakeTabInfo('a', { link: 'self' }),
+      fakeTabInfo('b'),
+      fakeTabInfo('c', { link: 'relayed' }),
+      fakeTabInfo('d', { link: 'silent' }),
+      fakeTabInfo('e'),
+      fakeTabInfo('f'),
     ];
     for (const front of tabs) {
       const seen = tabs.map((each) => ({ ...each, hidden: each !== front }));
       expect(suggestVoters(seen, 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
     }
-    // Who comes later moves nobody.
-    expect(suggestVoters([...tabs, tab('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
+    // A tab that joins later does not change the suggestion.
+    expect(suggestVoters([...tabs, fakeTabInfo('g')], 'raft')).toEqual(['a', 'b', 'c', 'e', 'f']);
   });
 
-  it('need no link to this tab: in a large room others reach them', () => {
-    const tabs = [tab('a', { link: 'self' }), tab('b', { link: 'indirect' }), tab('c')];
+  it('can suggest a tab as a voter even if it has no direct link', () => {
+    const tabs = [
+      fakeTabInfo('a', { link: 'self' }),
+      fakeTabInfo('b', { link: 'indirect' }),
+      fakeTabInfo('c'),
+    ];
     expect(suggestVoters(tabs, 'raft')).toEqual(['a', 'b', 'c']);
   });
 
-  it('hand the vote round until everybody has had it', () => {
-    const tabs = Array.from({ length: 8 }, (_, i) => tab(`t${i}`));
+  it('rotates the voters so that every tab gets a turn', () => {
+    const tabs = Array.from({ length: 8 }, (_, i) => fakeTabInfo(`t${i}`));
     const turns = [['t0', 't1', 't2']];
-    for (let turn = 0; turn < 3; turn++) turns.push([...(nextVoters(tabs, turns.at(-1) ?? []) ?? [])]);
+    for (let turn = 0; turn < 3; turn++) turns.push([...(rotateVoters(tabs, turns.at(-1) ?? []) ?? [])]);
     expect(turns.slice(1)).toEqual([
       ['t3', 't4', 't5'],
       ['t6', 't7', 't0'],
       ['t1', 't2', 't3'],
     ]);
-    expect(nextVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
+    expect(rotateVoters(tabs.slice(0, 3), ['t0', 't1', 't2'])).toBeNull();
   });
 
-  it('leave out who watches, left or crashed, and are one where two would survive nothing', () => {
+  it('never suggests a spectator or an absent tab as a voter', () => {
     const gone = [
-      tab('w', { watching: true }),
-      tab('x', { presence: 'left' }),
-      tab('y', { presence: 'crashed' }),
+      fakeTabInfo('w', { watching: true }),
+      fakeTabInfo('x', { presence: 'left' }),
+      fakeTabInfo('y', { presence: 'crashed' }),
     ];
-    expect(suggestVoters([tab('a', { link: 'self' }), tab('b'), ...gone], 'raft')).toEqual(['a']);
-    expect(votersProblem(['a', 'b'], 'raft')).toBe('few');
-    expect(votersProblem(['a'], 'raft')).toBeNull();
+    expect(suggestVoters([fakeTabInfo('a', { link: 'self' }), fakeTabInfo('b'), ...gone], 'raft')).toEqual([
+      'a',
+    ]);
+    expect(findVoterSelectionProblem(['a', 'b'], 'raft')).toBe('few');
+    expect(findVoterSelectionProblem(['a'], 'raft')).toBeNull();
   });
 
   it.each([
@@ -135,38 +162,38 @@ describe('the voters suggested', () => {
     [4, 4],
     [5, 4],
     [9, 4],
-  ])('can start PBFT, which bears no liar with three, and one with four: of %i tabs %i', (here, voters) => {
-    const tabs = Array.from({ length: here }, (_, i) => tab(`t${i}`));
+  ])('suggests a valid PBFT cluster: with %i tabs present, %i voters', (here, voters) => {
+    const tabs = Array.from({ length: here }, (_, i) => fakeTabInfo(`t${i}`));
     const suggested = suggestVoters(tabs, 'pbft');
     expect(suggested).toHaveLength(voters);
-    expect(votersProblem(suggested, 'pbft')).toBeNull();
-    expect(votersProblem(['a', 'b'], 'pbft')).toBe('few');
+    expect(findVoterSelectionProblem(suggested, 'pbft')).toBeNull();
+    expect(findVoterSelectionProblem(['a', 'b'], 'pbft')).toBe('few');
   });
 
-  it('bear what their protocol says', () => {
-    expect(borneBy('raft', 5)).toEqual({ crashes: 2, liars: null });
-    expect(borneBy('pbft', 3)).toEqual({ crashes: 1, liars: 0 });
-    expect(borneBy('pbft', 4)).toEqual({ crashes: 1, liars: 1 });
-    expect(borneBy('pbft', 6)).toEqual({ crashes: 2, liars: 1 });
-    expect(borneBy('pbft', 1)).toEqual({ crashes: 0, liars: 0 });
-  });
-});
-
-describe('the pace slider', () => {
-  it('steps through named paces, from real time to 1/1000', () => {
-    expect(paceOfSlider(0)).toBe(1);
-    expect(slowdown(paceOfSlider(paces.length - 1))).toBe(1000);
-    for (const pace of paces) expect(paceOfSlider(sliderOfPace(pace))).toBe(pace);
-  });
-
-  it('stands at the nearest step for a pace in between, so that the next key is another pace', () => {
-    expect(paceOfSlider(sliderOfPace(1 / 18))).toBe(1 / 20);
-    expect(paceOfSlider(sliderOfPace(1 / 900))).toBe(1 / 1000);
+  it('reports the numbers of crashed and Byzantine nodes that each protocol tolerates', () => {
+    expect(computeFaultTolerance('raft', 5)).toEqual({ crashes: 2, byzantineNodes: null });
+    expect(computeFaultTolerance('pbft', 3)).toEqual({ crashes: 1, byzantineNodes: 0 });
+    expect(computeFaultTolerance('pbft', 4)).toEqual({ crashes: 1, byzantineNodes: 1 });
+    expect(computeFaultTolerance('pbft', 6)).toEqual({ crashes: 2, byzantineNodes: 1 });
+    expect(computeFaultTolerance('pbft', 1)).toEqual({ crashes: 0, byzantineNodes: 0 });
   });
 });
 
-describe('the ring', () => {
-  it('keeps discs apart and inside for any number of nodes on any screen', () => {
+describe('speed slider', () => {
+  it('steps through the preset speeds from real time to 1/1000', () => {
+    expect(sliderPositionToSpeed(0)).toBe(1);
+    expect(slowdownFactor(sliderPositionToSpeed(speedSteps.length - 1))).toBe(1000);
+    for (const pace of speedSteps) expect(sliderPositionToSpeed(speedToSliderPosition(pace))).toBe(pace);
+  });
+
+  it('snaps a speed between two steps to the nearest step', () => {
+    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 18))).toBe(1 / 20);
+    expect(sliderPositionToSpeed(speedToSliderPosition(1 / 900))).toBe(1 / 1000);
+  });
+});
+
+describe('ring layout', () => {
+  it('keeps node circles apart and inside the area for any node count and screen size', () => {
     for (const count of [1, 2, 3, 5, 9, 30]) {
       for (const [width, height] of [
         [340, 300],
@@ -174,7 +201,7 @@ describe('the ring', () => {
         [640, 460],
         [1100, 700],
       ] as const) {
-        const { places, disc } = ringOf(count, width, height, 14);
+        const { places, disc } = layOutRing(count, width, height, 14);
         for (const [i, a] of places.entries()) {
           expect(a.x - disc).toBeGreaterThanOrEqual(0);
           expect(a.x + disc).toBeLessThanOrEqual(width);
@@ -188,8 +215,8 @@ describe('the ring', () => {
   });
 });
 
-describe('the labels of the ring', () => {
-  it('touch no disc and no edge, on a phone as on a projector', () => {
+describe('ring labels', () => {
+  it('keeps labels clear of node circles and screen edges on phones and projectors', () => {
     for (const count of [1, 2, 3, 4, 5, 6, 7, 9]) {
       for (const [width, height, fontPx] of [
         [350, 364, 14],
@@ -198,10 +225,10 @@ describe('the labels of the ring', () => {
         [860, 780, 33],
         [1100, 700, 14],
       ] as const) {
-        const { places, disc, isCrowded } = ringOf(count, width, height, fontPx);
+        const { places, disc, isCrowded } = layOutRing(count, width, height, fontPx);
         if (isCrowded) continue;
         for (const place of places) {
-          const box = labelBox(place, disc, fontPx);
+          const box = computeLabelBox(place, disc, fontPx);
           expect(box.left).toBeGreaterThanOrEqual(-0.001);
           expect(box.right).toBeLessThanOrEqual(width + 0.001);
           expect(box.bottom).toBeLessThanOrEqual(height + 0.001);
@@ -215,20 +242,20 @@ describe('the labels of the ring', () => {
     }
   });
 
-  it('keep clear of a crown where there is one, and have its room where there is none', () => {
+  it('narrows a node’s label only if it is next to the crown icon that marks the leader', () => {
     const roomOfFirst = (...crowned: readonly number[]): number =>
-      ringOf(4, 452, 290, 14, new Set(crowned)).places[0]?.room ?? 0;
+      layOutRing(4, 452, 290, 14, new Set(crowned)).places[0]?.labelWidth ?? 0;
     expect(roomOfFirst(0)).toBeGreaterThan(roomOfFirst(1));
   });
 
-  it('tell states for up to seven nodes on every screen', () => {
+  it('has room for state labels for up to seven nodes on every screen size', () => {
     for (const count of [3, 5, 7]) {
       for (const [width, height, fontPx] of [
         [350, 364, 14],
         [452, 290, 14],
         [860, 780, 33],
       ] as const) {
-        const { isCrowded, disc } = ringOf(count, width, height, fontPx);
+        const { isCrowded, disc } = layOutRing(count, width, height, fontPx);
         expect({ count, width, isCrowded }).toEqual({ count, width, isCrowded: false });
         expect(disc).toBeGreaterThan(fontPx);
       }
@@ -236,10 +263,10 @@ describe('the labels of the ring', () => {
   });
 });
 
-describe('the code a person types', () => {
-  it('may be a link, a code with spaces, or in capitals', () => {
-    expect(codeOf('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
-    expect(codeOf(' Maple Otter 42 ')).toBe('maple-otter-42');
-    expect(codeOf('?room=%ZZ')).toBe('%zz');
+describe('parseRoomCode', () => {
+  it('accepts a link, or a code with spaces or capital letters', () => {
+    expect(parseRoomCode('http://192.168.1.20:3000/?room=maple-otter-42&name=x')).toBe('maple-otter-42');
+    expect(parseRoomCode(' Maple Otter 42 ')).toBe('maple-otter-42');
+    expect(parseRoomCode('?room=%ZZ')).toBe('%zz');
   });
 });

@@ -1,15 +1,20 @@
-import { leaseMs } from '@quorate/shared/consensus/log';
+import { computeLeaseDurationMs } from '@quorate/shared/consensus/log';
 import { expect, test } from 'vitest';
-import { beyondLease } from './node-faults.js';
-import { paces } from './pace.js';
+import { createLeaseBreakingClockFault } from './node-faults.js';
+import { speedSteps } from './speed.js';
 
-test('a leader that is cut off late in its lease still believes in it for a minute of the class', () => {
-  // By default. Rounds begin a heartbeat apart, and the answers to the last one may be lost.
+test('slowing a leader’s clock stretches the rest of its lease to at least a minute of real time', () => {
+  // These are the default options. Lease rounds start one heartbeat apart, and the responses to the last
+  // round may be lost.
   const heartbeatMs = 50;
-  const lease = leaseMs({ leaseReads: true, electionTimeoutMinMs: 150, clockDriftPercent: 10 });
+  const lease = computeLeaseDurationMs({
+    leaseReads: true,
+    electionTimeoutMinMs: 150,
+    clockDriftPercent: 10,
+  });
   const leftMs = lease - 2 * heartbeatMs;
-  for (const pace of paces.filter((each) => each < 1)) {
-    const { rate = 1 } = beyondLease('ada', pace);
+  for (const pace of speedSteps.filter((each) => each < 1)) {
+    const { rate = 1 } = createLeaseBreakingClockFault('ada', pace);
     expect(leftMs / rate / pace).toBeGreaterThanOrEqual(60_000);
   }
 });

@@ -1,93 +1,108 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import { localAt, type ViewClock, withMessages } from './clock.js';
-import { reduce } from './reduce.js';
-import { emptyView, heardMax, type ViewState } from './state.js';
+import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
+import { applyEventsToViewState } from './reduce.js';
+import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';
 
-/** What was heard of a run, at a moment of this tab's clock: an event, or that a node was gone, or there again. */
-export type Heard = {
+/**
+ * One item of a recording, with its time on this tab's clock: either a trace event or a note that a node went
+ * down or returned.
+ */
+export type RecordedItem = {
   readonly localMs: number;
   readonly what: { readonly event: TraceEvent } | { readonly node: NodeId; readonly isGone: boolean };
 };
 
-/** The view after so many of what was heard. */
-type Image = { readonly count: number; readonly view: ViewState };
+/** A cached view state, computed from the first `count` recorded events. */
+type ViewCheckpoint = { readonly count: number; readonly view: ViewState };
 
-/** Between two images: to show any moment, so many events are reduced at most, which takes some ms. */
-const imageEvery = 1_000;
-/** What has just happened may still be joined by what comes late from other nodes. */
-const unsettled = 500;
+/**
+ * Number of recorded events between cached view states. It bounds the work needed to show any time to a few
+ * ms.
+ */
+const checkpointInterval = 1_000;
+/**
+ * Number of most recent events for which no view state is cached, because late events from other nodes may
+ * still be inserted among them.
+ */
+const unsettledTailLength = 500;
 const lateMs = 300;
 
-/** All that has reached this tab of one run, in the order in which it happened, so that each moment of it can be shown again. */
-export class Recording {
-  #heard: Heard[];
-  /** By rising counts; the first is where the recording begins. */
-  #images: Image[];
-  readonly #gone = new Map<NodeId, Heard>();
-  /** By how much each machine's clock is off, as what was heard is placed. */
-  #offsets: ViewClock['offsets'] = new Map();
+/**
+ * Stores the trace events of one run in chronological order, so that the view state at any time can be
+ * rebuilt.
+ */
+export class TraceRecording {
+  #items: RecordedItem[];
+  /** The cached view states, oldest first. The first is the state at the start of the recording. */
+  #checkpoints: ViewCheckpoint[];
+  readonly #gone = new Map<NodeId, RecordedItem>();
+  /** The clock offset of each machine that was used to timestamp the stored items. */
+  #offsets: DisplayClock['offsets'] = new Map();
 
-  /** All that is kept of it, up to `heardMax`, in the order in which it happened. */
-  get heard(): readonly Heard[] {
-    return this.#heard;
+  /** The stored items in chronological order, at most `maxRecordedItems`. */
+  get items(): readonly RecordedItem[] {
+    return this.#items;
   }
 
-  /** `heard`: what is known of it already, in the order in which it happened. */
-  constructor(run: string, heard: readonly Heard[] = []) {
-    this.#heard = [...heard];
-    this.#images = [{ count: 0, view: emptyView(run) }];
+  /** Creates a recording of `run` that initially contains `items`, which must be in chronological order. */
+  constructor(run: string, items: readonly RecordedItem[] = []) {
+    this.#items = [...items];
+    this.#checkpoints = [{ count: 0, view: emptyViewState(run) }];
   }
 
   /**
-   * Answers with a better clock where some came long after others that happened later: a view that took them as they came tells them in another order.
-   * Null where all came in time.
+   * Adds a batch of trace events to the recording. If they show that the live view has applied events in the
+   * wrong order, returns a corrected clock for rebuilding that view. Otherwise returns null.
    */
-  add(told: ViewClock, events: readonly TraceEvent[]): ViewClock | null {
-    const isLate = this.#add(told, events);
-    const isOther = [...told.offsets].some(
+  add(currentClock: DisplayClock, events: readonly TraceEvent[]): DisplayClock | null {
+    const isLate = this.#add(currentClock, events);
+    const hasOffsetChanged = [...currentClock.offsets].some(
       ([node, ms]) => Math.abs(ms - (this.#offsets.get(node) ?? ms)) > lateMs,
     );
-    if (!isLate && !isOther) {
-      this.#offsets = told.offsets;
+    if (!isLate && !hasOffsetChanged) {
+      this.#offsets = currentClock.offsets;
       return null;
     }
-    const all = this.#heard.flatMap(({ what }) => ('event' in what ? [what.event] : []));
-    const clock = withMessages(told, all);
-    this.#placeAnew(clock);
+    const all = this.#items.flatMap(({ what }) => ('event' in what ? [what.event] : []));
+    const clock = refineOffsetsFromMessages(currentClock, all);
+    this.#retime(clock);
     return clock;
   }
 
-  #placeAnew(clock: ViewClock): void {
+  #retime(clock: DisplayClock): void {
     this.#offsets = clock.offsets;
-    this.#images = this.#images.slice(0, 1);
-    this.#heard = this.#heard
-      .map((heard) =>
-        'event' in heard.what
-          ? { ...heard, localMs: localAt(clock, heard.what.event.node, heard.what.event.wallMs) }
-          : heard,
+    this.#checkpoints = this.#checkpoints.slice(0, 1);
+    this.#items = this.#items
+      .map((items) =>
+        'event' in items.what
+          ? { ...items, localMs: eventToLocalTime(clock, items.what.event.node, items.what.event.wallMs) }
+          : items,
       )
       .sort((a, b) => a.localMs - b.localMs);
     for (const node of [...this.#gone.keys()]) this.#addGone(clock, node, 0);
   }
 
-  #add(clock: ViewClock, events: readonly TraceEvent[]): boolean {
-    const news = events.map((event) => ({
-      localMs: localAt(clock, event.node, event.wallMs),
+  #add(clock: DisplayClock, events: readonly TraceEvent[]): boolean {
+    const added = events.map((event) => ({
+      localMs: eventToLocalTime(clock, event.node, event.wallMs),
       what: { event },
     }));
-    const isLate = this.#take(clock, news);
+    const isLate = this.#insert(clock, added);
     const gone = [...this.#gone.keys()];
-    const told = gone.filter((node) => events.some((event) => event.node === node));
+    const currentClock = gone.filter((node) => events.some((event) => event.node === node));
     const missed = gone.filter((node) =>
       events.some((event) => event.type === 'peer' && event.peer === node),
     );
-    const moved = [...told, ...missed].filter((node) => this.#addGone(clock, node, 0));
-    return isLate || told.length > 0 || moved.length > 0;
+    const moved = [...currentClock, ...missed].filter((node) => this.#addGone(clock, node, 0));
+    return isLate || currentClock.length > 0 || moved.length > 0;
   }
 
-  /** These are known to be gone now, whatever they themselves could tell. Answers whether one of them had gone long before. */
-  addDown(clock: ViewClock, localMs: number, down: ReadonlySet<NodeId>): boolean {
+  /**
+   * Records which nodes are currently down. Returns true if one of them went down well before this tab
+   * learned of it.
+   */
+  addDown(clock: DisplayClock, localMs: number, down: ReadonlySet<NodeId>): boolean {
     let isLate = false;
     for (const node of down) {
       if (this.#gone.has(node)) continue;
@@ -97,38 +112,43 @@ export class Recording {
     for (const node of [...this.#gone.keys()]) {
       if (down.has(node)) continue;
       this.#gone.delete(node);
-      this.#take(clock, [{ localMs, what: { node, isGone: false } }]);
+      this.#insert(clock, [{ localMs, what: { node, isGone: false } }]);
     }
     return isLate;
   }
 
   /**
-   * It went when others missed it, or when it was last heard: who comes late learns first that it has gone, and its last words afterwards. Answers
-   * whether that changes anything.
+   * Records that a node went down, and returns whether the recording changed.
+   *
+   * The crash is dated at the moment when a peer lost its connection to the node, or else at the node's last
+   * event. Call it again to revise that time if more of the node's events arrive.
    */
-  #addGone(clock: ViewClock, node: NodeId, otherwiseMs: number): boolean {
+  #addGone(clock: DisplayClock, node: NodeId, otherwiseMs: number): boolean {
     const before = this.#gone.get(node);
-    // The room may learn late that it is back: that is another life.
-    const life = before && this.#lastOf(node, this.#heard.indexOf(before))?.life;
-    const lastMs = this.#lastOf(node, this.#heard.length, life)?.localMs;
+    // Ignore events of later incarnations, because the room may learn of a restart late.
+    const incarnation = before && this.#lastOf(node, this.#items.indexOf(before))?.incarnation;
+    const lastMs = this.#lastOf(node, this.#items.length, incarnation)?.localMs;
     const localMs = this.#missedMs(node, lastMs ?? 0) ?? lastMs ?? otherwiseMs;
     if (before !== undefined) {
       if (before.localMs === localMs) return false;
-      const place = this.#heard.indexOf(before);
-      if (place >= 0) this.#heard.splice(place, 1);
-      this.#images = this.#images.filter(({ count }) => count <= Math.max(0, place));
+      const index = this.#items.indexOf(before);
+      if (index >= 0) this.#items.splice(index, 1);
+      this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= Math.max(0, index));
     }
-    const gone: Heard = { localMs, what: { node, isGone: true } };
+    const gone: RecordedItem = { localMs, what: { node, isGone: true } };
     this.#gone.set(node, gone);
-    this.#take(clock, [gone]);
+    this.#insert(clock, [gone]);
     return true;
   }
 
-  /** When the first of the others lost its link to a node, and none has found it again. Whoever says little is heard long before. */
+  /**
+   * Returns when a peer first lost its connection to a node, as an estimate of when the node crashed. Returns
+   * null if no connection was lost or one was restored since.
+   */
   #missedMs(node: NodeId, sinceMs: number): number | null {
     let missedMs: number | null = null;
-    for (let i = this.#heard.length - 1; i >= 0; i--) {
-      const { what, localMs = 0 } = this.#heard[i] ?? {};
+    for (let i = this.#items.length - 1; i >= 0; i--) {
+      const { what, localMs = 0 } = this.#items[i] ?? {};
       if (what === undefined || localMs < sinceMs) break;
       if (!('event' in what) || what.event.type !== 'peer' || what.event.peer !== node) continue;
       if (what.event.up) break;
@@ -137,90 +157,109 @@ export class Recording {
     return missedMs;
   }
 
-  /** The last that a node told among so many, in that life or an earlier one. */
+  /**
+   * Returns the time and incarnation of a node's last event among the first `end` items, ignoring
+   * incarnations above `maxIncarnation`.
+   */
   #lastOf(
     node: NodeId,
     end: number,
-    lifeMax = Number.POSITIVE_INFINITY,
-  ): { readonly localMs: number; readonly life: number } | null {
+    maxIncarnation = Number.POSITIVE_INFINITY,
+  ): { readonly localMs: number; readonly incarnation: number } | null {
     for (let i = end - 1; i >= 0; i--) {
-      const { what, localMs = 0 } = this.#heard[i] ?? {};
-      if (what !== undefined && 'event' in what && what.event.node === node && what.event.life <= lifeMax)
-        return { localMs, life: what.event.life };
+      const { what, localMs = 0 } = this.#items[i] ?? {};
+      if (
+        what !== undefined &&
+        'event' in what &&
+        what.event.node === node &&
+        what.event.incarnation <= maxIncarnation
+      )
+        return { localMs, incarnation: what.event.incarnation };
     }
     return null;
   }
 
-  /** What the Stage showed at a moment of this tab's clock, with what it has heard of that moment since. */
-  viewAt(clock: ViewClock, localMs: number): ViewState {
-    // Whatever the lab does now, then it went on.
+  /**
+   * Rebuilds the view state at a time on this tab's clock, including events for that time that arrived later.
+   */
+  viewAt(clock: DisplayClock, localMs: number): ViewState {
+    // Treat the run as not paused at that time, even if it is paused now.
     const then = { ...clock, paused: false };
-    const { view } = this.#imageAt(then, this.#placeBehind(localMs));
-    return reduce(view, { run: view.run, events: [], nowMs: localMs, down: [...view.down], clock: then });
+    const { view } = this.#checkpointAt(then, this.#countUpTo(localMs));
+    return applyEventsToViewState(view, {
+      run: view.run,
+      events: [],
+      nowMs: localMs,
+      down: [...view.down],
+      clock: then,
+    });
   }
 
-  #take(clock: ViewClock, news: readonly Heard[]): boolean {
-    const heard = this.#heard;
-    let [earliest, latest, isLate] = [Number.POSITIVE_INFINITY, heard.at(-1)?.localMs ?? 0, false];
-    for (const { localMs } of news) {
+  #insert(clock: DisplayClock, added: readonly RecordedItem[]): boolean {
+    const items = this.#items;
+    let [earliest, latest, isLate] = [Number.POSITIVE_INFINITY, items.at(-1)?.localMs ?? 0, false];
+    for (const { localMs } of added) {
       isLate ||= latest - localMs > lateMs;
       earliest = Math.min(earliest, localMs);
       latest = Math.max(latest, localMs);
     }
-    const place = this.#placeBehind(earliest);
-    // Of equal times the one that came first stays first: a node tells in order.
-    const behind = [...heard.splice(place), ...news].sort((a, b) => a.localMs - b.localMs);
-    for (const item of behind) heard.push(item);
-    this.#images = this.#images.filter(({ count }) => count <= place);
-    if (heard.length - (this.#images.at(-1)?.count ?? 0) > imageEvery + unsettled)
-      this.#imageAt({ ...clock, paused: false }, heard.length - unsettled);
-    if (heard.length > heardMax) this.#forgetOldest();
+    const index = this.#countUpTo(earliest);
+    // The sort is stable, which preserves the order of one node's events with equal times.
+    const behind = [...items.splice(index), ...added].sort((a, b) => a.localMs - b.localMs);
+    for (const item of behind) items.push(item);
+    this.#checkpoints = this.#checkpoints.filter(({ count }) => count <= index);
+    if (items.length - (this.#checkpoints.at(-1)?.count ?? 0) > checkpointInterval + unsettledTailLength)
+      this.#checkpointAt({ ...clock, paused: false }, items.length - unsettledTailLength);
+    if (items.length > maxRecordedItems) this.#forgetOldest();
     return isLate;
   }
 
-  /** The view after `end` of what was heard, from the nearest image on; images are kept on the way. */
-  #imageAt(clock: ViewClock, end: number): Image {
-    let image = this.#images.findLast(({ count }) => count <= end);
-    if (image === undefined) throw new Error('a recording begins with an image');
-    while (image.count < end) {
-      const next = this.#heard.slice(image.count, Math.min(end, image.count + imageEvery));
-      image = { count: image.count + next.length, view: replay(clock, image.view, next) };
-      const isNew = image.count - (this.#images.at(-1)?.count ?? 0) >= imageEvery;
-      if (isNew) this.#images.push(image);
+  /**
+   * Returns the view state after the first `end` items. It replays from the nearest checkpoint and stores new
+   * checkpoints along the way.
+   */
+  #checkpointAt(clock: DisplayClock, end: number): ViewCheckpoint {
+    let checkpoint = this.#checkpoints.findLast(({ count }) => count <= end);
+    if (checkpoint === undefined) throw new Error('The recording has no initial checkpoint.');
+    while (checkpoint.count < end) {
+      const next = this.#items.slice(checkpoint.count, Math.min(end, checkpoint.count + checkpointInterval));
+      checkpoint = { count: checkpoint.count + next.length, view: replay(clock, checkpoint.view, next) };
+      const isNew = checkpoint.count - (this.#checkpoints.at(-1)?.count ?? 0) >= checkpointInterval;
+      if (isNew) this.#checkpoints.push(checkpoint);
     }
-    return image;
+    return checkpoint;
   }
 
   #forgetOldest(): void {
-    const first = this.#images.find(({ count }) => count >= heardMax / 8);
+    const first = this.#checkpoints.find(({ count }) => count >= maxRecordedItems / 8);
     if (first === undefined) return;
-    this.#heard.splice(0, first.count);
-    this.#images = this.#images
+    this.#items.splice(0, first.count);
+    this.#checkpoints = this.#checkpoints
       .filter(({ count }) => count >= first.count)
       .map(({ count, view }) => ({ count: count - first.count, view }));
   }
 
-  /** How much was heard of up to a moment, that moment included. */
-  #placeBehind(localMs: number): number {
-    let [from, to] = [0, this.#heard.length];
+  /** Returns the number of items at or before the given time. */
+  #countUpTo(localMs: number): number {
+    let [from, to] = [0, this.#items.length];
     while (from < to) {
       const middle = (from + to) >> 1;
-      if ((this.#heard[middle]?.localMs ?? 0) <= localMs) from = middle + 1;
+      if ((this.#items[middle]?.localMs ?? 0) <= localMs) from = middle + 1;
       else to = middle;
     }
     return from;
   }
 }
 
-/** Who is gone comes between events: each stretch of events is one batch. */
-function replay(clock: ViewClock, before: ViewState, heard: readonly Heard[]): ViewState {
+/** Applies recorded trace events, and records of nodes going down or returning, to a view state. */
+function replay(clock: DisplayClock, before: ViewState, items: readonly RecordedItem[]): ViewState {
   let view = before;
   let events: TraceEvent[] = [];
   const flush = (nowMs: number, down: readonly NodeId[]): void => {
-    view = reduce(view, { run: view.run, events, nowMs, down, clock });
+    view = applyEventsToViewState(view, { run: view.run, events, nowMs, down, clock });
     events = [];
   };
-  for (const { what, localMs } of heard) {
+  for (const { what, localMs } of items) {
     if ('event' in what) events.push(what.event);
     else {
       flush(localMs, [...view.down]);
@@ -228,6 +267,6 @@ function replay(clock: ViewClock, before: ViewState, heard: readonly Heard[]): V
       flush(localMs, what.isGone ? [...others, what.node] : others);
     }
   }
-  flush(heard.at(-1)?.localMs ?? 0, [...view.down]);
+  flush(items.at(-1)?.localMs ?? 0, [...view.down]);
   return view;
 }

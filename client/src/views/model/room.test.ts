@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { tab } from '../../api/testing/tab.js';
-import type { Status, TabInfo } from '../../api/types.js';
-import { closedVoters } from './calm.js';
+import { fakeTabInfo } from '../../api/testing/tab.js';
+import type { ClusterStatus, TabInfo } from '../../api/types.js';
+import { findVotersWithClosedTabs } from './closed-voters.js';
 import { countTabs } from './tab-counts.js';
-import { waitsFor } from './waiting.js';
+import { getCommandWaitReason } from './waiting.js';
 
-const status: Status = {
+const status: ClusterStatus = {
   protocol: 'raft',
   options: {},
   run: 'r1',
   group: null,
-  takesPart: true,
+  isMember: true,
   running: true,
   role: 'follower',
-  reign: 2,
+  epoch: 2,
   leader: 'a',
   lastIndex: 0,
   commitIndex: 0,
@@ -23,42 +23,52 @@ const status: Status = {
   incoming: [],
   learners: [],
   nodes: {},
-  salvaged: null,
+  recoveredFrom: null,
   pace: 1,
   paused: false,
   until: null,
   stoppedAt: null,
-  traced: 0,
+  traceCursor: 0,
 };
 
-const [a, b, c] = [tab('a'), tab('b'), tab('c')];
-const closed = (id: string): TabInfo => tab(id, { presence: 'crashed', lab: 'crashed' });
+const [a, b, c] = [fakeTabInfo('a'), fakeTabInfo('b'), fakeTabInfo('c')];
+const closed = (id: string): TabInfo => fakeTabInfo(id, { presence: 'crashed', nodeState: 'crashed' });
 
-it('finds a closed tab, which calm can’t bring back, apart from a crash by button', () => {
-  const tabs = [a, tab('b', { lab: 'crashed' }), closed('c'), closed('d')];
-  expect(closedVoters(status, tabs).map(({ id }) => id)).toEqual(['c']);
+it('lists voters whose tab is closed, but not those crashed with the Crash button', () => {
+  const tabs = [a, fakeTabInfo('b', { nodeState: 'crashed' }), closed('c'), closed('d')];
+  expect(findVotersWithClosedTabs(status, tabs).map(({ id }) => id)).toEqual(['c']);
 });
 
-describe('the counts above the tabs', () => {
-  it('are those of the rows: closed voters vote, who has left is not counted as a tab', () => {
-    const tabs = [a, closed('b'), tab('c', { presence: 'left' }), tab('d'), tab('e', { presence: 'left' })];
+describe('countTabs', () => {
+  it('counts an absent voter as a voter but not as present', () => {
+    const tabs = [
+      a,
+      closed('b'),
+      fakeTabInfo('c', { presence: 'left' }),
+      fakeTabInfo('d'),
+      fakeTabInfo('e', { presence: 'left' }),
+    ];
     expect(countTabs(tabs, status.voters)).toEqual({ here: 2, vote: 3, watch: 1, closed: 1 });
   });
 });
 
-describe('what a command waits for', () => {
-  it('is a majority where voters are closed or crashed, before it is a leader', () => {
-    expect(waitsFor({ ...status, leader: null }, [a, closed('b'), tab('c', { lab: 'crashed' })])).toBe(
-      'no-majority',
-    );
-    expect(waitsFor({ ...status, leader: null }, [closed('a'), b, c])).toBe('no-leader');
-    expect(waitsFor({ ...status, leader: 'a' }, [closed('a'), b, c])).toBe('no-leader');
-    expect(waitsFor({ ...status, leader: 'a' }, [a, b, closed('c')])).toBe('on-its-way');
-    expect(waitsFor({ ...status, paused: true }, [a, b, c])).toBe('paused');
+describe('getCommandWaitReason', () => {
+  it('reports the missing majority, not the missing leader, when both are missing', () => {
+    expect(
+      getCommandWaitReason({ ...status, leader: null }, [
+        a,
+        closed('b'),
+        fakeTabInfo('c', { nodeState: 'crashed' }),
+      ]),
+    ).toBe('no-majority');
+    expect(getCommandWaitReason({ ...status, leader: null }, [closed('a'), b, c])).toBe('no-leader');
+    expect(getCommandWaitReason({ ...status, leader: 'a' }, [closed('a'), b, c])).toBe('no-leader');
+    expect(getCommandWaitReason({ ...status, leader: 'a' }, [a, b, closed('c')])).toBe('on-its-way');
+    expect(getCommandWaitReason({ ...status, paused: true }, [a, b, c])).toBe('paused');
   });
 
-  it('is a majority of the next voters, too, while they change', () => {
+  it('reports a missing majority during a membership change if most of the new voters are down', () => {
     const changing = { ...status, incoming: ['a', 'd', 'e'] };
-    expect(waitsFor(changing, [a, b, c])).toBe('no-majority');
+    expect(getCommandWaitReason(changing, [a, b, c])).toBe('no-majority');
   });
 });

@@ -1,18 +1,27 @@
-import type { SlotShown, SlotsShown } from '@quorate/shared/core';
+import type { SequenceNumberProgress, SequenceWindowProgress } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
-import { lackedBy, slotCellAt, slotRange } from './slots.js';
+import {
+  findSkippedSequenceNumber,
+  getDisplayedSequenceNumberRange,
+  getPbftSequenceTableCell,
+} from './slots.js';
 
-const slot = (sequence: number, phase: SlotShown['phase'], prepares: number, commits: number): SlotShown => ({
+const slot = (
+  sequence: number,
+  phase: SequenceNumberProgress['phase'],
+  prepares: number,
+  commits: number,
+): SequenceNumberProgress => ({
   sequence,
   phase,
-  reign: 3,
+  epoch: 3,
   prepares,
   commits,
   digest: 'a41f09c2',
   isNull: false,
 });
 
-const slots: SlotsShown = {
+const slots: SequenceWindowProgress = {
   low: 8,
   high: 24,
   executed: 12,
@@ -21,15 +30,15 @@ const slots: SlotsShown = {
   shown: [slot(12, 'executed', 4, 4), slot(13, 'committed', 4, 3), slot(14, 'prepared', 3, 2)],
 };
 
-describe('a sequence number at a node', () => {
-  it('has bars that are full at the quorum, however many more agree', () => {
-    expect(slotCellAt(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
-    expect(slotCellAt(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
+describe('getPbftSequenceTableCell', () => {
+  it('caps the prepare and commit counts at the quorum size', () => {
+    expect(getPbftSequenceTableCell(slots, 13)).toMatchObject({ prepares: 3, commits: 3, isSolid: true });
+    expect(getPbftSequenceTableCell(slots, 14)).toMatchObject({ prepares: 3, commits: 2, isSolid: false });
   });
 
-  it('is not solid while it is executed tentatively alone', () => {
+  it('draws a tentatively executed request differently from a committed one', () => {
     const tentative = { ...slots, shown: [slot(13, 'tentative', 3, 1)] };
-    expect(slotCellAt(tentative, 13)).toMatchObject({ isSolid: false });
+    expect(getPbftSequenceTableCell(tentative, 13)).toMatchObject({ isSolid: false });
   });
 
   it.each([
@@ -37,41 +46,47 @@ describe('a sequence number at a node', () => {
     [8, 'stable'],
     [9, 'executed'],
     [12, 'slot'],
-    [15, 'untold'],
-    [20, 'untold'],
+    [15, 'unreported'],
+    [20, 'unreported'],
     [21, 'free'],
     [24, 'free'],
     [25, 'outside'],
-  ])('%i is %s', (sequence, kind) => {
-    expect(slotCellAt(slots, sequence).kind).toBe(kind);
+  ])('classifies sequence number %i as %s', (sequence, kind) => {
+    expect(getPbftSequenceTableCell(slots, sequence).kind).toBe(kind);
   });
 });
 
-describe('a replica', () => {
-  const after = (...shown: readonly SlotShown[]) => lackedBy({ ...slots, shown });
+describe('findSkippedSequenceNumber', () => {
+  const after = (...shown: readonly SequenceNumberProgress[]) =>
+    findSkippedSequenceNumber({ ...slots, shown });
 
-  it('lacks the next number where a later one is committed and it is not', () => {
+  it('returns the next sequence number to execute if it is uncommitted while a later one is committed', () => {
     expect(after(slot(13, 'pre-prepared', 2, 0), slot(14, 'committed', 4, 4))).toBe(13);
     expect(after(slot(15, 'committed', 4, 4))).toBe(13);
   });
 
-  it('lacks nothing while the agreement goes on in order', () => {
-    expect(lackedBy(slots)).toBeNull();
+  it('returns null while sequence numbers commit in order', () => {
+    expect(findSkippedSequenceNumber(slots)).toBeNull();
     expect(after(slot(13, 'prepared', 3, 1), slot(14, 'pre-prepared', 1, 0))).toBeNull();
     expect(after(slot(12, 'executed', 4, 4))).toBeNull();
   });
 });
 
-describe('the range of several strips', () => {
-  it('begins at the lowest checkpoint and ends a little behind the highest proposal, where the window allows', () => {
-    expect(slotRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({ first: 3, last: 23 });
-    expect(slotRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
-    expect(slotRange([slots], 5)).toEqual({ first: 7, last: 21 });
+describe('getDisplayedSequenceNumberRange', () => {
+  it('covers the sequence numbers from the oldest checkpoint to just past the latest proposal', () => {
+    expect(getDisplayedSequenceNumberRange([slots, { ...slots, low: 4, last: 11 }], 12)).toEqual({
+      first: 3,
+      last: 23,
+    });
+    expect(getDisplayedSequenceNumberRange([{ ...slots, last: 23 }], 12)).toEqual({ first: 7, last: 24 });
+    expect(getDisplayedSequenceNumberRange([slots], 5)).toEqual({ first: 7, last: 21 });
   });
 
-  it('is empty where nothing was proposed', () => {
-    expect(slotRange([], 12)).toEqual({ first: 1, last: 0 });
-    expect(slotRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12)).toEqual({
+  it('returns an empty range before the first proposal', () => {
+    expect(getDisplayedSequenceNumberRange([], 12)).toEqual({ first: 1, last: 0 });
+    expect(
+      getDisplayedSequenceNumberRange([{ ...slots, low: 0, executed: 0, last: 0, shown: [] }], 12),
+    ).toEqual({
       first: 1,
       last: 0,
     });

@@ -1,115 +1,131 @@
-import type { InstanceName, MessageInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
-import type { LossReason, MessageId, TouchedBy } from '@quorate/shared/trace';
-import { noStory, type Story } from '../../story/index.js';
-import { newClock, type ViewClock } from './clock.js';
-import type { Contents } from './contents.js';
-import type { Deliveries } from './deliveries.js';
+import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
+import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
+import { emptyNarration, type Narration } from '../../narration/index.js';
+import { createDisplayClock, type DisplayClock } from './clock.js';
+import type { DeliveriesByNode } from './deliveries.js';
+import type { NodeDigests } from './digests.js';
+import type { GossipStatsByMessage } from './gossip-stats.js';
 import type { LeaseSpans } from './lease-spans.js';
-import type { Spreads } from './spreads.js';
-import type { Tallies } from './tallies.js';
+import type { TraceCounts } from './trace-counts.js';
 
-/** A timer on the view's lab clock. */
+/** A node's timer, with its start and due times in the view's cluster time. */
 export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
 
-/** The colour of a node's column from `atMs` on: a reign, or null while it is down. */
-export type ReignSpan = { readonly atMs: number; readonly reign: number | null };
+/**
+ * A node's epoch from `atMs` onwards, or null while it is down. It colours the node's column in the
+ * space-time diagram.
+ */
+export type EpochSpan = { readonly atMs: number; readonly epoch: number | null };
 
-/** Everything known of one node. Times are on the view's lab clock. */
+/** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
 export type NodeView = {
   readonly id: NodeId;
-  readonly life: number;
-  readonly lab: 'running' | 'crashed' | 'stopped';
-  /** When it crashed, was stopped, or started. */
+  readonly incarnation: number;
+  readonly nodeState: 'running' | 'crashed' | 'stopped';
+  /** When the node last started, stopped or crashed. */
   readonly sinceMs: number;
   readonly observation: Observation | null;
   readonly digest: string | null;
   readonly timers: { readonly [timer: string]: ViewTimer };
-  readonly reigns: readonly ReignSpan[];
+  readonly epochs: readonly EpochSpan[];
   readonly leases: LeaseSpans;
 };
 
 /**
- * One message. `flying`: sent, and not yet known to have come anywhere; `waiting`: in the receiver's inbox until `endMs`.
- * `seenMs` is when this tab first knew of it, on the tab's own clock.
+ * One protocol message, tracked from its sending to its delivery or loss. It is first `in-transit`, and then
+ * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
+ * tab's own clock.
  */
-export type Flight = {
+export type TrackedMessage = {
   readonly id: MessageId;
   readonly from: NodeId;
   readonly to: NodeId;
-  /** The receiver's instance, once it is there: each has an inbox of its own. The sender's until then. */
+  /**
+   * Which of a node's processes, such as its server or its client, has the message: the sending one while it
+   * is in transit, and the receiving one afterwards.
+   */
   readonly instance: InstanceName;
-  readonly info: MessageInfo;
+  readonly info: MessageDisplayInfo;
   readonly sentMs: number;
   readonly endMs: number | null;
-  readonly end: 'flying' | 'waiting' | 'delivered' | 'lost';
-  readonly reason: LossReason | null;
-  readonly touched: readonly TouchedBy[];
+  readonly end: 'in-transit' | 'waiting' | 'delivered' | 'lost';
+  readonly reason: MessageLossReason | null;
+  readonly touched: readonly MessageFaultKind[];
   readonly seenMs: number;
 };
 
 type Scalars = { readonly [key: string]: string | number | boolean | null };
 
-/** Something worth a sentence. `code` is `note:CODE` for a protocol's note; `count` says how often in a row. */
-export type Happening = {
+/**
+ * One line of the event log. `code` identifies the kind of event, and starts with `note:` for a
+ * protocol-specific one. `count` is the number of repetitions merged into the line.
+ */
+export type EventLogItem = {
   readonly key: number;
-  /** Lab time, and that of the last repetition. */
+  /** The cluster time of the event's first occurrence. */
   readonly atMs: number;
   readonly lastMs: number;
   readonly node: NodeId;
   readonly code: string;
   readonly data: Scalars;
-  readonly reign: number;
+  readonly epoch: number;
   readonly count: number;
 };
 
-/** Messages sent in the last whole second of this tab's clock; those of what the protocol stands on are not counted. */
-export type Traffic = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
+/**
+ * The number of messages sent per second of this tab's clock, excluding auxiliary layers such as the failure
+ * detector.
+ */
+export type TrafficRate = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
 
-/** Everything the Stage is drawn from. */
+/** The state from which the cluster view is drawn, derived from the trace events of one run. */
 export type ViewState = {
   readonly run: RunId | null;
-  readonly clock: ViewClock;
+  readonly clock: DisplayClock;
   readonly nodes: ReadonlyMap<NodeId, NodeView>;
-  /** Messages on their way or in an inbox, oldest first. */
-  readonly flights: ReadonlyMap<MessageId, Flight>;
-  /** Messages that were delivered or lost, oldest first. */
-  readonly landed: readonly Flight[];
-  readonly deliveries: Deliveries;
-  /** The store's digest after each entry, node by node; and the batch's at each sequence number. */
-  readonly stores: Contents;
-  readonly batches: Contents;
-  readonly spreads: Spreads;
-  readonly story: Story;
-  /** Oldest first. */
-  readonly happened: readonly Happening[];
-  readonly traffic: Traffic;
-  /** Nodes whose tab or lab is known to be gone; a killed node can't tell it itself. */
+  /** The messages that are in transit or in an inbox, oldest first. */
+  readonly flights: ReadonlyMap<MessageId, TrackedMessage>;
+  /** The messages that were delivered or lost, oldest first. */
+  readonly completed: readonly TrackedMessage[];
+  readonly deliveries: DeliveriesByNode;
+  /** The digest of each node's store after each log entry. */
+  readonly stores: NodeDigests;
+  readonly batches: NodeDigests;
+  readonly gossipStats: GossipStatsByMessage;
+  readonly narration: Narration;
+  /** The event log, oldest first. */
+  readonly eventLog: readonly EventLogItem[];
+  readonly traffic: TrafficRate;
+  /** The nodes whose tab or worker the room knows to be down. A killed node cannot report this itself. */
   readonly down: ReadonlySet<NodeId>;
-  /** Counts of what there was, and of what has come here. */
-  readonly tallies: Tallies;
+  /** Counts of the trace events that the nodes emitted and of those that reached this tab. */
+  readonly tallies: TraceCounts;
 };
 
-/** Bounds of what is kept. */
-export const flightsMax = 2000;
-export const landedMax = 1500;
-export const happenedMax = 120;
-export const reignSpansMax = 40;
-/** Events that are kept: an hour of a class of nine tabs in slow motion, some 28,000 in ten minutes. */
-export const heardMax = 170_000;
+/** Maximum number of in-flight messages that the view state tracks. */
+export const maxInFlightMessages = 2000;
+export const maxCompletedMessages = 1500;
+export const maxEventLogItems = 120;
+export const maxEpochSpans = 40;
+/**
+ * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
+ * per ten minutes.
+ */
+export const maxRecordedItems = 170_000;
 
-export function emptyView(run: RunId | null): ViewState {
+export function emptyViewState(run: RunId | null): ViewState {
   return {
     run,
-    clock: newClock(),
+    clock: createDisplayClock(),
     nodes: new Map(),
     flights: new Map(),
-    landed: [],
+    completed: [],
     deliveries: new Map(),
     stores: new Map(),
     batches: new Map(),
-    spreads: new Map(),
-    story: noStory,
-    happened: [],
+    gossipStats: new Map(),
+    narration: emptyNarration,
+    eventLog: [],
     traffic: { sinceMs: 0, counted: 0, perSecond: 0 },
     down: new Set(),
     tallies: new Map(),

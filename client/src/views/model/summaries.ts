@@ -1,34 +1,39 @@
-import { type Index, reignAt } from '@quorate/shared/core';
+import { getEpochAtIndex, type Index } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/types.js';
-import { hasWord } from '../../story/index.js';
+import { hasLogEntry } from '../../narration/index.js';
 
-/** What each node last told everybody of itself. */
+/** The latest status summary that each node has sent to all tabs, keyed by node id. */
 type Summaries = { readonly [node: string]: NodeSummary };
 
-/** Words that were said to all, and how many have said each last, as `teller` tells it: whoever of these has decided most. On a tie a running node wins, because a stopped one may still count a removed tab. */
-export function tallyIn(
+/**
+ * Returns a tally of the latest message that each user has submitted.
+ *
+ * The tally comes from the node with the highest commit index, which is returned as `reporter`. Among equals,
+ * a running node is preferred, because a stopped one may still count a removed user.
+ */
+export function getLatestMessageCounts(
   nodes: Summaries,
   isRunning: (node: string) => boolean = () => true,
-): { readonly teller: string; readonly tally: NodeSummary['tally'] } | null {
-  const ranked = newestFirst(nodes);
+): { readonly reporter: string; readonly tally: NodeSummary['tally'] } | null {
+  const ranked = byCommitIndex(nodes);
   const committed = (node = ''): number | undefined => nodes[node]?.observation.commitIndex;
-  const teller =
+  const reporter =
     ranked.find((node) => committed(node) === committed(ranked[0]) && isRunning(node)) ?? ranked[0];
-  return teller === undefined ? null : { teller, tally: nodes[teller]?.tally ?? [] };
+  return reporter === undefined ? null : { reporter, tally: nodes[reporter]?.tally ?? [] };
 }
 
-/** How many voters are known to have what was decided at `index`. */
-export function holdersIn(nodes: Summaries, voters: readonly string[], index: Index): number {
-  const newest = nodes[newestFirst(nodes)[0] ?? '']?.observation;
+/** Counts the voters that are known to store the entry committed at `index`. */
+export function countVotersWithEntry(nodes: Summaries, voters: readonly string[], index: Index): number {
+  const newest = nodes[byCommitIndex(nodes)[0] ?? '']?.observation;
   if (newest === undefined || newest.commitIndex < index) return 0;
-  const reign = reignAt(newest, index);
+  const epoch = getEpochAtIndex(newest, index);
   return voters.filter((voter) => {
     const seen = nodes[voter]?.observation;
-    return seen !== undefined && (seen.commitIndex >= index || hasWord(seen, { index, reign }) === true);
+    return seen !== undefined && (seen.commitIndex >= index || hasLogEntry(seen, { index, epoch }) === true);
   }).length;
 }
 
-function newestFirst(nodes: Summaries): readonly string[] {
-  const decided = (node: string): number => nodes[node]?.observation.commitIndex ?? 0;
-  return Object.keys(nodes).sort((one, other) => decided(other) - decided(one));
+function byCommitIndex(nodes: Summaries): readonly string[] {
+  const commitIndexOf = (node: string): number => nodes[node]?.observation.commitIndex ?? 0;
+  return Object.keys(nodes).sort((one, other) => commitIndexOf(other) - commitIndexOf(one));
 }

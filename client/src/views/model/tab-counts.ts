@@ -1,9 +1,9 @@
 import type { TabInfo } from '../../api/types.js';
 
-/** A tab's part in the room, as its row says it: who is closed or has left has none, unless it has a vote. */
-export type Part = 'votes' | 'watches' | 'none';
+/** A tab's role as shown in the lobby's list. A non-voting tab that is closed or has left has no role. */
+export type TabRole = 'votes' | 'watches' | 'none';
 
-export function partOf(tab: TabInfo, voters: readonly string[]): Part {
+export function getTabRole(tab: TabInfo, voters: readonly string[]): TabRole {
   if (voters.includes(tab.id)) return 'votes';
   return tab.presence === 'here' ? 'watches' : 'none';
 }
@@ -15,13 +15,13 @@ export type TabCounts = {
   readonly closed: number;
 };
 
-/** How many rows say what; who has left for good is in none but the votes it may still have. */
+/** Counts the tabs by presence and role. A tab that has left the room counts only if it is still a voter. */
 export function countTabs(tabs: readonly TabInfo[], voters: readonly string[]): TabCounts {
   const count = (is: (tab: TabInfo) => boolean): number => tabs.filter(is).length;
   return {
     here: count((tab) => tab.presence === 'here'),
-    vote: count((tab) => partOf(tab, voters) === 'votes'),
-    watch: count((tab) => partOf(tab, voters) === 'watches'),
+    vote: count((tab) => getTabRole(tab, voters) === 'votes'),
+    watch: count((tab) => getTabRole(tab, voters) === 'watches'),
     closed: count((tab) => tab.presence === 'crashed'),
   };
 }

@@ -1,18 +1,21 @@
-import { lackingMajority } from '../../api/majorities.js';
-import type { Status, TabInfo } from '../../api/types.js';
+import { findVoterSetWithoutMajority } from '../../api/majorities.js';
+import type { ClusterStatus, TabInfo } from '../../api/types.js';
 
-/** The thing that a command waits for, as far as this tab can know. */
-export type WaitsFor = 'paused' | 'no-majority' | 'no-leader' | 'on-its-way';
+/** The reason why a command has no response yet, as far as this tab knows. */
+export type CommandWaitReason = 'paused' | 'no-majority' | 'no-leader' | 'on-its-way';
 
-/** True when the tab is open and its node has not been crashed. */
-export function isThere(tab: TabInfo): boolean {
-  return tab.presence === 'here' && tab.lab !== 'crashed';
+/** Returns whether the tab is open and its node is not crashed. */
+export function isTabRunning(tab: TabInfo): boolean {
+  return tab.presence === 'here' && tab.nodeState !== 'crashed';
 }
 
-/** Why an answer is not there yet: the plainest reason first. Without a majority there can be no leader either. */
-export function waitsFor(status: Status, tabs: readonly TabInfo[]): WaitsFor {
+/**
+ * Returns the most fundamental reason why a command has no response yet. For example, a missing majority
+ * takes priority over a missing leader.
+ */
+export function getCommandWaitReason(status: ClusterStatus, tabs: readonly TabInfo[]): CommandWaitReason {
   if (status.paused) return 'paused';
-  const there = new Set(tabs.filter(isThere).map((tab) => tab.id));
-  if (lackingMajority(status, (id) => there.has(id)) !== null) return 'no-majority';
+  const there = new Set(tabs.filter(isTabRunning).map((tab) => tab.id));
+  if (findVoterSetWithoutMajority(status, (id) => there.has(id)) !== null) return 'no-majority';
   return status.leader === null || !there.has(status.leader) ? 'no-leader' : 'on-its-way';
 }

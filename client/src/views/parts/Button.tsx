@@ -2,39 +2,42 @@ import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 
 type Props = {
-  /** Absent on a form's own button: the form acts on `submit`. */
+  /** The click handler. Without one, the button submits the enclosing form. */
   readonly onClick?: () => void;
   readonly children: ComponentChildren;
   readonly kind?: 'plain' | 'main' | 'fault' | 'quiet';
-  /** Why it is off; null or absent where it is on. */
-  readonly off?: string | null | undefined;
+  /** The reason why the button is disabled. Null or absent if it is enabled. */
+  readonly disabledReason?: string | null | undefined;
   readonly title?: string;
   readonly pressed?: boolean;
   readonly label?: string;
 };
 
-/** A button that says why when it is off: it can still be reached and read, and does nothing. */
+/**
+ * A button that explains why it is disabled. A disabled button stays focusable and readable but ignores
+ * clicks.
+ */
 export function Button(props: Props) {
   const id = useId();
-  const { off = null, kind = 'plain' } = props;
-  const isOff = off !== null;
+  const { disabledReason = null, kind = 'plain' } = props;
+  const isDisabled = disabledReason !== null;
   return (
     <button
       type={props.onClick === undefined ? 'submit' : 'button'}
       class={`button ${kind}`}
-      title={off ?? props.title}
-      aria-disabled={isOff}
-      aria-describedby={isOff ? id : undefined}
+      title={disabledReason ?? props.title}
+      aria-disabled={isDisabled}
+      aria-describedby={isDisabled ? id : undefined}
       aria-pressed={props.pressed}
       aria-label={props.label}
       onClick={() => {
-        if (!isOff) props.onClick?.();
+        if (!isDisabled) props.onClick?.();
       }}
     >
       {props.children}
-      {isOff && (
-        <span id={id} class="unseen">
-          {off}
+      {isDisabled && (
+        <span id={id} class="visually-hidden">
+          {disabledReason}
         </span>
       )}
     </button>

@@ -1,23 +1,26 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useScreen } from '../screen.js';
-import type { Frame } from '../store.js';
+import type { RenderFrame } from '../store.js';
 import type { Size } from './useSize.js';
 
 type Props = {
   readonly size: Size;
   readonly class: string;
-  /** Draws one frame, in CSS pixels, onto a canvas that has been cleared. */
-  readonly paint: (context: CanvasRenderingContext2D, frame: Frame) => void;
+  /** Draws one frame onto the cleared canvas, in CSS pixels. */
+  readonly paint: (context: CanvasRenderingContext2D, frame: RenderFrame) => void;
 };
 
-/** A canvas as large as its place, drawn once an animation frame. Hidden from screen readers: tables and lists tell them. */
+/**
+ * A canvas that is repainted on every animation frame. Screen readers get the same information from tables
+ * and lists.
+ */
 export function Canvas(props: Props) {
   const { store } = useScreen();
   const ref = useRef<HTMLCanvasElement>(null);
   const paint = useRef(props.paint);
   paint.current = props.paint;
   const { width, height } = props.size;
-  useEffect(() => store.stir());
+  useEffect(() => store.requestRedraw());
   useEffect(() => {
     const canvas = ref.current;
     const context = canvas?.getContext('2d') ?? null;

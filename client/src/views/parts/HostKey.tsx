@@ -1,7 +1,10 @@
 import { strings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 
-/** The host's key, to be compared between two screens, and how this tab knows it. */
+/**
+ * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
+ * A hint explains why this tab trusts the key.
+ */
 export function HostKey() {
   const screen = useScreen();
   const text = strings.value.control;
@@ -10,18 +13,18 @@ export function HostKey() {
   return (
     <div class={`host-key ${room.trust}`}>
       <p>
-        <span class="soft">
+        <span class="muted">
           {room.trust === 'first-use' && <span aria-hidden="true">△ </span>}
           {text.hostKey}
         </span>{' '}
         <span class="mono">{inGroups(room.hostKey)}</span>
       </p>
-      <p class="why">{text.trust[room.trust]}</p>
+      <p class="hint">{text.trust[room.trust]}</p>
     </div>
   );
 }
 
-/** Four letters at a time, as one would read them out. */
+/** Splits a key into groups of four characters for reading aloud. */
 function inGroups(key: string): string {
   return key.match(/.{1,4}/g)?.join(' ') ?? key;
 }

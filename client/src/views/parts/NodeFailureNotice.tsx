@@ -9,16 +9,16 @@ export function NodeFailureNotice() {
   const failure = app.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = strings.value.nodeFailure;
-  const { isDiskUnreadable, why } = failure;
+  const { isDiskUnreadable, reason } = failure;
   return (
-    <section class="question">
+    <section class="prompt">
       <div role="alert">
-        <p class="trouble">
+        <p class="error">
           {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}
           {isDiskUnreadable && screen.isHost && text.hostWarning}
         </p>
-        <p class="soft failure-detail" lang="en">
-          {why}
+        <p class="muted failure-detail" lang="en">
+          {reason}
         </p>
       </div>
       <div class="buttons">

@@ -1,22 +1,22 @@
-import { isCutOff } from '../../api/link-path.js';
+import { isTabIsolated } from '../../api/link-path.js';
 import { useScreen } from '../screen.js';
-import { HostGone } from './HostGone.js';
-import { ServerOffline } from './ServerOffline.js';
-import { SoFar } from './SoFar.js';
-import { Translated } from './Translated.js';
-import { UnprovenLine } from './Unproven.js';
+import { AuthenticationWarning } from './AuthenticationWarning.js';
+import { AutoTranslationWarning } from './AutoTranslationWarning.js';
+import { HostAbsentNotice } from './HostAbsentNotice.js';
+import { LateJoinRecap } from './LateJoinRecap.js';
+import { ServerOfflineNotice } from './ServerOfflineNotice.js';
 
-/** What stands above every screen of a room: what is wrong with it, and for who has come late what has happened. */
+/** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
 export function RoomNotices() {
-  const { lab, room } = useScreen().app;
+  const { playground, room } = useScreen().app;
   return (
     <>
-      <Translated />
-      <UnprovenLine />
-      {lab === null && <ServerOffline />}
-      {/* Who hears nobody does not know who has gone. */}
-      {!isCutOff(room.value) && <HostGone />}
-      <SoFar />
+      <AutoTranslationWarning />
+      <AuthenticationWarning />
+      {playground === null && <ServerOfflineNotice />}
+      {/* A tab that is cut off from all others cannot know whether the host has left. */}
+      {!isTabIsolated(room.value) && <HostAbsentNotice />}
+      <LateJoinRecap />
     </>
   );
 }

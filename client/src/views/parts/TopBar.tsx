@@ -1,19 +1,22 @@
 import { language, setLanguage, strings } from '../../strings/index.js';
-import { closedVoters } from '../model/calm.js';
-import { eligible } from '../model/voters.js';
-import { type Screen, useScreen, type View } from '../screen.js';
+import { findVotersWithClosedTabs } from '../model/closed-voters.js';
+import { getEligibleVoterTabs } from '../model/voters.js';
+import { type Screen, useScreen, type ViewName } from '../screen.js';
 import { setTheme, theme } from '../theme.js';
 import { Button } from './Button.js';
-import { Pause, Play } from './icons.js';
+import { PauseIcon, PlayIcon } from './icons.js';
 import { useInvite } from './invite.js';
 import { Menu } from './Menu.js';
-import { PaceSlider } from './PaceSlider.js';
 import { protocolName } from './protocol-names.js';
-import { RefusedChip } from './Refused.js';
+import { RejectedUpdatesBadge } from './RejectedUpdatesBadge.js';
+import { SpeedSlider } from './SpeedSlider.js';
 import { Tabs } from './Tabs.js';
-import { useBriefly } from './useBriefly.js';
+import { useTransientText } from './useTransientText.js';
 
-/** The bar above every screen of a room: code, run, pace, pause. */
+/**
+ * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause
+ * button.
+ */
 export function TopBar() {
   const screen = useScreen();
   const text = strings.value;
@@ -21,7 +24,7 @@ export function TopBar() {
   return (
     <header class="bar">
       <span class="brand">Quorate</span>
-      {room !== null && screen.app.lab === null && (
+      {room !== null && screen.app.playground === null && (
         <button
           type="button"
           class="chip mono"
@@ -34,32 +37,32 @@ export function TopBar() {
         </button>
       )}
       <RunChip />
-      <RefusedChip />
-      {!screen.isAsked && <ViewTabs />}
+      <RejectedUpdatesBadge />
+      {!screen.isPollFullScreen && <ViewTabs />}
       <span class="space" />
       {room !== null && <RunControls />}
-      {screen.mayManage && screen.app.lab === null && <WallButton />}
+      {screen.canManageRoom && screen.app.playground === null && <ProjectorButton />}
       <Menu title="⋯" label={text.bar.more}>
-        <Preferences />
+        <PreferenceButtons />
       </Menu>
     </header>
   );
 }
 
-/** Opens a page of its own for the projector, which may be another screen of this machine. */
-function WallButton() {
+/** A button that opens the projector view in a new window, which can be moved to a second display. */
+function ProjectorButton() {
   const text = strings.value.bar;
   const { query } = useInvite();
-  const [said, setSaid] = useBriefly();
+  const [feedback, setFeedback] = useTransientText();
   return (
     <Button
-      title={text.wallTitle}
+      title={text.projectorTitle}
       onClick={() => {
-        const page = window.open(`?${query}&watch=1`, 'quorate-wall');
-        if (page === null) setSaid(strings.peek().lobby.blocked);
+        const page = window.open(`?${query}&watch=1`, 'quorate-projector');
+        if (page === null) setFeedback(strings.peek().lobby.blocked);
       }}
     >
-      {said ?? `${text.wall} ↗`}
+      {feedback ?? `${text.projector} ↗`}
     </Button>
   );
 }
@@ -69,15 +72,20 @@ function RunChip() {
   const text = strings.value;
   const status = screen.app.status.value;
   const { groups } = screen;
-  if (!screen.isOn || status.protocol === null) return null;
+  if (!screen.isRunActive || status.protocol === null) return null;
   const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
-  const watching = eligible(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
-  const isAll = groups.length > 0 && isOfAll(screen);
+  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const isAll = groups.length > 0 && showsAllGroups(screen);
   const shown = groups.find((group) => group.shown);
+  // Under a broadcast protocol, every tab is a node and none votes.
+  const isBroadcast = screen.kind === 'broadcast';
+  const size = isBroadcast
+    ? text.bar.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
+    : text.bar.voters(status.voters.length);
   const what = [
     shown === undefined || isAll ? '' : text.groups.name(shown.number),
-    isAll ? text.groups.count(groups.length) : text.bar.voters(status.voters.length),
-    watching === 0 || (shown !== undefined && !isAll)
+    isAll ? text.groups.count(groups.length) : size,
+    watching === 0 || ((shown !== undefined || isBroadcast) && !isAll)
       ? ''
       : text.bar[isAll ? 'watching' : 'clients'](watching),
   ];
@@ -93,16 +101,19 @@ function RunChip() {
   );
 }
 
-/** The screen is about all groups alike. */
-function isOfAll(screen: Screen): boolean {
+/**
+ * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
+ * own cluster.
+ */
+function showsAllGroups(screen: Screen): boolean {
   const view = screen.view.value;
-  return view === 'lobby' || (view === 'stage' && screen.isOverview.value);
+  return view === 'lobby' || (view === 'cluster' && screen.isOverview.value);
 }
 
 function ViewTabs() {
   const screen = useScreen();
   const text = strings.value.views;
-  const views: readonly View[] = ['lobby', 'stage', 'mine'];
+  const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
   return (
     <Tabs
       label={text.label}
@@ -119,39 +130,40 @@ function RunControls() {
   const text = strings.value.bar;
   const status = screen.app.status.value;
   const { quorate } = screen.app;
-  const hostOnly = screen.hostOnly();
-  const closed = closedVoters(status, screen.tabs).map((tab) => tab.name);
-  const openAgain = closed.length === 0 ? null : text.openAgain(closed.join(', '));
-  // The group's name, where all are shown.
-  if (!screen.isOn || (screen.groups.length > 0 && isOfAll(screen))) return null;
+  const hostOnly = screen.hostOnlyReason();
+  const closed = findVotersWithClosedTabs(status, screen.tabs).map((tab) => tab.name);
+  const openAgain = closed.length === 0 ? null : text.offlineHint(closed.join(', '));
+  // These controls apply to one run, so hide them while all groups are shown.
+  if (!screen.isRunActive || (screen.groups.length > 0 && showsAllGroups(screen))) return null;
   return (
-    <div class={`controls ${screen.mayDrive ? '' : 'wide-only'}`}>
-      <PaceSlider
+    <div class={`controls ${screen.canControlCluster ? '' : 'wide-only'}`}>
+      <SpeedSlider
         pace={status.pace}
-        off={hostOnly}
+        disabledReason={hostOnly}
         set={(pace) => screen.act(() => quorate.pace.set(pace, screen.run))}
       />
-      <Button off={hostOnly} onClick={() => screen.togglePause()}>
-        {status.paused ? <Play /> : <Pause />} {status.paused ? text.resume : text.pause}{' '}
+      <Button disabledReason={hostOnly} onClick={() => screen.togglePause()}>
+        {status.paused ? <PlayIcon /> : <PauseIcon />} {status.paused ? text.resume : text.pause}{' '}
         <kbd>{text.space}</kbd>
       </Button>
       <Button
-        // The button is there even if there is nothing to calm: else, on a projector, it would tell of secret liars.
-        off={hostOnly}
-        title={openAgain === null ? text.calmTitle : `${text.calmTitle}. ${openAgain}`}
+        // Show this button even without faults. Otherwise its presence on a projector would reveal secret
+        // Byzantine nodes.
+        disabledReason={hostOnly}
+        title={openAgain === null ? text.clearFaultsTitle : `${text.clearFaultsTitle}. ${openAgain}`}
         onClick={() => {
-          screen.storyTold(null);
-          screen.act(() => quorate.calm(screen.run));
+          screen.setScenario(null);
+          screen.act(() => quorate.clearFaults(screen.run));
         }}
       >
-        {text.calm}
+        {text.clearFaults}
       </Button>
     </div>
   );
 }
 
-/** `act` does what may fail, and says so. */
-export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
+/** The buttons that switch the language and theme. `act` runs an action and displays any error. */
+export function LanguageAndThemeButtons({ act }: Pick<Screen, 'act'>) {
   const text = strings.value;
   return (
     <>
@@ -160,7 +172,7 @@ export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
         title={text.languageTitle}
         onClick={() => act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'))}
       >
-        {text.other}
+        {text.otherLanguage}
       </button>
       <button
         type="button"
@@ -173,13 +185,13 @@ export function LanguageAndTheme({ act }: Pick<Screen, 'act'>) {
   );
 }
 
-/** Language, theme, keys. */
-export function Preferences() {
+/** The buttons for the language, the theme and the keyboard shortcuts. */
+export function PreferenceButtons() {
   const screen = useScreen();
   const text = strings.value;
   return (
     <div class="preferences">
-      <LanguageAndTheme act={(action) => screen.act(action)} />
+      <LanguageAndThemeButtons act={(action) => screen.act(action)} />
       <button
         type="button"
         class="wide-only"

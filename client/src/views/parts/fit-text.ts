@@ -1,44 +1,55 @@
 import { fontFamily } from './font.js';
 
-/** Widths asked for are remembered up to so many: states and names recur. */
-const widthsMax = 500;
+/** Maximum number of cached text widths. The same names and states are measured repeatedly. */
+const maxCachedWidths = 500;
 const widths = new Map<string, number>();
 let context: CanvasRenderingContext2D | null = null;
 
-/** As many of `parts` as fit into `room` CSS pixels, the first one shortened where even that is too long. */
-export function fitParts(parts: readonly string[], room: number, fontPx: number, weight: 400 | 600): string {
+/**
+ * Joins as many of `parts` as fit into `maxWidth` CSS pixels. Truncates the first part if even that is too
+ * long.
+ */
+export function fitTextParts(
+  parts: readonly string[],
+  maxWidth: number,
+  fontPx: number,
+  weight: 400 | 600,
+): string {
   for (let count = parts.length; count > 1; count--) {
     const text = parts.slice(0, count).join(' · ');
-    if (widthOf(text, fontPx, weight) <= room) return text;
+    if (widthOf(text, fontPx, weight) <= maxWidth) return text;
   }
-  return shortened(parts[0] ?? '', room, fontPx, weight);
+  return shortened(parts[0] ?? '', maxWidth, fontPx, weight);
 }
 
-/** The same in up to `linesMax` lines: where the first part is too long for one, it breaks between its words. */
-export function fitLines(
+/**
+ * Fits text parts into at most `maxLines` lines. If the first part is too long for one line, it is wrapped at
+ * spaces and hyphens.
+ */
+export function fitTextLines(
   parts: readonly string[],
-  room: number,
+  maxWidth: number,
   fontPx: number,
-  linesMax: number,
+  maxLines: number,
 ): readonly string[] {
   const first = parts[0] ?? '';
-  if (widthOf(first, fontPx, 400) <= room) return [fitParts(parts, room, fontPx, 400)];
+  if (widthOf(first, fontPx, 400) <= maxWidth) return [fitTextParts(parts, maxWidth, fontPx, 400)];
   const lines: string[] = [];
-  for (const word of first.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
-    const isOnLine = lines.length === linesMax || widthOf(longer, fontPx, 400) <= room;
+  for (const word of first.replaceAll('-', '- ').split(' ')) {
+    const longer = `${lines.at(-1)}${lines.at(-1)?.endsWith('-') ? '' : ' '}${word}`;
+    const isOnLine = lines.length === maxLines || widthOf(longer, fontPx, 400) <= maxWidth;
     if (lines.length > 0 && isOnLine) lines[lines.length - 1] = longer;
     else lines.push(word);
   }
-  return lines.map((line) => shortened(line, room, fontPx, 400));
+  return lines.map((line) => shortened(line, maxWidth, fontPx, 400));
 }
 
-function shortened(text: string, room: number, fontPx: number, weight: 400 | 600): string {
-  if (widthOf(text, fontPx, weight) <= room) return text;
+function shortened(text: string, maxWidth: number, fontPx: number, weight: 400 | 600): string {
+  if (widthOf(text, fontPx, weight) <= maxWidth) return text;
   const letters = [...text];
   for (let count = letters.length - 1; count > 1; count--) {
     const short = `${letters.slice(0, count).join('').trimEnd()}…`;
-    if (widthOf(short, fontPx, weight) <= room) return short;
+    if (widthOf(short, fontPx, weight) <= maxWidth) return short;
   }
   return `${letters[0] ?? ''}…`;
 }
@@ -52,7 +63,7 @@ function widthOf(text: string, fontPx: number, weight: 400 | 600): number {
   if (context === null) return 0;
   context.font = font;
   const { width } = context.measureText(text);
-  if (widths.size >= widthsMax) widths.clear();
+  if (widths.size >= maxCachedWidths) widths.clear();
   widths.set(key, width);
   return width;
 }

@@ -1,42 +1,45 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Broken } from '../../recordings/index.js';
+import type { RecordedFailure } from '../../recordings/index.js';
 import { language, runStrings } from '../../strings/index.js';
+import { RunLayout } from '../cluster/ClusterView.js';
 import { Button } from '../parts/Button.js';
-import { onDropped } from '../parts/dropped.js';
+import { onFileDropped } from '../parts/file-drop.js';
 import { Overlay } from '../parts/Overlay.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { Preferences } from '../parts/TopBar.js';
+import { PreferenceButtons } from '../parts/TopBar.js';
 import { ScreenProvider } from '../screen.js';
-import { Laptop } from '../stage/Stage.js';
 import type { RecordedScreen } from './recorded-screen.js';
 
-/** Where runs are opened that are over. */
-export interface RecordedRuns {
+/** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
+export interface RecordingLoader {
   readonly screen: ReadonlySignal<RecordedScreen>;
-  /** A run is being played again. */
+  /** True while a scenario is being simulated to reproduce its run. */
   readonly isPlaying: ReadonlySignal<boolean>;
-  /** Why what was asked for is not there, or is something else; null: nothing is wrong. */
-  readonly trouble: ReadonlySignal<string | null>;
-  /** Opens what was saved, or a scenario. Answers whether it can: else what is shown stays. */
+  /** Why the requested run could not be opened or differs from what was requested, or null. */
+  readonly error: ReadonlySignal<string | null>;
+  /**
+   * Opens a recording or a scenario file. Resolves to false on failure, in which case the current run stays
+   * displayed.
+   */
   open(file: File): Promise<boolean>;
 }
 
-type Props = { readonly runs: RecordedRuns };
+type Props = { readonly runs: RecordingLoader };
 
-/** A whole page for a run that is over: what went wrong, if anything did, above the Stage. */
+/** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
 export function RecordedPage({ runs }: Props) {
   const screen = runs.screen.value;
   const text = runStrings.value.recordings;
   const { recorded = null } = screen.app;
-  const trouble = runs.trouble.value;
+  const error = runs.error.value;
   useEffect(() => {
     document.documentElement.lang = language.value;
   }, [language.value]);
   useEffect(() => {
-    document.documentElement.dataset['screen'] = recorded === null ? 'front' : 'stage';
+    document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
   }, [recorded]);
-  useEffect(() => onDropped((file) => runs.open(file)), [runs]);
+  useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
   return (
     <ScreenProvider value={screen}>
       <header class="bar">
@@ -48,37 +51,37 @@ export function RecordedPage({ runs }: Props) {
           </span>
         )}
         <span class="space" />
-        {recorded !== null && <Choose runs={runs} text={text.another} />}
-        <a class="button" href="?free">
-          {text.toLab}
+        {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
+        <a class="button" href="?tabs">
+          {text.toPlayground}
         </a>
-        <Preferences />
+        <PreferenceButtons />
       </header>
-      {trouble !== null && (
-        <p class="trouble notice" role="alert">
-          {trouble}
+      {error !== null && (
+        <p class="error notice" role="alert">
+          {error}
         </p>
       )}
       {runs.isPlaying.value ? (
-        <main class="front">
+        <main class="home">
           <h1>{text.title}</h1>
-          <p class="what" role="status">
-            {text.plays}
+          <p class="intro" role="status">
+            {text.replaying}
           </p>
         </main>
       ) : recorded === null ? (
-        <main class="front">
+        <main class="home">
           <h1>{text.title}</h1>
-          <p class="what">{text.about}</p>
+          <p class="intro">{text.about}</p>
           <div class="buttons">
-            <Choose runs={runs} text={text.choose} isMain />
+            <OpenFileButton runs={runs} text={text.choose} isMain />
           </div>
-          <p class="soft">{text.drop}</p>
+          <p class="muted">{text.drop}</p>
         </main>
       ) : (
         <>
-          {recorded.broken !== null && <WentWrong {...{ screen }} broken={recorded.broken} />}
-          <Laptop key={recorded.run} />
+          {recorded.failure !== null && <FailureBanner {...{ screen }} failure={recorded.failure} />}
+          <RunLayout key={recorded.run} />
         </>
       )}
       <Overlay />
@@ -86,34 +89,41 @@ export function RecordedPage({ runs }: Props) {
   );
 }
 
-/** What the simulator has found: the rule, and what broke it. */
-function WentWrong({ screen, broken }: { readonly screen: RecordedScreen; readonly broken: Broken }) {
+/** Describes the failure that the simulator found: the violated invariant and its cause. */
+function FailureBanner({
+  screen,
+  failure,
+}: {
+  readonly screen: RecordedScreen;
+  readonly failure: RecordedFailure;
+}) {
   const text = runStrings.value.recordings;
   const { safety } = runStrings.value;
-  const { rule, sentence, why, atMs } = broken;
+  const { invariant, description, reason, atMs } = failure;
   const isUnreported =
-    rule !== null && screen.safety.value?.rules.every(({ verdict }) => verdict !== 'broken') === true;
+    invariant !== null &&
+    screen.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
   return (
-    <section class="went-wrong" role="alert">
+    <section class="failure-banner" role="alert">
       <div>
-        <h2>{rule === null ? text.unexpected : text.broken(safety.nameOf(rule))}</h2>
-        <p>{rule === null ? sentence : safety.sentenceOf(rule, sentence)}</p>
-        <p class="soft">{why}</p>
-        {atMs === null && <p class="soft">{text.whole}</p>}
-        {isUnreported && <p class="soft">{text.unreported}</p>}
+        <h2>{invariant === null ? text.unexpected : text.violated(safety.nameOf(invariant))}</h2>
+        <p>{invariant === null ? description : safety.sentenceOf(invariant, description)}</p>
+        <p class="muted">{reason}</p>
+        {atMs === null && <p class="muted">{text.whole}</p>}
+        {isUnreported && <p class="muted">{text.unreported}</p>}
       </div>
       {atMs !== null && (
         <div class="buttons">
-          <Button onClick={() => screen.showBroken()}>{text.showBroken}</Button>
-          <Button onClick={() => screen.replayBroken()}>{text.replayBroken}</Button>
+          <Button onClick={() => screen.showFailure()}>{text.showViolation}</Button>
+          <Button onClick={() => screen.replayFailure()}>{text.replayViolation}</Button>
         </div>
       )}
     </section>
   );
 }
 
-/** The browser's own way to a file, under a button like all others. */
-function Choose({
+/** A button that opens the browser's file picker. */
+function OpenFileButton({
   runs,
   text,
   isMain = false,
@@ -132,7 +142,8 @@ function Choose({
         onChange={({ currentTarget }) => {
           const [file] = currentTarget.files ?? [];
           if (file !== undefined) void runs.open(file);
-          // The same file, once it is mended, is another choice.
+          // Reset the input, so that choosing the same file again after editing it fires another change
+          // event.
           currentTarget.value = '';
         }}
       />

@@ -1,24 +1,29 @@
-import { isTold, type RecordedRun } from '../../recordings/index.js';
-import { labAt, newClock } from '../model/clock.js';
-import { Recording } from '../model/recording.js';
-import { reduce } from '../model/reduce.js';
-import { emptyView } from '../model/state.js';
-import type { FinishedRun } from '../past.js';
+import { isTraceEvent, type RecordedRun } from '../../recordings/index.js';
+import { createDisplayClock, localToClusterTime } from '../model/clock.js';
+import { TraceRecording } from '../model/recording.js';
+import { applyEventsToViewState } from '../model/reduce.js';
+import { emptyViewState } from '../model/state.js';
+import type { FinishedRun } from '../time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
-export function finishedRunOf({ run, heard }: RecordedRun): FinishedRun {
-  const localMs = heard.at(-1)?.wallMs ?? 0;
-  // Lab time needs no more than where it began and how fast it went.
-  const events = heard
-    .filter(isTold)
+export function buildFinishedRun({ run, events }: RecordedRun): FinishedRun {
+  const localMs = events.at(-1)?.wallMs ?? 0;
+  // Reconstructing the clock needs only the first event and the changes of speed.
+  const clockEvents = events
+    .filter(isTraceEvent)
     .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
-  const { clock } = reduce(emptyView(run), { run, events, nowMs: localMs, clock: newClock() });
-  const of = new Recording(
+  const { clock } = applyEventsToViewState(emptyViewState(run), {
     run,
-    heard.map((each) => ({
+    events: clockEvents,
+    nowMs: localMs,
+    clock: createDisplayClock(),
+  });
+  const recording = new TraceRecording(
+    run,
+    events.map((each) => ({
       localMs: each.wallMs,
-      what: isTold(each) ? { event: each } : { node: each.node, isGone: each.type === 'gone' },
+      what: isTraceEvent(each) ? { event: each } : { node: each.node, isGone: each.type === 'gone' },
     })),
   );
-  return { view: of.viewAt(clock, localMs), endMs: labAt(clock, localMs), of };
+  return { view: recording.viewAt(clock, localMs), endMs: localToClusterTime(clock, localMs), recording };
 }

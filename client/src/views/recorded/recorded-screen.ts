@@ -1,48 +1,55 @@
 import { signal } from '@preact/signals';
 import type { App } from '../app.js';
-import { labAt } from '../model/clock.js';
+import { localToClusterTime } from '../model/clock.js';
 import { reducers } from '../reducers.js';
 import { Screen } from '../screen.js';
-import { finishedRunOf } from './finished-run.js';
+import { buildFinishedRun } from './finished-run.js';
 
-/** From this width on there is room for both, the picture and what led to it. */
-const wideMinPx = 1_000;
+/** Minimum window width at which the event log fits beside the cluster diagram. */
+const minWidePx = 1_000;
 
-/** Lab time in which a vote is won, or an entry committed, and a person's time in which one can follow that. */
-const ledToMs = 300;
-const replayForMs = 12_000;
+/**
+ * The span of cluster time, in ms, that a slow-motion replay covers. It is enough for an election or a
+ * commit.
+ */
+const replaySpanMs = 300;
+const replayDurationMs = 12_000;
 
-/** A person's choices while they look at a run that is over: its end stands in the place of now. */
+/**
+ * The UI state for viewing a recorded run. Where a live screen shows the current state, this one shows the
+ * end of the recording.
+ */
 export class RecordedScreen extends Screen {
-  /** When something went wrong, on the clock of the panels; null where nothing did at one moment. */
-  readonly #brokenMs: number | null;
+  /** The cluster time of the failure, or null if there is no failure at a specific time. */
+  readonly #failureMs: number | null;
 
   constructor(app: App) {
     super(app, signal(reducers));
     const { recorded = null } = app;
-    this.chosenView.value = 'stage';
-    const finished = recorded === null ? null : finishedRunOf(recorded);
-    const atMs = recorded?.broken?.atMs ?? null;
-    this.#brokenMs = finished === null || atMs === null ? null : labAt(finished.view.clock, atMs);
+    this.chosenView.value = 'cluster';
+    const finished = recorded === null ? null : buildFinishedRun(recorded);
+    const atMs = recorded?.failure?.atMs ?? null;
+    this.#failureMs =
+      finished === null || atMs === null ? null : localToClusterTime(finished.view.clock, atMs);
     this.store.past.finished.value = finished;
-    if (finished !== null) this.showBroken();
+    if (finished !== null) this.showFailure();
   }
 
-  /** Shows the moment at which something went wrong, with what led to it; the end where there is none. */
-  showBroken(): void {
-    this.goBack(this.#brokenMs ?? this.store.liveMs());
-    if (this.#brokenMs !== null && innerWidth >= wideMinPx) this.panel.value = 'events';
+  /** Shows the time of the failure with the events that led to it, or the end of the run if there is none. */
+  showFailure(): void {
+    this.showTime(this.#failureMs ?? this.store.liveMs());
+    if (this.#failureMs !== null && innerWidth >= minWidePx) this.panel.value = 'events';
   }
 
-  /** Shows slowly how it came to that. */
-  replayBroken(): void {
-    if (this.#brokenMs === null) return;
-    const fromMs = Math.max(0, this.#brokenMs - ledToMs);
-    this.store.past.replay(fromMs, this.#brokenMs, replayForMs, false);
+  /** Replays the lead-up to the failure in slow motion. */
+  replayFailure(): void {
+    if (this.#failureMs === null) return;
+    const fromMs = Math.max(0, this.#failureMs - replaySpanMs);
+    this.store.past.replay(fromMs, this.#failureMs, replayDurationMs, false);
   }
 
   override goToNow(): void {
     this.jumpedTo.value = null;
-    this.goBack(this.store.liveMs());
+    this.showTime(this.store.liveMs());
   }
 }

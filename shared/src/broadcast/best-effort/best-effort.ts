@@ -1,47 +1,55 @@
 import {
   assert,
   type Effect,
+  emptyLogObservation,
   type NodeId,
-  noLog,
   type Observation,
   type Process,
   type ProcessEvent,
   type RequestId,
 } from '../../core/index.js';
-import { encodeAccepted } from '../common/accepted.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
 import { readIncarnation, writeIncarnation } from '../common/incarnation.js';
-import { deliveredShown } from '../common/observe.js';
-import { add, advance, createReceived } from '../common/received.js';
+import { summariseDeliveries } from '../common/observe.js';
+import { addSequenceNumber, addSequenceNumbersUpTo, createSequenceSet } from '../common/sequence-set.js';
 import {
-  forgetPeerBeyond,
-  letGoTimer,
-  letLinksGo,
-  meet,
-  onLinkFailed,
-  reached,
-  seekLinks,
-} from './audience.js';
-import { type Acknowledge, type BestEffortMessage, type Broadcast, nodesMax } from './messages.js';
+  type AcknowledgeMessage,
+  type BestEffortMessage,
+  type BroadcastMessage,
+  maxTrackedNodes,
+} from './messages.js';
 import type { BestEffortOptions } from './options.js';
+import {
+  addDiscoveredPeers,
+  buildReachablePeersField,
+  evictPeerIfFull,
+  onLinkFailed,
+  releaseIdleLinks,
+  releaseLinksTimerName,
+  requestLinksToReceivers,
+} from './receivers.js';
 import {
   type BestEffortState,
   createPeer,
   createState,
-  type Origin,
-  type Peer,
-  type Pending,
+  type PeerState,
+  type PendingMessage,
+  type ReceivedFromSender,
 } from './state.js';
-import type { Step } from './step.js';
+import type { BestEffortStepContext } from './step.js';
 
-/** Broadcasts that wait for the incarnation to be durable; beyond, `busy`. */
-const waitingMax = 256;
+/**
+ * Maximum number of broadcasts queued at start-up, while the node writes its incarnation number (restart
+ * counter) to disk. Further ones are refused with `busy`.
+ */
+const maxWaitingBroadcasts = 256;
 const retransmitTimer = 'retransmit';
 const incarnationWrite = 1;
 
 /**
- * Best-effort broadcast (Cachin, Guerraoui, Rodrigues: module 3.1, algorithm 3.1 "Basic Broadcast") over perfect links
- * (module 2.3), which are made of lossy ones by sending again and by knowing duplicates (algorithms 2.1 and 2.2). The sender
- * alone is responsible: if it crashes before it has sent a message to all, some will never have it.
+ * Best-effort broadcast (Cachin, Guerraoui and Rodrigues, module 3.1 and algorithm 3.1, "Basic Broadcast").
+ * It builds perfect links (module 2.3) from lossy ones by retransmission and deduplication (algorithms 2.1
+ * and 2.2). Receivers do not relay, so some nodes may miss a message if its sender crashes.
  */
 export const bestEffortServer: Process<BestEffortState, BestEffortMessage, BestEffortOptions> = {
   create: createState,
@@ -50,12 +58,12 @@ export const bestEffortServer: Process<BestEffortState, BestEffortMessage, BestE
 };
 
 function step(state: BestEffortState, event: ProcessEvent<BestEffortMessage>): Effect<BestEffortMessage>[] {
-  const current: Step = { state, now: event.now, effects: [] };
+  const current: BestEffortStepContext = { state, now: event.now, effects: [] };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
+function handle(step: BestEffortStepContext, event: ProcessEvent<BestEffortMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
@@ -81,76 +89,85 @@ function handle(step: Step, event: ProcessEvent<BestEffortMessage>): void {
     case 'connectFailed':
       return onLinkFailed(step, event.peer);
     case 'timeout':
-      if (event.timer === letGoTimer) return letLinksGo(step);
+      if (event.timer === releaseLinksTimerName) return releaseIdleLinks(step);
       state.isTimerSet = false;
       for (const node of Object.keys(state.peers)) sendPending(step, node);
       return setTimer(step);
     default:
-      // There is no store and no log, and nothing is expected of others that a suspicion would change.
+      // This protocol has no store or log and does not use a failure detector.
       return;
   }
 }
 
-function onIncarnationDurable(step: Step): void {
+function onIncarnationDurable(step: BestEffortStepContext): void {
   const { state } = step;
   state.isIncarnationDurable = true;
   for (const { request, payload } of state.waiting.splice(0)) broadcast(step, request, payload);
 }
 
-function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
+function onPropose(step: BestEffortStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   const { waiting, options } = state;
   if (payload.length > options.payloadBytesMax) {
     effects.push({ type: 'refuse', request, error: 'too-large' });
   } else if (state.isIncarnationDurable) {
     broadcast(step, request, payload);
-  } else if (waiting.length < waitingMax) {
+  } else if (waiting.length < maxWaitingBroadcasts) {
     waiting.push({ request, payload });
   } else {
     effects.push({ type: 'refuse', request, error: 'busy' });
   }
 }
 
-/** Algorithm 3.1: sends it to all, oneself included. */
-function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
+/** Delivers a message locally and sends it to all peers (algorithm 3.1). */
+function broadcast(step: BestEffortStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   state.lastSequence += 1;
-  const id = { origin: state.self, incarnation: state.incarnation, sequence: state.lastSequence };
+  const id = { origin: state.self, originIncarnation: state.incarnation, sequence: state.lastSequence };
   effects.push({ type: 'indicate', output: { type: 'delivery', ...id, payload } });
-  effects.push({ type: 'reply', request, result: encodeAccepted(id) });
+  effects.push({ type: 'reply', request, result: encodeBroadcastReply(id) });
   for (const [node, peer] of Object.entries(state.peers)) {
     if (state.options.retransmitMs === 0) {
       sendOnce(step, node, peer, id.sequence, payload);
       continue;
     }
     peer.pending.push({ sequence: id.sequence, payload, sentAtMs: null });
-    giveUpBeyond(step, node, peer);
+    dropExcessPending(step, node, peer);
     sendPending(step, node);
   }
-  seekLinks(step);
+  requestLinksToReceivers(step);
   setTimer(step);
 }
 
-/** Over links that send nothing again: a message that is lost now is lost for good. */
-function sendOnce(step: Step, to: NodeId, { isUp }: Peer, sequence: number, payload: Uint8Array): void {
-  const { incarnation } = step.state;
-  const message: Broadcast = { type: 'broadcast', incarnation, sequence, base: 1, payload };
+/** Sends a message without retransmission, so that it is lost if the network drops it. */
+function sendOnce(
+  step: BestEffortStepContext,
+  to: NodeId,
+  { isUp }: PeerState,
+  sequence: number,
+  payload: Uint8Array,
+): void {
+  const { incarnation: originIncarnation } = step.state;
+  const message: BroadcastMessage = { type: 'broadcast', originIncarnation, sequence, base: 1, payload };
   if (isUp) step.effects.push({ type: 'send', to, message });
 }
 
-function giveUpBeyond(step: Step, node: NodeId, { pending }: Peer): void {
+function dropExcessPending(step: BestEffortStepContext, node: NodeId, { pending }: PeerState): void {
   const { options } = step.state;
   while (pending.length > options.pendingMax) {
     const oldest = pending.shift();
-    assert(oldest !== undefined, 'what is beyond the bound is there');
+    assert(oldest !== undefined, 'the pending queue must not be empty');
     step.state.givenUp += 1;
     const data = { to: node, incarnation: step.state.incarnation, sequence: oldest.sequence };
-    step.effects.push({ type: 'note', code: 'broadcast-given-up', data });
+    step.effects.push({ type: 'note', code: 'broadcast-dropped', data });
   }
 }
 
-/** Algorithm 2.1 with a window: sends again what was not acknowledged in time, and further messages as there is room. */
-function sendPending(step: Step, to: NodeId): void {
+/**
+ * Sends new messages within the window and retransmits those not acknowledged in time (algorithm 2.1, with a
+ * window).
+ */
+function sendPending(step: BestEffortStepContext, to: NodeId): void {
   const { peers, options } = step.state;
   const peer = peers[to];
   if (peer?.isUp !== true) return;
@@ -160,20 +177,25 @@ function sendPending(step: Step, to: NodeId): void {
   }
 }
 
-function transmit(step: Step, to: NodeId, { pending }: Peer, message: Pending): void {
-  const { incarnation } = step.state;
+function transmit(
+  step: BestEffortStepContext,
+  to: NodeId,
+  { pending }: PeerState,
+  message: PendingMessage,
+): void {
+  const { incarnation: originIncarnation } = step.state;
   const { sequence, payload } = message;
   const base = pending[0]?.sequence ?? sequence;
   message.sentAtMs = step.now;
   step.effects.push({
     type: 'send',
     to,
-    message: { type: 'broadcast', incarnation, sequence, base, payload },
+    message: { type: 'broadcast', originIncarnation, sequence, base, payload },
   });
 }
 
-/** Runs while somebody who can be reached owes an acknowledgement. */
-function setTimer(step: Step): void {
+/** Sets the retransmission timer if any connected peer has unacknowledged messages. */
+function setTimer(step: BestEffortStepContext): void {
   const { state } = step;
   if (state.isTimerSet || !Object.values(state.peers).some(({ isUp, pending }) => isUp && pending.length > 0))
     return;
@@ -181,63 +203,90 @@ function setTimer(step: Step): void {
   step.effects.push({ type: 'setTimer', timer: retransmitTimer, afterMs: state.options.retransmitMs });
 }
 
-function onBroadcast(step: Step, from: NodeId, message: Broadcast): void {
+function onBroadcast(step: BestEffortStepContext, from: NodeId, message: BroadcastMessage): void {
   const { state, effects } = step;
-  const { incarnation, sequence, base, payload } = message;
-  const origin = originOf(state, from, incarnation);
-  // An incarnation that has ended waits for no acknowledgement, and what came of it is forgotten.
+  const { originIncarnation, sequence, base, payload } = message;
+  const origin = getOrCreateOriginState(state, from, originIncarnation);
+  // The message is from an earlier incarnation, which needs no acknowledgement and whose state has been
+  // discarded.
   if (origin === null) return;
   const isOnce = state.options.retransmitMs === 0;
-  if (isOnce) advance(origin.received, sequence - windowWithoutLinks);
-  else advance(origin.received, base - 1);
+  if (isOnce) addSequenceNumbersUpTo(origin.received, sequence - reorderWindow);
+  else addSequenceNumbersUpTo(origin.received, base - 1);
   if (sequence > origin.received.upTo + windowLimit) return;
   if (!isOnce) {
-    const acknowledge: Acknowledge = { type: 'acknowledge', incarnation, sequence, ...reached(step, from) };
+    const acknowledge: AcknowledgeMessage = {
+      type: 'acknowledge',
+      originIncarnation,
+      sequence,
+      ...buildReachablePeersField(step, from),
+    };
     effects.push({ type: 'send', to: from, message: acknowledge });
   }
-  if (!add(origin.received, sequence)) return;
+  if (!addSequenceNumber(origin.received, sequence)) return;
   origin.delivered += 1;
   effects.push({
     type: 'indicate',
-    output: { type: 'delivery', origin: from, incarnation, sequence, payload },
+    output: { type: 'delivery', origin: from, originIncarnation, sequence, payload },
   });
 }
 
-/** The largest window that options allow: no honest sender is further ahead of what it was acknowledged. */
+/**
+ * The largest send window, in messages, that the options allow. A correct sender never has more
+ * unacknowledged messages in flight.
+ */
 const windowLimit = 1_024;
-/** Where nothing is sent again, no message comes so many numbers late. */
-const windowWithoutLinks = 256;
+/**
+ * Maximum reordering that a receiver allows for when retransmission is off. It ignores a message that arrives
+ * this many sequence numbers late.
+ */
+const reorderWindow = 256;
 
-/** What is known of this incarnation of an origin; null when a later one has been heard already. */
-function originOf(state: BestEffortState, node: NodeId, incarnation: number): Origin | null {
+/**
+ * Returns the record of messages received from this incarnation of a sender, creating it if necessary.
+ * Returns null if a later incarnation of the sender has been seen.
+ */
+function getOrCreateOriginState(
+  state: BestEffortState,
+  node: NodeId,
+  incarnation: number,
+): ReceivedFromSender | null {
   const { origins } = state;
   const known = Object.hasOwn(origins, node) ? origins[node] : undefined;
   if (known !== undefined && known.incarnation > incarnation) return null;
   if (known?.incarnation === incarnation) return known;
-  if (known === undefined) forgetOriginBeyond(state);
-  const origin: Origin = { incarnation, received: createReceived(), delivered: known?.delivered ?? 0 };
+  if (known === undefined) evictOriginIfFull(state);
+  const origin: ReceivedFromSender = {
+    incarnation,
+    received: createSequenceSet(),
+    delivered: known?.delivered ?? 0,
+  };
   origins[node] = origin;
   return origin;
 }
 
-function onAcknowledge(step: Step, from: NodeId, { incarnation, sequence, reaches }: Acknowledge): void {
+function onAcknowledge(
+  step: BestEffortStepContext,
+  from: NodeId,
+  { originIncarnation, sequence, reaches }: AcknowledgeMessage,
+): void {
   const { state } = step;
   const peer = Object.hasOwn(state.peers, from) ? state.peers[from] : undefined;
-  if (peer === undefined || incarnation !== state.incarnation) return;
+  if (peer === undefined || originIncarnation !== state.incarnation) return;
   const at = peer.pending.findIndex((message) => message.sequence === sequence);
   if (at < 0) return;
   if (reaches !== undefined && state.voters.includes(from)) {
-    meet(step, reaches, peer.pending.slice(at));
-    seekLinks(step);
+    addDiscoveredPeers(step, reaches, peer.pending.slice(at));
+    requestLinksToReceivers(step);
   }
   peer.pending.splice(at, 1);
-  if (peer.isSought && peer.pending.length === 0) seekLinks(step);
+  if (peer.isLinkRequested && peer.pending.length === 0) requestLinksToReceivers(step);
   sendPending(step, from);
 }
 
-function onPeerUp(step: Step, node: NodeId): void {
+function onPeerUp(step: BestEffortStepContext, node: NodeId): void {
   const { peers } = step.state;
-  if (!Object.hasOwn(peers, node)) forgetPeerBeyond(step);
+  if (!Object.hasOwn(peers, node)) evictPeerIfFull(step);
   const peer = peers[node] ?? createPeer();
   peers[node] = peer;
   peer.isUp = true;
@@ -248,17 +297,17 @@ function onPeerUp(step: Step, node: NodeId): void {
   setTimer(step);
 }
 
-function onPeerDown(step: Step, node: NodeId): void {
+function onPeerDown(step: BestEffortStepContext, node: NodeId): void {
   const { peers } = step.state;
   const peer = Object.hasOwn(peers, node) ? peers[node] : undefined;
   if (peer !== undefined) peer.isUp = false;
   onLinkFailed(step, node);
 }
 
-/** Makes room for one more, at the cost of the first that can't be reached. */
-function forgetOriginBeyond({ origins, peers }: BestEffortState): void {
+/** Forgets one sender if the table of tracked senders is full, preferring a disconnected one. */
+function evictOriginIfFull({ origins, peers }: BestEffortState): void {
   const nodes = Object.keys(origins);
-  if (nodes.length < nodesMax) return;
+  if (nodes.length < maxTrackedNodes) return;
   const oldest = nodes.find((node) => peers[node]?.isUp !== true) ?? nodes[0];
   if (oldest !== undefined) delete origins[oldest];
 }
@@ -268,14 +317,14 @@ function observe(state: BestEffortState): Observation {
   const counts = Object.entries(origins).map(([node, { delivered }]): [NodeId, number] => [node, delivered]);
   const pending = Object.values(peers).reduce((sum, peer) => sum + peer.pending.length, 0);
   return {
-    ...noLog,
+    ...emptyLogObservation,
     role: 'member',
     detail: {
       incarnation,
       broadcast: lastSequence,
       pending,
       givenUp,
-      ...deliveredShown([[self, lastSequence], ...counts]),
+      ...summariseDeliveries([[self, lastSequence], ...counts]),
     },
   };
 }

@@ -1,5 +1,5 @@
-export { facts as bestEffortFacts } from './facts.js';
+export { bestEffortManifest } from './manifest.js';
 export type { BestEffortMessage } from './messages.js';
 export type { BestEffortOptions } from './options.js';
-export { bestEffort } from './protocol.js';
+export { bestEffortProtocol } from './protocol.js';
 export type { BestEffortState } from './state.js';

@@ -1,51 +1,69 @@
 import * as v from 'valibot';
-import { type MessageInfo, messageParser, type NodeId } from '../../core/index.js';
-import { payload, positive, sender } from '../common/schemas.js';
+import { createMessageParser, type MessageDisplayInfo, type NodeId } from '../../core/index.js';
+import { nodeIdSchema, payloadSchema, positiveIntegerSchema } from '../common/schemas.js';
 
-/** Nodes that are remembered, as receivers and as origins; a tab has no more links. */
-export const nodesMax = 256;
+/**
+ * Maximum number of peers that a node tracks, and also of broadcast senders. A tab cannot have more links
+ * than this.
+ */
+export const maxTrackedNodes = 256;
 
-/** Who sends it is its origin: the host has authenticated it. */
-export type Broadcast = {
+/**
+ * A message that carries one broadcast. It has no origin field, because the origin is always the
+ * authenticated sender.
+ */
+export type BroadcastMessage = {
   readonly type: 'broadcast';
-  readonly incarnation: number;
+  readonly originIncarnation: number;
   readonly sequence: number;
-  /** The lowest number that its receiver may still be sent: below, all is acknowledged, given up, or from before they met. */
+  /**
+   * The lowest sequence number that may still be sent to this receiver. Lower ones were acknowledged,
+   * dropped, or sent before the receiver was known.
+   */
   readonly base: number;
   readonly payload: Uint8Array;
 };
-/** Its sender need not send this one again. */
-export type Acknowledge = {
+/** Acknowledges one broadcast, so that the origin stops retransmitting it. */
+export type AcknowledgeMessage = {
   readonly type: 'acknowledge';
-  readonly incarnation: number;
+  readonly originIncarnation: number;
   readonly sequence: number;
-  /** From a voter to who has no vote: others who are there. */
+  /**
+   * The other peers that the acknowledging node is connected to, so that the sender can discover more
+   * receivers. Only the core nodes (`voters`), to which every node connects, send this list.
+   */
   readonly reaches?: readonly NodeId[];
 };
-export type BestEffortMessage = Broadcast | Acknowledge;
+export type BestEffortMessage = BroadcastMessage | AcknowledgeMessage;
 
-export const parseMessage = messageParser<BestEffortMessage>('best-effort broadcast', {
+export const parseMessage = createMessageParser<BestEffortMessage>('best-effort broadcast', {
   broadcast: v.strictObject({
     type: v.literal('broadcast'),
-    incarnation: positive,
-    sequence: positive,
-    base: positive,
-    payload,
+    originIncarnation: positiveIntegerSchema,
+    sequence: positiveIntegerSchema,
+    base: positiveIntegerSchema,
+    payload: payloadSchema,
   }),
   acknowledge: v.strictObject({
     type: v.literal('acknowledge'),
-    incarnation: positive,
-    sequence: positive,
-    reaches: v.exactOptional(v.pipe(v.array(sender), v.maxLength(nodesMax))),
+    originIncarnation: positiveIntegerSchema,
+    sequence: positiveIntegerSchema,
+    reaches: v.exactOptional(v.pipe(v.array(nodeIdSchema), v.maxLength(maxTrackedNodes))),
   }),
 });
 
-/** What the screen shows of a message. */
-export function describe(message: BestEffortMessage): MessageInfo {
-  const { incarnation, sequence } = message;
+/** Summarises a message for display in the UI. */
+export function describeMessage(message: BestEffortMessage): MessageDisplayInfo {
+  const { originIncarnation, sequence } = message;
   if (message.type === 'acknowledge') {
-    return { kind: 'Acknowledge', reign: 0, entries: 0, answer: 'yes', summary: { incarnation, sequence } };
+    return {
+      kind: 'Acknowledge',
+      epoch: 0,
+      entries: 0,
+      answer: 'yes',
+      summary: { originIncarnation, sequence },
+    };
   }
-  const summary = { incarnation, sequence, bytes: message.payload.length };
-  return { kind: 'Broadcast', reign: 0, entries: 1, summary };
+  const summary = { originIncarnation, sequence, bytes: message.payload.length };
+  return { kind: 'Broadcast', epoch: 0, entries: 1, summary };
 }

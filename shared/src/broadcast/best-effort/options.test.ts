@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
-import { drawOptions, parseOptions } from './options.js';
+import { parseOptions, sampleOptions } from './options.js';
 
-test('options are drawn for seeds over all that may be given, the ends included', () => {
-  const drawn = Array.from({ length: 500 }, (_, seed) => drawOptions(seedRandom(seed)));
+test('randomly sampled options cover the full range of each option, including both ends', () => {
+  const sampled = Array.from({ length: 500 }, (_, seed) => sampleOptions(seedRandom(seed)));
   const span = (name: keyof ReturnType<typeof parseOptions>): readonly number[] => {
-    const values = drawn.map((options) => options[name]);
+    const values = sampled.map((options) => options[name]);
     return [Math.min(...values), Math.max(...values)];
   };
   expect(span('retransmitMs')).toEqual([0, 5_000]);
@@ -14,7 +14,7 @@ test('options are drawn for seeds over all that may be given, the ends included'
   expect(span('payloadBytesMax')).toEqual([256, 65_536]);
 });
 
-test('an answer is given time to come', () => {
+test('rejects a non-zero retransmission interval below 10 ms', () => {
   expect(() => parseOptions({ retransmitMs: 9 })).toThrow('must be 0, or at least 10');
   expect(parseOptions({ retransmitMs: 10 }).retransmitMs).toBe(10);
 });

@@ -1,27 +1,27 @@
 import type { Protocol } from '../../core/index.js';
 import { bestEffortServer } from './best-effort.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
 import { BestEffortChecker } from './invariants.js';
-import { type BestEffortMessage, describe, parseMessage } from './messages.js';
-import { type BestEffortOptions, drawOptions } from './options.js';
+import { bestEffortManifest } from './manifest.js';
+import { type BestEffortMessage, describeMessage, parseMessage } from './messages.js';
+import { bestEffortMutator } from './mutator.js';
+import { type BestEffortOptions, sampleOptions } from './options.js';
 import type { BestEffortState } from './state.js';
 
-/** Best-effort broadcast, as host and simulator know it. */
-export const bestEffort: Protocol<BestEffortState, never, BestEffortMessage, BestEffortOptions> = {
-  ...facts,
-  instances: { server: { ...facts.instances.server, process: bestEffortServer } },
+/** The protocol definition of best-effort broadcast that the runtime and the simulator use. */
+export const bestEffortProtocol: Protocol<BestEffortState, never, BestEffortMessage, BestEffortOptions> = {
+  ...bestEffortManifest,
+  instances: { server: { ...bestEffortManifest.instances.server, process: bestEffortServer } },
   parseMessage,
-  // Every participant sends and delivers broadcasts, with or without a vote.
+  // Every participant sends and delivers broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  forgery: { ...facts.forgery, ...forgery },
-  describe,
-  bears: {
-    ...facts.bears,
-    drawOptions,
+  mutator: { ...bestEffortManifest.mutator, ...bestEffortMutator },
+  describe: describeMessage,
+  faultModel: {
+    ...bestEffortManifest.faultModel,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...bestEffortManifest.invariants,
     createChecker: (nodes, options) => new BestEffortChecker(nodes, options),
   },
 };

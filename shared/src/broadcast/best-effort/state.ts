@@ -1,50 +1,59 @@
 import type { NodeId, ProcessInit, RequestId } from '../../core/index.js';
-import type { Received } from '../common/received.js';
+import type { SequenceNumberSet } from '../common/sequence-set.js';
 import type { BestEffortOptions } from './options.js';
 
-/** A message that a node has not acknowledged. `sentAtMs`: when it was last sent, null for not yet. */
-export type Pending = {
+/**
+ * A message that a peer has not acknowledged. `sentAtMs` is the time it was last sent, or null if it has not
+ * been sent.
+ */
+export type PendingMessage = {
   readonly sequence: number;
   readonly payload: Uint8Array;
   sentAtMs: number | null;
 };
 
-/** What one other node is owed. */
-export type Peer = {
+/** The link state and send queue for one peer. */
+export type PeerState = {
   isUp: boolean;
-  /** This node has asked for a link to it, though it has no vote, to send it something. */
-  isSought: boolean;
-  /** The link that this node requested failed or ended, so the node may have left for good. */
+  /** True if this node has requested an on-demand link to the peer in order to send it messages. */
+  isLinkRequested: boolean;
+  /** True if the requested link failed or ended, so the peer may have left permanently. */
   isUnreachable: boolean;
-  /** Oldest first. */
-  readonly pending: Pending[];
+  /** Unacknowledged messages, oldest first. */
+  readonly pending: PendingMessage[];
 };
 
-/** What came from one origin, of the incarnation that was heard last. */
-export type Origin = { incarnation: number; received: Received; delivered: number };
+/** The messages received from one sender since its latest known restart. */
+export type ReceivedFromSender = { incarnation: number; received: SequenceNumberSet; delivered: number };
 
 export type BestEffortState = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
   readonly options: BestEffortOptions;
-  /** 0 before the disk has been read. */
+  /** This node's incarnation number, or 0 before the disk has been read. */
   incarnation: number;
-  /** It may be used: a restart will take a higher one. */
+  /**
+   * True once this node's incarnation number is on disk. Broadcasts must wait until then, or a restart could
+   * reuse the number.
+   */
   isIncarnationDurable: boolean;
-  /** Of the last broadcast of this incarnation. */
+  /** The sequence number of the last broadcast in this incarnation. */
   lastSequence: number;
-  /** Of broadcasts that were asked for before the incarnation was durable; oldest first. */
+  /** Broadcasts requested before the incarnation number was durable, oldest first. */
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
-  readonly peers: { [node: NodeId]: Peer };
-  readonly origins: { [node: NodeId]: Origin };
-  /** How often a message was given up, since a node did not acknowledge and the store was full. */
+  readonly peers: { [node: NodeId]: PeerState };
+  readonly origins: { [node: NodeId]: ReceivedFromSender };
+  /** Number of messages dropped because a peer's queue of unacknowledged messages was full. */
   givenUp: number;
   isTimerSet: boolean;
 };
 
-/** The voters are those whom it knows from the start; others are known once there is a link to them, or a voter names them. */
+/**
+ * Creates the initial state, in which the only known peers are the configured core nodes (`voters`). Other
+ * peers are added when they connect or are discovered.
+ */
 export function createState({ self, voters, options }: ProcessInit<BestEffortOptions>): BestEffortState {
-  const peers: { [node: NodeId]: Peer } = {};
+  const peers: { [node: NodeId]: PeerState } = {};
   for (const node of voters) if (node !== self) peers[node] = createPeer();
   return {
     self,
@@ -61,6 +70,6 @@ export function createState({ self, voters, options }: ProcessInit<BestEffortOpt
   };
 }
 
-export function createPeer(pending: Pending[] = []): Peer {
-  return { isUp: false, isSought: false, isUnreachable: false, pending };
+export function createPeer(pending: PendingMessage[] = []): PeerState {
+  return { isUp: false, isLinkRequested: false, isUnreachable: false, pending };
 }

@@ -1,16 +1,20 @@
 import * as v from 'valibot';
 import type { BroadcastId } from '../../core/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
-import { positive, sender } from './schemas.js';
+import { nodeIdSchema, positiveIntegerSchema } from './schemas.js';
 
-const acceptedSchema = v.strictObject({ origin: sender, incarnation: positive, sequence: positive });
+const acceptedSchema = v.strictObject({
+  origin: nodeIdSchema,
+  originIncarnation: positiveIntegerSchema,
+  sequence: positiveIntegerSchema,
+});
 
-/** The answer to whoever asked for a broadcast: the name that it was given. */
-export function encodeAccepted({ origin, incarnation, sequence }: BroadcastId): Uint8Array {
-  return encodeValue({ origin, incarnation, sequence });
+/** Encodes the reply to a broadcast request, which is the id assigned to the broadcast. */
+export function encodeBroadcastReply({ origin, originIncarnation, sequence }: BroadcastId): Uint8Array {
+  return encodeValue({ origin, originIncarnation, sequence });
 }
 
-/** Reads the answer to a `propose`. Throws when it is none. */
-export function decodeAccepted(result: Uint8Array): BroadcastId {
+/** Decodes the reply to a broadcast request. Throws if the bytes are not a valid reply. */
+export function decodeBroadcastReply(result: Uint8Array): BroadcastId {
   return v.parse(acceptedSchema, decodeValue(result));
 }

@@ -1,33 +1,38 @@
 import { describe, expect, test } from 'vitest';
 import {
   type BroadcastId,
-  type Delivery,
+  type DeliveredBroadcast,
+  defineInvariants,
   type Effect,
   type ProcessEvent,
-  rulesOf,
   type Violation,
 } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
-import { encodeAccepted } from './accepted.js';
-import { BroadcastChecker, sharedSentences } from './checker.js';
+import { encodeTestPayload } from '../../testing/index.js';
+import { encodeBroadcastReply } from './accepted.js';
+import { BroadcastChecker, commonInvariantDescriptions } from './checker.js';
 
 class Checker extends BroadcastChecker<null, never> {
-  readonly rules = rulesOf(sharedSentences);
+  readonly invariants = defineInvariants(commonInvariantDescriptions);
 
-  constructor(acrossLives = true) {
-    super(['a', 'b'], acrossLives);
+  constructor(acrossRestarts = true) {
+    super(['a', 'b'], acrossRestarts);
   }
 
   protected checkStep(): null {
     return null;
   }
 
-  protected judge(): null {
+  protected checkAtQuiescence(): null {
     return null;
   }
 
   propose(node: string, request: number, text: string): Violation | null {
-    const event: ProcessEvent<never> = { type: 'propose', now: 0, request, operation: bytes(text) };
+    const event: ProcessEvent<never> = {
+      type: 'propose',
+      now: 0,
+      request,
+      operation: encodeTestPayload(text),
+    };
     return this.afterStep(node, null, event, []);
   }
 
@@ -36,73 +41,81 @@ class Checker extends BroadcastChecker<null, never> {
   }
 }
 
-const id = (sequence: number, incarnation = 1): BroadcastId => ({ origin: 'a', incarnation, sequence });
+const id = (sequence: number, originIncarnation = 1): BroadcastId => ({
+  origin: 'a',
+  originIncarnation,
+  sequence,
+});
 const deliver = (sequence: number, text: string, incarnation = 1): Effect<never> => ({
   type: 'indicate',
-  output: { type: 'delivery', ...id(sequence, incarnation), payload: bytes(text) } satisfies Delivery,
+  output: {
+    type: 'delivery',
+    ...id(sequence, incarnation),
+    payload: encodeTestPayload(text),
+  } satisfies DeliveredBroadcast,
 });
 const reply = (request: number, sequence: number, incarnation = 1): Effect<never> => ({
   type: 'reply',
   request,
-  result: encodeAccepted(id(sequence, incarnation)),
+  result: encodeBroadcastReply(id(sequence, incarnation)),
 });
 
-/** `a` has broadcast x, and both have delivered it. */
-function watched(acrossLives = true): Checker {
-  const checker = new Checker(acrossLives);
+/** Returns a checker that has seen `a` broadcast x and both nodes deliver it. */
+function checkerAfterOneBroadcast(acrossRestarts = true): Checker {
+  const checker = new Checker(acrossRestarts);
   checker.propose('a', 1, 'x');
   expect(checker.does('a', reply(1, 1), deliver(1, 'x'))).toBeNull();
   expect(checker.does('b', deliver(1, 'x'))).toBeNull();
   return checker;
 }
 
-describe('integrity falls', () => {
-  test('when something is delivered that nobody asked for', () => {
-    expect(watched().does('b', deliver(2, 'y'))?.rule).toBe('integrity');
+describe('the integrity invariant', () => {
+  test('is violated when a node delivers a message that was never broadcast', () => {
+    expect(checkerAfterOneBroadcast().does('b', deliver(2, 'y'))?.invariant).toBe('integrity');
   });
 
-  test('when a payload comes under a second name, though it was asked for once', () => {
-    const checker = watched();
-    expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
-    const twice = watched();
+  test('is violated when a payload that was broadcast once is delivered under a second id', () => {
+    const checker = checkerAfterOneBroadcast();
+    expect(checker.does('b', deliver(2, 'x'))?.invariant).toBe('integrity');
+    const twice = checkerAfterOneBroadcast();
     twice.propose('a', 2, 'x');
     expect(twice.does('b', deliver(2, 'x'))).toBeNull();
   });
 
-  test('when a name has another payload than elsewhere', () => {
-    const checker = watched();
+  test('is violated when one id is delivered with different payloads', () => {
+    const checker = checkerAfterOneBroadcast();
     checker.propose('a', 2, 'y');
-    expect(new Checker().does('b', deliver(1, 'y'))?.rule).toBe('integrity');
+    expect(new Checker().does('b', deliver(1, 'y'))?.invariant).toBe('integrity');
     checker.does('a', reply(2, 2), deliver(2, 'y'));
-    expect(checker.does('b', deliver(2, 'x'))?.rule).toBe('integrity');
+    expect(checker.does('b', deliver(2, 'x'))?.invariant).toBe('integrity');
   });
 
-  test('when a node takes on what nobody asked of it', () => {
-    expect(new Checker().does('a', reply(1, 1))?.rule).toBe('integrity');
+  test('is violated when a node accepts a broadcast that was never requested', () => {
+    expect(new Checker().does('a', reply(1, 1))?.invariant).toBe('integrity');
   });
 });
 
-describe('no-duplication falls', () => {
-  test('when a node delivers a broadcast twice', () => {
-    expect(watched().does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
+describe('the no-duplication invariant', () => {
+  test('is violated when a node delivers a broadcast twice', () => {
+    expect(checkerAfterOneBroadcast().does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');
   });
 
-  test('after a restart too, unless a protocol promises it for one life alone', () => {
-    const logged = watched();
+  test('is violated by a redelivery after a restart, if the checker is configured to forbid that', () => {
+    const logged = checkerAfterOneBroadcast();
     logged.afterCrash('b');
-    expect(logged.does('b', deliver(1, 'x'))?.rule).toBe('no-duplication');
-    const forgetful = watched(false);
+    expect(logged.does('b', deliver(1, 'x'))?.invariant).toBe('no-duplication');
+    const forgetful = checkerAfterOneBroadcast(false);
     forgetful.afterCrash('b');
     expect(forgetful.does('b', deliver(1, 'x'))).toBeNull();
   });
 });
 
-test('new-incarnation falls when a restarted node broadcasts under its last one, or a lower one', () => {
-  const checker = watched();
+test('the new-incarnation invariant is violated when a restarted node reuses its incarnation number', () => {
+  const checker = checkerAfterOneBroadcast();
   checker.afterCrash('a');
   checker.propose('a', 1, 'y');
-  expect(checker.does('a', reply(1, 2, 1))?.rule).toBe('new-incarnation');
-  const fresh = watched();
+  expect(checker.does('a', reply(1, 2, 1))?.invariant).toBe('new-incarnation');
+  const fresh = checkerAfterOneBroadcast();
   fresh.afterCrash('a');
   fresh.propose('a', 1, 'y');
   expect(fresh.does('a', reply(1, 2, 2))).toBeNull();

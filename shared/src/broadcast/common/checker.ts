@@ -1,63 +1,74 @@
 import {
   type BroadcastId,
-  broadcastName,
-  type Delivery,
+  type DeliveredBroadcast,
   type Effect,
+  formatBroadcastId,
+  type Invariant,
   type InvariantChecker,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
   type RequestId,
-  type Rule,
   type Violation,
 } from '../../core/index.js';
-import { decodeAccepted } from './accepted.js';
+import { decodeBroadcastReply } from './accepted.js';
 
-/** The rules that broadcasts share, each with the sentence that a person reads. */
-export const sharedSentences = {
-  integrity: 'Only what its origin broadcast is delivered, with the payload that it had, under one name.',
+/** The invariants that all broadcast protocols share, with their descriptions. */
+export const commonInvariantDescriptions = {
+  integrity: 'A node delivers only messages that their origin broadcast, with the original payload and id.',
   'no-duplication': 'No node delivers a broadcast twice.',
-  'new-incarnation': 'In each of its lives a node broadcasts under a higher incarnation than in all before.',
+  'new-incarnation': 'After every restart, a node broadcasts with a higher incarnation number than before.',
 } as const;
 
-/** A broadcast that the checker knows of: asked for, delivered somewhere, or both. */
-export type Known = {
+/** A broadcast that the checker has seen accepted by its origin or delivered by any node. */
+export type ObservedBroadcast = {
   readonly id: BroadcastId;
   readonly payload: string;
-  /** Which life of its origin took it on, counted from 0; null before its origin has said so. */
+  /**
+   * How many times the sender had crashed when it accepted this broadcast request, or null if it has not
+   * replied to the request yet.
+   */
   acceptedIn: number | null;
 };
 
-/** What is known of one node. */
-export type Member = {
-  /** How many crashes it has had. */
-  life: number;
-  /** The broadcasts it has delivered, by name, in order; each with the life in which it did. */
+/** What the invariant checker has observed about one node: its crashes, broadcast requests and deliveries. */
+export type NodeBroadcastHistory = {
+  /** Number of times the node has crashed. */
+  crashCount: number;
+  /**
+   * The ids of the broadcasts that the node has delivered, in order, each with the node's crash count at that
+   * time.
+   */
   readonly delivered: Map<string, number>;
-  /** The highest incarnation that it has broadcast under, and in which life. */
-  incarnation: { readonly number: number; readonly life: number };
-  /** Payloads that its user asked for in this life, by request. */
-  readonly asked: Map<RequestId, string>;
+  /** The highest incarnation number that the node has broadcast with, and its crash count at that time. */
+  incarnation: { readonly number: number; readonly crashCount: number };
+  /** The payloads of the node's unanswered broadcast requests since its last crash, by request id. */
+  readonly requested: Map<RequestId, string>;
 };
 
-/** How often an origin was asked to broadcast one payload, and the names under which that came out. */
-type Broadcasts = { asked: number; readonly names: Set<string> };
+/**
+ * How many times an origin was asked to broadcast one payload, and the broadcast ids that have carried it.
+ */
+type PayloadRecord = { requestCount: number; readonly names: Set<string> };
 
 /**
- * Watches what broadcasts have in common, from what users ask, what they are answered and what nodes indicate, whatever the
- * protocol says to itself. Each protocol adds what it promises: `checkStep` after each step, `judge` at quiescence.
+ * Base class for the invariant checkers of broadcast protocols. It checks the common invariants from
+ * requests, replies and deliveries alone. Subclasses add their own in `checkStep` and `checkAtQuiescence`.
  */
 export abstract class BroadcastChecker<State, Message> implements InvariantChecker<State, Message> {
-  abstract readonly rules: readonly Rule[];
-  protected readonly members = new Map<NodeId, Member>();
-  protected readonly known = new Map<string, Known>();
-  readonly #broadcasts = new Map<string, Broadcasts>();
-  readonly #acrossLives: boolean;
+  abstract readonly invariants: readonly Invariant[];
+  protected readonly members = new Map<NodeId, NodeBroadcastHistory>();
+  protected readonly known = new Map<string, ObservedBroadcast>();
+  readonly #broadcasts = new Map<string, PayloadRecord>();
+  readonly #acrossRestarts: boolean;
 
-  /** `acrossLives`: a restarted node must not deliver again what it delivered before its crash. */
-  constructor(nodes: readonly NodeId[], acrossLives: boolean) {
+  /**
+   * Creates a checker for these nodes. If `acrossRestarts` is true, a restarted node must not redeliver
+   * anything that it delivered before its crash.
+   */
+  constructor(nodes: readonly NodeId[], acrossRestarts: boolean) {
     for (const node of nodes) this.memberOf(node);
-    this.#acrossLives = acrossLives;
+    this.#acrossRestarts = acrossRestarts;
   }
 
   afterStep(
@@ -66,52 +77,61 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     event: ProcessEvent<Message>,
     effects: readonly Effect<Message>[],
   ): Violation | null {
-    if (event.type === 'propose') this.#ask(node, event.request, event.operation);
+    if (event.type === 'propose') this.#recordRequest(node, event.request, event.operation);
     let first: Violation | null = null;
     for (const effect of effects) {
       const violation =
         effect.type === 'reply'
           ? this.#accept(node, effect.request, effect.result)
-          : effect.type === 'indicate' && isDelivery(effect.output)
+          : effect.type === 'indicate' && isDeliveredBroadcast(effect.output)
             ? this.#deliver(node, effect.output)
             : null;
       first ??= violation;
     }
-    // Looked at in any case: where somebody lies a run may go on after a rule has fallen, and no other is to fall for that.
+    // Always run the subclass's check. With Byzantine nodes a run may continue after a violation, and a
+    // skipped step would cause false ones.
     const own = this.checkStep(node, state, event, effects);
     return first ?? own;
   }
 
   afterCrash(node: NodeId): void {
     const member = this.memberOf(node);
-    member.life += 1;
-    member.asked.clear();
+    member.crashCount += 1;
+    member.requested.clear();
   }
 
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
-    return this.judge(remaining);
+    return this.checkAtQuiescence(remaining);
   }
 
-  /** Whether this node has had one life alone since that one of it. */
-  protected hasLivedOn(node: NodeId, life: number | null): boolean {
-    return this.memberOf(node).life === life;
+  /** Returns whether the node's crash count is still the given one. */
+  protected hasNotCrashedSince(node: NodeId, crashCount: number | null): boolean {
+    return this.memberOf(node).crashCount === crashCount;
   }
 
-  protected memberOf(node: NodeId): Member {
+  protected memberOf(node: NodeId): NodeBroadcastHistory {
     let member = this.members.get(node);
     if (member === undefined) {
-      member = { life: 0, delivered: new Map(), incarnation: { number: 0, life: -1 }, asked: new Map() };
+      member = {
+        crashCount: 0,
+        delivered: new Map(),
+        incarnation: { number: 0, crashCount: -1 },
+        requested: new Map(),
+      };
       this.members.set(node, member);
     }
     return member;
   }
 
-  /** Takes note of a delivery that was not indicated: a log held it after a restart. */
-  protected adopt(node: NodeId, delivery: Delivery): Violation | null {
-    const { delivered, life } = this.memberOf(node);
-    const name = broadcastName(delivery);
-    if (!delivered.has(name)) delivered.set(name, life);
-    return this.#know(node, delivery);
+  /**
+   * Records a message that a restarted node found in its log as already delivered. This does not count as a
+   * duplicate delivery.
+   */
+  protected recordRecoveredDelivery(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
+    const { delivered, crashCount } = this.memberOf(node);
+    const name = formatBroadcastId(delivery);
+    if (!delivered.has(name)) delivered.set(name, crashCount);
+    return this.#checkIntegrity(node, delivery);
   }
 
   protected abstract checkStep(
@@ -121,85 +141,99 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     effects: readonly Effect<Message>[],
   ): Violation | null;
 
-  protected abstract judge(remaining: readonly NodeId[]): Violation | null;
+  protected abstract checkAtQuiescence(remaining: readonly NodeId[]): Violation | null;
 
-  #ask(node: NodeId, request: RequestId, payload: Uint8Array): void {
-    const key = textOf(payload);
-    this.memberOf(node).asked.set(request, key);
+  #recordRequest(node: NodeId, request: RequestId, payload: Uint8Array): void {
+    const key = bytesToMapKey(payload);
+    this.memberOf(node).requested.set(request, key);
     const broadcasts = this.#broadcastsOf(node, key);
-    broadcasts.asked += 1;
+    broadcasts.requestCount += 1;
   }
 
   #accept(node: NodeId, request: RequestId, result: Uint8Array): Violation | null {
     const member = this.memberOf(node);
-    const { asked, life, incarnation: last } = member;
-    const payload = asked.get(request);
-    asked.delete(request);
-    const id = decodeAccepted(result);
-    const name = broadcastName(id);
+    const { requested, crashCount, incarnation: last } = member;
+    const payload = requested.get(request);
+    requested.delete(request);
+    const id = decodeBroadcastReply(result);
+    const name = formatBroadcastId(id);
     if (payload === undefined || id.origin !== node) {
-      return { rule: 'integrity', node, why: `it took on ${name}, which nobody asked of it` };
+      return { invariant: 'integrity', node, reason: `it accepted ${name}, which was never requested` };
     }
-    const { incarnation } = id;
-    if (incarnation < last.number || (incarnation === last.number && life > last.life)) {
-      const why = `it broadcasts ${name}, and had incarnation ${last.number} in an earlier life`;
-      return { rule: 'new-incarnation', node, why };
+    const { originIncarnation } = id;
+    if (
+      originIncarnation < last.number ||
+      (originIncarnation === last.number && crashCount > last.crashCount)
+    ) {
+      const reason = `it broadcasts ${name}, but used incarnation ${last.number} before a restart`;
+      return { invariant: 'new-incarnation', node, reason };
     }
-    member.incarnation = { number: incarnation, life };
-    const violation = this.#name(node, id, payload);
+    member.incarnation = { number: originIncarnation, crashCount };
+    const violation = this.#checkIdAndPayload(node, id, payload);
     const known = this.known.get(name);
-    if (known !== undefined) known.acceptedIn = life;
+    if (known !== undefined) known.acceptedIn = crashCount;
     return violation;
   }
 
-  #deliver(node: NodeId, delivery: Delivery): Violation | null {
-    const { delivered, life } = this.memberOf(node);
-    const name = broadcastName(delivery);
+  #deliver(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
+    const { delivered, crashCount } = this.memberOf(node);
+    const name = formatBroadcastId(delivery);
     const before = delivered.get(name);
-    if (before !== undefined && (this.#acrossLives || before === life)) {
-      const when = before === life ? 'twice' : 'again after a restart';
-      return { rule: 'no-duplication', node, why: `it delivers ${name} ${when}` };
+    if (before !== undefined && (this.#acrossRestarts || before === crashCount)) {
+      const when = before === crashCount ? 'twice' : 'again after a restart';
+      return { invariant: 'no-duplication', node, reason: `it delivers ${name} ${when}` };
     }
-    delivered.set(name, life);
-    return this.#know(node, delivery);
+    delivered.set(name, crashCount);
+    return this.#checkIntegrity(node, delivery);
   }
 
-  /** Whatever is delivered has been asked for, at its origin, and has one name and one payload everywhere. */
-  #know(node: NodeId, delivery: Delivery): Violation | null {
-    return this.#name(node, delivery, textOf(delivery.payload));
+  /**
+   * Checks the integrity of a delivery: its origin was really asked to broadcast the payload, and all nodes
+   * deliver the same payload for its id.
+   */
+  #checkIntegrity(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
+    return this.#checkIdAndPayload(node, delivery, bytesToMapKey(delivery.payload));
   }
 
-  #name(node: NodeId, { origin, incarnation, sequence }: BroadcastId, payload: string): Violation | null {
-    const id = { origin, incarnation, sequence };
-    const name = broadcastName(id);
+  #checkIdAndPayload(
+    node: NodeId,
+    { origin, originIncarnation, sequence }: BroadcastId,
+    payload: string,
+  ): Violation | null {
+    const id = { origin, originIncarnation, sequence };
+    const name = formatBroadcastId(id);
     const known = this.known.get(name);
     if (known !== undefined) {
       if (known.payload === payload) return null;
-      return { rule: 'integrity', node, why: `${name} has another payload here than elsewhere` };
+      return {
+        invariant: 'integrity',
+        node,
+        reason: `${name} has a different payload here than at another node`,
+      };
     }
     const broadcasts = this.#broadcastsOf(origin, payload);
     broadcasts.names.add(name);
-    if (broadcasts.names.size > broadcasts.asked) {
-      const often = `${origin} was asked for it ${broadcasts.asked} times`;
-      return { rule: 'integrity', node, why: `${name} was not broadcast: ${often}` };
+    if (broadcasts.names.size > broadcasts.requestCount) {
+      const often = `${origin} was asked to broadcast its payload ${broadcasts.requestCount} times`;
+      return { invariant: 'integrity', node, reason: `${name} was not broadcast: ${often}` };
     }
     this.known.set(name, { id, payload, acceptedIn: null });
     return null;
   }
 
-  #broadcastsOf(origin: NodeId, payload: string): Broadcasts {
+  #broadcastsOf(origin: NodeId, payload: string): PayloadRecord {
     const key = `${origin} ${payload}`;
     let broadcasts = this.#broadcasts.get(key);
     if (broadcasts === undefined) {
-      broadcasts = { asked: 0, names: new Set() };
+      broadcasts = { requestCount: 0, names: new Set() };
       this.#broadcasts.set(key, broadcasts);
     }
     return broadcasts;
   }
 }
 
-/** Equal bytes, equal text. */
-function textOf(bytes: Uint8Array): string {
+/** Converts bytes to a string that can serve as a map key. */
+function bytesToMapKey(bytes: Uint8Array): string {
   let text = '';
   for (const byte of bytes) text += String.fromCharCode(byte);
   return text;

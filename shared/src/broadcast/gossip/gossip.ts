@@ -1,30 +1,35 @@
 import type { Effect, Process, ProcessEvent } from '../../core/index.js';
-import { onPeer, onRumour, spread } from './fan-out/fan-out.js';
+import { onFanOutGossip, onFanOutPeerChange, spreadToRandomPeers } from './fan-out/fan-out.js';
 import {
   onMembershipMessage,
   onMembershipTimeout,
   onPeerDown,
-  onPeerUnreached,
+  onPeerUnreachable,
   onPeerUp,
   startMembership,
 } from './hyparview/hyparview.js';
-import { hear } from './hyparview/keepalives.js';
-import type { Broadcast, GossipMessage, MembershipMessage, TreeMessage } from './messages.js';
-import { observe } from './observe.js';
+import { markNeighbourAlive } from './hyparview/keepalives.js';
+import type { BroadcastMessage, GossipMessage, MembershipMessage, PlumtreeMessage } from './messages.js';
+import { summariseStateForDisplay } from './observe.js';
 import type { GossipOptions } from './options.js';
 import { setAntiEntropyTimer } from './plumtree/anti-entropy.js';
-import { followMembership, onTreeMessage, onTreeTimeout } from './plumtree/plumtree.js';
+import { applyMembershipChanges, onPlumtreeMessage, onPlumtreeTimeout } from './plumtree/plumtree.js';
 import { broadcast } from './plumtree/push.js';
-import { accept, claimIncarnation, onIncarnationDurable } from './receipt/origin.js';
-import { onGapsTimeout } from './receipt/receive.js';
-import { createState, type FanOutState, type GossipState, type OverlayState } from './state.js';
-import { type FanOutStep, type OverlayStep, type Step, timers } from './step.js';
+import { acceptLocalBroadcast, onIncarnationDurable, persistNextIncarnation } from './receipt/origin.js';
+import { onFifoGapTimeout } from './receipt/receive.js';
+import { createState, type FanOutNodeState, type GossipState, type OverlayNodeState } from './state.js';
+import {
+  type FanOutStepContext,
+  type GossipStepContext,
+  gossipTimerNames,
+  type OverlayStepContext,
+} from './step.js';
 
-/** A node of gossip broadcast: runs on each tab of the run. */
+/** The state machine for gossip broadcast. Every node runs one instance. */
 export const gossipServer: Process<GossipState, GossipMessage, GossipOptions> = {
   create: createState,
   step,
-  observe,
+  observe: summariseStateForDisplay,
 };
 
 function step(state: GossipState, event: ProcessEvent<GossipMessage>): Effect<GossipMessage>[] {
@@ -34,8 +39,8 @@ function step(state: GossipState, event: ProcessEvent<GossipMessage>): Effect<Go
   return effects;
 }
 
-function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): void {
-  for (const message of broadcastsOf(step, event)) broadcast(step, message);
+function handleOverlay(step: OverlayStepContext, event: ProcessEvent<GossipMessage>): void {
+  for (const message of handleCommonEvent(step, event)) broadcast(step, message);
   switch (event.type) {
     case 'start':
       startMembership(step);
@@ -46,7 +51,7 @@ function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): v
       break;
     case 'timeout':
       onMembershipTimeout(step, event.timer);
-      onTreeTimeout(step, event.timer);
+      onPlumtreeTimeout(step, event.timer);
       break;
     case 'peerUp':
       onPeerUp(step, event.peer);
@@ -55,22 +60,22 @@ function handleOverlay(step: OverlayStep, event: ProcessEvent<GossipMessage>): v
       onPeerDown(step, event.peer);
       break;
     case 'connectFailed':
-      onPeerUnreached(step, event.peer);
+      onPeerUnreachable(step, event.peer);
       break;
     default:
       break;
   }
-  followMembership(step);
+  applyMembershipChanges(step);
 }
 
-function onDeliver(step: OverlayStep, from: string, message: GossipMessage): void {
+function onDeliver(step: OverlayStepContext, from: string, message: GossipMessage): void {
   if (from === step.state.self) return;
-  hear(step, from);
-  if (isAboutMembership(message)) onMembershipMessage(step, from, message);
-  else onTreeMessage(step, from, message);
+  markNeighbourAlive(step, from);
+  if (isMembershipMessage(message)) onMembershipMessage(step, from, message);
+  else onPlumtreeMessage(step, from, message);
 }
 
-function isAboutMembership(message: GossipMessage): message is Exclude<GossipMessage, TreeMessage> {
+function isMembershipMessage(message: GossipMessage): message is Exclude<GossipMessage, PlumtreeMessage> {
   return membershipTypes.has(message.type);
 }
 
@@ -85,33 +90,36 @@ const membershipTypes: ReadonlySet<string> = new Set<MembershipMessage['type']>(
   'shuffleReply',
 ]);
 
-function handleFanOut(step: FanOutStep, event: ProcessEvent<GossipMessage>): void {
-  for (const message of broadcastsOf(step, event)) spread(step, message, 0);
+function handleFanOut(step: FanOutStepContext, event: ProcessEvent<GossipMessage>): void {
+  for (const message of handleCommonEvent(step, event)) spreadToRandomPeers(step, message, 0);
   switch (event.type) {
     case 'deliver':
-      if (event.message.type === 'gossip') onRumour(step, event.message);
+      if (event.message.type === 'gossip') onFanOutGossip(step, event.message);
       return;
     case 'peerUp':
     case 'peerDown':
-      return onPeer(step, event.peer, event.type === 'peerUp');
+      return onFanOutPeerChange(step, event.peer, event.type === 'peerUp');
     default:
       return;
   }
 }
 
-/** What both kinds of node do alike: incarnations, and what its own user broadcasts, which is answered with. */
-function broadcastsOf(
-  step: Step<OverlayState> | Step<FanOutState>,
+/**
+ * Handles the events that all gossip variants treat alike: disk writes, user requests and timeouts for
+ * in-order delivery. Returns this node's own broadcasts that are now ready to send.
+ */
+function handleCommonEvent(
+  step: GossipStepContext<OverlayNodeState> | GossipStepContext<FanOutNodeState>,
   event: ProcessEvent<GossipMessage>,
-): readonly Broadcast[] {
+): readonly BroadcastMessage[] {
   switch (event.type) {
     case 'start':
-      claimIncarnation(step, event.disk);
+      persistNextIncarnation(step, event.disk);
       return [];
     case 'persisted':
       return onIncarnationDurable(step, event.write);
     case 'propose': {
-      const message = accept(step, event.request, event.operation);
+      const message = acceptLocalBroadcast(step, event.request, event.operation);
       return message === null ? [] : [message];
     }
     case 'read':
@@ -119,7 +127,7 @@ function broadcastsOf(
       step.effects.push({ type: 'refuse', request: event.request, error: 'unsupported' });
       return [];
     case 'timeout':
-      if (event.timer === timers.gaps) onGapsTimeout(step);
+      if (event.timer === gossipTimerNames.gaps) onFifoGapTimeout(step);
       return [];
     default:
       return [];

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Effect, emptyDisk, type ProcessEvent } from '../../core/index.js';
-import { encodeAccepted } from '../common/accepted.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
 import { GossipChecker } from './invariants.js';
-import { missingMax } from './limits.js';
-import type { Broadcast, GossipMessage } from './messages.js';
+import { maxMissingMessages } from './limits.js';
+import type { BroadcastMessage, GossipMessage } from './messages.js';
 import { type GossipOptions, parseOptions } from './options.js';
-import { createState, type OverlayState } from './state.js';
-import { timers } from './step.js';
-import { bytes, gossipOf } from './testing/node.js';
+import { createState, type OverlayNodeState } from './state.js';
+import { gossipTimerNames } from './step.js';
+import { makeGossipMessage, textToBytes } from './testing/node.js';
 
 type Event = ProcessEvent<GossipMessage>;
 const tick: Event = { type: 'timeout', now: 0, timer: 'repair' };
@@ -17,10 +17,13 @@ const persist: Effect<GossipMessage> = {
   ops: [{ kind: 'set', key: 'incarnation', value: 1 }],
 };
 
-/** A checker that has seen `a`, `b` and `c` start; each test then shows it a step that breaks one rule. */
-class Watched {
+/**
+ * A test harness around an invariant checker for three started nodes, `a`, `b` and `c`. Tests feed it events
+ * that violate an invariant.
+ */
+class CheckerHarness {
   readonly checker: GossipChecker;
-  readonly #states = new Map<string, OverlayState>();
+  readonly #states = new Map<string, OverlayNodeState>();
 
   constructor(given: Partial<GossipOptions> = {}) {
     const options = parseOptions(given);
@@ -29,27 +32,31 @@ class Watched {
       const state = createState({ self, run: 'run', voters: [], options, seed: 1 });
       if (state.kind !== 'overlay') throw new Error('only overlays have views');
       this.#states.set(self, state);
-      this.see(self, { type: 'start', now: 0, disk: emptyDisk }, [persist]);
-      this.see(self, { type: 'persisted', now: 0, write: 1 });
+      this.checkStep(self, { type: 'start', now: 0, disk: emptyDisk }, [persist]);
+      this.checkStep(self, { type: 'persisted', now: 0, write: 1 });
     }
   }
 
-  state(node: string): OverlayState {
+  state(node: string): OverlayNodeState {
     const state = this.#states.get(node);
-    if (state === undefined) throw new Error(`there is no ${node}`);
+    if (state === undefined) throw new Error(`unknown node ${node}`);
     return state;
   }
 
-  see(node: string, event: Event = tick, effects: readonly Effect<GossipMessage>[] = []): string | null {
-    return this.checker.afterStep(node, this.state(node), event, effects)?.rule ?? null;
+  checkStep(
+    node: string,
+    event: Event = tick,
+    effects: readonly Effect<GossipMessage>[] = [],
+  ): string | null {
+    return this.checker.afterStep(node, this.state(node), event, effects)?.invariant ?? null;
   }
 
-  /** Makes `to` a neighbour of `from`, one way. */
+  /** Adds `to` to the active view of `from`, but not the reverse. */
   link(from: string, to: string): string | null {
     const { membership, tree } = this.state(from);
     membership.active.push({ node: to, silentRounds: 0 });
     tree.eager.push(to);
-    return this.see(from);
+    return this.checkStep(from);
   }
 
   linkAll(): void {
@@ -59,244 +66,244 @@ class Watched {
       this.link(from, to);
   }
 
-  /** Lets `origin` broadcast and deliver. */
+  /** Makes `origin` broadcast a message and deliver it locally. */
   broadcast(origin: string, sequence = 1): string | null {
     const message = this.message(origin, sequence);
     const propose: Event = { type: 'propose', now: 0, request: sequence, operation: message.payload };
     this.keep(origin, message);
-    return this.see(origin, propose, [
-      { type: 'reply', request: sequence, result: encodeAccepted(message) },
+    return this.checkStep(origin, propose, [
+      { type: 'reply', request: sequence, result: encodeBroadcastReply(message) },
       this.delivery(message),
     ]);
   }
 
-  message(origin: string, sequence: number): Broadcast {
-    return { origin, incarnation: 1, sequence, payload: bytes(`${origin}${sequence}`) };
+  message(origin: string, sequence: number): BroadcastMessage {
+    return { origin, originIncarnation: 1, sequence, payload: textToBytes(`${origin}${sequence}`) };
   }
 
-  keep(node: string, message: Broadcast): void {
-    const key = `${message.origin} ${message.incarnation} ${message.sequence}`;
-    this.state(node).receipt.order.push(key);
+  keep(node: string, message: BroadcastMessage): void {
+    const key = `${message.origin} ${message.originIncarnation} ${message.sequence}`;
+    this.state(node).store.order.push(key);
   }
 
-  delivery(message: Broadcast): Effect<GossipMessage> {
+  delivery(message: BroadcastMessage): Effect<GossipMessage> {
     return { type: 'indicate', output: { type: 'delivery', ...message } };
   }
 
-  deliver(node: string, message: Broadcast): string | null {
-    return this.see(node, tick, [this.delivery(message)]);
+  deliver(node: string, message: BroadcastMessage): string | null {
+    return this.checkStep(node, tick, [this.delivery(message)]);
   }
 
-  quiet(remaining: readonly string[] = ['a', 'b', 'c']): string | null {
-    return this.checker.atQuiescence(remaining)?.rule ?? null;
+  checkAtQuiescence(remaining: readonly string[] = ['a', 'b', 'c']): string | null {
+    return this.checker.atQuiescence(remaining)?.invariant ?? null;
   }
 }
 
-let watched: Watched;
+let harness: CheckerHarness;
 beforeEach(() => {
-  watched = new Watched();
+  harness = new CheckerHarness();
 });
 
-describe('rules of each step', () => {
-  it('nothing has fallen in a healthy run', () => {
-    watched.linkAll();
-    expect(watched.broadcast('a')).toBeNull();
-    for (const node of ['b', 'c']) expect(watched.deliver(node, watched.message('a', 1))).toBeNull();
-    expect(watched.quiet()).toBeNull();
+describe('invariants checked after each step', () => {
+  it('reports no violation in a healthy run', () => {
+    harness.linkAll();
+    expect(harness.broadcast('a')).toBeNull();
+    for (const node of ['b', 'c']) expect(harness.deliver(node, harness.message('a', 1))).toBeNull();
+    expect(harness.checkAtQuiescence()).toBeNull();
   });
 
-  it('integrity: nobody asked for it', () => {
-    expect(watched.deliver('b', watched.message('a', 1))).toBe('integrity');
+  it('reports an integrity violation when a delivered message was never broadcast', () => {
+    expect(harness.deliver('b', harness.message('a', 1))).toBe('integrity');
   });
 
-  it('no-duplication, within one life', () => {
-    watched.broadcast('a');
-    watched.deliver('b', watched.message('a', 1));
-    expect(watched.deliver('b', watched.message('a', 1))).toBe('no-duplication');
-    watched.checker.afterCrash('b');
-    expect(watched.deliver('b', watched.message('a', 1))).toBeNull();
+  it('reports a duplicate delivery unless the node crashed between the two deliveries', () => {
+    harness.broadcast('a');
+    harness.deliver('b', harness.message('a', 1));
+    expect(harness.deliver('b', harness.message('a', 1))).toBe('no-duplication');
+    harness.checker.afterCrash('b');
+    expect(harness.deliver('b', harness.message('a', 1))).toBeNull();
   });
 
-  it('validity: taken on, and not delivered', () => {
-    const message = watched.message('a', 1);
+  it('reports a validity violation when an accepted broadcast is not delivered locally', () => {
+    const message = harness.message('a', 1);
     const propose: Event = { type: 'propose', now: 0, request: 1, operation: message.payload };
-    const reply = { type: 'reply', request: 1, result: encodeAccepted(message) } as const;
-    expect(watched.see('a', propose, [reply])).toBe('validity');
+    const reply = { type: 'reply', request: 1, result: encodeBroadcastReply(message) } as const;
+    expect(harness.checkStep('a', propose, [reply])).toBe('validity');
   });
 
-  it('durable-incarnation: used while its write is under way', () => {
-    watched.checker.afterCrash('a');
-    watched.see('a', { type: 'start', now: 0, disk: emptyDisk }, [persist]);
-    const send = { type: 'send', to: 'b', message: gossipOf(watched.message('a', 1)) } as const;
-    expect(watched.see('a', tick, [send])).toBe('durable-incarnation');
+  it('reports a broadcast that is sent before its incarnation number is durable', () => {
+    harness.checker.afterCrash('a');
+    harness.checkStep('a', { type: 'start', now: 0, disk: emptyDisk }, [persist]);
+    const send = { type: 'send', to: 'b', message: makeGossipMessage(harness.message('a', 1)) } as const;
+    expect(harness.checkStep('a', tick, [send])).toBe('durable-incarnation');
   });
 
-  it('fifo: passed over what was not given up', () => {
-    watched = new Watched({ fifo: true });
-    for (const sequence of [1, 2, 3, 4]) watched.broadcast('a', sequence);
-    expect(watched.deliver('b', watched.message('a', 1))).toBeNull();
-    expect(watched.deliver('b', watched.message('a', 3))).toBe('fifo');
-    const data = { origin: 'a', incarnation: 1, from: 1, to: 3 };
-    watched.see('c', tick, [{ type: 'note', code: 'gap-given-up', data }]);
-    expect(watched.deliver('c', watched.message('a', 4))).toBeNull();
+  it('reports a FIFO violation when a node skips a message without having declared it lost', () => {
+    harness = new CheckerHarness({ fifo: true });
+    for (const sequence of [1, 2, 3, 4]) harness.broadcast('a', sequence);
+    expect(harness.deliver('b', harness.message('a', 1))).toBeNull();
+    expect(harness.deliver('b', harness.message('a', 3))).toBe('fifo');
+    const data = { origin: 'a', originIncarnation: 1, from: 1, to: 3 };
+    harness.checkStep('c', tick, [{ type: 'note', code: 'gap-abandoned', data }]);
+    expect(harness.deliver('c', harness.message('a', 4))).toBeNull();
   });
 
-  it('views-disjoint', () => {
-    watched.link('a', 'b');
-    watched.state('a').membership.passive.push('b');
-    expect(watched.see('a')).toBe('views-disjoint');
-    watched.state('b').membership.passive.push('b');
-    expect(watched.see('b')).toBe('views-disjoint');
+  it('reports a passive view that contains a neighbour or the node itself', () => {
+    harness.link('a', 'b');
+    harness.state('a').membership.passive.push('b');
+    expect(harness.checkStep('a')).toBe('views-disjoint');
+    harness.state('b').membership.passive.push('b');
+    expect(harness.checkStep('b')).toBe('views-disjoint');
   });
 
-  it('views-capped', () => {
-    for (const node of 'defgh') expect(watched.link('a', node)).toBeNull();
-    expect(watched.link('a', 'i')).toBe('views-capped');
-    for (let i = 0; i < 31; i++) watched.state('b').membership.passive.push(`n${i}`);
-    expect(watched.see('b')).toBe('views-capped');
+  it('reports an active or passive view that exceeds its maximum size', () => {
+    for (const node of 'defgh') expect(harness.link('a', node)).toBeNull();
+    expect(harness.link('a', 'i')).toBe('views-capped');
+    for (let i = 0; i < 31; i++) harness.state('b').membership.passive.push(`n${i}`);
+    expect(harness.checkStep('b')).toBe('views-capped');
   });
 
-  it('tree-on-active-view: neither, or both', () => {
-    watched.link('a', 'b');
-    const { tree } = watched.state('a');
+  it('reports a neighbour that is both eager and lazy, or neither', () => {
+    harness.link('a', 'b');
+    const { tree } = harness.state('a');
     tree.lazy.push('b');
-    expect(watched.see('a')).toBe('tree-on-active-view');
+    expect(harness.checkStep('a')).toBe('tree-on-active-view');
     tree.lazy.length = 0;
     tree.eager.length = 0;
-    expect(watched.see('a')).toBe('tree-on-active-view');
+    expect(harness.checkStep('a')).toBe('tree-on-active-view');
   });
 
-  it('stores-bounded', () => {
-    watched.state('a').tree.missingCount = missingMax + 1;
-    expect(watched.see('a')).toBe('stores-bounded');
-    watched.state('b').receipt.storedBytes = 9 * 1024 * 1024;
-    expect(watched.see('b')).toBe('stores-bounded');
+  it('reports a node that exceeds its limit on tracked missing messages or on stored bytes', () => {
+    harness.state('a').tree.missingCount = maxMissingMessages + 1;
+    expect(harness.checkStep('a')).toBe('stores-bounded');
+    harness.state('b').store.storedBytes = 9 * 1024 * 1024;
+    expect(harness.checkStep('b')).toBe('stores-bounded');
   });
 
-  it('few-tries: one link after the other is asked for, and time stands still', () => {
+  it('reports too many connection attempts at one instant', () => {
     const connect = Array.from({ length: 100 }, () => ({ type: 'connect', peer: 'b' }) as const);
-    for (let now = 1; now <= 10; now++) expect(watched.see('a', { ...tick, now }, connect)).toBeNull();
-    for (let i = 0; i < 4; i++) expect(watched.see('a', { ...tick, now: 10 }, connect)).toBeNull();
-    expect(watched.see('a', { ...tick, now: 10 }, connect)).toBe('few-tries');
+    for (let now = 1; now <= 10; now++) expect(harness.checkStep('a', { ...tick, now }, connect)).toBeNull();
+    for (let i = 0; i < 4; i++) expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBeNull();
+    expect(harness.checkStep('a', { ...tick, now: 10 }, connect)).toBe('bounded-connect-attempts');
   });
 });
 
-describe('rules once all is quiet', () => {
+describe('invariants checked at quiescence', () => {
   it.each([false, true])(
-    'agreement: a neighbour keeps what was not delivered; given up is it with fifo alone (%s)',
+    'reports a node that has not delivered a message that its neighbour has (fifo: %s)',
     (fifo) => {
-      watched = new Watched({ fifo });
-      watched.linkAll();
-      watched.broadcast('a');
-      watched.deliver('c', watched.message('a', 1));
-      expect(watched.quiet()).toBe('agreement');
-      const data = { origin: 'a', incarnation: 1, from: 1, to: 1 };
-      watched.see('b', tick, [{ type: 'note', code: 'gap-given-up', data }]);
-      expect(watched.quiet()).toBe(fifo ? null : 'agreement');
+      harness = new CheckerHarness({ fifo });
+      harness.linkAll();
+      harness.broadcast('a');
+      harness.deliver('c', harness.message('a', 1));
+      expect(harness.checkAtQuiescence()).toBe('agreement');
+      const data = { origin: 'a', originIncarnation: 1, from: 1, to: 1 };
+      harness.checkStep('b', tick, [{ type: 'note', code: 'gap-abandoned', data }]);
+      expect(harness.checkAtQuiescence()).toBe(fifo ? null : 'agreement');
     },
   );
 
-  it('agreement: what was delivered before a crash counts for nothing', () => {
-    watched.linkAll();
-    watched.broadcast('a');
-    for (const node of ['b', 'c']) watched.deliver(node, watched.message('a', 1));
-    watched.checker.afterCrash('b');
-    watched.see('b');
-    expect(watched.quiet()).toBe('agreement');
+  it('ignores deliveries made before a node crashed when checking agreement', () => {
+    harness.linkAll();
+    harness.broadcast('a');
+    for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', 1));
+    harness.checker.afterCrash('b');
+    harness.checkStep('b');
+    expect(harness.checkAtQuiescence()).toBe('agreement');
   });
 
-  it('symmetry: a neighbour does not know of it, or is not there', () => {
-    watched.linkAll();
-    watched.link('a', 'c');
-    expect(watched.quiet()).toBe('symmetry');
-    watched.link('c', 'a');
-    expect(watched.quiet()).toBeNull();
-    expect(watched.quiet(['a', 'b'])).toBe('symmetry');
+  it('reports a neighbour relation that is one-sided or involves a stopped node', () => {
+    harness.linkAll();
+    harness.link('a', 'c');
+    expect(harness.checkAtQuiescence()).toBe('symmetry');
+    harness.link('c', 'a');
+    expect(harness.checkAtQuiescence()).toBeNull();
+    expect(harness.checkAtQuiescence(['a', 'b'])).toBe('symmetry');
   });
 
-  it('symmetry: whoever has just been told has a few keepalives’ time', () => {
-    watched.linkAll();
-    watched.link('a', 'c');
-    watched.see('c', tick, [{ type: 'send', to: 'a', message: { type: 'disconnect' } }]);
-    expect(watched.quiet()).toBeNull();
-    const keepalive: Event = { type: 'timeout', now: 0, timer: timers.keepalive };
-    for (let i = 0; i < 3; i++) watched.see('a', keepalive);
-    expect(watched.quiet()).toBe('symmetry');
+  it('tolerates a one-sided neighbour relation for three keepalive rounds after a DISCONNECT', () => {
+    harness.linkAll();
+    harness.link('a', 'c');
+    harness.checkStep('c', tick, [{ type: 'send', to: 'a', message: { type: 'disconnect' } }]);
+    expect(harness.checkAtQuiescence()).toBeNull();
+    const keepalive: Event = { type: 'timeout', now: 0, timer: gossipTimerNames.keepalive };
+    for (let i = 0; i < 3; i++) harness.checkStep('a', keepalive);
+    expect(harness.checkAtQuiescence()).toBe('symmetry');
   });
 
-  it('symmetry: whoever was asked to be a neighbour may have said yes already', () => {
-    watched.linkAll();
-    watched.link('a', 'c');
-    watched.state('c').membership.requests.push({ peer: 'a', ask: 'low', sent: true, deadlineAt: 0 });
-    watched.see('c');
-    expect(watched.quiet()).toBeNull();
+  it('tolerates a one-sided neighbour relation while a NEIGHBOR request is outstanding', () => {
+    harness.linkAll();
+    harness.link('a', 'c');
+    harness.state('c').membership.requests.push({ peer: 'a', ask: 'low', sent: true, deadlineAt: 0 });
+    harness.checkStep('c');
+    expect(harness.checkAtQuiescence()).toBeNull();
   });
 
-  it('connectivity', () => {
-    watched.link('a', 'b');
-    watched.link('b', 'a');
-    watched.see('c');
-    expect(watched.quiet()).toBe('connectivity');
-    expect(watched.quiet(['a', 'b'])).toBeNull();
+  it('reports a node that is unreachable from the others through active views', () => {
+    harness.link('a', 'b');
+    harness.link('b', 'a');
+    harness.checkStep('c');
+    expect(harness.checkAtQuiescence()).toBe('connectivity');
+    expect(harness.checkAtQuiescence(['a', 'b'])).toBeNull();
   });
 
-  describe('spanning-tree, after a broadcast that began when all was quiet', () => {
+  describe("the check that Plumtree's eager links form a spanning tree", () => {
     const spread = (sequence: number): void => {
-      watched.broadcast('a', sequence);
-      for (const node of ['b', 'c']) watched.deliver(node, watched.message('a', sequence));
+      harness.broadcast('a', sequence);
+      for (const node of ['b', 'c']) harness.deliver(node, harness.message('a', sequence));
     };
     const makeLazy = (node: string, peer: string): void => {
-      const { tree } = watched.state(node);
+      const { tree } = harness.state(node);
       tree.eager.splice(tree.eager.indexOf(peer), 1);
       tree.lazy.push(peer);
-      watched.see(node);
+      harness.checkStep(node);
     };
     beforeEach(() => {
-      watched.linkAll();
-      watched.link('a', 'c');
-      watched.link('c', 'a');
-      expect(watched.quiet()).toBeNull();
+      harness.linkAll();
+      harness.link('a', 'c');
+      harness.link('c', 'a');
+      expect(harness.checkAtQuiescence()).toBeNull();
       spread(1);
     });
 
-    it('a link is superfluous, or eager at one end alone, or one is missing', () => {
-      expect(watched.quiet()).toBe('spanning-tree');
+    it('reports an eager link that is redundant, one-sided or missing', () => {
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
       makeLazy('a', 'c');
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
       makeLazy('c', 'a');
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBeNull();
       makeLazy('b', 'c');
       makeLazy('c', 'b');
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
     });
 
-    it('nothing is promised of two broadcasts at a time, nor where the tree was optimised, an earlier one asked for or neighbours have changed since', () => {
+    it('is skipped after events that disturb the tree, such as concurrent broadcasts', () => {
       spread(2);
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBeNull();
       spread(3);
-      expect(watched.quiet()).toBe('spanning-tree');
-      watched.see('b', tick, [{ type: 'note', code: 'tree-optimized', data: {} }]);
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
+      harness.checkStep('b', tick, [{ type: 'note', code: 'tree-optimized', data: {} }]);
+      expect(harness.checkAtQuiescence()).toBeNull();
       const graftOf = (sequence: number): void => {
-        const message = { origin: 'a', incarnation: 1, sequence };
+        const message = { origin: 'a', originIncarnation: 1, sequence };
         const graft = { type: 'graft', message, round: 1 } as const;
-        watched.see('b', tick, [{ type: 'send', to: 'c', message: graft }]);
+        harness.checkStep('b', tick, [{ type: 'send', to: 'c', message: graft }]);
       };
       spread(4);
       graftOf(4);
-      expect(watched.quiet()).toBe('spanning-tree');
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
       graftOf(3);
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBeNull();
       spread(5);
-      expect(watched.quiet()).toBe('spanning-tree');
-      watched.state('a').membership.active.reverse();
-      watched.see('a');
-      expect(watched.quiet()).toBeNull();
+      expect(harness.checkAtQuiescence()).toBe('spanning-tree');
+      harness.state('a').membership.active.reverse();
+      harness.checkStep('a');
+      expect(harness.checkAtQuiescence()).toBeNull();
     });
   });
 
-  it('fan-out gossip promises others nothing', () => {
-    watched = new Watched();
+  it('is skipped for fan-out gossip, which builds no tree', () => {
+    harness = new CheckerHarness();
     const checker = new GossipChecker(['a', 'b'], parseOptions({ variant: 'fan-out' }));
     expect(checker.atQuiescence(['a', 'b'])).toBeNull();
   });

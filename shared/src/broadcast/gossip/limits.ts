@@ -1,46 +1,69 @@
-/** Of a node's id. */
-export const idLengthMax = 64;
-/** Announcements in one message; more go in the next. */
-export const announcementsMax = 256;
-/** Streams in one digest, and their ranges together; the next one goes on where it ended. */
-export const digestStreamsMax = 256;
-export const digestRangesMax = 4_096;
+/** Maximum length of a node id. */
+export const maxNodeIdLength = 64;
+/** Maximum number of announcements in one IHAVE message. Further ones go into the next message. */
+export const maxAnnouncementsPerIHave = 256;
 /**
- * Ranges of one stream: beyond, the oldest gap is given up. By then its origin has sent twice as many messages after those that are
- * missing, and neighbours that keep the usual number have let them go.
+ * Maximum number of senders that one anti-entropy digest lists, counting each incarnation of a sender
+ * separately. The remaining senders go into the next digest.
  */
-export const rangesMax = 4_096;
-/** Messages and bytes in one repair: two of the largest payloads fit. */
-export const repairMessagesMax = 64;
-export const repairBytesMax = 128 * 1024;
-/** Hops that a message may say it has made; an honest one has made a few dozen at most. */
-export const roundMax = 10_000;
+export const maxStreamsPerDigest = 256;
+export const maxRangesPerDigest = 4_096;
+/**
+ * Maximum number of separate ranges in the set of sequence numbers received from one sender. Each gap adds a
+ * range. Beyond this limit, the node stops waiting for the oldest missing messages.
+ */
+export const maxRangesPerStream = 4_096;
+/** Maximum number of broadcasts in one anti-entropy repair message. */
+export const maxBroadcastsPerRepair = 64;
+export const maxBytesPerRepair = 128 * 1024;
+/** Maximum hop count that a message may claim. Real messages make a few dozen hops at most. */
+export const maxHops = 10_000;
 
-/** Lives of one origin that are told apart; of older ones nothing is kept or delivered any more. */
-export const incarnationsMax = 64;
-/** Origins that are known; messages of more are not taken. */
-export const originsMax = 16_384;
-/** Messages that were announced, or asked for, and have not come. */
-export const missingMax = 2_048;
-/** Announcements of one peer among them. */
-export const missingPerPeerMax = 512;
-/** GRAFTs of one peer that are answered with a message within `graftWindowMs`. */
-export const graftAnswersMax = 256;
-export const graftWindowMs = 1_000;
-/** Digests of one peer that are answered within the same window. */
-export const digestAnswersMax = 32;
-/** With fifo: messages that wait for earlier ones of their sender. Beyond, what the oldest waits for is given up before its time. */
-export const heldMax = 4_096;
-/** Broadcasts of this node's user that wait for the incarnation to be durable. */
-export const waitingMax = 256;
+/**
+ * Maximum number of incarnations (periods between restarts) tracked per sender. Messages from older
+ * incarnations are neither stored nor delivered.
+ */
+export const maxIncarnationsPerOrigin = 64;
+/**
+ * Maximum number of distinct broadcast senders that a node tracks. Messages from further senders are ignored.
+ */
+export const maxTrackedOrigins = 16_384;
+/** Maximum number of messages that have been announced or requested but not yet received. */
+export const maxMissingMessages = 2_048;
+/**
+ * Maximum number of messages tracked per peer that the peer has announced with IHAVE and that have not
+ * arrived yet.
+ */
+export const maxMissingMessagesPerPeer = 512;
+/** Maximum number of GRAFT messages from one peer that are answered within `rateLimitWindowMs`. */
+export const maxGraftRepliesPerWindow = 256;
+export const rateLimitWindowMs = 1_000;
+/** Maximum number of digests from one peer that are answered within `rateLimitWindowMs`. */
+export const maxDigestRepliesPerWindow = 32;
+/**
+ * With the `fifo` option, the maximum number of out-of-order messages buffered until earlier ones arrive.
+ * Beyond this, the node stops waiting for the oldest missing messages.
+ */
+export const maxOutOfOrderMessages = 4_096;
+/**
+ * Maximum number of broadcasts that a node queues at start-up, while it writes its new incarnation number
+ * (restart count) to disk.
+ */
+export const maxWaitingBroadcasts = 256;
 
-/** Peers that failed and may come back. */
-export const lostMax = 30;
-/** The longest that tries to reach them, or to fill the active view, lie apart, in multiples of `repairMs`. */
-export const backoffMax = 16;
-/** Candidates that may refuse before the next try has to wait. */
-export const refusalsMax = 5;
-/** Contacts that are asked to take this node in before the next try has to wait. */
-export const triedMax = 32;
-/** Peers that are asked at the same time, whoever wants it. */
-export const requestsMax = 8;
+/** Maximum number of failed peers remembered in case they return. */
+export const maxRememberedFailedPeers = 30;
+/**
+ * Maximum interval between attempts to reach failed peers or to fill the active view, in multiples of
+ * `repairMs`.
+ */
+export const maxBackoffFactor = 16;
+/**
+ * Number of refused NEIGHBOR requests after which a node stops asking peers until its next attempt to fill
+ * the active view.
+ */
+export const maxNeighbourRefusals = 5;
+/** Maximum number of peers to which a node sends JOIN within one `repairMs` interval. */
+export const maxJoinAttempts = 32;
+/** Maximum number of outstanding JOIN and NEIGHBOR requests. */
+export const maxNeighbourRequests = 8;

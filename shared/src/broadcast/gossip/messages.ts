@@ -1,38 +1,56 @@
 import type { BroadcastId, NodeId } from '../../core/index.js';
 
-/** The sender's name comes with every message, authenticated by the host: it needs no field. */
+/*
+ * Gossip messages have no sender field, because the runtime supplies the authenticated sender with each
+ * message.
+ */
 
 export type MessageId = BroadcastId;
-export type Broadcast = MessageId & { readonly payload: Uint8Array };
-/** One life of an origin: what it broadcasts in it is one stream. */
-export type Life = Pick<MessageId, 'origin' | 'incarnation'>;
+export type BroadcastMessage = MessageId & { readonly payload: Uint8Array };
+/** Identifies a stream, which is all the broadcasts that one node sends between two restarts. */
+export type SenderStreamId = Pick<MessageId, 'origin' | 'originIncarnation'>;
 
-/** HyParView: takes its sender into the overlay (Algorithm 1). Answered by `neighborReply`. */
-export type Join = { readonly type: 'join' };
-/** Walks through the active views on behalf of the newcomer. */
-export type ForwardJoin = {
+/**
+ * HyParView's JOIN message, with which a new node asks a known peer to add it to the overlay. The peer
+ * responds with a `neighborReply`.
+ */
+export type JoinMessage = { readonly type: 'join' };
+/** HyParView's FORWARDJOIN, which takes a random walk through the active views on behalf of a new node. */
+export type ForwardJoinMessage = {
   readonly type: 'forwardJoin';
   readonly newNode: NodeId;
   readonly timeToLive: number;
 };
-/** May I be your neighbour? `high` is never refused: its sender has no neighbour, or comes from outside the views. */
-export type Neighbor = { readonly type: 'neighbor'; readonly priority: Priority };
-export type Priority = 'high' | 'low';
-export type NeighborReply = { readonly type: 'neighborReply'; readonly accepted: boolean };
-/** You are not in my active view, or not any more. */
-export type Disconnect = { readonly type: 'disconnect' };
-/** You are in my active view. Each sends it to each neighbour, so that a link that is cut shows. */
-export type Keepalive = { readonly type: 'keepalive' };
-/** Walks through the active views; `path` are the nodes that it came by, from the one that began it to its sender. */
-export type Shuffle = {
+/**
+ * HyParView's NEIGHBOR message, which asks the receiver to add the sender to its active view. A `high`
+ * priority request is never refused. A node uses that priority when, for example, it has no neighbours left.
+ */
+export type NeighborMessage = { readonly type: 'neighbor'; readonly priority: NeighborPriority };
+export type NeighborPriority = 'high' | 'low';
+export type NeighborReplyMessage = { readonly type: 'neighborReply'; readonly accepted: boolean };
+/** HyParView's DISCONNECT, which states that the receiver is not in the sender's active view. */
+export type DisconnectMessage = { readonly type: 'disconnect' };
+/**
+ * A keepalive, which confirms that the receiver is in the sender's active view. Nodes send it to each
+ * neighbour periodically to detect broken links.
+ */
+export type KeepaliveMessage = { readonly type: 'keepalive' };
+/**
+ * HyParView's SHUFFLE, which takes a random walk through the active views. `path` lists the nodes visited,
+ * from the initiator to the sender.
+ */
+export type ShuffleMessage = {
   readonly type: 'shuffle';
   readonly shuffle: number;
   readonly timeToLive: number;
   readonly path: readonly NodeId[];
   readonly nodes: readonly NodeId[];
 };
-/** Goes the same way back; `path` is what is left of it. */
-export type ShuffleReply = {
+/**
+ * HyParView's SHUFFLEREPLY, which travels back along the shuffle's path. `path` lists the nodes still to
+ * visit.
+ */
+export type ShuffleReplyMessage = {
   readonly type: 'shuffleReply';
   readonly shuffle: number;
   readonly path: readonly NodeId[];
@@ -40,75 +58,101 @@ export type ShuffleReply = {
 };
 
 /**
- * Plumtree: a message, `round` hops from its origin (Algorithm 1). `isRepair`: somebody had missed it, and it came by a
- * comparison of digests; it follows the tree, and says nothing about it.
+ * Plumtree's GOSSIP message, which carries a broadcast. `round` is the number of hops from the original
+ * sender. `isRepair` is true if the broadcast was recovered by anti-entropy, in which case it does not change
+ * the tree.
  */
-export type Gossip = {
+export type PlumtreeGossipMessage = {
   readonly type: 'gossip';
-  readonly message: Broadcast;
+  readonly message: BroadcastMessage;
   readonly round: number;
   readonly isRepair: boolean;
 };
-export type Announcement = MessageId & { readonly round: number };
-export type IHave = { readonly type: 'ihave'; readonly announcements: readonly Announcement[] };
-/** Be my neighbour in the tree, and send this one; `message` null is the optimisation's, which needs no message (Algorithm 4). */
-export type Graft = { readonly type: 'graft'; readonly message: MessageId | null; readonly round: number };
-export type Prune = { readonly type: 'prune' };
+export type IHaveAnnouncement = MessageId & { readonly round: number };
+export type IHaveMessage = { readonly type: 'ihave'; readonly announcements: readonly IHaveAnnouncement[] };
+/**
+ * Plumtree's GRAFT message, which adds a link to the broadcast tree and requests a missing broadcast.
+ * `message` is null if only the link is wanted.
+ */
+export type GraftMessage = {
+  readonly type: 'graft';
+  readonly message: MessageId | null;
+  readonly round: number;
+};
+export type PruneMessage = { readonly type: 'prune' };
 
-/** What was received of one life of an origin: disjoint ranges `[first, last]` of sequences, rising. */
+/**
+ * The sequence numbers received from one incarnation of one sender, as disjoint ascending `[first, last]`
+ * ranges.
+ */
 export type StreamDigest = {
   readonly origin: NodeId;
-  readonly incarnation: number;
+  readonly originIncarnation: number;
   readonly ranges: readonly (readonly [number, number])[];
 };
 /**
- * Everything that its sender has received of the streams after `after`, up to and with `upTo`, in their order; null for no
- * bound. Answered by `repair` with what the sender lacks, and by a digest where it has what the answerer lacks.
+ * An anti-entropy message that lists the broadcasts that a node has received. The receiver replies with the
+ * missing ones, and with its own digest if it lacks any itself.
+ *
+ * A digest may cover only some senders: those whose sort keys are above `after` and at most `upTo`. Null
+ * means unbounded.
  */
-export type Digest = {
+export type AntiEntropyDigest = {
   readonly type: 'digest';
   readonly after: string | null;
   readonly upTo: string | null;
   readonly streams: readonly StreamDigest[];
   readonly isReply: boolean;
 };
-/** Streams after one of them, up to and with another, in their order. */
-export type DigestPart = Pick<Digest, 'after' | 'upTo'>;
-export type Missed = { readonly message: Broadcast; readonly round: number };
-/** Messages that the other had missed; `more` would not fit. */
-export type Repair = {
+/**
+ * The range of senders that one anti-entropy digest covers, when they do not all fit. It includes the sort
+ * keys above `after`, up to and including `upTo`.
+ */
+export type DigestKeyRange = Pick<AntiEntropyDigest, 'after' | 'upTo'>;
+export type MissedMessage = { readonly message: BroadcastMessage; readonly round: number };
+/** Carries messages that the receiver's digest showed to be missing. `more` is true if some did not fit. */
+export type AntiEntropyRepairMessage = {
   readonly type: 'repair';
-  readonly messages: readonly Missed[];
+  readonly messages: readonly MissedMessage[];
   readonly more: boolean;
 };
 
 export type MembershipMessage =
-  | Join
-  | ForwardJoin
-  | Neighbor
-  | NeighborReply
-  | Disconnect
-  | Keepalive
-  | Shuffle
-  | ShuffleReply;
-export type TreeMessage = Gossip | IHave | Graft | Prune | Digest | Repair;
-export type GossipMessage = MembershipMessage | TreeMessage;
+  | JoinMessage
+  | ForwardJoinMessage
+  | NeighborMessage
+  | NeighborReplyMessage
+  | DisconnectMessage
+  | KeepaliveMessage
+  | ShuffleMessage
+  | ShuffleReplyMessage;
+export type PlumtreeMessage =
+  | PlumtreeGossipMessage
+  | IHaveMessage
+  | GraftMessage
+  | PruneMessage
+  | AntiEntropyDigest
+  | AntiEntropyRepairMessage;
+export type GossipMessage = MembershipMessage | PlumtreeMessage;
 
-/** The key by which a stream, one life of an origin, is kept and ordered. */
-export function streamKey({ origin, incarnation }: Life): string {
-  return `${origin} ${incarnation}`;
+/**
+ * Returns the string key that identifies one incarnation of a broadcast sender. It is used for lookup and
+ * sorting.
+ */
+export function getStreamKey({ origin, originIncarnation }: SenderStreamId): string {
+  return `${origin} ${originIncarnation}`;
 }
 
-export function isOf(message: MessageId, { origin, incarnation }: Life): boolean {
-  return message.origin === origin && message.incarnation === incarnation;
+export function isInStream(message: MessageId, { origin, originIncarnation }: SenderStreamId): boolean {
+  return message.origin === origin && message.originIncarnation === originIncarnation;
 }
 
-/** The key by which a message is kept. */
-export function messageKey({ origin, incarnation, sequence }: MessageId): string {
-  return `${origin} ${incarnation} ${sequence}`;
+/** Returns the key under which a message is stored. */
+export function getMessageKey({ origin, originIncarnation, sequence }: MessageId): string {
+  return `${origin} ${originIncarnation} ${sequence}`;
 }
 
-/** The id alone, without what else the object holds. */
-export function idOf({ origin, incarnation, sequence }: MessageId): MessageId {
-  return { origin, incarnation, sequence };
+/** Returns a copy with only the id fields. */
+export function toMessageId({ origin, originIncarnation, sequence }: MessageId): MessageId {
+  return { origin, originIncarnation, sequence };
 }

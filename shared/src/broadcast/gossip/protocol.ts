@@ -1,29 +1,29 @@
 import type { Protocol } from '../../core/index.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
 import { gossipServer } from './gossip.js';
 import { GossipChecker } from './invariants.js';
+import { gossipManifest } from './manifest.js';
 import type { GossipMessage } from './messages.js';
+import { gossipMutator } from './mutator.js';
 import type { GossipOptions } from './options.js';
-import { describe, parseMessage } from './schemas.js';
+import { sampleOptions } from './sample-options.js';
+import { describeMessage, parseMessage } from './schemas.js';
 import type { GossipState } from './state.js';
 
-/** Gossip broadcast, as host and simulator know it. */
-export const gossip: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
-  ...facts,
-  instances: { server: { ...facts.instances.server, process: gossipServer } },
+/** The protocol definition of gossip broadcast that the runtime and the simulator use. */
+export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
+  ...gossipManifest,
+  instances: { server: { ...gossipManifest.instances.server, process: gossipServer } },
   parseMessage,
-  // Every participant delivers and relays broadcasts, with or without a vote.
+  // Every participant delivers and relays broadcasts, whether or not it is a voter.
   senderOf: () => 'participant',
-  forgery: { ...facts.forgery, ...forgery },
-  describe,
-  bears: {
-    ...facts.bears,
-    drawOptions,
+  mutator: { ...gossipManifest.mutator, ...gossipMutator },
+  describe: describeMessage,
+  faultModel: {
+    ...gossipManifest.faultModel,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...gossipManifest.invariants,
     createChecker: (nodes, options) => new GossipChecker(nodes, options),
   },
 };

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { describe, parseMessage } from './schemas.js';
+import { describeMessage, parseMessage } from './schemas.js';
 
 const ids = (count: number): string[] => Array.from({ length: count }, (_, i) => `n${i}`);
 const digestOf = (ranges: unknown): object => ({
   type: 'digest',
   after: null,
   upTo: null,
-  streams: [{ origin: 'a', incarnation: 1, ranges }],
+  streams: [{ origin: 'a', originIncarnation: 1, ranges }],
   isReply: false,
 });
 const shuffle = { type: 'shuffle', shuffle: 1, timeToLive: 16, path: ids(17), nodes: ids(49) };
@@ -20,20 +20,23 @@ test.each([
     ]),
   ],
   [
-    'ranges that fall',
+    'descending ranges',
     digestOf([
       [4, 9],
       [1, 2],
     ]),
   ],
-  ['half a range', digestOf([[1]])],
-  ['a stream of nobody', { ...digestOf([]), streams: [{ incarnation: 1, ranges: [] }] }],
-  ['an origin that is no id', { ...digestOf([]), streams: [{ origin: 'a b', incarnation: 1, ranges: [] }] }],
-  ['a cursor without an end', { ...digestOf([]), after: 'x'.repeat(200) }],
-  ['a walk that is too long', { ...shuffle, path: ids(18) }],
-  ['a walk of nobody', { ...shuffle, path: [] }],
-  ['more nodes than any options send', { ...shuffle, nodes: ids(50) }],
-])('%s is no message', (_what, message) => {
+  ['an incomplete range', digestOf([[1]])],
+  ['a stream without an origin', { ...digestOf([]), streams: [{ originIncarnation: 1, ranges: [] }] }],
+  [
+    'an invalid origin id',
+    { ...digestOf([]), streams: [{ origin: 'a b', originIncarnation: 1, ranges: [] }] },
+  ],
+  ['a cursor that is too long', { ...digestOf([]), after: 'x'.repeat(200) }],
+  ['a path that is too long', { ...shuffle, path: ids(18) }],
+  ['an empty path', { ...shuffle, path: [] }],
+  ['too many shuffled nodes', { ...shuffle, nodes: ids(50) }],
+])('rejects a message with %s', (_what, message) => {
   expect(() => parseMessage(message, 'server')).toThrow();
 });
 
@@ -43,11 +46,11 @@ test.each([
     [7, 9],
   ]),
   shuffle,
-])('what options allow at most is one', (message) => {
+])('accepts a valid digest and a shuffle of the maximum size', (message) => {
   expect(parseMessage(message, 'server')).toEqual(message);
 });
 
-const message = { origin: 'a', incarnation: 1, sequence: 2, payload: 'hi' };
+const message = { origin: 'a', originIncarnation: 1, sequence: 2, payload: 'hi' };
 const { payload: _, ...id } = message;
 
 test.each([
@@ -63,6 +66,6 @@ test.each([
   [{ type: 'graft', message: id, round: 1 }, 'Graft', { message: 'a/1/2' }],
   [{ type: 'graft', message: null, round: 1 }, 'Graft', { message: null }],
   [digestOf([]), 'Digest', { streams: 1, isReply: false }],
-])('%o is shown as what it says', (given, kind, summary) => {
-  expect(describe(parseMessage(given, 'server'))).toMatchObject({ kind, summary });
+])('summarises the message %o for display', (given, kind, summary) => {
+  expect(describeMessage(parseMessage(given, 'server'))).toMatchObject({ kind, summary });
 });

@@ -5,156 +5,197 @@ import {
   type RequestId,
   seedRandom,
 } from '../../core/index.js';
-import type { Announcement, Broadcast, DigestPart, MessageId, Priority } from './messages.js';
+import type {
+  BroadcastMessage,
+  DigestKeyRange,
+  IHaveAnnouncement,
+  MessageId,
+  NeighborPriority,
+} from './messages.js';
 import type { GossipOptions } from './options.js';
 
-/** What has come of one life of an origin. */
-export type Stream = {
+/**
+ * Tracks which broadcasts have been received from one sender during one of its incarnations (periods between
+ * restarts).
+ */
+export type StreamReceiveState = {
   readonly origin: NodeId;
-  readonly incarnation: number;
-  /** Disjoint ranges `[first, last]` of sequences, rising, with gaps between. Bounded by `rangesMax`. */
+  readonly originIncarnation: number;
+  /**
+   * The received sequence numbers, as disjoint ascending `[first, last]` ranges. There are at most
+   * `maxRangesPerStream`.
+   */
   readonly ranges: [number, number][];
-  /** With fifo: the next sequence to be delivered. */
+  /** With the `fifo` option, the next sequence number to deliver. */
   nextDelivery: number;
-  /** With fifo: how many later ones wait for it, and since when the first of them does; null for none. */
+  /**
+   * With the `fifo` option, the number of out-of-order messages that are buffered until the next expected one
+   * arrives.
+   */
   held: number;
   waitsSince: number | null;
 };
 
-/** The messages that were received, and those that are still kept for peers that ask. */
-export type Receipt = {
-  readonly streams: { [streamKey: string]: Stream };
-  /** The lives of each known origin that are told apart, rising. Once there are `incarnationsMax`, older ones are forgotten. */
-  readonly lives: { [origin: NodeId]: number[] };
+/** Records which messages have been received, and stores recent ones for peers that request them. */
+export type MessageStore = {
+  readonly streams: { [getStreamKey: string]: StreamReceiveState };
+  /**
+   * The tracked incarnations of each known origin, ascending. Only the newest `maxIncarnationsPerOrigin` are
+   * kept.
+   */
+  readonly incarnations: { [origin: NodeId]: number[] };
   originCount: number;
-  readonly stored: { [messageKey: string]: Stored };
-  /** The keys of `stored`, the oldest first. */
+  readonly stored: { [messageKey: string]: StoredMessage };
+  /** The keys of the stored messages, oldest first, which is the order of eviction. */
   order: string[];
   storedBytes: number;
-  /** With fifo: messages that wait for earlier ones. */
-  readonly held: { [messageKey: string]: Held };
+  /** With the `fifo` option, the messages held back until earlier ones arrive. */
+  readonly held: { [messageKey: string]: OutOfOrderMessage };
   heldCount: number;
   gapsTimerSet: boolean;
 };
-export type Held = { readonly message: Broadcast; readonly since: number };
-/** `round` is what it is passed on with. */
-export type Stored = { readonly message: Broadcast; readonly round: number };
+export type OutOfOrderMessage = { readonly message: BroadcastMessage; readonly since: number };
+/** A stored message, with the hop count to use when forwarding it. */
+export type StoredMessage = { readonly message: BroadcastMessage; readonly round: number };
 
-/** What this node's own user has broadcast. */
-export type Origin = {
-  /** Counted on disk; 0 before this life's number is durable: nothing is broadcast under it until then. */
+/** The state for this node's own broadcasts. */
+export type OwnBroadcastState = {
+  /**
+   * This node's incarnation number, which increases on every restart. It stays 0 until the new number is on
+   * disk, and nothing is broadcast until then.
+   */
   incarnation: number;
-  /** The number whose write is under way. */
+  /** The incarnation number that is being written to disk. */
   claimed: number;
   nextSequence: number;
   readonly waiting: { readonly request: RequestId; readonly payload: Uint8Array }[];
 };
 
-/** `silentRounds`: keepalive rounds of this node since it last heard the neighbour. */
+/**
+ * A neighbour in HyParView's active view. `silentRounds` is the number of keepalive intervals since its last
+ * message arrived.
+ */
 export type Neighbour = { readonly node: NodeId; silentRounds: number };
 
-/** A peer that is being asked to be a neighbour. */
-export type Request = {
+/** An outstanding JOIN or NEIGHBOR request to a peer. */
+export type NeighbourRequest = {
   readonly peer: NodeId;
-  readonly ask: 'join' | Priority;
-  /** False while there is no link yet. */
+  readonly ask: 'join' | NeighborPriority;
+  /** False while the request is waiting for a link to the peer. */
   sent: boolean;
   deadlineAt: number;
 };
 
-/** HyParView's state. */
-export type Membership = {
+/** The state of the HyParView membership protocol. */
+export type HyParViewState = {
   readonly random: RandomState;
-  /** The nodes that the run began with: contacts for a node that has lost everybody. */
+  /** The cluster's initial nodes. This node sends JOIN to one of them when it has no neighbours. */
   readonly contacts: readonly NodeId[];
-  /** Peers that there is a link to. */
+  /** The peers that this node is currently connected to. */
   readonly linked: NodeId[];
-  /** Peers whose links this node has asked its host for. */
+  /** The peers to which this node has asked the runtime for a link. */
   readonly wanted: NodeId[];
   readonly active: Neighbour[];
   readonly passive: NodeId[];
-  /** Failed, the oldest first: perhaps behind a cut that will heal. Bounded by `lostMax`. */
+  /**
+   * Failed peers, oldest first, which may be behind a partition that will heal. There are at most
+   * `maxRememberedFailedPeers`.
+   */
   readonly lost: NodeId[];
-  readonly requests: Request[];
-  /** It has had a neighbour: before, it asks a contact to JOIN. */
+  readonly requests: NeighbourRequest[];
+  /** True once the node has had a neighbour. Until then it sends JOIN to a contact. */
   hasJoined: boolean;
-  /** Peers that have refused since the last try to fill the active view. Bounded by `refusalsMax`. */
+  /**
+   * The peers that have refused to become neighbours since the last attempt to fill the active view. There
+   * are at most `maxNeighbourRefusals`.
+   */
   readonly refused: NodeId[];
-  /** Contacts that were asked to take this node in since then. */
+  /** The contacts that were sent JOIN since the last attempt to fill the active view. */
   readonly tried: NodeId[];
-  /** The shuffle that is under way, and whom it named. */
+  /**
+   * The SHUFFLE that this node has sent and that awaits a reply, with the node ids that it contained. Null if
+   * there is none.
+   */
   shuffle: { readonly id: number; readonly nodes: readonly NodeId[] } | null;
   nextShuffle: number;
-  /** Repair intervals until the next try, and between tries; the same for peers that failed. */
+  /**
+   * Countdown to the next attempt to fill the active view, in intervals of `repairMs`. The current backoff is
+   * `fillEvery`.
+   */
   fillIn: number;
   fillEvery: number;
   probeIn: number;
   probeEvery: number;
 };
 
-/** A message that was announced and has not come. */
-export type Missing = {
+/** A message that has been announced but not received. */
+export type MissingMessage = {
   readonly id: MessageId;
-  /** By whom, in the order in which they came; the first is asked next. */
+  /** The peers that announced the message, in order of arrival. The first is asked next. */
   readonly announcements: { readonly node: NodeId; readonly round: number }[];
   dueAt: number;
 };
 
-/** Plumtree's state. */
-export type Tree = {
+/** The state of the Plumtree broadcast protocol. */
+export type PlumtreeState = {
   readonly random: RandomState;
-  /** How messages go on; a flooding node has no tree and leaves this one as it is. */
+  /** If true, the node sends every message to all neighbours and leaves the tree unchanged. */
   floods: boolean;
   readonly eager: NodeId[];
   readonly lazy: NodeId[];
-  readonly missing: { [messageKey: string]: Missing };
+  readonly missing: { [messageKey: string]: MissingMessage };
   missingCount: number;
-  /** When the timer for missing messages is set to fire; null for not at all. */
+  /** The time at which the timer for missing messages fires, or null if it is not set. */
   missingDueAt: number | null;
-  /** Announcements that wait to go together, each with the peers that were lazy when its message was pushed. */
-  readonly lazyQueue: { readonly announcement: Announcement; readonly owedTo: readonly NodeId[] }[];
-  /** How often each neighbour was answered in this window. */
+  /** The IHAVE announcements that wait to be sent in a batch, each with its recipients (`owedTo`). */
+  readonly lazyQueue: { readonly announcement: IHaveAnnouncement; readonly owedTo: readonly NodeId[] }[];
+  /**
+   * For each neighbour, the number of GRAFT and digest messages answered in the current rate limit window.
+   */
   readonly answers: { [node: NodeId]: { since: number; grafts: number; digests: number } };
-  /** The streams that the last digest was about. */
-  digested: DigestPart;
+  /**
+   * The range of senders that the last anti-entropy digest covered. If not all senders fit in one digest, the
+   * next one continues after this range.
+   */
+  lastDigestRange: DigestKeyRange;
 };
 
-/** What both kinds of node have. */
-type Common = {
+/** The node state that is common to all gossip variants: Plumtree, flooding and fan-out. */
+type CommonState = {
   readonly self: NodeId;
   readonly options: GossipOptions;
-  readonly origin: Origin;
-  readonly receipt: Receipt;
+  readonly origin: OwnBroadcastState;
+  readonly store: MessageStore;
 };
 
-/** A node of the overlay. */
-export type OverlayState = Common & {
+/** The state of a node that runs Plumtree or flooding over HyParView. */
+export type OverlayNodeState = CommonState & {
   readonly kind: 'overlay';
-  readonly membership: Membership;
-  readonly tree: Tree;
+  readonly membership: HyParViewState;
+  readonly tree: PlumtreeState;
 };
-/** A node of fan-out gossip. It has no neighbours: for each message it draws anew. */
-export type FanOutState = Common & {
+/** The state of a fan-out gossip node, which has no neighbours and picks random peers for each message. */
+export type FanOutNodeState = CommonState & {
   readonly kind: 'fan-out';
   readonly random: RandomState;
   readonly contacts: readonly NodeId[];
   readonly linked: NodeId[];
-  /** Contacts whose link has ended. */
+  /** The contacts whose link has gone down. */
   readonly down: NodeId[];
 };
-/** Plain data. */
-export type GossipState = OverlayState | FanOutState;
+/** The state of a gossip node, as plain serializable data. */
+export type GossipState = OverlayNodeState | FanOutNodeState;
 
 export function createState(init: ProcessInit<GossipOptions>): GossipState {
   const { self, options, seed } = init;
-  const common: Common = {
+  const common: CommonState = {
     self,
     options,
     origin: { incarnation: 0, claimed: 0, nextSequence: 1, waiting: [] },
-    receipt: {
+    store: {
       streams: {},
-      // There is room for this node itself, whoever else has taken it.
-      lives: { [self]: [] },
+      // Reserve an entry for this node, so that other origins cannot fill the table first.
+      incarnations: { [self]: [] },
       originCount: 1,
       stored: {},
       order: [],
@@ -176,7 +217,7 @@ export function createState(init: ProcessInit<GossipOptions>): GossipState {
   };
 }
 
-function createMembership(random: RandomState, contacts: readonly NodeId[]): Membership {
+function createMembership(random: RandomState, contacts: readonly NodeId[]): HyParViewState {
   return {
     random,
     contacts,
@@ -198,7 +239,7 @@ function createMembership(random: RandomState, contacts: readonly NodeId[]): Mem
   };
 }
 
-function createTree(random: RandomState, floods: boolean): Tree {
+function createTree(random: RandomState, floods: boolean): PlumtreeState {
   return {
     random,
     floods,
@@ -209,10 +250,10 @@ function createTree(random: RandomState, floods: boolean): Tree {
     missingDueAt: null,
     lazyQueue: [],
     answers: {},
-    digested: { after: null, upTo: null },
+    lastDigestRange: { after: null, upTo: null },
   };
 }
 
-export function isActive({ active }: Membership, node: NodeId): boolean {
+export function isInActiveView({ active }: HyParViewState, node: NodeId): boolean {
   return active.some((neighbour) => neighbour.node === node);
 }

@@ -1,16 +1,19 @@
-import { type NodeId, nextInt, type RandomState, type StepOf } from '../../core/index.js';
+import { type NodeId, nextInt, type RandomState, type StepContext } from '../../core/index.js';
 import type { GossipMessage } from './messages.js';
-import type { FanOutState, GossipState, OverlayState } from './state.js';
+import type { FanOutNodeState, GossipState, OverlayNodeState } from './state.js';
 
-export type Step<State extends GossipState = GossipState> = StepOf<State, GossipMessage> & {
-  /** The changes of the active view in this step, in order: the tree is told at its end (Plumtree's Algorithm 3). */
+export type GossipStepContext<State extends GossipState = GossipState> = StepContext<State, GossipMessage> & {
+  /**
+   * The neighbours that HyParView has added or removed while handling the current event, in order. Plumtree
+   * updates its broadcast tree from this list afterwards.
+   */
   readonly changes: NeighbourChange[];
 };
 export type NeighbourChange = { readonly node: NodeId; readonly up: boolean };
-export type OverlayStep = Step<OverlayState>;
-export type FanOutStep = Step<FanOutState>;
+export type OverlayStepContext = GossipStepContext<OverlayNodeState>;
+export type FanOutStepContext = GossipStepContext<FanOutNodeState>;
 
-export const timers = {
+export const gossipTimerNames = {
   keepalive: 'keepalive',
   repair: 'repair',
   shuffle: 'shuffle',
@@ -20,38 +23,41 @@ export const timers = {
   gaps: 'gaps',
 } as const;
 
-export function send(step: Step, to: NodeId, message: GossipMessage): void {
+export function send(step: GossipStepContext, to: NodeId, message: GossipMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-export function setTimer(step: Step, timer: string, afterMs: number): void {
+export function setTimer(step: GossipStepContext, timer: string, afterMs: number): void {
   step.effects.push({ type: 'setTimer', timer, afterMs });
 }
 
-/** An interval drawn around `everyMs`, so that nodes that began together do not go on in step. */
-export function jittered(random: RandomState, everyMs: number): number {
+/**
+ * Returns a random interval within 25% of `everyMs`, so that nodes that started together do not stay
+ * synchronised.
+ */
+export function addJitter(random: RandomState, everyMs: number): number {
   return nextInt(random, Math.ceil(everyMs * 0.75), Math.ceil(everyMs * 1.25));
 }
 
-/** Takes the first of these out of the list. Answers whether there was one. */
-export function remove<T>(list: T[], item: T): boolean {
+/** Removes the first occurrence of `item` from the list. Returns whether there was one. */
+export function removeFirstOccurrence<T>(list: T[], item: T): boolean {
   const at = list.indexOf(item);
   if (at < 0) return false;
   list.splice(at, 1);
   return true;
 }
 
-/** Up to `count` of these, drawn without putting back. */
-export function sample<T>(random: RandomState, items: readonly T[], count: number): T[] {
+/** Returns up to `count` random items, sampled without replacement. */
+export function sampleWithoutReplacement<T>(random: RandomState, items: readonly T[], count: number): T[] {
   const left = [...items];
-  const drawn: T[] = [];
-  while (drawn.length < count && left.length > 0) {
-    drawn.push(...left.splice(nextInt(random, 0, left.length - 1), 1));
+  const sampled: T[] = [];
+  while (sampled.length < count && left.length > 0) {
+    sampled.push(...left.splice(nextInt(random, 0, left.length - 1), 1));
   }
-  return drawn;
+  return sampled;
 }
 
-/** One of these, or null where there is none. */
-export function oneOf<T>(random: RandomState, items: readonly T[]): T | null {
+/** Returns a random item, or null if the list is empty. */
+export function pickRandomOrNull<T>(random: RandomState, items: readonly T[]): T | null {
   return items.length === 0 ? null : (items[nextInt(random, 0, items.length - 1)] ?? null);
 }

@@ -1,116 +1,168 @@
 import { majority, type NodeId } from '../../core/index.js';
-import { createReceived, includes, missing, type Received } from '../common/received.js';
-import { windowLimit } from '../common/schemas.js';
-import { nextOf, takeEarly } from './delivery.js';
+import { maxWindowSize } from '../common/schemas.js';
 import {
-  backoffMax,
-  give,
-  holdingOf,
-  isResponsible,
-  join,
-  learnHoldings,
-  lookAgain,
-  owe,
-  servedUpTo,
+  createSequenceSet,
+  findMissingSequenceNumbers,
+  hasSequenceNumber,
+  type SequenceNumberSet,
+} from '../common/sequence-set.js';
+import { acceptBufferedMessages, getNextSequenceToWrite } from './delivery.js';
+import {
+  getLastRelayableIndex,
+  maxBackoffFactor,
+  mergeSequenceNumbers,
+  mustSendBroadcastsOfOrigin,
+  recordMessagesHeldByPeer,
+  scheduleAcknowledgement,
+  scheduleLogRescanForPeer,
+  sendMissingMessages,
+  toOriginSequenceNumbers,
 } from './links.js';
-import type { Digest, Dropped } from './messages.js';
-import { isSuspected, known, type Origin, type Peer, type ReliableState } from './state.js';
-import { append, originOf, type Step, send } from './step.js';
+import type { DigestMessage, EvictedMessagesNotice } from './messages.js';
+import {
+  getOwnProperty,
+  isSuspected,
+  type OriginState,
+  type PeerState,
+  type ReliableBroadcastState,
+} from './state.js';
+import { appendEntry, getOrCreateOriginState, type ReliableBroadcastStepContext, send } from './step.js';
 
-/** A node that was down or cut off gets what it missed from any other that has it, or hears that nobody has it any more. */
+/*
+ * Anti-entropy: a node that was down or partitioned recovers missed messages from any peer that has them, or
+ * learns that no peer has them any more.
+ */
 
-export const syncTimer = 'sync';
-/** Sequence numbers that are looked at, or given up, in one go. */
-const lookedAtMax = 4_096;
+export const antiEntropyTimerName = 'sync';
+/**
+ * Maximum number of sequence numbers that are examined or declared lost at a time, which bounds the work that
+ * one message can cause.
+ */
+const maxSequencesPerPass = 4_096;
 
-/** Tells a node all that this one has. */
-export function sendDigest(step: Step, to: NodeId, asks: boolean): void {
-  const holdings = Object.entries(step.state.origins).map(([name, { have }]) => holdingOf(name, have));
+/** Sends a peer a digest of all the messages that this node has. */
+export function sendDigest(step: ReliableBroadcastStepContext, to: NodeId, asks: boolean): void {
+  const holdings = Object.entries(step.state.origins).map(([name, { have }]) =>
+    toOriginSequenceNumbers(name, have),
+  );
   send(step, to, { type: 'digest', holdings, asks });
 }
 
-/** A round of digests: every node that can be reached learns what this one has, and gives it what it lacks. */
-export function onSyncTimeout(step: Step): void {
+/**
+ * Starts an anti-entropy round by sending a digest to every connected peer. Each peer responds with the
+ * messages that this node lacks.
+ */
+export function onAntiEntropyTimeout(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   state.settledIndex = state.roundIndex;
   state.roundIndex = state.durableIndex;
   for (const [node, { isUp }] of Object.entries(state.peers)) if (isUp) sendDigest(step, node, false);
-  setSyncTimer(step);
+  setAntiEntropyTimer(step);
 }
 
-export function setSyncTimer(step: Step): void {
+export function setAntiEntropyTimer(step: ReliableBroadcastStepContext): void {
   const { syncEveryMs } = step.state.options;
-  if (syncEveryMs > 0) step.effects.push({ type: 'setTimer', timer: syncTimer, afterMs: syncEveryMs });
+  if (syncEveryMs > 0)
+    step.effects.push({ type: 'setTimer', timer: antiEntropyTimerName, afterMs: syncEveryMs });
 }
 
-export function onDigest(step: Step, from: NodeId, peer: Peer, { holdings, asks }: Digest): void {
+export function onDigest(
+  step: ReliableBroadcastStepContext,
+  from: NodeId,
+  peer: PeerState,
+  { holdings, asks }: DigestMessage,
+): void {
   const { state } = step;
-  learnHoldings(state, peer, holdings);
+  recordMessagesHeldByPeer(state, peer, holdings);
   if (asks) sendDigest(step, from, false);
   const isFirst = !peer.isSynced;
   peer.isSynced = true;
-  peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : servedUpTo(state));
-  lookAgain(peer);
-  give(step, from, peer);
-  tellDropped(step, from, peer);
+  peer.serveUpTo = Math.max(peer.serveUpTo, isFirst ? state.durableIndex : getLastRelayableIndex(state));
+  scheduleLogRescanForPeer(peer);
+  sendMissingMessages(step, from, peer);
+  sendEvictedMessagesNotice(step, from, peer);
 }
 
-/** Tells a node which messages it need not wait for: this one has dropped them, or given them up. */
-export function tellDropped(step: Step, to: NodeId, peer: Peer): void {
+/**
+ * Sends a peer a `dropped` notice, which lists messages that the peer lacks and this node can no longer
+ * supply.
+ */
+export function sendEvictedMessagesNotice(
+  step: ReliableBroadcastStepContext,
+  to: NodeId,
+  peer: PeerState,
+): void {
   const holdings = Object.entries(step.state.origins).flatMap(([name, origin]) => {
-    const lost = notToBeGiven(peer, name, origin);
-    return lost === null ? [] : [holdingOf(name, lost)];
+    const lost = findUnavailable(peer, name, origin);
+    return lost === null ? [] : [toOriginSequenceNumbers(name, lost)];
   });
   if (holdings.length > 0) send(step, to, { type: 'dropped', holdings });
 }
 
-/** Whether a node still waits for messages that this one is responsible for and can't give. */
-export function waitsInVain(state: ReliableState, peer: Peer): boolean {
+/**
+ * Returns whether a peer lacks messages that this node should send to it but has already evicted from its
+ * store.
+ */
+export function peerLacksEvictedMessages(state: ReliableBroadcastState, peer: PeerState): boolean {
   return Object.entries(state.origins).some(
-    ([name, origin]) => isResponsible(state, name) && notToBeGiven(peer, name, origin) !== null,
+    ([name, origin]) =>
+      mustSendBroadcastsOfOrigin(state, name) && findUnavailable(peer, name, origin) !== null,
   );
 }
 
-/** The first messages that a node lacks and this one no longer holds; null for none. */
-function notToBeGiven(peer: Peer, name: NodeId, { have, messages }: Origin): Received | null {
-  const has = known(peer.has, name) ?? createReceived();
-  const lost = createReceived();
-  const last = Math.min(have.upTo, has.upTo + lookedAtMax);
-  for (let sequence = has.upTo + 1; sequence <= last && lost.ahead.length < windowLimit; sequence++) {
-    if (messages[sequence] !== undefined || includes(has, sequence)) continue;
-    // Right behind what the node has, a run of any length is one number.
+/**
+ * Returns the earliest of an origin's messages that the peer lacks and this node no longer stores, or null if
+ * there are none.
+ */
+function findUnavailable(
+  peer: PeerState,
+  name: NodeId,
+  { have, messages }: OriginState,
+): SequenceNumberSet | null {
+  const has = getOwnProperty(peer.has, name) ?? createSequenceSet();
+  const lost = createSequenceSet();
+  const last = Math.min(have.upTo, has.upTo + maxSequencesPerPass);
+  for (let sequence = has.upTo + 1; sequence <= last && lost.ahead.length < maxWindowSize; sequence++) {
+    if (messages[sequence] !== undefined || hasSequenceNumber(has, sequence)) continue;
+    // A run that directly follows the peer's watermark is represented by a single number.
     if (sequence === Math.max(has.upTo, lost.upTo) + 1) lost.upTo = sequence;
     else lost.ahead.push(sequence);
   }
   for (const sequence of have.ahead) {
-    const isLost = messages[sequence] === undefined && !includes(has, sequence);
-    if (isLost && lost.ahead.length < windowLimit) lost.ahead.push(sequence);
+    const isLost = messages[sequence] === undefined && !hasSequenceNumber(has, sequence);
+    if (isLost && lost.ahead.length < maxWindowSize) lost.ahead.push(sequence);
   }
   return lost.upTo === 0 && lost.ahead.length === 0 ? null : lost;
 }
 
-export function onDropped(step: Step, peer: Peer, { holdings }: Dropped): void {
+export function onEvictedMessagesNotice(
+  step: ReliableBroadcastStepContext,
+  peer: PeerState,
+  { holdings }: EvictedMessagesNotice,
+): void {
   for (const { origin, upTo, ahead } of holdings) {
     delete peer.dropped[origin];
-    join(peer.dropped, origin, { upTo, ahead });
-    owe(peer, origin);
-    giveUp(step, origin);
+    mergeSequenceNumbers(peer.dropped, origin, { upTo, ahead });
+    scheduleAcknowledgement(peer, origin);
+    abandonLostMessages(step, origin);
   }
 }
 
-/** Writes down which of an origin's broadcasts this node will never have. */
-function giveUp(step: Step, name: NodeId): void {
+/** Records in the log which of an origin's broadcasts can no longer be recovered. */
+function abandonLostMessages(step: ReliableBroadcastStepContext, name: NodeId): void {
   const { state } = step;
-  const origin = originOf(state, name);
+  const origin = getOrCreateOriginState(state, name);
   if (origin === null) return;
-  // What lies beyond is told again, and given up then: a peer may say any number, and whatever is ahead of a gap is kept one by one.
-  const last = Math.min(lastDropped(state, name), origin.delivered.upTo + lookedAtMax);
+  // Limit each pass, because a peer can claim any number and numbers beyond a gap are stored individually.
+  // The rest is abandoned when the peer reports it again.
+  const last = Math.min(lastDropped(state, name), origin.delivered.upTo + maxSequencesPerPass);
   const isLost = (sequence: number): boolean =>
-    sequence <= last && isMissing(origin, sequence) && isLostFor(step, name, sequence);
-  askAround(step, name, origin, last);
-  if (state.options.fifo) return giveUpInOrder(step, name, origin, isLost);
-  for (const first of missing(origin.have, last, lookedAtMax)) {
-    // Behind a gap that may still be filled no more is given up than would be taken: the list of numbers ahead stays small.
+    sequence <= last && isMissing(origin, sequence) && isMessageLost(step, name, sequence);
+  requestFromHolders(step, name, origin, last);
+  if (state.options.fifo) return abandonInOrder(step, name, origin, isLost);
+  for (const first of findMissingSequenceNumbers(origin.have, last, maxSequencesPerPass)) {
+    // Beyond a gap that may still be filled, abandon at most one window, so that the `ahead` list stays
+    // small.
     const end = first === origin.have.upTo + 1 ? last : origin.have.upTo + state.options.windowMax;
     if (first <= end && isLost(first))
       writeMissed(step, name, origin, first, (sequence) => sequence <= end && isLost(sequence));
@@ -118,94 +170,113 @@ function giveUp(step: Step, name: NodeId): void {
 }
 
 /**
- * Tells those that still have a dropped message what this node has, so that they give it. None is asked twice in a row: it might answer
- * each time that it has dropped something else.
+ * Requests an evicted message from the peers that still have it, by sending them a digest. Requests to each
+ * peer are rate-limited, so that digests and `dropped` notices cannot trigger each other in a tight loop.
  */
-function askAround(step: Step, name: NodeId, origin: Origin, last: number): void {
+function requestFromHolders(
+  step: ReliableBroadcastStepContext,
+  name: NodeId,
+  origin: OriginState,
+  last: number,
+): void {
   const { state } = step;
-  const first = missing(origin.have, last, lookedAtMax).find((sequence) => isMissing(origin, sequence));
+  const first = findMissingSequenceNumbers(origin.have, last, maxSequencesPerPass).find((sequence) =>
+    isMissing(origin, sequence),
+  );
   if (first === undefined) return;
   for (const [node, peer] of Object.entries(state.peers)) {
-    if (!peer.isUp || step.now < peer.askedFromMs || !holds(peer, name, first)) continue;
-    peer.askedFromMs = step.now + state.options.retransmitMs;
+    if (!peer.isUp || step.now < peer.nextRequestAtMs || !peerHolds(peer, name, first)) continue;
+    peer.nextRequestAtMs = step.now + state.options.retransmitMs;
     sendDigest(step, node, false);
   }
 }
 
-/** In FIFO order numbers are given up one run after the other; messages that came early take their turn in between. */
-function giveUpInOrder(
-  step: Step,
+/**
+ * Records one sender's lost messages in sequence order. Buffered messages that lie between the lost ones are
+ * accepted along the way, which preserves FIFO order.
+ */
+function abandonInOrder(
+  step: ReliableBroadcastStepContext,
   name: NodeId,
-  origin: Origin,
+  origin: OriginState,
   isLost: (sequence: number) => boolean,
 ): void {
   for (;;) {
-    takeEarly(step, origin);
-    const next = nextOf(origin);
+    acceptBufferedMessages(step, origin);
+    const next = getNextSequenceToWrite(origin);
     if (!isLost(next)) return;
     writeMissed(step, name, origin, next, isLost);
   }
 }
 
-/** All that is lost from `first` on without a gap. */
+/**
+ * Appends one `missed` entry to the log, which marks the consecutive messages starting at `first` as
+ * permanently lost.
+ */
 function writeMissed(
-  step: Step,
+  step: ReliableBroadcastStepContext,
   name: NodeId,
-  origin: Origin,
+  origin: OriginState,
   first: number,
   isLost: (sequence: number) => boolean,
 ): void {
   let last = first;
-  while (last - first < lookedAtMax && isLost(last + 1)) last += 1;
+  while (last - first < maxSequencesPerPass && isLost(last + 1)) last += 1;
   for (let sequence = first; sequence <= last; sequence++) origin.writing.push(sequence);
-  append(step, { kind: 'missed', origin: name, first, last });
+  appendEntry(step, { kind: 'missed', origin: name, first, last });
 }
 
-function isMissing({ writing, early }: Origin, sequence: number): boolean {
+function isMissing({ writing, early }: OriginState, sequence: number): boolean {
   return !writing.includes(sequence) && early[sequence] === undefined;
 }
 
 /**
- * Whether a message is given up: nobody in reach has it, and its origin has dropped it, or has gone and another has dropped it. Should
- * somebody come back who has it, that is too late.
+ * Returns whether a message is permanently lost. That requires that no reachable peer has it, and one of
+ * these:
+ * - Its original sender has evicted it.
+ * - Its original sender is suspected of having crashed, and another peer has evicted it.
  */
-function isLostFor(step: Step, name: NodeId, sequence: number): boolean {
+function isMessageLost(step: ReliableBroadcastStepContext, name: NodeId, sequence: number): boolean {
   const { state } = step;
   const reached = Object.entries(state.peers).filter(([node]) => !isSuspected(state, node));
-  if (reached.some(([, peer]) => holds(peer, name, sequence))) return false;
-  if (hasDropped(known(state.peers, name), name, sequence)) return true;
-  if (!isSuspected(state, name) || !isEnough(step, reached)) return false;
+  if (reached.some(([, peer]) => peerHolds(peer, name, sequence))) return false;
+  if (hasDropped(getOwnProperty(state.peers, name), name, sequence)) return true;
+  if (!isSuspected(state, name) || !canDeclareLost(step, reached)) return false;
   return reached.some(([, peer]) => hasDropped(peer, name, sequence));
 }
 
 /**
- * Whether those who can be reached may speak for all: a majority of the voters. Where deliveries need none, fewer may as
- * well, once nobody has come or gone for a while: after a restart the links come up one by one.
+ * Returns whether this node has heard from enough peers to declare a message lost. Every reachable peer must
+ * have sent its digest, and normally a majority of the voters must be reachable. In non-uniform mode, a
+ * minority suffices once connectivity has not changed for a while.
  */
-function isEnough({ state, now }: Step, reached: readonly (readonly [NodeId, Peer])[]): boolean {
+function canDeclareLost(
+  { state, now }: ReliableBroadcastStepContext,
+  reached: readonly (readonly [NodeId, PeerState])[],
+): boolean {
   const { self, voters, options, changedAtMs } = state;
   if (reached.some(([, { isSynced }]) => !isSynced)) return false;
   const present = voters.filter((voter) => voter === self || reached.some(([node]) => node === voter));
   if (present.length >= majority(voters.length)) return true;
-  return !options.uniform && now - changedAtMs >= backoffMax * options.retransmitMs;
+  return !options.uniform && now - changedAtMs >= maxBackoffFactor * options.retransmitMs;
 }
 
-function hasDropped(peer: Peer | undefined, name: NodeId, sequence: number): boolean {
-  const dropped = known(peer?.dropped ?? {}, name);
-  return dropped !== undefined && includes(dropped, sequence);
+function hasDropped(peer: PeerState | undefined, name: NodeId, sequence: number): boolean {
+  const dropped = getOwnProperty(peer?.dropped ?? {}, name);
+  return dropped !== undefined && hasSequenceNumber(dropped, sequence);
 }
 
-/** Whether a node has said to have a message, and not that it has dropped it. */
-function holds(peer: Peer, name: NodeId, sequence: number): boolean {
-  const has = known(peer.has, name);
-  return has !== undefined && includes(has, sequence) && !hasDropped(peer, name, sequence);
+/** Returns whether a peer has reported having a message and has not reported dropping it. */
+function peerHolds(peer: PeerState, name: NodeId, sequence: number): boolean {
+  const has = getOwnProperty(peer.has, name);
+  return has !== undefined && hasSequenceNumber(has, sequence) && !hasDropped(peer, name, sequence);
 }
 
-function lastDropped({ peers }: ReliableState, name: NodeId): number {
-  const ends = Object.values(peers).map(({ dropped }) => endOf(known(dropped, name)));
+function lastDropped({ peers }: ReliableBroadcastState, name: NodeId): number {
+  const ends = Object.values(peers).map(({ dropped }) => endOf(getOwnProperty(dropped, name)));
   return Math.max(0, ...ends);
 }
 
-function endOf(received: Readonly<Received> | undefined): number {
+function endOf(received: Readonly<SequenceNumberSet> | undefined): number {
   return received === undefined ? 0 : (received.ahead.at(-1) ?? received.upTo);
 }

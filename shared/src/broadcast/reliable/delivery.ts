@@ -1,106 +1,155 @@
-import { assert, majority, type NodeId, note, type RequestId, type WriteId } from '../../core/index.js';
-import { encodeAccepted } from '../common/accepted.js';
-import { add, includes } from '../common/received.js';
-import { windowLimit } from '../common/schemas.js';
-import { acknowledge, giveAll, join, owe } from './links.js';
-import type { Message } from './messages.js';
-import { type Entry, known, type Origin, type Peer, type ReliableState } from './state.js';
-import { append, entryAt, originOf, type Step } from './step.js';
-import { dropBeyond, hold, learn } from './store.js';
+import {
+  addTraceNote,
+  assert,
+  majority,
+  type NodeId,
+  type RequestId,
+  type WriteId,
+} from '../../core/index.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
+import { maxWindowSize } from '../common/schemas.js';
+import { addSequenceNumber, hasSequenceNumber } from '../common/sequence-set.js';
+import {
+  mergeSequenceNumbers,
+  scheduleAcknowledgement,
+  sendAcknowledgements,
+  sendMissingMessagesToAll,
+} from './links.js';
+import type { BroadcastRecord } from './messages.js';
+import {
+  getOwnProperty,
+  type LogEntry,
+  type OriginState,
+  type PeerState,
+  type ReliableBroadcastState,
+} from './state.js';
+import {
+  appendEntry,
+  getLogEntry,
+  getOrCreateOriginState,
+  type ReliableBroadcastStepContext,
+} from './step.js';
+import { applyEntryToSummary, compactLogIfFull, storeMessage } from './store.js';
 
-/** From a user's wish to a delivery: taken on, written, acknowledged, delivered. */
+/*
+ * The path of a broadcast from request to delivery: it is accepted, written to disk, acknowledged and
+ * delivered.
+ */
 
-/** Takes on a broadcast: it is on disk before anybody hears of it, its user included. */
-export function broadcast(step: Step, request: RequestId, payload: Uint8Array): void {
+/** Accepts a local broadcast. It is written to disk before it is sent, delivered or confirmed to the user. */
+export function startBroadcast(
+  step: ReliableBroadcastStepContext,
+  request: RequestId,
+  payload: Uint8Array,
+): void {
   const { state } = step;
-  const origin = originOf(state, state.self);
-  assert(origin !== null, 'a node knows itself');
+  const origin = getOrCreateOriginState(state, state.self);
+  assert(origin !== null, 'a node must have an origin record for itself');
   state.lastSequence += 1;
-  const { self, incarnation, lastSequence: sequence } = state;
-  const index = hold(step, origin, { origin: self, incarnation, sequence, payload });
+  const { self, incarnation: originIncarnation, lastSequence: sequence } = state;
+  const index = storeMessage(step, origin, { origin: self, originIncarnation, sequence, payload });
   state.requests.push({ request, index });
 }
 
-/** Takes what another node sent, and owes it an acknowledgement. */
-export function receive(step: Step, from: Peer, messages: readonly Message[]): void {
+/** Accepts the messages that a peer has sent, and schedules an acknowledgement. */
+export function receiveMessages(
+  step: ReliableBroadcastStepContext,
+  from: PeerState,
+  messages: readonly BroadcastRecord[],
+): void {
   for (const message of messages) {
-    const origin = originOf(step.state, message.origin);
-    noteSender(from, message);
-    // What is not taken is not acknowledged, and so comes again, when there may be room.
-    if (origin !== null && take(step, origin, message)) owe(from, message.origin);
+    const origin = getOrCreateOriginState(step.state, message.origin);
+    markHeldBySender(from, message);
+    // A message that is not accepted is not acknowledged, so it will be retransmitted.
+    if (origin !== null && acceptMessage(step, origin, message))
+      scheduleAcknowledgement(from, message.origin);
   }
 }
 
-/** Nobody sends what it does not have on its disk. */
-function noteSender(peer: Peer, { origin, sequence }: Message): void {
-  const upTo = known(peer.has, origin)?.upTo ?? 0;
-  if (sequence <= upTo + windowLimit) join(peer.has, origin, { upTo, ahead: [sequence] });
+/** Records that the peer has this message, because nodes only send messages that are on their disk. */
+function markHeldBySender(peer: PeerState, { origin, sequence }: BroadcastRecord): void {
+  const upTo = getOwnProperty(peer.has, origin)?.upTo ?? 0;
+  if (sequence <= upTo + maxWindowSize) mergeSequenceNumbers(peer.has, origin, { upTo, ahead: [sequence] });
 }
 
-/** Answers whether this node has the message, or will. */
-function take(step: Step, origin: Origin, message: Message): boolean {
+/**
+ * Accepts a received message if its sequence number is within the receive window. Returns whether this node
+ * now stores the message or is about to.
+ */
+function acceptMessage(
+  step: ReliableBroadcastStepContext,
+  origin: OriginState,
+  message: BroadcastRecord,
+): boolean {
   const { state } = step;
   const { sequence } = message;
-  if (includes(origin.have, sequence) || origin.writing.includes(sequence)) return true;
-  // A node has all its own broadcasts, or has dropped them.
+  if (hasSequenceNumber(origin.have, sequence) || origin.writing.includes(sequence)) return true;
+  // A node cannot be missing its own broadcasts: it has either stored or dropped them.
   if (message.origin === state.self || !isInWindow(state, origin, sequence)) return false;
   if (!state.options.fifo) {
-    hold(step, origin, message);
+    storeMessage(step, origin, message);
     return true;
   }
   origin.early[sequence] = message;
-  takeEarly(step, origin);
+  acceptBufferedMessages(step, origin);
   return true;
 }
 
 /**
- * No set of numbers grows without end: not of those behind a missing one, nor of those not delivered, of which an origin
- * itself makes no more than `pendingMax`.
+ * Returns whether a message is within the receive window, that is, not too far ahead of its sender's first
+ * missing or undelivered message. The window bounds the memory that one sender can use.
  */
-function isInWindow({ options }: ReliableState, { have, delivered }: Origin, sequence: number): boolean {
+function isInWindow(
+  { options }: ReliableBroadcastState,
+  { have, delivered }: OriginState,
+  sequence: number,
+): boolean {
   const { windowMax, pendingMax } = options;
   return sequence <= have.upTo + windowMax && sequence <= delivered.upTo + pendingMax + windowMax;
 }
 
-/** Algorithm 3.12: takes the messages that came early and whose turn has come. */
-export function takeEarly(step: Step, origin: Origin): void {
+/**
+ * Writes to disk the buffered messages whose predecessors have now all arrived, which preserves FIFO order
+ * (Cachin et al., algorithm 3.12).
+ */
+export function acceptBufferedMessages(step: ReliableBroadcastStepContext, origin: OriginState): void {
   for (;;) {
-    const sequence = nextOf(origin);
+    const sequence = getNextSequenceToWrite(origin);
     const message = origin.early[sequence];
     if (message === undefined) break;
     delete origin.early[sequence];
-    hold(step, origin, message);
+    storeMessage(step, origin, message);
   }
 }
 
-/** FIFO: the number whose turn it is to be written. */
-export function nextOf({ have, writing }: Origin): number {
+/** Returns the next sequence number to write in FIFO order. */
+export function getNextSequenceToWrite({ have, writing }: OriginState): number {
   return Math.max(have.upTo, ...writing) + 1;
 }
 
-/** Entries that are on disk are acknowledged, given to others and delivered. */
-export function onPersisted(step: Step, write: WriteId): void {
+/** Handles a completed write by acknowledging, forwarding and delivering the entries that are now durable. */
+export function onPersisted(step: ReliableBroadcastStepContext, write: WriteId): void {
   const { state } = step;
   const from = state.durableIndex;
   while (state.writes[0] !== undefined && state.writes[0].write <= write) {
     state.durableIndex = Math.max(state.durableIndex, state.writes.shift()?.lastIndex ?? 0);
   }
   for (let index = from + 1; index <= state.durableIndex; index++)
-    onDurable(step, entryAt(state, index), index);
-  markAll(step);
-  giveAll(step);
-  acknowledge(step, true);
-  dropBeyond(step);
+    onDurable(step, getLogEntry(state, index), index);
+  persistUniformDeliveries(step);
+  sendMissingMessagesToAll(step);
+  sendAcknowledgements(step, true);
+  compactLogIfFull(step);
 }
 
-function onDurable(step: Step, entry: Entry, index: number): void {
+function onDurable(step: ReliableBroadcastStepContext, entry: LogEntry, index: number): void {
   switch (entry.kind) {
     case 'message':
-      return onHeld(step, entry.message, index);
+      return onMessageDurable(step, entry.message, index);
     case 'delivered': {
-      const origin = originOf(step.state, entry.origin);
+      const origin = getOrCreateOriginState(step.state, entry.origin);
       const message = origin?.messages[entry.sequence];
-      assert(origin !== null && message !== undefined, 'what is delivered is held');
+      assert(origin !== null && message !== undefined, 'a delivered message must be stored');
       origin.marking = origin.marking.filter((sequence) => sequence !== entry.sequence);
       return deliver(step, origin, message);
     }
@@ -109,72 +158,81 @@ function onDurable(step: Step, entry: Entry, index: number): void {
   }
 }
 
-function onHeld(step: Step, message: Message, index: number): void {
+function onMessageDurable(step: ReliableBroadcastStepContext, message: BroadcastRecord, index: number): void {
   const { state, effects } = step;
   const { origin: name, sequence } = message;
-  const origin = originOf(state, name);
-  assert(origin !== null, 'whose message is held is known');
+  const origin = getOrCreateOriginState(state, name);
+  assert(origin !== null, 'a stored message must have an origin record');
   origin.writing = origin.writing.filter((other) => other !== sequence);
-  add(origin.have, sequence);
+  addSequenceNumber(origin.have, sequence);
   const [request] = state.requests;
   if (request?.index === index) {
     state.requests.shift();
-    effects.push({ type: 'reply', request: request.request, result: encodeAccepted(message) });
+    effects.push({ type: 'reply', request: request.request, result: encodeBroadcastReply(message) });
   }
   if (!state.options.uniform) return deliver(step, origin, message);
-  // All others count who has it.
-  for (const peer of Object.values(state.peers)) if (peer.isUp) owe(peer, name);
+  // With uniform delivery, every peer counts the nodes that have the message.
+  for (const peer of Object.values(state.peers)) if (peer.isUp) scheduleAcknowledgement(peer, name);
 }
 
-/** The log holds it: from now on it is delivered, whatever becomes of this node's memory. */
-function deliver(step: Step, origin: Origin, message: Message): void {
-  add(origin.delivered, message.sequence);
+/**
+ * Delivers a message to the application. The delivery is already recorded on disk, so it is not repeated
+ * after a crash.
+ */
+function deliver(step: ReliableBroadcastStepContext, origin: OriginState, message: BroadcastRecord): void {
+  addSequenceNumber(origin.delivered, message.sequence);
   step.effects.push({ type: 'indicate', output: { type: 'delivery', ...message } });
 }
 
-function onMissed(step: Step, entry: Extract<Entry, { kind: 'missed' }>): void {
+function onMissed(step: ReliableBroadcastStepContext, entry: Extract<LogEntry, { kind: 'missed' }>): void {
   const { state } = step;
   const { origin: name, first, last } = entry;
-  const origin = originOf(state, name);
-  assert(origin !== null, 'whose messages are missed is known');
+  const origin = getOrCreateOriginState(state, name);
+  assert(origin !== null, 'a missed range must have an origin record');
   origin.writing = origin.writing.filter((sequence) => sequence < first || sequence > last);
-  learn(entry, state.options.uniform, origin);
-  note(step, 'broadcast-missed', { origin: name, first, last });
-  if (state.options.fifo) takeEarly(step, origin);
+  applyEntryToSummary(entry, state.options.uniform, origin);
+  addTraceNote(step, 'broadcast-missed', { origin: name, first, last });
+  if (state.options.fifo) acceptBufferedMessages(step, origin);
 }
 
-/** Algorithm 3.8: a message that a majority has on disk is marked as delivered, and delivered once that mark is on disk. */
-export function markAll(step: Step): void {
+/**
+ * Implements uniform delivery: once a majority has a message on disk, it logs a `delivered` entry for it. The
+ * application gets the message when that entry is durable (Cachin et al., algorithm 3.8).
+ */
+export function persistUniformDeliveries(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   if (!state.options.uniform) return;
   for (const [name, origin] of Object.entries(state.origins)) {
-    for (const sequence of undelivered(origin)) {
+    for (const sequence of getUndeliveredSequenceNumbers(origin)) {
       const isNext = sequence === Math.max(origin.delivered.upTo, ...origin.marking) + 1;
       if (state.options.fifo && !isNext) break;
       if (!isHeldByMajority(state, name, sequence)) continue;
       origin.marking.push(sequence);
-      append(step, { kind: 'delivered', origin: name, sequence });
+      appendEntry(step, { kind: 'delivered', origin: name, sequence });
     }
   }
 }
 
-/** The messages on this node's disk that are not marked as delivered; the lowest number first. */
-export function undelivered({ have, delivered, marking }: Origin): number[] {
+/** Returns the sequence numbers that are on disk but not marked as delivered, in ascending order. */
+export function getUndeliveredSequenceNumbers({ have, delivered, marking }: OriginState): number[] {
   const open: number[] = [];
   for (let sequence = delivered.upTo + 1; sequence <= have.upTo; sequence++) open.push(sequence);
   return [...open, ...have.ahead].filter(
-    (sequence) => !includes(delivered, sequence) && !marking.includes(sequence),
+    (sequence) => !hasSequenceNumber(delivered, sequence) && !marking.includes(sequence),
   );
 }
 
 function isHeldByMajority(
-  { self, voters, peers, origins }: ReliableState,
+  { self, voters, peers, origins }: ReliableBroadcastState,
   name: NodeId,
   sequence: number,
 ): boolean {
   const holders = voters.filter((voter) => {
-    const has = voter === self ? known(origins, name)?.have : known(known(peers, voter)?.has ?? {}, name);
-    return has !== undefined && includes(has, sequence);
+    const has =
+      voter === self
+        ? getOwnProperty(origins, name)?.have
+        : getOwnProperty(getOwnProperty(peers, voter)?.has ?? {}, name);
+    return has !== undefined && hasSequenceNumber(has, sequence);
   });
   return holders.length >= majority(voters.length);
 }

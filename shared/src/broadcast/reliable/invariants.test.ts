@@ -1,22 +1,30 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect, ProcessEvent, Violation } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
-import { encodeAccepted } from '../common/accepted.js';
+import { encodeTestPayload } from '../../testing/index.js';
+import { encodeBroadcastReply } from '../common/accepted.js';
 import { ReliableChecker } from './invariants.js';
-import type { Message, ReliableMessage } from './messages.js';
+import type { BroadcastRecord, ReliableMessage } from './messages.js';
 import { parseOptions } from './options.js';
-import { createState, type Entry } from './state.js';
+import { createState, type LogEntry } from './state.js';
 
 const voters = ['a', 'b', 'c'];
-const x: Message = { origin: 'a', incarnation: 1, sequence: 1, payload: bytes('x') };
-const y: Message = { ...x, sequence: 2, payload: bytes('y') };
-const delivery = (message: Message): Effect<ReliableMessage> => ({
+const x: BroadcastRecord = {
+  origin: 'a',
+  originIncarnation: 1,
+  sequence: 1,
+  payload: encodeTestPayload('x'),
+};
+const y: BroadcastRecord = { ...x, sequence: 2, payload: encodeTestPayload('y') };
+const delivery = (message: BroadcastRecord): Effect<ReliableMessage> => ({
   type: 'indicate',
   output: { type: 'delivery', ...message },
 });
 
-/** A checker that has seen `a` be asked for x and y. */
-class Watch {
+/**
+ * A test harness around an invariant checker that has already seen node `a` receive requests to broadcast x
+ * and y.
+ */
+class CheckerHarness {
   readonly checker: ReliableChecker;
   readonly #options;
   #write = 0;
@@ -33,8 +41,8 @@ class Watch {
     return this.#step(node, { type: 'timeout', now: 0, timer: 't' }, effects);
   }
 
-  /** These entries are on the node's disk, and it has been told. */
-  writes(node: string, ...entries: readonly Entry[]): this {
+  /** Writes these entries to the node's disk and completes the write. */
+  writes(node: string, ...entries: readonly LogEntry[]): this {
     this.#write += 1;
     const ops = entries.map((value) => ({ kind: 'append', index: ++this.#index, value }) as const);
     this.does(node, { type: 'persist', write: this.#write, ops });
@@ -42,8 +50,8 @@ class Watch {
     return this;
   }
 
-  /** The node has it on disk, and delivers it. */
-  delivers(node: string, message: Message): Violation | null {
+  /** Makes the node persist the message and then deliver it. */
+  delivers(node: string, message: BroadcastRecord): Violation | null {
     return this.writes(node, { kind: 'message', message }).does(node, delivery(message));
   }
 
@@ -57,78 +65,81 @@ class Watch {
   }
 }
 
-describe('promise-needs-disk falls', () => {
+describe('the invariant that data is on disk before it is sent', () => {
   test.each<[string, ReliableMessage]>([
-    ['sends what it has not written', { type: 'broadcast', messages: [x] }],
-    ['relays what it has not written', { type: 'relay', messages: [x] }],
+    ['sends an unwritten message', { type: 'broadcast', messages: [x] }],
+    ['relays an unwritten message', { type: 'relay', messages: [x] }],
     [
-      'says to have what it has not written',
+      'acknowledges an unwritten message',
       { type: 'acknowledge', holdings: [{ origin: 'a', upTo: 1, ahead: [] }] },
     ],
     [
-      'says so of one further on',
+      'lists an unwritten message in a digest',
       { type: 'digest', asks: false, holdings: [{ origin: 'a', upTo: 0, ahead: [1] }] },
     ],
-  ])('when a node %s', (_what, message) => {
-    const watch = new Watch();
-    expect(watch.does('b', { type: 'send', to: 'c', message })?.rule).toBe('promise-needs-disk');
-    const honest = new Watch().writes('b', { kind: 'message', message: x });
-    expect(honest.does('b', { type: 'send', to: 'c', message })).toBeNull();
+  ])('is violated when a node %s', (_what, message) => {
+    const harness = new CheckerHarness();
+    expect(harness.does('b', { type: 'send', to: 'c', message })?.invariant).toBe('durable-before-send');
+    const correct = new CheckerHarness().writes('b', { kind: 'message', message: x });
+    expect(correct.does('b', { type: 'send', to: 'c', message })).toBeNull();
   });
 });
 
-test('delivery-needs-disk falls when a delivery is said before it is written', () => {
-  expect(new Watch().does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
-  expect(new Watch().delivers('a', x)).toBeNull();
-  const uniform = new Watch({ uniform: true });
+test('reports a message that is delivered to the application before it is on disk', () => {
+  expect(new CheckerHarness().does('a', delivery(x))?.invariant).toBe('delivery-needs-disk');
+  expect(new CheckerHarness().delivers('a', x)).toBeNull();
+  const uniform = new CheckerHarness({ uniform: true });
   for (const node of voters) uniform.writes(node, { kind: 'message', message: x });
-  expect(uniform.does('a', delivery(x))?.rule).toBe('delivery-needs-disk');
+  expect(uniform.does('a', delivery(x))?.invariant).toBe('delivery-needs-disk');
 });
 
-test('delivery-needs-majority falls when a uniform delivery is held by too few', () => {
-  const marked: Entry = { kind: 'delivered', origin: 'a', sequence: 1 };
-  const watch = new Watch({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
-  expect(watch.does('a', delivery(x))?.rule).toBe('delivery-needs-majority');
-  const enough = new Watch({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
+test('in uniform mode, reports a message that is delivered before a majority has it on disk', () => {
+  const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
+  const harness = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
+  expect(harness.does('a', delivery(x))?.invariant).toBe('delivery-needs-majority');
+  const enough = new CheckerHarness({ uniform: true }).writes('a', { kind: 'message', message: x }, marked);
   enough.writes('b', { kind: 'message', message: x });
   expect(enough.does('a', delivery(x))).toBeNull();
 });
 
-test('fifo-order falls when a later broadcast comes before an earlier one, unless that is given up', () => {
-  expect(new Watch({ fifo: true }).delivers('b', y)?.rule).toBe('fifo-order');
-  expect(new Watch().delivers('b', y)).toBeNull();
+test('reports an out-of-order delivery only when FIFO order is enabled', () => {
+  expect(new CheckerHarness({ fifo: true }).delivers('b', y)?.invariant).toBe('fifo-order');
+  expect(new CheckerHarness().delivers('b', y)).toBeNull();
 });
 
-test('missed-needs-dropped falls when a node gives up what nobody has dropped', () => {
+test('reports a node that declares a message lost although no node has evicted it', () => {
   const data = { origin: 'a', first: 1, last: 1 };
-  expect(new Watch().does('b', { type: 'note', code: 'broadcast-missed', data })?.rule).toBe(
+  expect(new CheckerHarness().does('b', { type: 'note', code: 'broadcast-missed', data })?.invariant).toBe(
     'missed-needs-dropped',
   );
 });
 
-describe('at quiescence', () => {
-  test('agreement is asked of those that remain alone', () => {
-    const watch = new Watch();
-    watch.delivers('a', x);
-    watch.delivers('b', x);
-    expect(watch.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({ rule: 'agreement', node: 'c' });
-    expect(watch.checker.atQuiescence(['a', 'b'])).toBeNull();
-    // Whoever delivered it is gone for good, and nobody else has it.
-    expect(watch.checker.atQuiescence(['c'])).toBeNull();
+describe('checks at quiescence', () => {
+  test('requires agreement only among the surviving nodes', () => {
+    const harness = new CheckerHarness();
+    harness.delivers('a', x);
+    harness.delivers('b', x);
+    expect(harness.checker.atQuiescence(['a', 'b', 'c'])).toMatchObject({
+      invariant: 'agreement',
+      node: 'c',
+    });
+    expect(harness.checker.atQuiescence(['a', 'b'])).toBeNull();
+    // The nodes that delivered the message have crashed permanently, and no other node has it.
+    expect(harness.checker.atQuiescence(['c'])).toBeNull();
   });
 
-  test('uniform agreement is asked for what those delivered that are gone, too', () => {
-    const watch = new Watch({ uniform: true });
-    const marked: Entry = { kind: 'delivered', origin: 'a', sequence: 1 };
-    for (const node of ['a', 'b']) watch.writes(node, { kind: 'message', message: x });
-    watch.writes('a', marked).does('a', delivery(x));
-    expect(watch.checker.atQuiescence(['b', 'c'])).toMatchObject({ rule: 'uniform-agreement' });
+  test('requires uniform agreement even on messages that only crashed nodes delivered', () => {
+    const harness = new CheckerHarness({ uniform: true });
+    const marked: LogEntry = { kind: 'delivered', origin: 'a', sequence: 1 };
+    for (const node of ['a', 'b']) harness.writes(node, { kind: 'message', message: x });
+    harness.writes('a', marked).does('a', delivery(x));
+    expect(harness.checker.atQuiescence(['b', 'c'])).toMatchObject({ invariant: 'uniform-agreement' });
   });
 
-  test('validity is asked of an origin that took a broadcast on and remains', () => {
-    const watch = new Watch();
-    watch.does('a', { type: 'reply', request: 0, result: encodeAccepted(x) });
-    expect(watch.checker.atQuiescence(['a', 'b'])).toMatchObject({ rule: 'validity', node: 'a' });
-    expect(watch.checker.atQuiescence(['b'])).toBeNull();
+  test('requires a sender that has not crashed to deliver its own broadcast', () => {
+    const harness = new CheckerHarness();
+    harness.does('a', { type: 'reply', request: 0, result: encodeBroadcastReply(x) });
+    expect(harness.checker.atQuiescence(['a', 'b'])).toMatchObject({ invariant: 'validity', node: 'a' });
+    expect(harness.checker.atQuiescence(['b'])).toBeNull();
   });
 });

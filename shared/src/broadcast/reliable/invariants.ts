@@ -1,56 +1,69 @@
 import {
-  broadcastName,
-  type Delivery,
-  type DiskImage,
+  type DeliveredBroadcast,
+  type DiskContents,
+  defineInvariants,
   type Effect,
-  isDelivery,
-  isRecovery,
+  formatBroadcastId,
+  isDeliveredBroadcast,
+  isRecoveredDeliveries,
   majority,
   type NodeId,
   type ProcessEvent,
-  rulesOf,
   type Violation,
 } from '../../core/index.js';
-import { BroadcastChecker, sharedSentences } from '../common/checker.js';
-import type { Holding, ReliableMessage } from './messages.js';
-import { beginWrites, completeWrites, createMirror, hasOnDisk, hasOne, type Mirror } from './mirror.js';
-import type { ReliableOptions } from './options.js';
-import { readDisk } from './recovery.js';
-import type { ReliableState } from './state.js';
+import { BroadcastChecker, commonInvariantDescriptions } from '../common/checker.js';
+import {
+  applyCompletedWrites,
+  createNodeDiskModel,
+  hasAllMessagesOnDisk,
+  hasMessageOnDisk,
+  type NodeDiskModel,
+  recordPendingWrites,
+} from './disk-mirror.js';
+import type { OriginSequenceNumbers, ReliableMessage } from './messages.js';
+import type { ReliableBroadcastOptions } from './options.js';
+import { parsePersistedState } from './recovery.js';
+import type { ReliableBroadcastState } from './state.js';
 
-const sentences = {
-  ...sharedSentences,
-  validity: 'What a node took on that remains, it delivers.',
+const descriptions = {
+  ...commonInvariantDescriptions,
+  validity: 'A surviving node eventually delivers every broadcast that it accepted.',
   agreement:
-    'What a node delivers that remains, all that remain deliver, unless it was dropped from full stores.',
+    'If a surviving node delivers a message, all surviving nodes deliver it, unless it was dropped from full stores.',
   'uniform-agreement':
-    'What any node delivers, even one that is gone for good, all that remain deliver, unless it was dropped from full stores.',
+    'If any node delivers a message, even one that later crashes permanently, all surviving nodes deliver it, unless it was dropped from full stores.',
   'delivery-needs-majority':
-    'Where deliveries are uniform, only what a majority of the voters has on disk is delivered.',
+    'With uniform delivery, a message is delivered only after a majority of the voters has it on disk.',
   'delivery-needs-disk':
     'A delivery is on disk before it is indicated, so that a restart does not repeat it.',
-  'promise-needs-disk': 'No node sends, or says to have, what its disk does not hold yet.',
+  'durable-before-send': 'A node sends or acknowledges a message only after it is on disk.',
   'fifo-order':
-    'Where order is FIFO, the broadcasts of one origin are delivered in the order in which it made them.',
-  'missed-needs-dropped': 'A node gives up only what another has dropped from its full store.',
+    'With FIFO order, the broadcasts of one origin are delivered in the order in which they were sent.',
+  'missed-needs-dropped': 'A node abandons a message only if another node has dropped it from a full store.',
 } as const;
 
-/** Modules 3.2 and 3.3, in their crash-recovery form (3.6), and 3.8 where order is FIFO. */
-export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMessage> {
-  readonly rules = rulesOf(sentences);
-  readonly #options: ReliableOptions;
+/**
+ * Checks the properties of reliable broadcast for nodes that crash and recover. It also checks uniform
+ * agreement and FIFO order if they are enabled (Cachin et al., modules 3.2, 3.3, 3.6 and 3.8).
+ */
+export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, ReliableMessage> {
+  readonly invariants = defineInvariants(descriptions);
+  readonly #options: ReliableBroadcastOptions;
   readonly #voters: readonly NodeId[];
-  readonly #mirrors = new Map<NodeId, Mirror>();
-  /** What was dropped anywhere, by origin and sequence. */
+  readonly #mirrors = new Map<NodeId, NodeDiskModel>();
+  /** The sequence numbers of the messages that any node has evicted from its store, by original sender. */
   readonly #dropped = new Map<NodeId, Set<number>>();
-  /** By node and origin: up to where what it dropped is in there. */
+  /**
+   * For each node and sender, the highest sequence number that has been scanned for evicted messages. The
+   * next scan starts after it.
+   */
   readonly #notedUpTo = new Map<string, number>();
-  /** What each node has given up: `origin/sequence`. */
+  /** The messages that each node has declared permanently lost, as `origin/sequence`. */
   readonly #missed = new Map<NodeId, Set<string>>();
-  /** At each node the last number of each origin that was delivered. */
+  /** For each node, the last sequence number that it delivered from each origin. */
   readonly #last = new Map<NodeId, Map<NodeId, number>>();
 
-  constructor(voters: readonly NodeId[], options: ReliableOptions) {
+  constructor(voters: readonly NodeId[], options: ReliableBroadcastOptions) {
     super(voters, true);
     this.#voters = voters;
     this.#options = options;
@@ -58,21 +71,21 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
 
   protected checkStep(
     node: NodeId,
-    state: ReliableState,
+    state: ReliableBroadcastState,
     event: ProcessEvent<ReliableMessage>,
     effects: readonly Effect<ReliableMessage>[],
   ): Violation | null {
     const mirror = this.#mirrorOf(node);
-    completeWrites(mirror, event);
+    applyCompletedWrites(mirror, event);
     this.#noteDropped(node, state, effects);
     const violation =
-      (event.type === 'start' ? this.#recallMissed(node, event.disk) : null) ??
+      (event.type === 'start' ? this.#checkMissedOnDisk(node, event.disk) : null) ??
       this.#checkEffects(node, mirror, effects);
-    beginWrites(mirror, effects);
+    recordPendingWrites(mirror, effects);
     return violation;
   }
 
-  protected judge(remaining: readonly NodeId[]): Violation | null {
+  protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
     const { uniform } = this.#options;
     const delivered = new Set<string>();
     for (const [node, member] of this.members) {
@@ -83,23 +96,27 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
       const mustHave = acceptedIn !== null && remaining.includes(id.origin);
       if (mustHave && !this.memberOf(id.origin).delivered.has(name)) {
         return {
-          rule: 'validity',
+          invariant: 'validity',
           node: id.origin,
-          why: `it never delivered ${name}, which it had taken on`,
+          reason: `it never delivered ${name}, which it had accepted`,
         };
       }
       if (!delivered.has(name)) continue;
       for (const node of remaining) {
         if (this.memberOf(node).delivered.has(name)) continue;
         if (this.#missed.get(node)?.has(`${id.origin}/${id.sequence}`)) continue;
-        const rule = uniform ? 'uniform-agreement' : 'agreement';
-        return { rule, node, why: `it never delivered ${name}, which another did` };
+        const invariant = uniform ? 'uniform-agreement' : 'agreement';
+        return { invariant, node, reason: `it never delivered ${name}, which another node delivered` };
       }
     }
     return null;
   }
 
-  #checkEffects(node: NodeId, mirror: Mirror, effects: readonly Effect<ReliableMessage>[]): Violation | null {
+  #checkEffects(
+    node: NodeId,
+    mirror: NodeDiskModel,
+    effects: readonly Effect<ReliableMessage>[],
+  ): Violation | null {
     for (const effect of effects) {
       const violation = this.#checkEffect(node, mirror, effect);
       if (violation !== null) return violation;
@@ -107,13 +124,13 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     return null;
   }
 
-  #checkEffect(node: NodeId, mirror: Mirror, effect: Effect<ReliableMessage>): Violation | null {
+  #checkEffect(node: NodeId, mirror: NodeDiskModel, effect: Effect<ReliableMessage>): Violation | null {
     switch (effect.type) {
       case 'send':
-        return checkPromise(node, mirror, effect.message);
+        return checkSentIsDurable(node, mirror, effect.message);
       case 'indicate':
-        if (isDelivery(effect.output)) return this.#checkDelivery(node, mirror, effect.output);
-        return isRecovery(effect.output) ? this.#recover(node, effect.output.deliveries) : null;
+        if (isDeliveredBroadcast(effect.output)) return this.#checkDelivery(node, mirror, effect.output);
+        return isRecoveredDeliveries(effect.output) ? this.#recover(node, effect.output.deliveries) : null;
       case 'note':
         return effect.code === 'broadcast-missed' ? this.#checkMissed(node, effect.data) : null;
       default:
@@ -121,47 +138,58 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     }
   }
 
-  #checkDelivery(node: NodeId, mirror: Mirror, delivery: Delivery): Violation | null {
+  #checkDelivery(node: NodeId, mirror: NodeDiskModel, delivery: DeliveredBroadcast): Violation | null {
     const { origin, sequence } = delivery;
-    const name = broadcastName(delivery);
+    const name = formatBroadcastId(delivery);
     const delivered = mirror.origins[origin]?.delivered;
     if (delivered === undefined || !(sequence <= delivered.upTo || delivered.ahead.includes(sequence))) {
-      return { rule: 'delivery-needs-disk', node, why: `its disk does not say that ${name} is delivered` };
+      return {
+        invariant: 'delivery-needs-disk',
+        node,
+        reason: `it delivers ${name} before the delivery is on disk`,
+      };
     }
-    const holders = this.#voters.filter((voter) => hasOne(this.#mirrorOf(voter), origin, sequence));
+    const holders = this.#voters.filter((voter) => hasMessageOnDisk(this.#mirrorOf(voter), origin, sequence));
     if (this.#options.uniform && holders.length < majority(this.#voters.length)) {
-      const why = `it delivers ${name}, which only (${holders.join(', ')}) have on disk`;
-      return { rule: 'delivery-needs-majority', node, why };
+      const reason = `it delivers ${name}, which only (${holders.join(', ')}) have on disk`;
+      return { invariant: 'delivery-needs-majority', node, reason };
     }
     return this.#checkOrder(node, delivery);
   }
 
-  #checkOrder(node: NodeId, { origin, sequence }: Delivery): Violation | null {
+  #checkOrder(node: NodeId, { origin, sequence }: DeliveredBroadcast): Violation | null {
     const last = this.#lastOf(node);
     const before = last.get(origin) ?? 0;
     last.set(origin, sequence);
     if (!this.#options.fifo) return null;
     for (let between = before + 1; between < sequence; between++) {
       if (this.#missed.get(node)?.has(`${origin}/${between}`)) continue;
-      return { rule: 'fifo-order', node, why: `it delivers ${sequence} of ${origin} before ${between}` };
+      return {
+        invariant: 'fifo-order',
+        node,
+        reason: `it delivers ${sequence} of ${origin} before ${between}`,
+      };
     }
     if (sequence > before) return null;
-    return { rule: 'fifo-order', node, why: `it delivers ${sequence} of ${origin} after ${before}` };
+    return { invariant: 'fifo-order', node, reason: `it delivers ${sequence} of ${origin} after ${before}` };
   }
 
-  #recover(node: NodeId, deliveries: readonly Delivery[]): Violation | null {
+  #recover(node: NodeId, deliveries: readonly DeliveredBroadcast[]): Violation | null {
     const last = this.#lastOf(node);
     for (const delivery of deliveries) {
-      const violation = this.adopt(node, delivery);
+      const violation = this.recordRecoveredDelivery(node, delivery);
       if (violation !== null) return violation;
       last.set(delivery.origin, Math.max(last.get(delivery.origin) ?? 0, delivery.sequence));
     }
     return null;
   }
 
-  /** It may have crashed between the write and its word. */
-  #recallMissed(node: NodeId, disk: DiskImage): Violation | null {
-    for (const entry of readDisk(disk, this.#options.uniform).entries) {
+  /**
+   * Checks that the messages that a restarted node's disk marks as lost really were lost. The disk is read
+   * because the node may have crashed before reporting the loss.
+   */
+  #checkMissedOnDisk(node: NodeId, disk: DiskContents): Violation | null {
+    for (const entry of parsePersistedState(disk, this.#options.uniform).entries) {
       const violation = entry.kind === 'missed' ? this.#checkMissed(node, entry) : null;
       if (violation !== null) return violation;
     }
@@ -177,19 +205,23 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     for (let sequence = Number(first); sequence <= Number(last); sequence++) {
       missed.add(`${origin}/${sequence}`);
       if (this.#dropped.get(String(origin))?.has(sequence)) continue;
-      const why = `it gives up ${sequence} of ${origin}, which nobody has dropped`;
-      return { rule: 'missed-needs-dropped', node, why };
+      const reason = `it abandons ${sequence} of ${origin}, which no node has dropped`;
+      return { invariant: 'missed-needs-dropped', node, reason };
     }
     return null;
   }
 
-  /** A node has dropped what it had and does not hold any more. */
-  #noteDropped(node: NodeId, state: ReliableState, effects: readonly Effect<ReliableMessage>[]): void {
+  /** Records the messages that a node drops when it compacts its log. */
+  #noteDropped(
+    node: NodeId,
+    state: ReliableBroadcastState,
+    effects: readonly Effect<ReliableMessage>[],
+  ): void {
     const drops = effects.some(
       (effect) => effect.type === 'persist' && effect.ops.some(({ kind }) => kind === 'compactTo'),
     );
     if (!drops) return;
-    for (const [name, { dropped }] of Object.entries({ ...state.gone, ...state.origins })) {
+    for (const [name, { dropped }] of Object.entries({ ...state.retiredOrigins, ...state.origins })) {
       const all = this.#dropped.get(name) ?? new Set();
       this.#dropped.set(name, all);
       const noted = this.#notedUpTo.get(`${node} ${name}`) ?? 0;
@@ -199,8 +231,8 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
     }
   }
 
-  #mirrorOf(node: NodeId): Mirror {
-    const mirror = this.#mirrors.get(node) ?? createMirror(this.#options.uniform);
+  #mirrorOf(node: NodeId): NodeDiskModel {
+    const mirror = this.#mirrors.get(node) ?? createNodeDiskModel(this.#options.uniform);
     this.#mirrors.set(node, mirror);
     return mirror;
   }
@@ -212,23 +244,29 @@ export class ReliableChecker extends BroadcastChecker<ReliableState, ReliableMes
   }
 }
 
-function checkPromise(node: NodeId, mirror: Mirror, message: ReliableMessage): Violation | null {
+function checkSentIsDurable(node: NodeId, mirror: NodeDiskModel, message: ReliableMessage): Violation | null {
   const broken = (what: string): Violation => ({
-    rule: 'promise-needs-disk',
+    invariant: 'durable-before-send',
     node,
-    why: `it ${what}, which its disk does not hold yet`,
+    reason: `it ${what}, which its disk does not hold yet`,
   });
   switch (message.type) {
     case 'broadcast':
     case 'relay': {
-      const early = message.messages.find(({ origin, sequence }) => !hasOne(mirror, origin, sequence));
-      return early === undefined ? null : broken(`sends ${broadcastName(early)}`);
+      const early = message.messages.find(
+        ({ origin, sequence }) => !hasMessageOnDisk(mirror, origin, sequence),
+      );
+      return early === undefined ? null : broken(`sends ${formatBroadcastId(early)}`);
     }
     case 'acknowledge':
     case 'digest':
     case 'dropped': {
-      const early = message.holdings.find((holding: Holding) => !hasOnDisk(mirror, holding.origin, holding));
-      return early === undefined ? null : broken(`says to have ${early.upTo} and more of ${early.origin}`);
+      const early = message.holdings.find(
+        (holding: OriginSequenceNumbers) => !hasAllMessagesOnDisk(mirror, holding.origin, holding),
+      );
+      return early === undefined
+        ? null
+        : broken(`acknowledges messages of ${early.origin} up to ${early.upTo} or beyond`);
     }
   }
 }

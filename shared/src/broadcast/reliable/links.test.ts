@@ -1,22 +1,34 @@
 import { describe, expect, test } from 'vitest';
-import { sent } from '../../testing/index.js';
+import { extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { broadcast, has, kinds, meet, of, type Server, solo, started } from './testing/index.js';
+import {
+  createStartedServer,
+  createTestServer,
+  deliverEmptyDigests,
+  describeSentMessages,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeBroadcastRecord,
+  type TestServer,
+} from './testing/index.js';
 
-/** How many messages each frame to `to` carries, and of which type. */
-function frames(effects: Parameters<typeof sent<ReliableMessage>>[0], to: string): [string, number][] {
-  return sent(effects).flatMap(([node, message]) =>
+/** Returns the type and broadcast count of each message that the effects send to `to`. */
+function frames(
+  effects: Parameters<typeof extractSentMessages<ReliableMessage>>[0],
+  to: string,
+): [string, number][] {
+  return extractSentMessages(effects).flatMap(([node, message]) =>
     node === to && 'messages' in message ? [[message.type, message.messages.length] as [string, number]] : [],
   );
 }
 
-describe('what a node lacks', () => {
-  test('goes in frames of 64 messages, and 128 KiB, at most', () => {
+describe('sending missing messages to a peer', () => {
+  test('sends at most 64 broadcasts and 128 KiB in one network message', () => {
     for (const [bytes, expected] of [
       [1, [64, 6]],
       [16_384, [8, 8, 8, 8, 8, 8, 8, 8, 6]],
     ] as const) {
-      const a = solo({ windowMax: 100 });
+      const a = createTestServer({ windowMax: 100 });
       a.start('b');
       for (let i = 1; i <= 70; i++) a.propose(i, 'x'.repeat(bytes));
       a.flush();
@@ -25,10 +37,10 @@ describe('what a node lacks', () => {
     }
   });
 
-  test('goes as a broadcast or a relay, by whose it is', () => {
-    const a = started({ eager: true });
+  test('sends its own broadcasts in `broadcast` messages and those of other nodes in `relay` messages', () => {
+    const a = createStartedServer({ eager: true });
     a.step({ type: 'peerDown', peer: 'c' });
-    a.deliver('b', broadcast(of('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.propose(1, 'x');
     a.flush();
     a.step({ type: 'peerUp', peer: 'c' });
@@ -38,42 +50,42 @@ describe('what a node lacks', () => {
     ]);
   });
 
-  test('is given as far as its window has room, and the rest with each acknowledgement', () => {
-    const a = started({ windowMax: 2 });
+  test('sends messages until the send window is full, and sends more after each acknowledgement', () => {
+    const a = createStartedServer({ windowMax: 2 });
     for (let i = 1; i <= 5; i++) a.propose(i, 'x');
     expect(frames(a.flush(), 'b')).toEqual([
       ['broadcast', 1],
       ['broadcast', 1],
     ]);
-    expect(frames(a.deliver('b', has('a', 1)), 'b')).toEqual([['broadcast', 1]]);
-    expect(frames(a.deliver('b', has('a', 3)), 'b')).toEqual([['broadcast', 2]]);
-    expect(frames(a.deliver('b', has('a', 5)), 'b')).toEqual([]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 1)), 'b')).toEqual([['broadcast', 1]]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 3)), 'b')).toEqual([['broadcast', 2]]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 5)), 'b')).toEqual([]);
   });
 
-  test('is not sent twice because the log is looked at anew', () => {
-    const a = started();
+  test('does not resend an unacknowledged message when it rescans the log', () => {
+    const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
-    expect(kinds(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
+    expect(describeSentMessages(a.step({ type: 'suspect', node: 'c' }))).toEqual([]);
   });
 
-  test('and could not take before is given once it can', () => {
-    const a = started({ windowMax: 2 });
+  test("sends the messages that were beyond the peer's receive window once that window has advanced", () => {
+    const a = createStartedServer({ windowMax: 2 });
     for (let i = 1; i <= 4; i++) a.propose(i, 'x');
     a.flush();
-    expect(frames(a.deliver('b', has('a', 0, [2])), 'b')).toEqual([]);
-    expect(frames(a.deliver('b', has('a', 2)), 'b')).toEqual([['broadcast', 2]]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 0, [2])), 'b')).toEqual([]);
+    expect(frames(a.deliver('b', makeAcknowledgement('a', 2)), 'b')).toEqual([['broadcast', 2]]);
   });
 
-  test('is not given before it has said what it has', () => {
-    const a = solo();
+  test('sends nothing until the peer has sent its digest', () => {
+    const a = createTestServer();
     a.start('b');
     a.propose(1, 'x');
-    expect(kinds(a.flush())).toEqual([]);
+    expect(describeSentMessages(a.flush())).toEqual([]);
   });
 
-  test('is given anew on a new link, whatever was under way on the last one', () => {
-    const a = started();
+  test('resends unacknowledged messages after a reconnection', () => {
+    const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
     a.step({ type: 'peerDown', peer: 'b' });
@@ -83,13 +95,13 @@ describe('what a node lacks', () => {
     ]);
   });
 
-  test('of others comes from a voter where there are no rounds of digests, if its origin has no vote', () => {
+  test('relays the broadcasts of non-voting nodes through a voter when periodic anti-entropy is off', () => {
     const relays = (syncEveryMs: number, origin: string, voters: readonly string[]): string[] => {
-      const a = solo({ syncEveryMs }, voters);
+      const a = createTestServer({ syncEveryMs }, voters);
       a.start(origin, 'other');
-      meet(a, origin, 'other');
-      a.deliver(origin, broadcast(of(origin, 1)));
-      return kinds(a.flush()).filter((what) => what.startsWith('relay'));
+      deliverEmptyDigests(a, origin, 'other');
+      a.deliver(origin, makeBroadcastMessage(makeBroadcastRecord(origin, 1)));
+      return describeSentMessages(a.flush()).filter((what) => what.startsWith('relay'));
     };
     expect(relays(0, 'guest', ['a', 'b'])).toEqual(['relay to other']);
     expect(relays(2_000, 'guest', ['a', 'b'])).toEqual([]);
@@ -98,40 +110,40 @@ describe('what a node lacks', () => {
   });
 });
 
-describe('what another is responsible for', () => {
+describe('messages that another node is expected to send', () => {
   const digest = (upTo: number): ReliableMessage => ({
     type: 'digest',
     holdings: [{ origin: 'b', upTo, ahead: [] }],
     asks: false,
   });
 
-  test('is given by this node as well once a whole round has not brought it', () => {
-    const a = started({ syncEveryMs: 1_000 });
-    a.deliver('b', broadcast(of('b', 1)));
+  test('relays a message that a peer still lacks after a full anti-entropy round', () => {
+    const a = createStartedServer({ syncEveryMs: 1_000 });
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     const given = [digest(0), 'round', digest(0), 'round', digest(0)].map((what) =>
       typeof what === 'string'
-        ? kinds(a.fire('sync', 1_000))
-        : kinds(a.deliver('c', what)).filter((kind) => kind.startsWith('relay')),
+        ? describeSentMessages(a.fire('sync', 1_000))
+        : describeSentMessages(a.deliver('c', what)).filter((kind) => kind.startsWith('relay')),
     );
     const round = ['digest to b', 'digest to c'];
     expect(given).toEqual([[], round, [], round, ['relay to c']]);
   });
 });
 
-describe('what a node says to have', () => {
-  const heldBy = (a: Server, node: string): unknown => a.state.peers[node]?.has;
+describe("a peer's report of the messages that it has", () => {
+  const heldBy = (a: TestServer, node: string): unknown => a.state.peers[node]?.has;
 
-  test('counts no further ahead than an honest one would be', () => {
-    const a = started();
-    a.deliver('b', has('b', 2, [5, 1_026, 1_027]));
+  test('is ignored for sequence numbers that are more than the maximum window size ahead', () => {
+    const a = createStartedServer();
+    a.deliver('b', makeAcknowledgement('b', 2, [5, 1_026, 1_027]));
     expect(heldBy(a, 'b')).toEqual({ b: { upTo: 2, ahead: [5, 1_026] } });
-    a.deliver('b', broadcast(of('c', 1_024), of('c', 1_025)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('c', 1_024), makeBroadcastRecord('c', 1_025)));
     expect(heldBy(a, 'b')).toMatchObject({ c: { upTo: 0, ahead: [1_024] } });
   });
 
-  test('is remembered of the last 4096 origins that it has named', () => {
-    const a = started();
+  test('is remembered only for the last 4096 senders that it lists', () => {
+    const a = createStartedServer();
     for (let first = 0; first < 4_352; first += 256) {
       const holdings = Array.from({ length: 256 }, (_, i) => ({
         origin: `o${first + i}`,
@@ -145,8 +157,8 @@ describe('what a node says to have', () => {
   });
 });
 
-test('who answers is sent what it lacks at the usual pace again', () => {
-  const a = started({ retransmitMs: 100, syncEveryMs: 0 });
+test('resets the retransmission backoff for that peer', () => {
+  const a = createStartedServer({ retransmitMs: 100, syncEveryMs: 0 });
   a.step({ type: 'peerDown', peer: 'c' });
   for (const request of [1, 2]) a.propose(request, 'x');
   a.flush();
@@ -157,6 +169,6 @@ test('who answers is sent what it lacks at the usual pace again', () => {
   };
   expect(again()).toEqual([100, 300, 700]);
   a.nowMs += 50;
-  a.deliver('b', has('a', 1));
+  a.deliver('b', makeAcknowledgement('a', 1));
   expect(again()[0]).toBe(50);
 });

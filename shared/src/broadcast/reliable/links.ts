@@ -1,30 +1,42 @@
 import type { Index, NodeId } from '../../core/index.js';
-import { add, advance, createReceived, includes, type Received } from '../common/received.js';
-import { windowLimit } from '../common/schemas.js';
-import { bytesPerFrameMax, goneMax, type Holding, type Message, messagesPerFrameMax } from './messages.js';
-import { isSuspected, known, type Peer, type ReliableState } from './state.js';
-import { entryAt, type Step, send } from './step.js';
-import { isInStore } from './store.js';
+import { maxWindowSize } from '../common/schemas.js';
+import {
+  addSequenceNumber,
+  addSequenceNumbersUpTo,
+  createSequenceSet,
+  hasSequenceNumber,
+  type SequenceNumberSet,
+} from '../common/sequence-set.js';
+import {
+  type BroadcastRecord,
+  maxBytesPerFrame,
+  maxMessagesPerFrame,
+  maxRememberedEvictedOrigins,
+  type OriginSequenceNumbers,
+} from './messages.js';
+import { getOwnProperty, isSuspected, type PeerState, type ReliableBroadcastState } from './state.js';
+import { getLogEntry, type ReliableBroadcastStepContext, send } from './step.js';
+import { isIndexInLog } from './store.js';
 
-/** Reliable links: what a node lacks goes to it, by whoever is responsible, again and again until it says that it has it. */
+/* Reliable links: the responsible node retransmits each message to a peer until the peer acknowledges it. */
 
-export const retransmitTimer = 'retransmit';
-/** A node that never answers is asked ever more seldom, down to once in this many times the usual wait. */
-export const backoffMax = 16;
+export const retransmitTimerName = 'retransmit';
+/** Maximum factor by which the retransmission interval grows for a peer that does not answer. */
+export const maxBackoffFactor = 16;
 
-/** Gives a node more of what it lacks, as far as its window has room. */
-export function give(step: Step, to: NodeId, peer: Peer): void {
+/** Sends a peer the messages that it lacks, up to the limit on unacknowledged messages. */
+export function sendMissingMessages(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
   const { state } = step;
   if (!peer.isUp || !peer.isSynced) return;
-  const given: Message[] = [];
+  const given: BroadcastRecord[] = [];
   peer.cursor = Math.max(peer.cursor, state.offset);
   while (peer.unacknowledged.length < state.options.windowMax && peer.cursor < state.durableIndex) {
     peer.cursor += 1;
-    const entry = entryAt(state, peer.cursor);
-    if (entry.kind !== 'message' || !lacks(peer, entry.message)) continue;
-    if (!isResponsible(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
+    const entry = getLogEntry(state, peer.cursor);
+    if (entry.kind !== 'message' || !peerLacksMessage(peer, entry.message)) continue;
+    if (!mustSendBroadcastsOfOrigin(state, entry.message.origin) && peer.cursor > peer.serveUpTo) continue;
     if (peer.unacknowledged.some(({ index }) => index === peer.cursor)) continue;
-    if (!isTakenBy(peer, entry.message, state.options.windowMax)) {
+    if (!isInPeerWindow(peer, entry.message, state.options.windowMax)) {
       peer.hasSkipped = true;
       continue;
     }
@@ -34,41 +46,51 @@ export function give(step: Step, to: NodeId, peer: Peer): void {
   transmit(step, to, given);
 }
 
-/** Whether a node would take a message: too far beyond what it has, it would only fill the window. */
-function isTakenBy(peer: Peer, { origin, sequence }: Message, windowMax: number): boolean {
-  return sequence <= (known(peer.has, origin)?.upTo ?? 0) + windowMax;
+/**
+ * Returns whether the peer would accept this message, which it does only if the sequence number is not too
+ * far ahead. A message that it ignores would never be acknowledged.
+ */
+function isInPeerWindow(peer: PeerState, { origin, sequence }: BroadcastRecord, windowMax: number): boolean {
+  return sequence <= (getOwnProperty(peer.has, origin)?.upTo ?? 0) + windowMax;
 }
 
-/** To all whom there is a link to. */
-export function giveAll(step: Step): void {
-  for (const [node, peer] of Object.entries(step.state.peers)) give(step, node, peer);
+/** Sends every connected peer the messages that it lacks. */
+export function sendMissingMessagesToAll(step: ReliableBroadcastStepContext): void {
+  for (const [node, peer] of Object.entries(step.state.peers)) sendMissingMessages(step, node, peer);
 }
 
-/** Looks at the whole log anew for a node: what it has, or who is responsible for what, has changed. */
-export function lookAgain(peer: Peer): void {
+/**
+ * Makes the next send to this peer rescan the whole log. Call it when the messages that the peer has, or the
+ * senders that this node relays for, have changed.
+ */
+export function scheduleLogRescanForPeer(peer: PeerState): void {
   peer.cursor = 0;
   peer.hasSkipped = false;
 }
 
 /**
- * Lazy reliable broadcast (algorithm 3.2): an origin is responsible for its messages, and once it is suspected everybody who has them.
- * Eager (3.3): everybody is, for all messages. In a large room nodes without a vote have few links but those to the voters: where no
- * rounds of digests spread what they say, the voters do.
+ * Returns whether this node must send the broadcasts of `origin` to peers that lack them. It must if any of
+ * these holds:
+ * - It is the origin.
+ * - It suspects that the origin has crashed (lazy relaying; Cachin et al., algorithm 3.2).
+ * - The `eager` option is on (algorithm 3.3).
+ * - It is a voter, the origin is not, and anti-entropy is off. Non-voters may have too few links to reach
+ *   everyone.
  */
-export function isResponsible(state: ReliableState, origin: NodeId): boolean {
+export function mustSendBroadcastsOfOrigin(state: ReliableBroadcastState, origin: NodeId): boolean {
   const { self, voters, options } = state;
-  const speaksForOthers = options.syncEveryMs === 0 && voters.includes(self) && !voters.includes(origin);
-  return options.eager || speaksForOthers || origin === state.self || isSuspected(state, origin);
+  const relaysForNonVoter = options.syncEveryMs === 0 && voters.includes(self) && !voters.includes(origin);
+  return options.eager || relaysForNonVoter || origin === state.self || isSuspected(state, origin);
 }
 
-/** Sends again what was not acknowledged in time. */
-export function retransmit(step: Step, to: NodeId, peer: Peer): void {
+/** Retransmits the messages that the peer has not acknowledged in time, with exponential backoff. */
+export function retransmit(step: ReliableBroadcastStepContext, to: NodeId, peer: PeerState): void {
   const { state, now } = step;
-  const waitMs = state.options.retransmitMs * Math.min(backoffMax, 2 ** peer.tries);
-  peer.unacknowledged = peer.unacknowledged.filter(({ index }) => isInStore(state, index));
-  const late: Message[] = [];
+  const waitMs = state.options.retransmitMs * Math.min(maxBackoffFactor, 2 ** peer.tries);
+  peer.unacknowledged = peer.unacknowledged.filter(({ index }) => isIndexInLog(state, index));
+  const late: BroadcastRecord[] = [];
   for (const sent of peer.unacknowledged) {
-    const entry = entryAt(state, sent.index);
+    const entry = getLogEntry(state, sent.index);
     if (entry.kind !== 'message' || now - sent.sentAtMs < waitMs) continue;
     sent.sentAtMs = now;
     late.push(entry.message);
@@ -77,69 +99,90 @@ export function retransmit(step: Step, to: NodeId, peer: Peer): void {
   transmit(step, to, late);
 }
 
-/** Takes note of what a node says to have, and goes on with what it lacks. */
-export function learnHoldings(state: ReliableState, peer: Peer, holdings: readonly Holding[]): void {
+/** Records the messages that a peer reports having, and removes them from its unacknowledged list. */
+export function recordMessagesHeldByPeer(
+  state: ReliableBroadcastState,
+  peer: PeerState,
+  holdings: readonly OriginSequenceNumbers[],
+): void {
   for (const { origin, upTo, ahead } of holdings) {
-    // No honest node has more than a window ahead; a liar's numbers would fill this node's memory.
-    const near = ahead.filter((sequence) => sequence <= upTo + windowLimit);
-    join(peer.has, origin, { upTo, ahead: near });
+    // A correct node is never more than a window ahead. Larger numbers from a Byzantine peer would exhaust
+    // memory.
+    const near = ahead.filter((sequence) => sequence <= upTo + maxWindowSize);
+    mergeSequenceNumbers(peer.has, origin, { upTo, ahead: near });
   }
   peer.tries = 0;
-  if (peer.hasSkipped) lookAgain(peer);
+  if (peer.hasSkipped) scheduleLogRescanForPeer(peer);
   peer.unacknowledged = peer.unacknowledged.filter(({ index }) => {
-    if (!isInStore(state, index)) return false;
-    const entry = entryAt(state, index);
-    return entry.kind === 'message' && lacks(peer, entry.message);
+    if (!isIndexInLog(state, index)) return false;
+    const entry = getLogEntry(state, index);
+    return entry.kind === 'message' && peerLacksMessage(peer, entry.message);
   });
 }
 
-/** Adds to what is known of an origin in a record, which forgets the first of too many. */
-export function join(
-  record: { [origin: NodeId]: Received },
+/**
+ * Adds sequence numbers to the set that `record` holds for `origin`. If `record` then has too many origins,
+ * the oldest is removed.
+ */
+export function mergeSequenceNumbers(
+  record: { [origin: NodeId]: SequenceNumberSet },
   origin: NodeId,
-  { upTo, ahead }: Readonly<Received>,
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
 ): void {
-  const received = known(record, origin) ?? createReceived();
+  const received = getOwnProperty(record, origin) ?? createSequenceSet();
   record[origin] = received;
-  for (const first of Object.keys(record).slice(0, -goneMax)) delete record[first];
-  advance(received, upTo);
-  for (const sequence of ahead) add(received, sequence);
+  for (const first of Object.keys(record).slice(0, -maxRememberedEvictedOrigins)) delete record[first];
+  addSequenceNumbersUpTo(received, upTo);
+  for (const sequence of ahead) addSequenceNumber(received, sequence);
 }
 
-/** Notes that a node is to be told what this one has of an origin. */
-export function owe(peer: Peer, origin: NodeId): void {
-  peer.owed[origin] = true;
+/** Schedules an acknowledgement to the peer for this origin's messages. */
+export function scheduleAcknowledgement(peer: PeerState, origin: NodeId): void {
+  peer.pendingAcks[origin] = true;
 }
 
-/** Acknowledges what is on disk. Origins of which more is being written wait for that, unless `all` are to be told now. */
-export function acknowledge(step: Step, all: boolean): void {
+/**
+ * Sends the scheduled acknowledgements for messages that are on disk. If more messages from the same sender
+ * are still being written, the acknowledgement waits for them, unless `all` is true.
+ */
+export function sendAcknowledgements(step: ReliableBroadcastStepContext, all: boolean): void {
   const { state } = step;
   for (const [node, peer] of Object.entries(state.peers)) {
-    const holdings: Holding[] = [];
-    for (const name of Object.keys(peer.owed)) {
-      const origin = known(state.origins, name);
+    const holdings: OriginSequenceNumbers[] = [];
+    for (const name of Object.keys(peer.pendingAcks)) {
+      const origin = getOwnProperty(state.origins, name);
       if (origin !== undefined && origin.writing.length > 0 && !all) continue;
-      if (origin !== undefined) holdings.push(holdingOf(name, origin.have));
-      delete peer.owed[name];
+      if (origin !== undefined) holdings.push(toOriginSequenceNumbers(name, origin.have));
+      delete peer.pendingAcks[name];
     }
     if (holdings.length > 0) send(step, node, { type: 'acknowledge', holdings });
   }
 }
 
-export function holdingOf(origin: NodeId, { upTo, ahead }: Readonly<Received>): Holding {
+export function toOriginSequenceNumbers(
+  origin: NodeId,
+  { upTo, ahead }: Readonly<SequenceNumberSet>,
+): OriginSequenceNumbers {
   return { origin, upTo, ahead: [...ahead] };
 }
 
-export function lacks(
-  peer: Peer,
+export function peerLacksMessage(
+  peer: PeerState,
   { origin, sequence }: { readonly origin: NodeId; readonly sequence: number },
 ): boolean {
-  const has = known(peer.has, origin);
-  return has === undefined || !includes(has, sequence);
+  const has = getOwnProperty(peer.has, origin);
+  return has === undefined || !hasSequenceNumber(has, sequence);
 }
 
-/** Own broadcasts and others' in messages of their own, none of them larger than a frame should be. */
-function transmit(step: Step, to: NodeId, messages: readonly Message[]): void {
+/**
+ * Sends broadcasts to a peer in batches of limited size. This node's own go in `broadcast` messages, and
+ * those of other nodes in `relay` messages.
+ */
+function transmit(
+  step: ReliableBroadcastStepContext,
+  to: NodeId,
+  messages: readonly BroadcastRecord[],
+): void {
   const { self } = step.state;
   sendParts(
     step,
@@ -155,11 +198,16 @@ function transmit(step: Step, to: NodeId, messages: readonly Message[]): void {
   );
 }
 
-function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages: readonly Message[]): void {
-  let part: Message[] = [];
+function sendParts(
+  step: ReliableBroadcastStepContext,
+  to: NodeId,
+  type: 'broadcast' | 'relay',
+  messages: readonly BroadcastRecord[],
+): void {
+  let part: BroadcastRecord[] = [];
   let bytes = 0;
   for (const message of messages) {
-    if (part.length === messagesPerFrameMax || bytes + message.payload.length > bytesPerFrameMax) {
+    if (part.length === maxMessagesPerFrame || bytes + message.payload.length > maxBytesPerFrame) {
       send(step, to, { type, messages: part });
       part = [];
       bytes = 0;
@@ -170,7 +218,14 @@ function sendParts(step: Step, to: NodeId, type: 'broadcast' | 'relay', messages
   if (part.length > 0) send(step, to, { type, messages: part });
 }
 
-/** The last entry of the log that this node gives though others are responsible: they have had a whole round to do so. */
-export function servedUpTo({ options, durableIndex, settledIndex }: ReliableState): Index {
+/**
+ * Returns the last log index that is old enough for this node to relay on another sender's behalf. The
+ * original sender gets one full anti-entropy round to deliver a message first.
+ */
+export function getLastRelayableIndex({
+  options,
+  durableIndex,
+  settledIndex,
+}: ReliableBroadcastState): Index {
   return options.syncEveryMs === 0 ? durableIndex : settledIndex;
 }

@@ -1,55 +1,99 @@
 import * as v from 'valibot';
-import { type BroadcastId, type MessageInfo, messageParser, type NodeId } from '../../core/index.js';
-import type { Received } from '../common/received.js';
-import { payload, positive, sender, whole, windowLimit } from '../common/schemas.js';
+import {
+  type BroadcastId,
+  createMessageParser,
+  type MessageDisplayInfo,
+  type NodeId,
+} from '../../core/index.js';
+import {
+  maxWindowSize,
+  nodeIdSchema,
+  nonNegativeIntegerSchema,
+  payloadSchema,
+  positiveIntegerSchema,
+} from '../common/schemas.js';
+import type { SequenceNumberSet } from '../common/sequence-set.js';
 
-/** One broadcast as it travels and is stored. */
-export type Message = BroadcastId & { readonly payload: Uint8Array };
+/** One broadcast with its id and payload, as it is sent and stored. */
+export type BroadcastRecord = BroadcastId & { readonly payload: Uint8Array };
 
-/** Of one origin the sequence numbers that the sender has on its disk, or has given up. */
-export type Holding = { readonly origin: NodeId } & Readonly<Received>;
+/** The sequence numbers of one origin's broadcasts that a node has on disk or has declared lost. */
+export type OriginSequenceNumbers = { readonly origin: NodeId } & Readonly<SequenceNumberSet>;
 
-/** From their origin. */
-export type Broadcast = { readonly type: 'broadcast'; readonly messages: readonly Message[] };
-/** From another node that holds them. */
-export type Relay = { readonly type: 'relay'; readonly messages: readonly Message[] };
-/** "I have these on my disk": an acknowledgement, of some origins. */
-export type Acknowledge = { readonly type: 'acknowledge'; readonly holdings: readonly Holding[] };
-/** "This is all that I have": whoever has more gives it. `asks`: its receiver answers with its own. */
-export type Digest = {
+/** Carries broadcasts sent directly by their origin. */
+export type BroadcastMessage = { readonly type: 'broadcast'; readonly messages: readonly BroadcastRecord[] };
+/** Carries broadcasts forwarded by a node other than their origin. */
+export type RelayMessage = { readonly type: 'relay'; readonly messages: readonly BroadcastRecord[] };
+/**
+ * An acknowledgement, which lists for one or more origins the broadcasts that the acknowledging node has on
+ * disk.
+ */
+export type AcknowledgeMessage = {
+  readonly type: 'acknowledge';
+  readonly holdings: readonly OriginSequenceNumbers[];
+};
+/**
+ * Lists all the messages that the sender has, so that the receiver can send any that are missing. If `asks`
+ * is true, the receiver replies with its own digest.
+ */
+export type DigestMessage = {
   readonly type: 'digest';
-  readonly holdings: readonly Holding[];
+  readonly holdings: readonly OriginSequenceNumbers[];
   readonly asks: boolean;
 };
-/** "These I can't give": dropped from its sender's full store, or given up there. Its receiver lacks some of them. */
-export type Dropped = { readonly type: 'dropped'; readonly holdings: readonly Holding[] };
-export type ReliableMessage = Broadcast | Relay | Acknowledge | Digest | Dropped;
+/**
+ * A notice that lists broadcasts that the receiver lacks and the sender cannot supply, because it has evicted
+ * them from its full store or declared them lost.
+ */
+export type EvictedMessagesNotice = {
+  readonly type: 'dropped';
+  readonly holdings: readonly OriginSequenceNumbers[];
+};
+export type ReliableMessage =
+  | BroadcastMessage
+  | RelayMessage
+  | AcknowledgeMessage
+  | DigestMessage
+  | EvictedMessagesNotice;
 
-/** Messages in one frame, and the bytes of their payloads, as of two of the largest: far below what a frame may carry. */
-export const messagesPerFrameMax = 64;
-export const bytesPerFrameMax = 128 * 1024;
-/** Origins of which a node says what it has, and nodes that it knows: beyond, those that are gone make room. */
-export const nodesMax = 256;
-/** Origins that have made room, and of which it still knows what it had: whatever comes of them again is no news. */
-export const goneMax = 4_096;
+/** Maximum number of broadcasts that are sent together in one network message. */
+export const maxMessagesPerFrame = 64;
+export const maxBytesPerFrame = 128 * 1024;
+/**
+ * Maximum number of peers that a node tracks. The same limit applies separately to broadcast senders. Beyond
+ * it, nodes that have left are evicted.
+ */
+export const maxTrackedNodes = 256;
+/**
+ * Maximum number of departed senders for which a node still remembers the received sequence numbers.
+ * Remembering them prevents duplicate deliveries.
+ */
+export const maxRememberedEvictedOrigins = 4_096;
 
 const messages = v.pipe(
-  v.array(v.strictObject({ origin: sender, incarnation: positive, sequence: positive, payload })),
+  v.array(
+    v.strictObject({
+      origin: nodeIdSchema,
+      originIncarnation: positiveIntegerSchema,
+      sequence: positiveIntegerSchema,
+      payload: payloadSchema,
+    }),
+  ),
   v.minLength(1),
-  v.maxLength(messagesPerFrameMax),
+  v.maxLength(maxMessagesPerFrame),
 );
 const holdings = v.pipe(
   v.array(
     v.strictObject({
-      origin: sender,
-      upTo: whole,
-      ahead: v.pipe(v.array(positive), v.maxLength(windowLimit)),
+      origin: nodeIdSchema,
+      upTo: nonNegativeIntegerSchema,
+      ahead: v.pipe(v.array(positiveIntegerSchema), v.maxLength(maxWindowSize)),
     }),
   ),
-  v.maxLength(nodesMax),
+  v.maxLength(maxTrackedNodes),
 );
 
-export const parseMessage = messageParser<ReliableMessage>('reliable broadcast', {
+export const parseMessage = createMessageParser<ReliableMessage>('reliable broadcast', {
   broadcast: v.strictObject({ type: v.literal('broadcast'), messages }),
   relay: v.strictObject({ type: v.literal('relay'), messages }),
   acknowledge: v.strictObject({ type: v.literal('acknowledge'), holdings }),
@@ -57,29 +101,29 @@ export const parseMessage = messageParser<ReliableMessage>('reliable broadcast',
   dropped: v.strictObject({ type: v.literal('dropped'), holdings }),
 });
 
-/** What the screen shows of a message. */
-export function describe(message: ReliableMessage): MessageInfo {
+/** Summarises a message for display in the UI. */
+export function describeMessage(message: ReliableMessage): MessageDisplayInfo {
   const kind = message.type.charAt(0).toUpperCase() + message.type.slice(1);
   switch (message.type) {
     case 'broadcast':
     case 'relay': {
       const [first] = message.messages;
       const summary = { origin: first?.origin ?? null, sequence: first?.sequence ?? null };
-      return { kind, reign: 0, entries: message.messages.length, summary };
+      return { kind, epoch: 0, entries: message.messages.length, summary };
     }
     case 'acknowledge': {
       const [first] = message.holdings;
       const summary = { origin: first?.origin ?? null, upTo: first?.upTo ?? null };
-      return { kind, reign: 0, entries: 0, answer: 'yes', summary };
+      return { kind, epoch: 0, entries: 0, answer: 'yes', summary };
     }
     case 'digest':
       return {
         kind,
-        reign: 0,
+        epoch: 0,
         entries: 0,
         summary: { origins: message.holdings.length, asks: message.asks },
       };
     case 'dropped':
-      return { kind, reign: 0, entries: 0, answer: 'no', summary: { origins: message.holdings.length } };
+      return { kind, epoch: 0, entries: 0, answer: 'no', summary: { origins: message.holdings.length } };
   }
 }

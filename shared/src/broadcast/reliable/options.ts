@@ -1,65 +1,88 @@
-import { OptionsError, parseNamed } from '../../core/index.js';
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
 import { type DetectorOptions, parseDetectorOptions } from '../../detector/index.js';
-import { payloadBytesLimit, windowLimit } from '../common/schemas.js';
+import { maxWindowSize, payloadBytesLimit } from '../common/schemas.js';
 
-/** Times are in ms of the lab's clock. */
-export type ReliableOptions = {
-  /** Deliver only what a majority of the voters holds on disk: then all get it, even if whoever delivers it crashes for good. */
+/**
+ * Options of reliable broadcast. Durations are in milliseconds of cluster time, a clock that the user can
+ * slow down or pause.
+ */
+export type ReliableBroadcastOptions = {
+  /**
+   * Delivers a message only once a majority of the voters has it on disk, so that all nodes get it even if a
+   * node that delivered it crashes permanently.
+   */
   readonly uniform: boolean;
-  /** Deliver the broadcasts of one origin in the order in which it made them. */
+  /** Delivers the broadcasts of each origin in the order in which they were sent. */
   readonly fifo: boolean;
-  /** Relay everything at once, instead of what comes from nodes that are suspected to have crashed. */
+  /**
+   * If true, every node relays every message immediately. Otherwise a node relays a message only if it
+   * suspects that the sender has crashed.
+   */
   readonly eager: boolean;
-  /** What a node has not acknowledged is sent to it again after this time, and later each time up to 16 times as late. */
+  /**
+   * Time after which an unacknowledged message is retransmitted. It backs off to at most 16 times this value.
+   */
   readonly retransmitMs: number;
-  /** How often a node tells the others what it has, so that they give it what it missed; 0 only when they meet. */
+  /**
+   * Interval at which a node sends digests to recover missed messages. With 0, digests are exchanged only
+   * when a link opens.
+   */
   readonly syncEveryMs: number;
-  /** Messages that may be unacknowledged by one node at a time, and that may come before one that is missing. */
+  /**
+   * Maximum number of unacknowledged messages in flight to one peer. It also limits how many messages a
+   * receiver accepts after a missing one.
+   */
   readonly windowMax: number;
-  /** Own broadcasts that some node which can be reached has not acknowledged; beyond, `busy`. */
+  /**
+   * Maximum number of this node's broadcasts that may await acknowledgement from a reachable peer. Further
+   * broadcasts are refused with a `busy` error.
+   */
   readonly pendingMax: number;
-  /** Messages kept for those that missed them; beyond, the oldest are dropped. */
+  /** Maximum number of log entries kept for peers that missed them. Beyond this, the oldest are dropped. */
   readonly storeMax: number;
   readonly storeBytesMax: number;
   readonly payloadBytesMax: number;
-  /** Of the failure detector that it stands on. */
+  /** Options of the underlying failure detector. */
   readonly detector: DetectorOptions;
 };
 
 /**
- * A watched node is one that this node has a link to. In a large room few are enough, since suspicions spread, and they
- * change seldom: whoever has no link to an origin any more relays for it, as if it had crashed.
+ * Default options of the failure detector. Each node monitors at most eight peers, which limits its links. It
+ * rarely switches to other peers, because a closed link looks like a crash and causes needless relaying.
  */
 const detectorDefaults = { watchedMax: 8, rotateMs: 600_000 } as const;
 
-export const known = {
+export const optionSpecs = {
   uniform: false,
   fifo: false,
   eager: false,
-  retransmitMs: { byDefault: 200, min: 10, max: 5_000 },
-  syncEveryMs: { byDefault: 2_000, min: 0, max: 30_000 },
-  windowMax: { byDefault: 64, min: 1, max: windowLimit },
-  pendingMax: { byDefault: 128, min: 1, max: 4_096 },
-  storeMax: { byDefault: 8_192, min: 4, max: 65_536 },
-  storeBytesMax: { byDefault: 16 * 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
-  payloadBytesMax: { byDefault: 16 * 1024, min: 256, max: payloadBytesLimit },
+  retransmitMs: { defaultValue: 200, min: 10, max: 5_000 },
+  syncEveryMs: { defaultValue: 2_000, min: 0, max: 30_000 },
+  windowMax: { defaultValue: 64, min: 1, max: maxWindowSize },
+  pendingMax: { defaultValue: 128, min: 1, max: 4_096 },
+  storeMax: { defaultValue: 8_192, min: 4, max: 65_536 },
+  storeBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
+  payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
   detector: (given: unknown): DetectorOptions => parseDetectorOptions(given, detectorDefaults),
 } as const;
 
-export const syncEveryMsMin = 50;
+export const minDigestIntervalMs = 50;
 
-/** Checks what a user gave and fills in defaults. Throws `OptionsError` with what to do. */
-export function parseOptions(given: unknown): ReliableOptions {
-  const options = parseNamed('reliable', known, given);
+/**
+ * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * invalid ones.
+ */
+export function parseOptions(given: unknown): ReliableBroadcastOptions {
+  const options = parseNamedOptions('reliable', optionSpecs, given);
   if (options.storeBytesMax < 2 * options.payloadBytesMax) {
     throw new OptionsError('storeBytesMax must be at least twice payloadBytesMax.');
   }
-  if (options.syncEveryMs > 0 && options.syncEveryMs < syncEveryMsMin) {
+  if (options.syncEveryMs > 0 && options.syncEveryMs < minDigestIntervalMs) {
     throw new OptionsError(
-      `syncEveryMs must be 0, or at least ${syncEveryMsMin}: each round goes to everybody.`,
+      `syncEveryMs must be 0, or at least ${minDigestIntervalMs}, because each round sends a digest to every peer.`,
     );
   }
   return options;
 }
 
-export const defaultOptions: ReliableOptions = parseOptions({});
+export const defaultOptions: ReliableBroadcastOptions = parseOptions({});

@@ -1,47 +1,65 @@
-import { type Protocol, suspicions } from '../../core/index.js';
+import { type Protocol, toSuspicionEvent } from '../../core/index.js';
 import {
+  createFailureDetectorLayer,
   type DetectorMessage,
   describeDetectorMessage,
-  detectorInstance,
-  detectorName,
+  detectorInstanceName,
   isDetectorMessage,
   parseDetectorMessage,
 } from '../../detector/index.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
 import { ReliableChecker } from './invariants.js';
-import { describe, parseMessage, type ReliableMessage } from './messages.js';
-import type { ReliableOptions } from './options.js';
-import { reliableServer } from './reliable.js';
-import type { ReliableState } from './state.js';
+import { reliableBroadcastManifest } from './manifest.js';
+import { describeMessage, parseMessage, type ReliableMessage } from './messages.js';
+import { reliableMutator } from './mutator.js';
+import type { ReliableBroadcastOptions } from './options.js';
+import { reliableBroadcastServer } from './reliable.js';
+import { sampleOptions } from './sample-options.js';
+import type { ReliableBroadcastState } from './state.js';
 
-/** What its two Processes say: each hears its own kind alone. */
+/**
+ * A message for either the broadcast process or its failure detector. Each process receives only its own
+ * kind.
+ */
 type Message = ReliableMessage | DetectorMessage;
 
 /**
- * Reliable broadcast on top of a failure detector, as host and simulator know it. A suspicion makes others
- * relay what a node can no longer give, long before its link ends: a frozen tab's may stand for as long as it is frozen.
+ * The protocol definition of reliable broadcast, which includes a failure detector. Nodes use the detector to
+ * decide when to relay a crashed sender's messages. Waiting for the link to close is not enough, because a
+ * frozen browser tab keeps it open.
  */
-export const reliable: Protocol<ReliableState, never, Message, ReliableOptions> = {
-  ...facts,
+export const reliableBroadcastProtocol: Protocol<
+  ReliableBroadcastState,
+  never,
+  Message,
+  ReliableBroadcastOptions
+> = {
+  ...reliableBroadcastManifest,
   instances: {
-    server: { ...facts.instances.server, process: reliableServer, uses: { [detectorName]: suspicions } },
-    [detectorName]: detectorInstance<ReliableMessage, ReliableOptions>(({ detector }) => detector, 'all'),
+    server: {
+      ...reliableBroadcastManifest.instances.server,
+      process: reliableBroadcastServer,
+      uses: { [detectorInstanceName]: toSuspicionEvent },
+    },
+    [detectorInstanceName]: createFailureDetectorLayer<ReliableMessage, ReliableBroadcastOptions>(
+      ({ detector }) => detector,
+      'all',
+    ),
   },
-  parseMessage: (body, to) => (to === detectorName ? parseDetectorMessage(body) : parseMessage(body)),
-  // Every participant relays broadcasts and runs a failure detector, with or without a vote.
+  parseMessage: (body, to) => (to === detectorInstanceName ? parseDetectorMessage(body) : parseMessage(body)),
+  // Every participant relays broadcasts and runs a failure detector, whether or not it is a voter.
   senderOf: () => 'participant',
-  forgery: { ...facts.forgery, ...forgery },
-  describe: (message) => (isDetectorMessage(message) ? describeDetectorMessage(message) : describe(message)),
-  bears: {
-    ...facts.bears,
-    // A node that this one hears and does not reach gets its broadcasts from others, in rounds of digests alone; until then they are pending.
-    links: ({ syncEveryMs }) => ({ halfLinks: syncEveryMs > 0 }),
-    drawOptions,
+  mutator: { ...reliableBroadcastManifest.mutator, ...reliableMutator },
+  describe: (message) =>
+    isDetectorMessage(message) ? describeDetectorMessage(message) : describeMessage(message),
+  faultModel: {
+    ...reliableBroadcastManifest.faultModel,
+    // Across a one-way link failure, a peer gets this node's broadcasts only through other nodes' digest
+    // rounds. They stay pending until then.
+    links: ({ syncEveryMs }) => ({ toleratesPartialConnectivity: syncEveryMs > 0 }),
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...reliableBroadcastManifest.invariants,
     createChecker: (voters, options) => new ReliableChecker(voters, options),
   },
 };

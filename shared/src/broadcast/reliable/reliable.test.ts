@@ -1,11 +1,19 @@
 import { describe, expect, test } from 'vitest';
-import { bytes, delivered, sent } from '../../testing/index.js';
+import { encodeTestPayload, extractDeliveredBroadcasts, extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
 import { parseOptions } from './options.js';
-import { reliableServer } from './reliable.js';
-import { broadcast, has, kinds, meet, of, type Server, started } from './testing/index.js';
+import { reliableBroadcastServer } from './reliable.js';
+import {
+  createStartedServer,
+  deliverEmptyDigests,
+  describeSentMessages,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeBroadcastRecord,
+  type TestServer,
+} from './testing/index.js';
 
-test('its options hold those of the failure detector below, checked as such', () => {
+test('validates the nested failure detector options and fills in their defaults', () => {
   expect(parseOptions({ detector: { heartbeatMs: 250 } }).detector).toMatchObject({
     heartbeatMs: 250,
     watchedMax: 8,
@@ -13,302 +21,332 @@ test('its options hold those of the failure detector below, checked as such', ()
   expect(() => parseOptions({ detector: { heartbeat: 250 } })).toThrow('no option "heartbeat"');
 });
 
-describe('a broadcast', () => {
-  test('is on disk before it is answered, sent or delivered', () => {
-    const a = started();
+describe('broadcasting', () => {
+  test('persists a broadcast before it replies, sends or delivers it', () => {
+    const a = createStartedServer();
     expect(a.propose(1, 'x').map(({ type }) => type)).toEqual(['persist']);
     const effects = a.flush();
     expect(effects.map(({ type }) => type)).toContain('reply');
-    expect(kinds(effects)).toEqual(['broadcast to b', 'broadcast to c']);
-    expect(delivered(effects)).toEqual(['a/1 x']);
+    expect(describeSentMessages(effects)).toEqual(['broadcast to b', 'broadcast to c']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['a/1 x']);
   });
 
-  test('goes on being sent by its origin after a restart, under its first name; the next one has a new incarnation', () => {
-    const a = started();
+  test('resends a broadcast with its original id after a restart', () => {
+    const a = createStartedServer();
     a.propose(1, 'x');
     a.flush();
     a.restart('b');
     const again = a.deliver('b', { type: 'digest', holdings: [], asks: false });
-    expect(sent(again)).toEqual([['b', broadcast({ ...of('a', 1), payload: bytes('x') })]]);
+    expect(extractSentMessages(again)).toEqual([
+      ['b', makeBroadcastMessage({ ...makeBroadcastRecord('a', 1), payload: encodeTestPayload('x') })],
+    ]);
     a.propose(2, 'y');
-    expect(sent(a.flush()).map(([, message]) => message)).toEqual([
-      broadcast({ origin: 'a', incarnation: 2, sequence: 2, payload: bytes('y') }),
+    expect(extractSentMessages(a.flush()).map(([, message]) => message)).toEqual([
+      makeBroadcastMessage({
+        origin: 'a',
+        originIncarnation: 2,
+        sequence: 2,
+        payload: encodeTestPayload('y'),
+      }),
     ]);
   });
 
-  test('is refused while too many are unacknowledged by somebody who can be reached', () => {
-    const a = started({ pendingMax: 2 });
+  test('refuses a new broadcast while a reachable peer has left too many earlier ones unacknowledged', () => {
+    const a = createStartedServer({ pendingMax: 2 });
     for (const text of ['x', 'y']) a.propose(1, text);
     a.flush();
     expect(a.propose(3, 'z')).toEqual([{ type: 'refuse', request: 3, error: 'busy' }]);
-    a.deliver('b', has('a', 2));
+    a.deliver('b', makeAcknowledgement('a', 2));
     expect(a.propose(4, 'z')).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
-    // The other one is gone: nobody waits for it.
+    // The other peer has disconnected, so it no longer counts.
     a.step({ type: 'peerDown', peer: 'c' });
     expect(a.propose(5, 'z').map(({ type }) => type)).toEqual(['persist']);
   });
 });
 
-describe('a message', () => {
-  test('is acknowledged once it is on disk, and delivered then', () => {
-    const a = started();
-    const effects = a.deliver('b', broadcast(of('b', 1)));
-    expect(sent(effects)).toEqual([]);
-    expect(delivered(effects)).toEqual([]);
+describe('receiving a message', () => {
+  test('acknowledges and delivers a message only once it is on disk', () => {
+    const a = createStartedServer();
+    const effects = a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(extractSentMessages(effects)).toEqual([]);
+    expect(extractDeliveredBroadcasts(effects)).toEqual([]);
     const durable = a.flush();
-    expect(sent(durable)).toEqual([['b', has('b', 1)]]);
-    expect(delivered(durable)).toEqual(['b/1 1']);
+    expect(extractSentMessages(durable)).toEqual([['b', makeAcknowledgement('b', 1)]]);
+    expect(extractDeliveredBroadcasts(durable)).toEqual(['b/1 1']);
   });
 
-  test('that comes again is acknowledged again, and not delivered again: before, during and after its write', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1)));
-    expect(a.deliver('b', broadcast(of('b', 1)))).toEqual([]);
-    expect(delivered(a.flush())).toEqual(['b/1 1']);
-    const again = a.deliver('b', broadcast(of('b', 1)));
-    expect(sent(again)).toEqual([['b', has('b', 1)]]);
-    expect(delivered([...again, ...a.flush()])).toEqual([]);
+  test('does not redeliver a duplicate during or after its write, but acknowledges it again', () => {
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)))).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 1']);
+    const again = a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(extractSentMessages(again)).toEqual([['b', makeAcknowledgement('b', 1)]]);
+    expect(extractDeliveredBroadcasts([...again, ...a.flush()])).toEqual([]);
   });
 
-  test('is taken once, too, when it comes again between the writes of others: later messages, and such as are missed', () => {
+  test('ignores a duplicate of a message that is still being written to disk', () => {
     const missed: ReliableMessage = { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [3] }] };
-    for (const earlier of [broadcast(of('b', 1)), missed]) {
-      const a = started();
+    for (const earlier of [makeBroadcastMessage(makeBroadcastRecord('b', 1)), missed]) {
+      const a = createStartedServer();
       a.deliver('b', earlier);
       const { lastWrite } = a.state;
-      a.deliver('b', broadcast(of('b', 2)));
+      a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
       a.step({ type: 'persisted', write: lastWrite });
-      expect(a.deliver('b', broadcast(of('b', 2)))).toEqual([]);
+      expect(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)))).toEqual([]);
     }
   });
 
-  test('delivered before a restart is not delivered after it, and is told as what was', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1)));
+  test('after a restart, reports earlier deliveries as recovered instead of delivering them again', () => {
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     const effects = a.restart('b');
     expect(effects.flatMap((effect) => (effect.type === 'indicate' ? [effect.output] : []))).toEqual([
-      { type: 'recovery', deliveries: [{ type: 'delivery', ...of('b', 1) }] },
+      { type: 'recovery', deliveries: [{ type: 'delivery', ...makeBroadcastRecord('b', 1) }] },
     ]);
-    expect(delivered([...a.deliver('b', broadcast(of('b', 1))), ...a.flush()])).toEqual([]);
+    expect(
+      extractDeliveredBroadcasts([
+        ...a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1))),
+        ...a.flush(),
+      ]),
+    ).toEqual([]);
   });
 
-  test('far beyond one that is missing is not taken: what is known of an origin stays small', () => {
-    const a = started({ windowMax: 4 });
-    expect(a.deliver('b', broadcast(of('b', 5)))).toEqual([]);
-    a.deliver('b', broadcast(of('b', 4)));
-    expect(delivered(a.flush())).toEqual(['b/4 4']);
+  test('ignores a message that is ahead of a missing one by more than the window size', () => {
+    const a = createStartedServer({ windowMax: 4 });
+    expect(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 5)))).toEqual([]);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 4)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/4 4']);
   });
 
-  test('is sent again until it is acknowledged, ever more seldom', () => {
-    const a = started({ retransmitMs: 100, syncEveryMs: 0 });
+  test('retransmits an unacknowledged message with exponential backoff', () => {
+    const a = createStartedServer({ retransmitMs: 100, syncEveryMs: 0 });
     a.propose(1, 'x');
     a.flush();
-    a.deliver('b', has('a', 1));
+    a.deliver('b', makeAcknowledgement('a', 1));
     const at: number[] = [];
     for (let time = 100; time <= 1_600; time += 100) {
-      if (kinds(a.fire('retransmit', 100)).includes('broadcast to c')) at.push(time);
+      if (describeSentMessages(a.fire('retransmit', 100)).includes('broadcast to c')) at.push(time);
     }
     expect(at).toEqual([100, 300, 700, 1_500]);
-    a.deliver('c', has('a', 1));
-    expect(sent(a.fire('retransmit', 5_000))).toEqual([]);
+    a.deliver('c', makeAcknowledgement('a', 1));
+    expect(extractSentMessages(a.fire('retransmit', 5_000))).toEqual([]);
   });
 });
 
-test('what the full store has dropped on its way to a node leaves room in the window for the next', () => {
-  const a = started({ windowMax: 1, storeMax: 4, eager: true, retransmitMs: 100, syncEveryMs: 0 });
+test('frees space in the send window when an unacknowledged message is evicted from the full store', () => {
+  const a = createStartedServer({
+    windowMax: 1,
+    storeMax: 4,
+    eager: true,
+    retransmitMs: 100,
+    syncEveryMs: 0,
+  });
   for (let sequence = 1; sequence <= 4; sequence++) {
-    a.deliver('b', broadcast(of('b', sequence)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', sequence)));
     a.flush();
   }
   a.propose(1, 'x');
-  expect(kinds(a.flush())).not.toContain('broadcast to c');
+  expect(describeSentMessages(a.flush())).not.toContain('broadcast to c');
   const again = structuredClone(a.state);
-  expect(kinds(a.fire('retransmit', 100))).toContain('broadcast to c');
+  expect(describeSentMessages(a.fire('retransmit', 100))).toContain('broadcast to c');
   a.state = again;
-  expect(kinds(a.deliver('c', has('b', 0)))).toContain('broadcast to c');
+  expect(describeSentMessages(a.deliver('c', makeAcknowledgement('b', 0)))).toContain('broadcast to c');
 });
 
-test('a message too far beyond what a node has is not sent to it: it would be in the way of what it can take', () => {
-  const a = started({ windowMax: 2, pendingMax: 16, syncEveryMs: 0 });
-  a.deliver('b', broadcast(of('b', 1)));
+test('does not send a message that is beyond the peer’s receive window', () => {
+  const a = createStartedServer({ windowMax: 2, pendingMax: 16, syncEveryMs: 0 });
+  a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
   a.flush();
   for (let i = 1; i <= 4; i++) a.propose(i, `${i}`);
-  const given = sent(a.flush()).filter(([to]) => to === 'c');
+  const given = extractSentMessages(a.flush()).filter(([to]) => to === 'c');
   expect(given.flatMap(([, message]) => ('messages' in message ? message.messages : []))).toMatchObject([
     { sequence: 1 },
     { sequence: 2 },
   ]);
-  const next = sent(a.deliver('c', has('a', 1)));
+  const next = extractSentMessages(a.deliver('c', makeAcknowledgement('a', 1)));
   expect(next.flatMap(([, message]) => ('messages' in message ? message.messages : []))).toMatchObject([
     { sequence: 3 },
   ]);
 });
 
-test('a node whose answers find no way here keeps nobody busy for ever', () => {
-  const a = started({ pendingMax: 1, retransmitMs: 100, syncEveryMs: 0 });
+test('accepts new broadcasts again once an unresponsive peer has been silent for a long time', () => {
+  const a = createStartedServer({ pendingMax: 1, retransmitMs: 100, syncEveryMs: 0 });
   a.propose(1, 'x');
   a.flush();
-  a.deliver('b', has('a', 1));
+  a.deliver('b', makeAcknowledgement('a', 1));
   expect(a.propose(2, 'y')).toEqual([{ type: 'refuse', request: 2, error: 'busy' }]);
   for (let time = 100; time <= 1_500; time += 100) a.fire('retransmit', 100);
   expect(a.propose(3, 'z')).not.toContainEqual({ type: 'refuse', request: 3, error: 'busy' });
   a.flush();
-  a.deliver('b', has('a', 2));
-  a.deliver('c', has('a', 1));
+  a.deliver('b', makeAcknowledgement('a', 2));
+  a.deliver('c', makeAcknowledgement('a', 1));
   expect(a.propose(4, 'z')).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
 });
 
-describe('lazy relaying', () => {
-  test('waits until the origin is suspected: then whoever has its messages gives them to those that lack them', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1)));
-    expect(kinds(a.flush())).toEqual(['acknowledge to b']);
+describe("relaying other nodes' broadcasts", () => {
+  test("relays another node's broadcasts only after the link to that node goes down", () => {
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(describeSentMessages(a.flush())).toEqual(['acknowledge to b']);
     const effects = a.step({ type: 'peerDown', peer: 'b' });
-    expect(sent(effects)).toEqual([['c', { type: 'relay', messages: [of('b', 1)] }]]);
+    expect(extractSentMessages(effects)).toEqual([
+      ['c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] }],
+    ]);
   });
 
-  test('goes by the failure detector below as well', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1)));
+  test("relays another node's broadcasts while the failure detector suspects that node", () => {
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
-    expect(kinds(a.step({ type: 'suspect', node: 'b' }))).toEqual(['relay to c']);
+    expect(describeSentMessages(a.step({ type: 'suspect', node: 'b' }))).toEqual(['relay to c']);
     a.step({ type: 'trust', node: 'b' });
-    a.deliver('b', broadcast(of('b', 2)));
-    expect(kinds(a.flush())).toEqual(['acknowledge to b']);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    expect(describeSentMessages(a.flush())).toEqual(['acknowledge to b']);
   });
 
-  test('relays at once what comes of an origin that is suspected already', () => {
-    const a = started();
+  test('immediately relays a message whose origin is already suspected', () => {
+    const a = createStartedServer();
     a.step({ type: 'peerDown', peer: 'b' });
-    a.deliver('c', { type: 'relay', messages: [of('b', 1)] });
-    expect(kinds(a.flush())).toEqual(['acknowledge to c']);
-    const d = started({}, ['a', 'b', 'c', 'd']);
+    a.deliver('c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] });
+    expect(describeSentMessages(a.flush())).toEqual(['acknowledge to c']);
+    const d = createStartedServer({}, ['a', 'b', 'c', 'd']);
     d.step({ type: 'peerDown', peer: 'b' });
-    d.deliver('c', { type: 'relay', messages: [of('b', 1)] });
-    expect(kinds(d.flush())).toEqual(['relay to d', 'acknowledge to c']);
+    d.deliver('c', { type: 'relay', messages: [makeBroadcastRecord('b', 1)] });
+    expect(describeSentMessages(d.flush())).toEqual(['relay to d', 'acknowledge to c']);
   });
 
-  test('is for everything, at once, where it is eager', () => {
-    const a = started({ eager: true });
-    a.deliver('b', broadcast(of('b', 1)));
-    expect(kinds(a.flush())).toEqual(['relay to c', 'acknowledge to b']);
+  test('relays every message immediately in eager mode', () => {
+    const a = createStartedServer({ eager: true });
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(describeSentMessages(a.flush())).toEqual(['relay to c', 'acknowledge to b']);
   });
 });
 
 describe('uniform delivery', () => {
   const five = ['a', 'b', 'c', 'd', 'e'];
 
-  test('waits for a majority that has the message on disk, and for its own word of it to be there', () => {
-    const a = started({ uniform: true }, five);
-    a.deliver('b', broadcast(of('b', 1)));
-    // Its origin and this node: two of five.
-    expect(delivered(a.flush())).toEqual([]);
-    const third = a.deliver('c', has('b', 1));
+  test('delivers only after a majority has the message and the delivery is recorded on disk', () => {
+    const a = createStartedServer({ uniform: true }, five);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    // Only the origin and this node have the message: two of five.
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
+    const third = a.deliver('c', makeAcknowledgement('b', 1));
     expect(third.map(({ type }) => type)).toContain('persist');
-    expect(delivered(third)).toEqual([]);
-    expect(delivered(a.flush())).toEqual(['b/1 1']);
+    expect(extractDeliveredBroadcasts(third)).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 1']);
   });
 
-  test('tells everybody what this node has, since everybody counts', () => {
-    const a = started({ uniform: true }, five);
-    a.deliver('b', broadcast(of('b', 1)));
-    expect(kinds(a.flush())).toEqual(['b', 'c', 'd', 'e'].map((node) => `acknowledge to ${node}`));
+  test('acknowledges a message to all connected peers', () => {
+    const a = createStartedServer({ uniform: true }, five);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(describeSentMessages(a.flush())).toEqual(
+      ['b', 'c', 'd', 'e'].map((node) => `acknowledge to ${node}`),
+    );
     a.step({ type: 'peerDown', peer: 'd' });
-    a.deliver('b', broadcast(of('b', 2)));
-    expect(kinds(a.flush())).toEqual(['b', 'c', 'e'].map((node) => `acknowledge to ${node}`));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    expect(describeSentMessages(a.flush())).toEqual(['b', 'c', 'e'].map((node) => `acknowledge to ${node}`));
   });
 
-  test('is marked once, though the marks of two messages go to disk one after the other', () => {
-    const a = started({ uniform: true }, five);
-    a.deliver('b', broadcast(of('b', 1), of('b', 2)));
+  test('records each delivery in the log only once, even while a disk write is in progress', () => {
+    const a = createStartedServer({ uniform: true }, five);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
-    a.deliver('c', has('b', 1));
+    a.deliver('c', makeAcknowledgement('b', 1));
     const { lastWrite } = a.state;
-    a.deliver('c', has('b', 2));
+    a.deliver('c', makeAcknowledgement('b', 2));
     const effects = a.step({ type: 'persisted', write: lastWrite });
-    expect(delivered(effects)).toEqual(['b/1 1']);
+    expect(extractDeliveredBroadcasts(effects)).toEqual(['b/1 1']);
     expect(effects.map(({ type }) => type)).not.toContain('persist');
   });
 
-  test('that was written down before a crash, and never said, is not said twice', () => {
-    const a = started({ uniform: true });
-    a.deliver('b', broadcast(of('b', 1)));
+  test('does not redeliver a message whose delivery was persisted before a crash', () => {
+    const a = createStartedServer({ uniform: true });
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
-    a.deliver('c', has('b', 1));
+    a.deliver('c', makeAcknowledgement('b', 1));
     a.flush();
     const effects = a.restart('b', 'c');
-    expect(delivered(effects)).toEqual([]);
+    expect(extractDeliveredBroadcasts(effects)).toEqual([]);
     expect(effects).toContainEqual({
       type: 'indicate',
-      output: { type: 'recovery', deliveries: [{ type: 'delivery', ...of('b', 1) }] },
+      output: { type: 'recovery', deliveries: [{ type: 'delivery', ...makeBroadcastRecord('b', 1) }] },
     });
-    expect(delivered([...a.deliver('c', has('b', 1)), ...a.flush()])).toEqual([]);
+    expect(
+      extractDeliveredBroadcasts([...a.deliver('c', makeAcknowledgement('b', 1)), ...a.flush()]),
+    ).toEqual([]);
   });
 
-  test('waits while the majority is lost, and comes about when it returns', () => {
-    const a = started({ uniform: true }, five);
+  test('delays delivery while no majority is reachable, and delivers once one is', () => {
+    const a = createStartedServer({ uniform: true }, five);
     for (const peer of ['c', 'd', 'e']) a.step({ type: 'peerDown', peer });
     a.propose(1, 'x');
     a.flush();
-    a.deliver('b', has('a', 1));
+    a.deliver('b', makeAcknowledgement('a', 1));
     a.fire('retransmit', 60_000);
-    expect(delivered(a.flush())).toEqual([]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
     a.step({ type: 'peerUp', peer: 'd' });
-    expect(kinds(a.deliver('d', { type: 'digest', holdings: [], asks: true }))).toContain('broadcast to d');
-    a.deliver('d', has('a', 1));
-    expect(delivered(a.flush())).toEqual(['a/1 x']);
+    expect(describeSentMessages(a.deliver('d', { type: 'digest', holdings: [], asks: true }))).toContain(
+      'broadcast to d',
+    );
+    a.deliver('d', makeAcknowledgement('a', 1));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['a/1 x']);
   });
 
-  test('does not count a node without a vote', () => {
-    const a = started({ uniform: true }, five);
+  test('does not count a non-voter towards the majority', () => {
+    const a = createStartedServer({ uniform: true }, five);
     a.step({ type: 'peerUp', peer: 'guest' });
-    a.deliver('b', broadcast(of('b', 1)));
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
-    a.deliver('guest', has('b', 1));
-    expect(delivered(a.flush())).toEqual([]);
+    a.deliver('guest', makeAcknowledgement('b', 1));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
   });
 });
 
 describe('FIFO order', () => {
-  test('a message waits for those before it, in memory alone and unacknowledged', () => {
-    const a = started({ fifo: true });
-    expect(sent(a.deliver('b', broadcast(of('b', 2))))).toEqual([['b', has('b', 0)]]);
-    expect(delivered(a.flush())).toEqual([]);
-    a.deliver('b', broadcast(of('b', 1)));
-    expect(delivered(a.flush())).toEqual(['b/1 1', 'b/2 2']);
+  test('buffers an out-of-order message in memory without acknowledging it', () => {
+    const a = createStartedServer({ fifo: true });
+    expect(extractSentMessages(a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2))))).toEqual([
+      ['b', makeAcknowledgement('b', 0)],
+    ]);
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual([]);
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['b/1 1', 'b/2 2']);
   });
 
-  test('of one origin says nothing of another', () => {
-    const a = started({ fifo: true });
-    a.deliver('b', broadcast(of('b', 2)));
-    a.deliver('c', broadcast(of('c', 1)));
-    expect(delivered(a.flush())).toEqual(['c/1 1']);
+  test('orders the messages of each origin independently', () => {
+    const a = createStartedServer({ fifo: true });
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 2)));
+    a.deliver('c', makeBroadcastMessage(makeBroadcastRecord('c', 1)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['c/1 1']);
   });
 });
 
-test('with 256 nodes that are all there, one more finds no room', () => {
-  const a = started();
+test('ignores a new peer or origin when 256 are already tracked and connected', () => {
+  const a = createStartedServer();
   const others = Array.from({ length: 254 }, (_, i) => `n${i}`);
   for (const other of others) a.step({ type: 'peerUp', peer: other });
   expect(a.step({ type: 'peerUp', peer: 'late' })).toEqual([]);
-  expect(a.deliver('late', has('late', 1))).toEqual([]);
+  expect(a.deliver('late', makeAcknowledgement('late', 1))).toEqual([]);
   const came = ['b', 'c', ...others].map((other) => {
-    a.deliver(other, broadcast(of(other, 1)));
-    return delivered(a.flush()).length;
+    a.deliver(other, makeBroadcastMessage(makeBroadcastRecord(other, 1)));
+    return extractDeliveredBroadcasts(a.flush()).length;
   });
-  // One place is its own.
+  // One entry of the origin table is the node's own.
   expect(came).toEqual([...Array.from({ length: 255 }, () => 1), 0]);
 });
 
-describe('when more tabs have come and gone than a node keeps at hand', () => {
-  /** Each says one thing and goes for good. */
-  function visited(options: object = {}): Server {
-    const a = started(options);
+describe('a node that has seen more peers come and go than it can track', () => {
+  /**
+   * Creates a test node to which 300 other nodes have each connected, sent one broadcast and disconnected.
+   */
+  function visited(options: object = {}): TestServer {
+    const a = createStartedServer(options);
     for (let i = 0; i < 300; i++) {
       a.step({ type: 'peerUp', peer: `n${i}` });
       a.step({ type: 'suspect', node: `n${i}` });
-      a.deliver(`n${i}`, broadcast(of(`n${i}`, 1)));
+      a.deliver(`n${i}`, makeBroadcastMessage(makeBroadcastRecord(`n${i}`, 1)));
       a.flush();
       a.step({ type: 'peerDown', peer: `n${i}` });
       a.step({ type: 'trust', node: `n${i}` });
@@ -316,49 +354,59 @@ describe('when more tabs have come and gone than a node keeps at hand', () => {
     return a;
   }
 
-  test('the next is heard, hears, and is relayed for when it is gone', () => {
+  test('still exchanges messages with a new peer', () => {
     const a = visited({ windowMax: 1_024 });
     a.step({ type: 'peerUp', peer: 'late' });
-    meet(a, 'late');
-    a.deliver('late', broadcast(of('late', 1)));
-    expect(delivered(a.flush())).toEqual(['late/1 1']);
+    deliverEmptyDigests(a, 'late');
+    a.deliver('late', makeBroadcastMessage(makeBroadcastRecord('late', 1)));
+    expect(extractDeliveredBroadcasts(a.flush())).toEqual(['late/1 1']);
     a.propose(1, 'x');
-    expect(kinds(a.flush())).toContain('broadcast to late');
-    expect(kinds(a.step({ type: 'peerDown', peer: 'late' }))).toContain('relay to b');
+    expect(describeSentMessages(a.flush())).toContain('broadcast to late');
+    expect(describeSentMessages(a.step({ type: 'peerDown', peer: 'late' }))).toContain('relay to b');
     expect(Object.keys(a.state.peers).length).toBeLessThanOrEqual(256);
     expect(Object.keys(a.state.origins).length).toBeLessThanOrEqual(256);
   });
 
-  test('room is made by as many as have to, who are away and of whom the store holds nothing; voters are kept', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1)));
+  test('forgets only departed non-voters that have no stored messages', () => {
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 0; i < 300; i++) {
       a.step({ type: 'peerUp', peer: `n${i}` });
-      a.deliver(`n${i}`, broadcast(of(`n${i}`, 1)));
+      a.deliver(`n${i}`, makeBroadcastMessage(makeBroadcastRecord(`n${i}`, 1)));
       a.flush();
       a.step({ type: 'peerDown', peer: `n${i}` });
     }
-    const { origins, gone, peers } = a.state;
+    const { origins, retiredOrigins, peers } = a.state;
     expect(Object.keys(origins)).toHaveLength(256);
     expect(Object.keys(origins)).toContain('b');
     expect(Object.keys(peers)).toContain('c');
-    expect(Object.values(gone).filter(({ messages }) => Object.keys(messages).length > 0)).toEqual([]);
+    expect(Object.values(retiredOrigins).filter(({ messages }) => Object.keys(messages).length > 0)).toEqual(
+      [],
+    );
   });
 
-  test('what the first ones said is acknowledged, and not delivered again, after a restart neither', () => {
+  test('does not redeliver a message from a sender that it has stopped tracking', () => {
     const a = visited();
     for (const again of [() => undefined, () => a.restart('b', 'c')]) {
       again();
-      const effects = a.deliver('c', { type: 'relay', messages: [of('n0', 1), of('n299', 1)] });
-      expect(delivered([...effects, ...a.flush()])).toEqual([]);
-      const told = sent(effects).flatMap(([, message]) => ('holdings' in message ? message.holdings : []));
-      expect(told).toEqual(['n0', 'n299'].map((origin) => ({ origin, upTo: 1, ahead: [] })));
+      const effects = a.deliver('c', {
+        type: 'relay',
+        messages: [makeBroadcastRecord('n0', 1), makeBroadcastRecord('n299', 1)],
+      });
+      expect(extractDeliveredBroadcasts([...effects, ...a.flush()])).toEqual([]);
+      const acknowledged = extractSentMessages(effects).flatMap(([, message]) =>
+        'holdings' in message ? message.holdings : [],
+      );
+      expect(acknowledged).toEqual(['n0', 'n299'].map((origin) => ({ origin, upTo: 1, ahead: [] })));
     }
   });
 
-  test('the screen still counts what they said', () => {
-    expect(reliableServer.observe(visited().state).detail).toMatchObject({ delivered: 300, suspects: null });
+  test('still counts the deliveries from senders that it has stopped tracking', () => {
+    expect(reliableBroadcastServer.observe(visited().state).detail).toMatchObject({
+      delivered: 300,
+      suspects: null,
+    });
   });
 });

@@ -1,58 +1,73 @@
 import {
+  addTraceNote,
   type Effect,
   type NodeId,
-  note,
   type Process,
   type ProcessEvent,
   type RequestId,
 } from '../../core/index.js';
 import {
+  antiEntropyTimerName,
+  onAntiEntropyTimeout,
   onDigest,
-  onDropped,
-  onSyncTimeout,
+  onEvictedMessagesNotice,
+  peerLacksEvictedMessages,
   sendDigest,
-  setSyncTimer,
-  syncTimer,
-  tellDropped,
-  waitsInVain,
+  sendEvictedMessagesNotice,
+  setAntiEntropyTimer,
 } from './anti-entropy.js';
-import { broadcast, markAll, onPersisted, receive, undelivered } from './delivery.js';
 import {
-  acknowledge,
-  backoffMax,
-  give,
-  giveAll,
-  learnHoldings,
-  lookAgain,
+  getUndeliveredSequenceNumbers,
+  onPersisted,
+  persistUniformDeliveries,
+  receiveMessages,
+  startBroadcast,
+} from './delivery.js';
+import {
+  maxBackoffFactor,
+  recordMessagesHeldByPeer,
   retransmit,
-  retransmitTimer,
+  retransmitTimerName,
+  scheduleLogRescanForPeer,
+  sendAcknowledgements,
+  sendMissingMessages,
+  sendMissingMessagesToAll,
 } from './links.js';
 import type { ReliableMessage } from './messages.js';
-import { observe } from './observe.js';
-import type { ReliableOptions } from './options.js';
-import { deliveriesOf, recover } from './recovery.js';
-import { createState, isSuspected, known, type ReliableState } from './state.js';
-import { peerOf, record, type Step } from './step.js';
+import { summariseStateForDisplay } from './observe.js';
+import type { ReliableBroadcastOptions } from './options.js';
+import { getRecoveredDeliveries, recoverFromDisk } from './recovery.js';
+import { createState, getOwnProperty, isSuspected, type ReliableBroadcastState } from './state.js';
+import { getOrCreatePeerState, type ReliableBroadcastStepContext, recordDiskOp } from './step.js';
 
-/** Reliable broadcast, plain or uniform: one Process on each node that takes part in the run. */
-export const reliableServer: Process<ReliableState, ReliableMessage, ReliableOptions> = {
+/**
+ * The state machine for reliable broadcast, optionally with uniform delivery. Every node runs one instance.
+ */
+export const reliableBroadcastServer: Process<
+  ReliableBroadcastState,
+  ReliableMessage,
+  ReliableBroadcastOptions
+> = {
   create: createState,
   step,
-  observe,
+  observe: summariseStateForDisplay,
 };
 
-function step(state: ReliableState, event: ProcessEvent<ReliableMessage>): Effect<ReliableMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+function step(
+  state: ReliableBroadcastState,
+  event: ProcessEvent<ReliableMessage>,
+): Effect<ReliableMessage>[] {
+  const current: ReliableBroadcastStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   setRetransmitTimer(current);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
+function handle(step: ReliableBroadcastStepContext, event: ProcessEvent<ReliableMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
+      recoverFromDisk(state, event.disk);
       return onStart(step);
     case 'propose':
       return onPropose(step, event.request, event.operation);
@@ -71,138 +86,147 @@ function handle(step: Step, event: ProcessEvent<ReliableMessage>): void {
     case 'trust':
       return onSuspicion(step, event.node, event.type === 'suspect');
     case 'timeout':
-      if (event.timer === syncTimer) return onSyncTimeout(step);
-      if (event.timer === retransmitTimer) onRetransmitTimeout(step);
+      if (event.timer === antiEntropyTimerName) return onAntiEntropyTimeout(step);
+      if (event.timer === retransmitTimerName) onRetransmitTimeout(step);
       return;
     default:
-      // There is no store, and after a sleep the timers do all that is due.
+      // This protocol has no replicated store, and its timers catch up after a pause.
       return;
   }
 }
 
-/** A new life begins with a new incarnation, and with what the disk says was delivered in earlier ones. */
-function onStart(step: Step): void {
+/** Starts a new incarnation and reports the deliveries recovered from disk. */
+function onStart(step: ReliableBroadcastStepContext): void {
   const { state, effects } = step;
   state.incarnation += 1;
   state.changedAtMs = step.now;
-  record(step, { kind: 'set', key: 'incarnation', value: state.incarnation });
-  const deliveries = deliveriesOf(state);
+  recordDiskOp(step, { kind: 'set', key: 'incarnation', value: state.incarnation });
+  const deliveries = getRecoveredDeliveries(state);
   if (deliveries.length > 0) effects.push({ type: 'indicate', output: { type: 'recovery', deliveries } });
   for (const peer of Object.keys(state.peers)) effects.push({ type: 'connect', peer });
-  setSyncTimer(step);
+  setAntiEntropyTimer(step);
 }
 
-function onPropose(step: Step, request: RequestId, payload: Uint8Array): void {
+function onPropose(step: ReliableBroadcastStepContext, request: RequestId, payload: Uint8Array): void {
   const { state, effects } = step;
   if (payload.length > state.options.payloadBytesMax) {
     effects.push({ type: 'refuse', request, error: 'too-large' });
-  } else if (pendingOf(state) >= state.options.pendingMax) {
+  } else if (countPendingBroadcasts(state) >= state.options.pendingMax) {
     effects.push({ type: 'refuse', request, error: 'busy' });
   } else {
-    broadcast(step, request, payload);
+    startBroadcast(step, request, payload);
   }
 }
 
 /**
- * Own broadcasts that a node in reach has yet to acknowledge, or that are not delivered yet where deliveries are uniform. Nobody waits for a node
- * whose answers find no way here for long, as over a link that is cut one way: it goes on being sent what it lacks.
+ * Counts this node's unfinished broadcasts. A broadcast is finished once it is on disk, delivered locally and
+ * acknowledged by every reachable peer. Peers that have been silent for a long time are ignored.
  */
-function pendingOf(state: ReliableState): number {
+function countPendingBroadcasts(state: ReliableBroadcastState): number {
   const { self, peers, options, lastSequence, origins } = state;
   let slowest = lastSequence;
   for (const [node, { has, tries }] of Object.entries(peers)) {
-    if (!isSuspected(state, node) && 2 ** tries < backoffMax)
-      slowest = Math.min(slowest, known(has, self)?.upTo ?? 0);
+    if (!isSuspected(state, node) && 2 ** tries < maxBackoffFactor)
+      slowest = Math.min(slowest, getOwnProperty(has, self)?.upTo ?? 0);
   }
-  const delivered = known(origins, self)?.delivered.upTo ?? 0;
-  const written = known(origins, self)?.have.upTo ?? 0;
+  const delivered = getOwnProperty(origins, self)?.delivered.upTo ?? 0;
+  const written = getOwnProperty(origins, self)?.have.upTo ?? 0;
   return lastSequence - Math.min(slowest, options.uniform ? delivered : written);
 }
 
-function onDeliver(step: Step, from: NodeId, message: ReliableMessage): void {
+function onDeliver(step: ReliableBroadcastStepContext, from: NodeId, message: ReliableMessage): void {
   const { state } = step;
-  const peer = peerOf(state, from);
+  const peer = getOrCreatePeerState(state, from);
   if (peer === null) return;
   switch (message.type) {
     case 'broadcast':
     case 'relay':
-      receive(step, peer, message.messages);
-      return acknowledge(step, false);
+      receiveMessages(step, peer, message.messages);
+      return sendAcknowledgements(step, false);
     case 'acknowledge':
-      learnHoldings(state, peer, message.holdings);
-      give(step, from, peer);
-      return markAll(step);
+      recordMessagesHeldByPeer(state, peer, message.holdings);
+      sendMissingMessages(step, from, peer);
+      return persistUniformDeliveries(step);
     case 'digest':
       onDigest(step, from, peer, message);
-      return markAll(step);
+      return persistUniformDeliveries(step);
     case 'dropped':
-      onDropped(step, peer, message);
-      return acknowledge(step, false);
+      onEvictedMessagesNotice(step, peer, message);
+      return sendAcknowledgements(step, false);
   }
 }
 
-/** A node that comes back may lack what it was sent, and is asked what it has; one that goes away is suspected. */
-function onLink(step: Step, node: NodeId, isUp: boolean): void {
-  const peer = peerOf(step.state, node);
+/**
+ * Handles a link change. A peer that connects is asked for its digest, and one that disconnects is treated as
+ * suspected.
+ */
+function onLink(step: ReliableBroadcastStepContext, node: NodeId, isUp: boolean): void {
+  const peer = getOrCreatePeerState(step.state, node);
   if (peer === null) return;
   step.state.changedAtMs = step.now;
   peer.isUp = isUp;
   peer.isSynced = false;
   peer.unacknowledged = [];
   peer.tries = 0;
-  lookAgain(peer);
+  scheduleLogRescanForPeer(peer);
   if (isUp) sendDigest(step, node, true);
   else if (!Object.hasOwn(step.state.suspected, node)) onSuspected(step, node);
 }
 
-function onSuspicion(step: Step, node: NodeId, isSuspect: boolean): void {
+function onSuspicion(step: ReliableBroadcastStepContext, node: NodeId, isSuspect: boolean): void {
   const { state, now } = step;
   if (Object.hasOwn(state.suspected, node) === isSuspect) return;
   state.changedAtMs = now;
   if (!isSuspect) delete state.suspected[node];
   else {
     state.suspected[node] = true;
-    if (known(state.peers, node)?.isUp === true) onSuspected(step, node);
+    if (getOwnProperty(state.peers, node)?.isUp === true) onSuspected(step, node);
   }
 }
 
-/** Algorithm 3.2: relays the messages of a node that may have crashed to those that lack them. */
-function onSuspected(step: Step, node: NodeId): void {
+/** Relays the messages of a suspected node to the peers that lack them (algorithm 3.2). */
+function onSuspected(step: ReliableBroadcastStepContext, node: NodeId): void {
   const { state } = step;
-  const messages = Object.keys(known(state.origins, node)?.messages ?? {}).length;
-  if (messages > 0) note(step, 'relays-for-suspected', { origin: node, messages });
-  for (const peer of Object.values(state.peers)) lookAgain(peer);
-  giveAll(step);
+  const messages = Object.keys(getOwnProperty(state.origins, node)?.messages ?? {}).length;
+  if (messages > 0) addTraceNote(step, 'relays-for-suspected', { origin: node, messages });
+  for (const peer of Object.values(state.peers)) scheduleLogRescanForPeer(peer);
+  sendMissingMessagesToAll(step);
 }
 
-function onRetransmitTimeout(step: Step): void {
+function onRetransmitTimeout(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   state.isTimerSet = false;
-  const waits = isWaiting(state);
+  const waits = isWaitingForMajority(state);
   for (const [node, peer] of Object.entries(state.peers)) {
     retransmit(step, node, peer);
-    // Messages that the store has dropped meanwhile leave room in the window, and no answer will say so.
-    give(step, node, peer);
-    // Its digest was lost, or its acknowledgement of what is to be delivered.
+    // Dropping messages from the store frees window slots, and no acknowledgement will trigger a send for
+    // them.
+    sendMissingMessages(step, node, peer);
+    // The peer's digest may have been lost, or an acknowledgement that a uniform delivery needs.
     const isAsked = !peer.isSynced || (waits && state.voters.includes(node));
     if (peer.isUp && isAsked) sendDigest(step, node, true);
-    if (peer.isUp && waitsInVain(state, peer)) tellDropped(step, node, peer);
+    if (peer.isUp && peerLacksEvictedMessages(state, peer)) sendEvictedMessagesNotice(step, node, peer);
   }
 }
 
-/** For a majority: without `uniform` all that is on disk is delivered. */
-function isWaiting({ origins }: ReliableState): boolean {
-  return Object.values(origins).some((origin) => undelivered(origin).length > 0);
+/** Returns whether any stored message is waiting for a majority. This happens only with uniform delivery. */
+function isWaitingForMajority({ origins }: ReliableBroadcastState): boolean {
+  return Object.values(origins).some((origin) => getUndeliveredSequenceNumbers(origin).length > 0);
 }
 
-/** Runs while somebody who can be reached owes an answer. */
-function setRetransmitTimer(step: Step): void {
+/**
+ * Sets the retransmission timer if a connected peer has not answered, or if a message is still waiting for a
+ * majority to acknowledge it.
+ */
+function setRetransmitTimer(step: ReliableBroadcastStepContext): void {
   const { state } = step;
   if (state.isTimerSet) return;
   const isOwed = Object.values(state.peers).some(
-    (peer) => peer.isUp && (!peer.isSynced || peer.unacknowledged.length > 0 || waitsInVain(state, peer)),
+    (peer) =>
+      peer.isUp &&
+      (!peer.isSynced || peer.unacknowledged.length > 0 || peerLacksEvictedMessages(state, peer)),
   );
-  if (!isOwed && !isWaiting(state)) return;
+  if (!isOwed && !isWaitingForMajority(state)) return;
   state.isTimerSet = true;
-  step.effects.push({ type: 'setTimer', timer: retransmitTimer, afterMs: state.options.retransmitMs });
+  step.effects.push({ type: 'setTimer', timer: retransmitTimerName, afterMs: state.options.retransmitMs });
 }

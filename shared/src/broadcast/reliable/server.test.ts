@@ -1,8 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
-import { bytes, sent } from '../../testing/index.js';
+import { encodeTestPayload, extractSentMessages } from '../../testing/index.js';
 import type { ReliableMessage } from './messages.js';
-import { broadcast, has, kinds, meet, of, solo, started } from './testing/index.js';
+import {
+  createStartedServer,
+  createTestServer,
+  deliverEmptyDigests,
+  describeSentMessages,
+  makeAcknowledgement,
+  makeBroadcastMessage,
+  makeBroadcastRecord,
+} from './testing/index.js';
 
 type Effects = readonly Effect<ReliableMessage>[];
 const five = ['a', 'b', 'c', 'd', 'e'];
@@ -10,47 +18,47 @@ const types = (effects: Effects): string[] => effects.map(({ type }) => type);
 const notes = (effects: Effects): unknown[] =>
   effects.flatMap((effect) => (effect.type === 'note' ? [[effect.code, effect.data]] : []));
 
-describe('a user', () => {
-  test('may broadcast as much as the options say, and ask nothing else of a server', () => {
-    const a = started({ payloadBytesMax: 256 });
+describe('user requests', () => {
+  test('accepts payloads up to the size limit, and does not support read requests', () => {
+    const a = createStartedServer({ payloadBytesMax: 256 });
     expect(a.propose(1, 'x'.repeat(257))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
     expect(types(a.propose(2, 'x'.repeat(256)))).toEqual(['persist']);
-    expect(a.step({ type: 'read', request: 3, operation: bytes('x') })).toEqual([
+    expect(a.step({ type: 'read', request: 3, operation: encodeTestPayload('x') })).toEqual([
       { type: 'refuse', request: 3, error: 'unsupported' },
     ]);
   });
 
-  test('is told `busy` while too much is on its way to disk, or waits for its majority', () => {
-    const alone = solo({ pendingMax: 2 });
+  test('refuses with `busy` while too many broadcasts wait for the disk or for a majority', () => {
+    const alone = createTestServer({ pendingMax: 2 });
     alone.start();
     for (const request of [1, 2]) expect(types(alone.propose(request, 'x'))).toEqual(['persist']);
     expect(types(alone.propose(3, 'x'))).toEqual(['refuse']);
     alone.flush();
     expect(types(alone.propose(4, 'x'))).toEqual(['persist']);
 
-    const uniform = solo({ pendingMax: 2, uniform: true }, five);
+    const uniform = createTestServer({ pendingMax: 2, uniform: true }, five);
     uniform.start('b');
     for (const request of [1, 2]) uniform.propose(request, 'x');
     uniform.flush();
-    uniform.deliver('b', has('a', 2));
+    uniform.deliver('b', makeAcknowledgement('a', 2));
     expect(types(uniform.propose(3, 'x'))).toEqual(['refuse']);
     uniform.step({ type: 'peerUp', peer: 'c' });
-    uniform.deliver('c', has('a', 2));
+    uniform.deliver('c', makeAcknowledgement('a', 2));
     uniform.flush();
     expect(types(uniform.propose(4, 'x'))).toEqual(['persist']);
   });
 });
 
-test('a first life has nothing to tell of earlier ones, and looks for the voters', () => {
-  const effects = solo().start();
+test('reports no recovered deliveries when the node starts for the first time', () => {
+  const effects = createTestServer().start();
   expect(types(effects)).not.toContain('indicate');
   for (const peer of ['b', 'c']) expect(effects).toContainEqual({ type: 'connect', peer });
 });
 
-describe('a suspicion', () => {
-  test('is noted once with what is relayed for it, by whichever way it came', () => {
-    const a = started();
-    a.deliver('b', broadcast(of('b', 1), of('b', 2)));
+describe('when a sender is suspected of having crashed', () => {
+  test("a node logs only once that it starts relaying that sender's messages", () => {
+    const a = createStartedServer();
+    a.deliver('b', makeBroadcastMessage(makeBroadcastRecord('b', 1), makeBroadcastRecord('b', 2)));
     a.flush();
     const relays = [['relays-for-suspected', { origin: 'b', messages: 2 }]];
     expect(notes(a.step({ type: 'suspect', node: 'b' }))).toEqual(relays);
@@ -62,12 +70,12 @@ describe('a suspicion', () => {
   });
 });
 
-describe('the timer for what is owed', () => {
+describe('the retransmission timer', () => {
   const isSet = (effects: Effects): boolean =>
     effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'retransmit');
 
-  test('runs until all have said what they have, and acknowledged what they were sent', () => {
-    const a = solo({ retransmitMs: 100, syncEveryMs: 0 });
+  test('runs until every connected peer has sent its digest and acknowledged all messages', () => {
+    const a = createTestServer({ retransmitMs: 100, syncEveryMs: 0 });
     expect(isSet(a.start())).toBe(false);
     expect(a.step({ type: 'peerUp', peer: 'b' })).toContainEqual({
       type: 'setTimer',
@@ -80,61 +88,61 @@ describe('the timer for what is owed', () => {
     expect(isSet(a.fire('retransmit', 100))).toBe(false);
     a.propose(1, 'x');
     expect(isSet(a.flush())).toBe(true);
-    a.deliver('b', has('a', 1));
+    a.deliver('b', makeAcknowledgement('a', 1));
     expect(isSet(a.fire('retransmit', 100))).toBe(true);
     a.step({ type: 'peerDown', peer: 'c' });
     expect(isSet(a.fire('retransmit', 100))).toBe(false);
   });
 
-  test('runs while a uniform delivery is waited for, and asks those that have a vote', () => {
-    const a = solo({ uniform: true, retransmitMs: 100, syncEveryMs: 0 }, five);
+  test('keeps running while a message waits for a majority in uniform mode', () => {
+    const a = createTestServer({ uniform: true, retransmitMs: 100, syncEveryMs: 0 }, five);
     a.start('b', 'guest');
     for (const peer of ['b', 'guest']) a.deliver(peer, { type: 'digest', holdings: [], asks: false });
-    // Of another origin nothing is waited for.
+    // Origin b has no pending deliveries.
     a.deliver('b', { type: 'dropped', holdings: [{ origin: 'b', upTo: 0, ahead: [] }] });
     a.propose(1, 'x');
     a.flush();
-    for (const peer of ['b', 'guest']) a.deliver(peer, has('a', 1));
+    for (const peer of ['b', 'guest']) a.deliver(peer, makeAcknowledgement('a', 1));
     for (let times = 0; times < 2; times++) {
       const effects = a.fire('retransmit', 100);
-      expect(kinds(effects)).toEqual(['digest to b']);
+      expect(describeSentMessages(effects)).toEqual(['digest to b']);
       expect(isSet(effects)).toBe(true);
     }
     a.step({ type: 'peerUp', peer: 'c' });
-    meet(a, 'c');
-    a.deliver('c', has('a', 1));
+    deliverEmptyDigests(a, 'c');
+    a.deliver('c', makeAcknowledgement('a', 1));
     a.flush();
     expect(a.fire('retransmit', 100)).toEqual([]);
   });
 
-  test('runs while somebody waits for what its origin has dropped, and says so again', () => {
-    const a = started({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
+  test('keeps running while a peer lacks messages that this node has evicted', () => {
+    const a = createStartedServer({ storeMax: 4, pendingMax: 16, retransmitMs: 100, syncEveryMs: 0 });
     a.step({ type: 'peerDown', peer: 'c' });
     for (let i = 1; i <= 5; i++) {
       a.propose(i, `${i}`);
       a.flush();
-      a.deliver('b', has('a', i));
+      a.deliver('b', makeAcknowledgement('a', i));
     }
     a.fire('retransmit', 100);
     a.step({ type: 'peerUp', peer: 'c' });
     a.deliver('c', { type: 'digest', holdings: [], asks: false });
-    a.deliver('c', has('a', 0, [3, 4, 5]));
+    a.deliver('c', makeAcknowledgement('a', 0, [3, 4, 5]));
     const effects = a.fire('retransmit', 100);
-    expect(sent(effects)).toEqual([
+    expect(extractSentMessages(effects)).toEqual([
       ['c', { type: 'dropped', holdings: [{ origin: 'a', upTo: 2, ahead: [] }] }],
     ]);
     expect(isSet(effects)).toBe(true);
   });
 });
 
-test('who is named like a property of every object is a node like any other', () => {
-  const a = started();
+test('handles node ids that are also `Object.prototype` properties, such as `constructor`', () => {
+  const a = createStartedServer();
   a.step({ type: 'peerUp', peer: 'constructor' });
-  expect(kinds(a.deliver('constructor', { type: 'digest', holdings: [], asks: true }))).toEqual([
-    'digest to constructor',
-  ]);
-  a.deliver('b', { type: 'relay', messages: [of('constructor', 1)] });
+  expect(
+    describeSentMessages(a.deliver('constructor', { type: 'digest', holdings: [], asks: true })),
+  ).toEqual(['digest to constructor']);
+  a.deliver('b', { type: 'relay', messages: [makeBroadcastRecord('constructor', 1)] });
   expect(types(a.flush())).toContain('indicate');
   a.step({ type: 'peerDown', peer: 'constructor' });
-  expect(a.deliver('toString', has('toString', 1))).toEqual([]);
+  expect(a.deliver('toString', makeAcknowledgement('toString', 1))).toEqual([]);
 });

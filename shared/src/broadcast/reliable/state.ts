@@ -1,97 +1,120 @@
 import type { Index, NodeId, ProcessInit, RequestId, WriteId } from '../../core/index.js';
-import { createReceived, type Received } from '../common/received.js';
-import type { Message } from './messages.js';
-import type { ReliableOptions } from './options.js';
+import { createSequenceSet, type SequenceNumberSet } from '../common/sequence-set.js';
+import type { BroadcastRecord } from './messages.js';
+import type { ReliableBroadcastOptions } from './options.js';
 
 /**
- * One entry of the log on disk. A `message` is held from then on, and delivered too unless deliveries are uniform: then a
- * `delivered` says so. `missed`: these are given up, since nobody has them any more.
+ * One entry of the log on disk:
+ * - `message` stores a broadcast. In non-uniform mode it also records its delivery.
+ * - `delivered` records a delivery in uniform mode.
+ * - `missed` marks a range of messages as permanently lost.
  */
-export type Entry =
-  | { readonly kind: 'message'; readonly message: Message }
+export type LogEntry =
+  | { readonly kind: 'message'; readonly message: BroadcastRecord }
   | { readonly kind: 'delivered'; readonly origin: NodeId; readonly sequence: number }
   | { readonly kind: 'missed'; readonly origin: NodeId; readonly first: number; readonly last: number };
 
-/** What entries of the log say of one origin's broadcasts, by their sequence numbers, which go on across its restarts. */
-export type Logged = {
-  /** On this node's disk, or given up. */
-  readonly have: Received;
-  readonly delivered: Received;
-  /** How many were given up. */
+/**
+ * Summarises the log entries for one sender's broadcasts, identified by sequence number. A sender's sequence
+ * numbers continue across its restarts.
+ */
+export type OriginLogSummary = {
+  /** The sequence numbers that this node has written to disk or declared lost. */
+  readonly have: SequenceNumberSet;
+  readonly delivered: SequenceNumberSet;
+  /**
+   * The number of messages that this node has declared permanently lost, because no reachable node has them.
+   */
   missed: number;
 };
 
-export type Origin = Logged & {
-  /** Of all this, what entries said that have been dropped from the log. */
-  readonly dropped: Logged;
-  /** Those that the store holds, on disk or on their way there. */
-  readonly messages: { [sequence: number]: Message };
-  /** On their way to disk, as messages or as missed; as delivered. */
+export type OriginState = OriginLogSummary & {
+  /** The summary of only those log entries that compaction has already removed. */
+  readonly dropped: OriginLogSummary;
+  /** The stored messages, including those still being written to disk. */
+  readonly messages: { [sequence: number]: BroadcastRecord };
+  /** The sequence numbers whose `message` or `missed` log entry is currently being written to disk. */
   writing: number[];
   marking: number[];
-  /** FIFO: those that came before their turn; in memory alone, and not acknowledged. */
-  readonly early: { [sequence: number]: Message };
+  /**
+   * With FIFO order, the messages that arrived out of order. They are kept only in memory and are not
+   * acknowledged.
+   */
+  readonly early: { [sequence: number]: BroadcastRecord };
 };
 
-/** What is known of another node. Whatever it has said to have is on its disk, and stays there when it restarts. */
-export type Peer = {
+/** What this node knows about one peer, such as the messages that the peer has acknowledged. */
+export type PeerState = {
   isUp: boolean;
-  /** It has told all that it has since the link came up. */
+  /** True once the peer has sent a digest since the link came up. */
   isSynced: boolean;
-  readonly has: { [origin: NodeId]: Received };
-  /** Of what this node lacks, which it said last that it can't give. */
-  readonly dropped: { [origin: NodeId]: Received };
-  /** Entries of the log up to here have been looked at whether it needs them. */
+  readonly has: { [origin: NodeId]: SequenceNumberSet };
+  /** The messages that this node lacks and that the peer last reported it cannot supply. */
+  readonly dropped: { [origin: NodeId]: SequenceNumberSet };
+  /** The log index up to which entries have been considered for sending to this peer. */
   cursor: Index;
-  /** Some of those lie beyond what it would take now: they are looked at again once it has more. */
+  /**
+   * True if some log entries were not sent because they were too far ahead for the peer to accept. They are
+   * reconsidered after its next acknowledgement.
+   */
   hasSkipped: boolean;
-  /** Up to here it is given whatever it lacks, whoever else may be responsible. */
+  /**
+   * The log index up to which this node sends the peer every message that it lacks, whoever originally
+   * broadcast it.
+   */
   serveUpTo: Index;
-  /** Sent and not acknowledged: entries of the log, each with when it was last sent. */
+  /** The log entries that were sent but not acknowledged, each with the time it was last sent. */
   unacknowledged: { readonly index: Index; sentAtMs: number }[];
-  /** How often in a row something was sent again without an answer. */
+  /** The number of consecutive retransmissions without an answer. */
   tries: number;
-  /** It is not asked before for what another has dropped. */
-  askedFromMs: number;
-  /** Origins of which it is to be told what this node has. */
-  readonly owed: { [origin: NodeId]: true };
+  /** The earliest time at which this peer may be asked again for messages that another node dropped. */
+  nextRequestAtMs: number;
+  /** The broadcast senders whose messages this node still has to acknowledge to this peer. */
+  readonly pendingAcks: { [origin: NodeId]: true };
 };
 
-export type ReliableState = {
+export type ReliableBroadcastState = {
   readonly self: NodeId;
   readonly voters: readonly NodeId[];
-  readonly options: ReliableOptions;
+  readonly options: ReliableBroadcastOptions;
   incarnation: number;
   lastSequence: number;
-  /** The log on disk, and what is on its way there; the first entry's index is `offset` + 1. */
-  readonly entries: Entry[];
+  /** The log, including entries still being written. The first entry has index `offset` + 1. */
+  readonly entries: LogEntry[];
   offset: Index;
   durableIndex: Index;
-  /** Of all payloads that the store holds. */
+  /** The total size of the stored payloads. */
   bytes: number;
   lastWrite: WriteId;
-  /** The last entry of each write under way. */
+  /** The writes in progress, each with the index of its last entry. */
   readonly writes: { readonly write: WriteId; readonly lastIndex: Index }[];
-  /** Of own broadcasts that are on their way to disk; by rising index. */
+  /** The user requests whose broadcasts are being written to disk, in log order. */
   readonly requests: { readonly request: RequestId; readonly index: Index }[];
-  readonly origins: { [node: NodeId]: Origin };
-  /** Origins that have made room for others, the first one first. */
-  readonly gone: { [node: NodeId]: Origin };
-  readonly peers: { [node: NodeId]: Peer };
-  /** By the failure detector below, which names no more than it has members. */
+  readonly origins: { [node: NodeId]: OriginState };
+  /**
+   * The state of departed broadcast senders that were removed from the main table to make space, oldest
+   * first.
+   */
+  readonly retiredOrigins: { [node: NodeId]: OriginState };
+  readonly peers: { [node: NodeId]: PeerState };
+  /** The nodes that the failure detector suspects of having crashed. */
   readonly suspected: { [node: NodeId]: true };
-  /** The end of the log at the last round of digests, and at the one before. */
+  /** The last log index that was on disk when the most recent anti-entropy round started. */
   roundIndex: Index;
   settledIndex: Index;
   isTimerSet: boolean;
-  /** When a link or a suspicion last came or went. */
+  /** The time at which a link last went up or down, or the set of suspected nodes last changed. */
   changedAtMs: number;
 };
 
-/** The voters are those whom it knows from the start; others are known once there is a link to them. */
-export function createState({ self, voters, options }: ProcessInit<ReliableOptions>): ReliableState {
-  const peers: { [node: NodeId]: Peer } = {};
-  for (const node of voters) if (node !== self) peers[node] = createPeer();
+/** Creates the initial state, in which only the voters are known. Other nodes are added when they connect. */
+export function createState({
+  self,
+  voters,
+  options,
+}: ProcessInit<ReliableBroadcastOptions>): ReliableBroadcastState {
+  const peers: { [node: NodeId]: PeerState } = {};
+  for (const node of voters) if (node !== self) peers[node] = createPeerState();
   return {
     self,
     voters,
@@ -106,7 +129,7 @@ export function createState({ self, voters, options }: ProcessInit<ReliableOptio
     writes: [],
     requests: [],
     origins: {},
-    gone: {},
+    retiredOrigins: {},
     peers,
     suspected: {},
     roundIndex: 0,
@@ -116,7 +139,7 @@ export function createState({ self, voters, options }: ProcessInit<ReliableOptio
   };
 }
 
-export function createPeer(): Peer {
+export function createPeerState(): PeerState {
   return {
     isUp: false,
     isSynced: false,
@@ -127,15 +150,15 @@ export function createPeer(): Peer {
     serveUpTo: 0,
     unacknowledged: [],
     tries: 0,
-    askedFromMs: 0,
-    owed: {},
+    nextRequestAtMs: 0,
+    pendingAcks: {},
   };
 }
 
-export function createOrigin(): Origin {
+export function createOriginState(): OriginState {
   return {
-    ...createLogged(),
-    dropped: createLogged(),
+    ...createLogSummary(),
+    dropped: createLogSummary(),
     messages: {},
     writing: [],
     marking: [],
@@ -143,17 +166,20 @@ export function createOrigin(): Origin {
   };
 }
 
-function createLogged(): Logged {
-  return { have: createReceived(), delivered: createReceived(), missed: 0 };
+function createLogSummary(): OriginLogSummary {
+  return { have: createSequenceSet(), delivered: createSequenceSet(), missed: 0 };
 }
 
-/** A record's value under a name that another node has chosen; undefined for none. */
-export function known<Value>(record: { readonly [name: string]: Value }, name: string): Value | undefined {
+/** Returns a record's own property, or undefined. It is safe for untrusted keys such as `constructor`. */
+export function getOwnProperty<Value>(
+  record: { readonly [name: string]: Value },
+  name: string,
+): Value | undefined {
   return Object.hasOwn(record, name) ? record[name] : undefined;
 }
 
-/** Whether a node may have crashed: there is no link to it, or the detector suspects it. */
-export function isSuspected({ self, peers, suspected }: ReliableState, node: NodeId): boolean {
+/** Returns whether a node may have crashed: it is disconnected, or the failure detector suspects it. */
+export function isSuspected({ self, peers, suspected }: ReliableBroadcastState, node: NodeId): boolean {
   if (node === self) return false;
-  return known(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);
+  return getOwnProperty(peers, node)?.isUp !== true || Object.hasOwn(suspected, node);
 }

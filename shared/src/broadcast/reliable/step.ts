@@ -1,24 +1,30 @@
-import { assert, type DiskOp, type Index, type NodeId, type WritingStepOf } from '../../core/index.js';
-import { goneMax, nodesMax, type ReliableMessage } from './messages.js';
 import {
-  createOrigin,
-  createPeer,
-  type Entry,
+  assert,
+  type DiskOp,
+  type DiskWritingStepContext,
+  type Index,
+  type NodeId,
+} from '../../core/index.js';
+import { maxRememberedEvictedOrigins, maxTrackedNodes, type ReliableMessage } from './messages.js';
+import {
+  createOriginState,
+  createPeerState,
+  getOwnProperty,
   isSuspected,
-  known,
-  type Origin,
-  type Peer,
-  type ReliableState,
+  type LogEntry,
+  type OriginState,
+  type PeerState,
+  type ReliableBroadcastState,
 } from './state.js';
 
-export type Step = WritingStepOf<ReliableState, ReliableMessage>;
+export type ReliableBroadcastStepContext = DiskWritingStepContext<ReliableBroadcastState, ReliableMessage>;
 
-export function send(step: Step, to: NodeId, message: ReliableMessage): void {
+export function send(step: ReliableBroadcastStepContext, to: NodeId, message: ReliableMessage): void {
   step.effects.push({ type: 'send', to, message });
 }
 
-/** Adds to this step's write. */
-export function record(step: Step, op: DiskOp): void {
+/** Queues a disk operation. All operations queued while handling one event are written together. */
+export function recordDiskOp(step: ReliableBroadcastStepContext, op: DiskOp): void {
   const { state } = step;
   if (step.ops === null) {
     step.ops = [];
@@ -29,75 +35,88 @@ export function record(step: Step, op: DiskOp): void {
   step.ops.push(op);
 }
 
-/** Appends to the log, in memory at once and on disk with this step's write. */
-export function append(step: Step, entry: Entry): Index {
+/** Appends an entry to the in-memory log and queues it for writing to disk. Returns its index. */
+export function appendEntry(step: ReliableBroadcastStepContext, entry: LogEntry): Index {
   const { state } = step;
   state.entries.push(entry);
   const index = lastIndex(state);
-  record(step, { kind: 'append', index, value: entry });
+  recordDiskOp(step, { kind: 'append', index, value: entry });
   const write = state.writes.at(-1);
-  assert(write !== undefined, 'a step that appends has a write');
+  assert(write !== undefined, 'a step that appends must have a write');
   state.writes[state.writes.length - 1] = { write: write.write, lastIndex: index };
   return index;
 }
 
-export function lastIndex({ offset, entries }: ReliableState): Index {
+export function lastIndex({ offset, entries }: ReliableBroadcastState): Index {
   return offset + entries.length;
 }
 
-export function entryAt({ offset, entries }: ReliableState, index: Index): Entry {
+export function getLogEntry({ offset, entries }: ReliableBroadcastState, index: Index): LogEntry {
   const entry = entries[index - offset - 1];
-  assert(entry !== undefined, 'an entry is looked up that the log holds');
+  assert(entry !== undefined, 'the index is not in the log');
   return entry;
 }
 
-/** The record of an origin; null for a new one when there are too many, and none of them can make room. */
-export function originOf(state: ReliableState, node: NodeId): Origin | null {
-  const { origins, gone } = state;
-  const origin = known(origins, node);
+/**
+ * Returns the state for an origin, creating it if necessary. Returns null if the origin table is full and no
+ * origin can be evicted.
+ */
+export function getOrCreateOriginState(state: ReliableBroadcastState, node: NodeId): OriginState | null {
+  const { origins, retiredOrigins } = state;
+  const origin = getOwnProperty(origins, node);
   if (origin !== undefined) return origin;
-  makeRoom(state);
-  if (Object.keys(origins).length >= nodesMax) return null;
-  const created = known(gone, node) ?? createOrigin();
-  delete gone[node];
+  evictOriginsIfFull(state);
+  if (Object.keys(origins).length >= maxTrackedNodes) return null;
+  const created = getOwnProperty(retiredOrigins, node) ?? createOriginState();
+  delete retiredOrigins[node];
   origins[node] = created;
   return created;
 }
 
-/** Puts origins aside until there is room for one more: those without a link of which the store holds nothing. */
-export function makeRoom(state: ReliableState): void {
-  const { origins, gone } = state;
-  let beyond = Object.keys(origins).length + 1 - nodesMax;
+/**
+ * Makes space in a full table of broadcast senders (origins). It evicts only senders that may have crashed
+ * and have no stored messages.
+ */
+export function evictOriginsIfFull(state: ReliableBroadcastState): void {
+  const { origins, retiredOrigins } = state;
+  let beyond = Object.keys(origins).length + 1 - maxTrackedNodes;
   if (beyond <= 0) return;
   for (const [node, origin] of Object.entries(origins)) {
     if (beyond === 0) break;
     if (!isSuspected(state, node) || isInUse(origin)) continue;
     delete origins[node];
-    gone[node] = origin;
+    retiredOrigins[node] = origin;
     beyond -= 1;
   }
-  for (const node of Object.keys(gone).slice(0, -goneMax)) delete gone[node];
+  for (const node of Object.keys(retiredOrigins).slice(0, -maxRememberedEvictedOrigins))
+    delete retiredOrigins[node];
 }
 
-function isInUse({ messages, writing, early }: Origin): boolean {
-  return writing.length > 0 || !isEmpty(messages) || !isEmpty(early);
+function isInUse({ messages, writing, early }: OriginState): boolean {
+  return writing.length > 0 || !isEmptyRecord(messages) || !isEmptyRecord(early);
 }
 
-export function isEmpty(record: object): boolean {
+export function isEmptyRecord(record: object): boolean {
   for (const _ in record) return false;
   return true;
 }
 
-/** The record of another node; null for a new one when there are too many, and all of them have a link. */
-export function peerOf({ peers, voters }: ReliableState, node: NodeId): Peer | null {
-  const peer = known(peers, node);
+/**
+ * Returns the state for a peer, creating it if necessary. Returns null if the peer table is full and no
+ * disconnected non-voter can be evicted.
+ */
+export function getOrCreatePeerState(
+  { peers, voters }: ReliableBroadcastState,
+  node: NodeId,
+): PeerState | null {
+  const peer = getOwnProperty(peers, node);
   if (peer !== undefined) return peer;
-  if (Object.keys(peers).length >= nodesMax) {
+  if (Object.keys(peers).length >= maxTrackedNodes) {
     const away = Object.keys(peers).find((other) => peers[other]?.isUp === false && !voters.includes(other));
     if (away === undefined) return null;
     delete peers[away];
   }
-  const created = createPeer();
+  const created = createPeerState();
   peers[node] = created;
   return created;
 }

@@ -1,59 +1,92 @@
 import { assert, type Index } from '../../core/index.js';
-import { add, advance, includes, type Received } from '../common/received.js';
-import { type Message, nodesMax } from './messages.js';
-import { type Entry, known, type Logged, type Origin, type ReliableState } from './state.js';
-import { append, entryAt, isEmpty, record, type Step } from './step.js';
+import {
+  addSequenceNumber,
+  addSequenceNumbersUpTo,
+  hasSequenceNumber,
+  type SequenceNumberSet,
+} from '../common/sequence-set.js';
+import { type BroadcastRecord, maxTrackedNodes } from './messages.js';
+import {
+  getOwnProperty,
+  type LogEntry,
+  type OriginLogSummary,
+  type OriginState,
+  type ReliableBroadcastState,
+} from './state.js';
+import {
+  appendEntry,
+  getLogEntry,
+  isEmptyRecord,
+  type ReliableBroadcastStepContext,
+  recordDiskOp,
+} from './step.js';
 
-export const droppedKey = 'dropped';
-/** A full store is emptied down to this share in one go, since each time costs a write of what is known of all origins. */
-const keptShare = 3 / 4;
-/** A store with messages of so many origins is full, too: there would be no room for new ones. */
-const originsMax = (nodesMax * 3) / 4;
+export const compactedSummaryDiskKey = 'dropped';
+/**
+ * The fraction of its capacity that a full message store is reduced to. Freeing a quarter at once keeps
+ * compactions rare, and each one is expensive.
+ */
+const compactionTarget = 3 / 4;
+/**
+ * Number of distinct senders at which the store counts as full and is compacted. It is below the limit on
+ * tracked senders, to leave space for new ones.
+ */
+const maxStoredOrigins = (maxTrackedNodes * 3) / 4;
 
-/** Puts a message on its way to disk. Answers with its place in the log. */
-export function hold(step: Step, origin: Origin, message: Message): Index {
+/** Stores a message and starts writing it to disk. Returns its log index. */
+export function storeMessage(
+  step: ReliableBroadcastStepContext,
+  origin: OriginState,
+  message: BroadcastRecord,
+): Index {
   origin.messages[message.sequence] = message;
   origin.writing.push(message.sequence);
   step.state.bytes += message.payload.length;
-  return append(step, { kind: 'message', message });
+  return appendEntry(step, { kind: 'message', message });
 }
 
 /**
- * Drops the oldest entries of a store that is too full, up to the first that is not delivered. How many of those there are is bounded
- * by each origin's window.
+ * Compacts a full log by dropping its oldest entries. It stops at the first message that has not been
+ * delivered yet.
  */
-export function dropBeyond(step: Step): void {
+export function compactLogIfFull(step: ReliableBroadcastStepContext): void {
   const { state } = step;
-  if (!isFuller(state, 1)) return;
+  if (!exceedsShare(state, 1)) return;
   const before = state.offset;
-  while (isFuller(state, keptShare)) {
+  while (exceedsShare(state, compactionTarget)) {
     const index = state.offset + 1;
-    if (index > state.durableIndex || !mayBeDropped(state, entryAt(state, index))) break;
+    if (index > state.durableIndex || !canDrop(state, getLogEntry(state, index))) break;
     const entry = state.entries.shift();
-    assert(entry !== undefined, 'what is dropped was there');
+    assert(entry !== undefined, 'the log must not be empty');
     state.offset = index;
     drop(state, entry);
   }
   if (state.offset === before) return;
-  record(step, { kind: 'set', key: droppedKey, value: droppedOf(state) });
-  record(step, { kind: 'compactTo', index: state.offset });
+  recordDiskOp(step, { kind: 'set', key: compactedSummaryDiskKey, value: droppedOf(state) });
+  recordDiskOp(step, { kind: 'compactTo', index: state.offset });
 }
 
-function isFuller({ options, entries, bytes, origins }: ReliableState, share: number): boolean {
+function exceedsShare({ options, entries, bytes, origins }: ReliableBroadcastState, share: number): boolean {
   if (entries.length > options.storeMax * share || bytes > options.storeBytesMax * share) return true;
-  return Object.values(origins).filter(({ messages }) => !isEmpty(messages)).length > originsMax * share;
+  return (
+    Object.values(origins).filter(({ messages }) => !isEmptyRecord(messages)).length >
+    maxStoredOrigins * share
+  );
 }
 
-/** What entries say of an origin: its messages are had, and, where that goes without saying, delivered. */
-export function learn(entry: Entry, isUniform: boolean, logged: Logged): void {
+/**
+ * Updates the summary of a sender's received and delivered messages with one log entry. Unless `isUniform` is
+ * true, a stored message also counts as delivered.
+ */
+export function applyEntryToSummary(entry: LogEntry, isUniform: boolean, logged: OriginLogSummary): void {
   const { have, delivered } = logged;
   switch (entry.kind) {
     case 'message':
-      add(have, entry.message.sequence);
-      if (!isUniform) add(delivered, entry.message.sequence);
+      addSequenceNumber(have, entry.message.sequence);
+      if (!isUniform) addSequenceNumber(delivered, entry.message.sequence);
       return;
     case 'delivered':
-      add(delivered, entry.sequence);
+      addSequenceNumber(delivered, entry.sequence);
       return;
     case 'missed':
       addRange(have, entry.first, entry.last);
@@ -62,35 +95,35 @@ export function learn(entry: Entry, isUniform: boolean, logged: Logged): void {
   }
 }
 
-export function nameOf(entry: Entry): string {
+export function getEntryOrigin(entry: LogEntry): string {
   return entry.kind === 'message' ? entry.message.origin : entry.origin;
 }
 
-function addRange(received: Received, first: number, last: number): void {
-  if (first <= received.upTo + 1) return advance(received, last);
-  for (let sequence = first; sequence <= last; sequence++) add(received, sequence);
+function addRange(received: SequenceNumberSet, first: number, last: number): void {
+  if (first <= received.upTo + 1) return addSequenceNumbersUpTo(received, last);
+  for (let sequence = first; sequence <= last; sequence++) addSequenceNumber(received, sequence);
 }
 
-function mayBeDropped(state: ReliableState, entry: Entry): boolean {
+function canDrop(state: ReliableBroadcastState, entry: LogEntry): boolean {
   if (entry.kind !== 'message') return true;
   const { origin, sequence } = entry.message;
-  const delivered = known(state.origins, origin)?.delivered;
-  return delivered !== undefined && includes(delivered, sequence);
+  const delivered = getOwnProperty(state.origins, origin)?.delivered;
+  return delivered !== undefined && hasSequenceNumber(delivered, sequence);
 }
 
-function drop(state: ReliableState, entry: Entry): void {
-  const name = nameOf(entry);
-  const origin = known(state.origins, name) ?? known(state.gone, name);
-  // So many others have gone since that this one is forgotten.
+function drop(state: ReliableBroadcastState, entry: LogEntry): void {
+  const name = getEntryOrigin(entry);
+  const origin = getOwnProperty(state.origins, name) ?? getOwnProperty(state.retiredOrigins, name);
+  // The origin has been evicted even from the retired origins.
   if (origin === undefined) return;
-  learn(entry, state.options.uniform, origin.dropped);
+  applyEntryToSummary(entry, state.options.uniform, origin.dropped);
   if (entry.kind !== 'message') return;
   delete origin.messages[entry.message.sequence];
   state.bytes -= entry.message.payload.length;
 }
 
-function droppedOf({ origins, gone }: ReliableState): unknown {
-  return Object.entries({ ...gone, ...origins })
+function droppedOf({ origins, retiredOrigins }: ReliableBroadcastState): unknown {
+  return Object.entries({ ...retiredOrigins, ...origins })
     .filter(([, { dropped }]) => dropped.have.upTo > 0 || dropped.have.ahead.length > 0)
     .map(([origin, { dropped }]) => ({
       origin,
@@ -100,7 +133,7 @@ function droppedOf({ origins, gone }: ReliableState): unknown {
     }));
 }
 
-/** Whether the log still has the entry that was at this place. */
-export function isInStore({ offset }: ReliableState, index: Index): boolean {
+/** Returns whether the entry at this index has not been dropped from the log. */
+export function isIndexInLog({ offset }: ReliableBroadcastState, index: Index): boolean {
   return index > offset;
 }

@@ -1,30 +1,33 @@
 import {
   type Effect,
   emptyDisk,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type Process,
   type ProcessEvent,
   TimerQueue,
 } from '../../core/index.js';
-import { bytes } from '../../testing/index.js';
+import { encodeTestPayload } from '../../testing/index.js';
 
 type Body<Message> =
   ProcessEvent<Message> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 
 type Member<State> = {
   readonly state: State;
-  readonly wishes: Set<NodeId>;
+  readonly linkRequests: Set<NodeId>;
   readonly timers: Map<string, () => void>;
-  readonly heard: string[];
+  readonly delivered: string[];
 };
 
 const linkMs = 50;
 const messageMs = 2;
 const flushMs = 1;
 
-/** Servers in a room that is too large to link everybody to everybody: two have a link while one of them asks for it. */
-export class SparseRoom<State, Message> {
+/**
+ * Simulates a cluster that is too large to connect every pair of nodes. Two nodes have a link only while at
+ * least one of them requests it.
+ */
+export class PartiallyConnectedRoom<State, Message> {
   readonly #process: Process<State, Message, unknown>;
   readonly #members = new Map<NodeId, Member<State>>();
   readonly #links = new Set<string>();
@@ -39,7 +42,7 @@ export class SparseRoom<State, Message> {
     const nodes = [...voters, ...others];
     nodes.forEach((self, seed) => {
       const state = process.create({ self, run: 'run', voters, options, seed });
-      this.#members.set(self, { state, wishes: new Set(), timers: new Map(), heard: [] });
+      this.#members.set(self, { state, linkRequests: new Set(), timers: new Map(), delivered: [] });
     });
     for (const node of nodes) this.#step(node, { type: 'start', disk: emptyDisk });
   }
@@ -48,16 +51,16 @@ export class SparseRoom<State, Message> {
     return this.#links.size;
   }
 
-  /** What this node has delivered, in order. */
-  heard(node: NodeId): readonly string[] {
-    return this.#member(node).heard;
+  /** Returns the payloads that the node has delivered, in order. */
+  delivered(node: NodeId): readonly string[] {
+    return this.#member(node).delivered;
   }
 
   broadcast(node: NodeId, text: string): void {
-    this.#step(node, { type: 'propose', request: 1, operation: bytes(text) });
+    this.#step(node, { type: 'propose', request: 1, operation: encodeTestPayload(text) });
   }
 
-  pass(forMs: number): void {
+  advanceTime(forMs: number): void {
     const untilMs = this.#nowMs + forMs;
     for (let dueMs = this.#queue.firstDueMs; dueMs !== undefined && dueMs <= untilMs; ) {
       this.#nowMs = dueMs;
@@ -69,7 +72,7 @@ export class SparseRoom<State, Message> {
 
   #member(node: NodeId): Member<State> {
     const member = this.#members.get(node);
-    if (member === undefined) throw new RangeError(`there is no ${node}`);
+    if (member === undefined) throw new RangeError(`unknown node ${node}`);
     return member;
   }
 
@@ -79,11 +82,12 @@ export class SparseRoom<State, Message> {
 
   #step(node: NodeId, body: Body<Message>): void {
     const event = { ...body, now: this.#nowMs } as ProcessEvent<Message>;
-    for (const effect of this.#process.step(this.#member(node).state, event)) this.#carryOut(node, effect);
+    for (const effect of this.#process.step(this.#member(node).state, event))
+      this.#performEffect(node, effect);
   }
 
-  #carryOut(node: NodeId, effect: Effect<Message>): void {
-    const { wishes, timers, heard } = this.#member(node);
+  #performEffect(node: NodeId, effect: Effect<Message>): void {
+    const { linkRequests, timers, delivered } = this.#member(node);
     switch (effect.type) {
       case 'send': {
         const { to, message } = effect;
@@ -102,24 +106,25 @@ export class SparseRoom<State, Message> {
         );
         return;
       case 'connect':
-        wishes.add(effect.peer);
-        this.#later(linkMs, () => this.#look(node, effect.peer));
+        linkRequests.add(effect.peer);
+        this.#later(linkMs, () => this.#updateLink(node, effect.peer));
         return;
       case 'disconnect':
-        wishes.delete(effect.peer);
-        this.#later(linkMs, () => this.#look(node, effect.peer));
+        linkRequests.delete(effect.peer);
+        this.#later(linkMs, () => this.#updateLink(node, effect.peer));
         return;
       case 'indicate':
-        if (isDelivery(effect.output)) heard.push(String.fromCharCode(...effect.output.payload));
+        if (isDeliveredBroadcast(effect.output))
+          delivered.push(String.fromCharCode(...effect.output.payload));
         return;
       default:
         return;
     }
   }
 
-  #look(a: NodeId, b: NodeId): void {
+  #updateLink(a: NodeId, b: NodeId): void {
     const pair = pairOf(a, b);
-    const isWanted = this.#member(a).wishes.has(b) || this.#member(b).wishes.has(a);
+    const isWanted = this.#member(a).linkRequests.has(b) || this.#member(b).linkRequests.has(a);
     if (isWanted === this.#links.has(pair)) return;
     if (isWanted) this.#links.add(pair);
     else this.#links.delete(pair);

@@ -1,30 +1,38 @@
 import { expect, test } from 'vitest';
-import { Claims, claimsMax, contestedMax, subjectClaimsMax } from './claims.js';
+import {
+  ConflictingReportStore,
+  maxReportsPerSubject,
+  maxRetainedConflicts,
+  maxStoredReports,
+} from './claims.js';
 
 const claim = (...nodes: string[]) => ({
   nodes,
-  event: { node: nodes[0] ?? '', life: 1, seq: 1, wallMs: 1 },
+  event: { node: nodes[0] ?? '', incarnation: 1, seq: 1, wallMs: 1 },
 });
-/** Claims that are held of what is contested. */
-const disputed = (claims: Claims): number =>
+/**
+ * Counts the stored reports that are part of a conflict, such as two nodes reporting different entries for
+ * one log index.
+ */
+const disputed = (claims: ConflictingReportStore): number =>
   claims.contested().reduce((sum, { sides }) => sum + sides.flatMap((side) => side.claims).length, 0);
 
-test('what is contested takes of the same room as all else, and however much is said of it, the rest finds some', () => {
-  const claims = new Claims();
-  for (let subject = 0; subject < contestedMax; subject++)
-    for (let i = 0; i < 2 * subjectClaimsMax; i++)
+test("conflicting reports never take more than half of the store's capacity", () => {
+  const claims = new ConflictingReportStore();
+  for (let subject = 0; subject < maxRetainedConflicts; subject++)
+    for (let i = 0; i < 2 * maxReportsPerSubject; i++)
       claims.add(`old ${subject}`, `${i % 3}`, claim(`node${i}`));
-  expect(disputed(claims)).toBe(claimsMax / 2);
-  for (let i = 0; i < claimsMax; i++) claims.add(`new ${i}`, 'x', claim('a'));
-  const others = claimsMax - claims.forgotten;
-  expect(disputed(claims) + others).toBe(claimsMax);
+  expect(disputed(claims)).toBe(maxStoredReports / 2);
+  for (let i = 0; i < maxStoredReports; i++) claims.add(`new ${i}`, 'x', claim('a'));
+  const others = maxStoredReports - claims.forgotten;
+  expect(disputed(claims) + others).toBe(maxStoredReports);
 });
 
-test('what was found contested stays so when all that was said with it is forgotten, and is added to', () => {
-  const claims = new Claims();
+test('a log index for which nodes reported conflicting values is never evicted', () => {
+  const claims = new ConflictingReportStore();
   claims.add('index 1', 'x', claim('a'));
   claims.add('index 1', 'y', claim('b'));
-  for (let i = 0; i < 2 * claimsMax; i++) claims.add(`new ${i}`, 'x', claim('a'));
+  for (let i = 0; i < 2 * maxStoredReports; i++) claims.add(`new ${i}`, 'x', claim('a'));
   claims.add('index 1', 'x', claim('c'));
   expect(claims.contested()).toMatchObject([
     {
@@ -36,9 +44,9 @@ test('what was found contested stays so when all that was said with it is forgot
   ]);
 });
 
-test('who says a third thing leaves room for what others say', () => {
-  const claims = new Claims();
-  for (let i = 0; i < 2 * subjectClaimsMax; i++) claims.add('index 1', `${i}`, claim('a'));
+test('the store keeps at most two different values from one node for one log index', () => {
+  const claims = new ConflictingReportStore();
+  for (let i = 0; i < 2 * maxReportsPerSubject; i++) claims.add('index 1', `${i}`, claim('a'));
   claims.add('index 1', 'x', claim('b'));
   expect(claims.contested()[0]?.sides.map(({ value }) => value)).toEqual(['0', '1', 'x']);
 });

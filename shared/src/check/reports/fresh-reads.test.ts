@@ -1,78 +1,83 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../consensus/raft/index.js';
-import type { TraceBody, TraceEvent } from '../../trace/index.js';
-import { ReportJudge, type RuleVerdict } from './judge.js';
+import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
+import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
 
-/** Reports of nodes whose wall clocks are off by these ms, heard 20 ms after they were made. */
-function lab(offsets: { readonly [node: string]: number }) {
-  const judge = new ReportJudge(raft.rules.ofReports?.(raft.parseOptions({ leaseReads: true })) ?? []);
+/**
+ * Creates a stale-read checker for nodes whose clocks have the given offsets, in milliseconds. Each node's
+ * trace events reach the checker after 20 ms.
+ */
+function createHarness(offsets: { readonly [node: string]: number }) {
+  const checker = new TraceInvariantChecker(
+    raft.invariants.traceInvariants?.(raft.parseOptions({ leaseReads: true })) ?? [],
+  );
   const reports = new Map<string, number>();
-  const tell = (node: string, atMs: number, body: TraceBody): void => {
+  const emit = (node: string, atMs: number, body: TraceEventBody): void => {
     const report = (reports.get(node) ?? 0) + 1;
     reports.set(node, report);
     const wallMs = atMs + (offsets[node] ?? 0);
     const rest = { run: 'r', instance: 'server', clock: report, atMs, wallMs, count: report };
-    judge.take({ ...body, ...rest, node, life: 1, seq: report, report } as TraceEvent, atMs + 20);
+    checker.add({ ...body, ...rest, node, incarnation: 1, seq: report, report } as TraceEvent, atMs + 20);
   };
-  const verdict = (...liars: string[]): RuleVerdict | undefined =>
-    judge.verdict(new Set(liars)).rules.find(({ rule }) => rule === 'fresh-reads');
-  return { tell, verdict };
+  const verdict = (...byzantineNodes: string[]): InvariantVerdict | undefined =>
+    checker.verdict(new Set(byzantineNodes)).invariants.find(({ invariant }) => invariant === 'fresh-reads');
+  return { emit, verdict };
 }
 
-const applied = (last: number): TraceBody => ({ type: 'applied', first: last, last, digest: 'x' });
-const read = (index: number): TraceBody => ({
+const applied = (last: number): TraceEventBody => ({ type: 'applied', first: last, last, digest: 'x' });
+const read = (index: number): TraceEventBody => ({
   type: 'note',
   code: 'read-by-lease',
   data: { index, client: 'c' },
-  proves: true,
+  isReport: true,
 });
 
-it('a read that misses what another node had applied well before it is stale, whatever their wall clocks show', () => {
-  const { tell, verdict } = lab({ a: 3_600_000, b: -50_000 });
-  tell('a', 1_000, applied(5));
-  tell('b', 1_010, applied(5));
-  tell('a', 2_000, read(5));
+it('a read is reported as stale if it misses an entry that another node applied long before', () => {
+  const { emit, verdict } = createHarness({ a: 3_600_000, b: -50_000 });
+  emit('a', 1_000, applied(5));
+  emit('b', 1_010, applied(5));
+  emit('a', 2_000, read(5));
   expect(verdict()?.verdict).toBe('holds');
-  tell('b', 4_000, applied(6));
+  emit('b', 4_000, applied(6));
   expect(verdict()?.verdict).toBe('holds');
-  tell('a', 8_000, read(5));
-  expect(verdict()).toMatchObject({ verdict: 'broken', count: 1, breaks: [{ subject: 'c' }] });
-  expect(verdict()?.breaks[0]?.sides.map(({ value, nodes }) => [value, nodes])).toEqual([
+  emit('a', 8_000, read(5));
+  expect(verdict()).toMatchObject({ verdict: 'violated', count: 1, violations: [{ subject: 'c' }] });
+  expect(verdict()?.violations[0]?.sides.map(({ value, nodes }) => [value, nodes])).toEqual([
     ['5', ['a']],
     ['6', ['b']],
   ]);
-  expect(verdict('b')?.verdict).toBe('untold');
+  expect(verdict('b')?.verdict).toBe('unchecked');
 });
 
-it('a machine whose clock stood still while it slept accuses nobody', () => {
+it('a node whose clock stopped during device sleep causes no false report of a stale read', () => {
   const offsets: { [node: string]: number } = {};
-  const { tell, verdict } = lab(offsets);
-  tell('a', 1_000, applied(5));
-  tell('b', 1_000, applied(5));
-  tell('a', 2_000, read(5));
+  const { emit, verdict } = createHarness(offsets);
+  emit('a', 1_000, applied(5));
+  emit('b', 1_000, applied(5));
+  emit('a', 2_000, read(5));
   offsets['b'] = -60_000;
-  tell('b', 62_500, applied(6));
-  tell('a', 62_600, read(5));
+  emit('b', 62_500, applied(6));
+  emit('a', 62_600, read(5));
   expect(verdict()?.verdict).toBe('holds');
 });
 
-it('one stale read among many is found, whoever looks when', () => {
-  const { tell, verdict } = lab({});
-  tell('b', 1_000, applied(6));
-  tell('a', 3_000, read(5));
-  for (let i = 0; i < 100; i += 1) tell('a', 3_001 + i, read(6));
-  expect(verdict()).toMatchObject({ verdict: 'broken', count: 1 });
+it('finds one stale read among many fresh ones', () => {
+  const { emit, verdict } = createHarness({});
+  emit('b', 1_000, applied(6));
+  emit('a', 3_000, read(5));
+  for (let i = 0; i < 100; i += 1) emit('a', 3_001 + i, read(6));
+  expect(verdict()).toMatchObject({ verdict: 'violated', count: 1 });
 });
 
-it('nothing is said of two moments that lie closer together than clocks can be compared', () => {
-  const { tell, verdict } = lab({});
-  tell('a', 1_000, applied(5));
-  tell('b', 2_000, applied(6));
-  tell('a', 2_400, read(5));
+it('a read is not reported as stale if it misses a write by less than the allowed clock error', () => {
+  const { emit, verdict } = createHarness({});
+  emit('a', 1_000, applied(5));
+  emit('b', 2_000, applied(6));
+  emit('a', 2_400, read(5));
   expect(verdict()?.verdict).toBe('holds');
 });
 
-it('there is no such rule without leases', () => {
-  const rules = raft.rules.ofReports?.(raft.parseOptions({})) ?? [];
-  expect(rules.map(({ name }) => name)).not.toContain('fresh-reads');
+it('stale reads are not checked when leader leases are disabled', () => {
+  const invariants = raft.invariants.traceInvariants?.(raft.parseOptions({})) ?? [];
+  expect(invariants.map(({ name }) => name)).not.toContain('fresh-reads');
 });

@@ -1,50 +1,63 @@
-import type { NodeId, ReportRule } from '../../core/index.js';
+import type { NodeId, TraceInvariant } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import type { EventRef } from './claims.js';
-import type { RuleVerdict } from './judge.js';
+import type { TraceEventRef } from './claims.js';
+import type { InvariantVerdict } from './trace-checker.js';
 
-/** So much earlier than a read another node must have told of more: machines' clocks are compared by when their reports arrive. */
+/**
+ * Tolerance for errors in comparing the nodes' clocks. A read counts as stale only if it misses an entry that
+ * was applied at least this long before.
+ */
 const marginMs = 500;
-const readsMax = 64;
-const decidedMax = 4_096;
-const staleMax = 64;
-const breaksShown = 4;
+const maxOpenReads = 64;
+const maxAppliedReports = 4_096;
+const maxStaleReads = 64;
+const maxViolationsShown = 4;
 
-type Told = {
+type AppliedReport = {
   readonly index: number;
-  readonly event: EventRef /** By this page's wall clock. */;
+  readonly event: TraceEventRef;
+  /** The time of the event, in milliseconds on this page's wall clock. */
   readonly atMs: number;
 };
-type Read = Told & { readonly client: NodeId };
+type Read = AppliedReport & { readonly client: NodeId };
 
-/** Reads that a leader answered alone, by a lease, held against how far others had applied the log by then. */
-export class FreshReads {
+/**
+ * Detects stale reads by a leader that relies on its lease. A read is stale if it misses a log entry that
+ * another node had already applied.
+ */
+export class StaleReadDetector {
   /**
-   * What takes a machine's wall clock to that of this page: the least delay ever seen is taken for none. A clock that has stood still since,
-   * as in a sleep, makes a read seem earlier than it was, and so accuses nobody.
+   * The estimated offset from each node's wall clock to this page's. It is the smallest difference seen
+   * between an event's arrival time and its timestamp.
    */
   readonly #offsets = new Map<NodeId, number>();
-  /** Each new highest index, who told it first, and when that was heard: it cannot have happened later. */
-  #decided: Told[] = [];
-  /** Those that may still turn out to be stale: others' reports come later. */
+  /**
+   * The history of the highest log index that any node has applied. Each item has the arrival time of the
+   * first trace event that reported that index.
+   */
+  #decided: AppliedReport[] = [];
+  /** Recent reads that may still turn out to be stale when other nodes' trace events arrive. */
   #open: Read[] = [];
-  readonly #stale: { readonly read: Read; readonly decided: Told }[] = [];
+  readonly #stale: { readonly read: Read; readonly decided: AppliedReport }[] = [];
   #count = 0;
-  #told = 0;
+  #checked = 0;
 
-  /** A report that arrived at `heardMs` of this page's wall clock. */
-  take({ note }: { readonly note: string }, event: TraceEvent, heardMs: number): void {
-    const { node, life, seq, wallMs } = event;
-    const offset = Math.min(heardMs - wallMs, this.#offsets.get(node) ?? Number.POSITIVE_INFINITY);
+  /**
+   * Processes a trace event about a read or an applied log entry. `receivedMs` is its arrival time on this
+   * page's wall clock.
+   */
+  add({ note }: { readonly note: string }, event: TraceEvent, receivedMs: number): void {
+    const { node, incarnation, seq, wallMs } = event;
+    const offset = Math.min(receivedMs - wallMs, this.#offsets.get(node) ?? Number.POSITIVE_INFINITY);
     this.#offsets.set(node, offset);
-    const at = { node, life, seq, wallMs };
+    const at = { node, incarnation, seq, wallMs };
     if (event.type === 'applied' && event.last > (this.#decided.at(-1)?.index ?? 0)) {
-      const told = { index: event.last, event: at, atMs: heardMs };
-      this.#decided = [...this.#decided.slice(1 - decidedMax), told];
+      const report = { index: event.last, event: at, atMs: receivedMs };
+      this.#decided = [...this.#decided.slice(1 - maxAppliedReports), report];
     } else if (event.type === 'note' && event.code === note) {
-      this.#told += 1;
+      this.#checked += 1;
       const about = { index: Number(event.data['index']), client: `${event.data['client']}` };
-      this.#open = [...this.#open.slice(1 - readsMax), { ...about, event: at, atMs: wallMs + offset }];
+      this.#open = [...this.#open.slice(1 - maxOpenReads), { ...about, event: at, atMs: wallMs + offset }];
     } else return;
     this.#open = this.#open.filter((read) => !this.#isStale(read));
   }
@@ -53,28 +66,28 @@ export class FreshReads {
     const decided = this.#decided.find(({ index }) => index > read.index);
     if (decided === undefined || read.atMs - decided.atMs < marginMs) return false;
     this.#count += 1;
-    if (this.#stale.length < staleMax) this.#stale.push({ read, decided });
+    if (this.#stale.length < maxStaleReads) this.#stale.push({ read, decided });
     return true;
   }
 
-  verdict(rule: ReportRule, liars: ReadonlySet<NodeId>): RuleVerdict {
+  verdict(invariant: TraceInvariant, byzantineNodes: ReadonlySet<NodeId>): InvariantVerdict {
     const found = this.#stale.filter(
-      ({ read, decided }) => !liars.has(read.event.node) && !liars.has(decided.event.node),
+      ({ read, decided }) => !byzantineNodes.has(read.event.node) && !byzantineNodes.has(decided.event.node),
     );
-    const breaks = found.slice(0, breaksShown).map(({ read, decided }) => ({
+    const violations = found.slice(0, maxViolationsShown).map(({ read, decided }) => ({
       subject: read.client,
       sides: [read, decided].map(({ index, event }) => ({ value: `${index}`, nodes: [event.node], event })),
       unless: [read.event.node, decided.event.node],
     }));
     return {
-      rule: rule.name,
-      sentence: rule.sentence,
-      kind: rule.kind,
-      verdict: found.length > 0 ? 'broken' : this.#told === 0 ? 'untold' : 'holds',
-      told: this.#told,
+      invariant: invariant.name,
+      description: invariant.description,
+      kind: invariant.kind,
+      verdict: found.length > 0 ? 'violated' : this.#checked === 0 ? 'unchecked' : 'holds',
+      checked: this.#checked,
       forgotten: 0,
       count: found.length < this.#stale.length ? found.length : this.#count,
-      breaks,
+      violations,
       unless: [],
     };
   }

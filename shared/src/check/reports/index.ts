@@ -1,2 +1,7 @@
-export { claimsMax, type EventRef } from './claims.js';
-export { type Break, ReportJudge, type RuleVerdict, type Safety } from './judge.js';
+export { maxStoredReports, type TraceEventRef } from './claims.js';
+export {
+  type InvariantVerdict,
+  type SafetyReport,
+  TraceInvariantChecker,
+  type TraceViolation,
+} from './trace-checker.js';

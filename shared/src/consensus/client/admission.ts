@@ -1,47 +1,56 @@
 import type { Index, NodeId } from '../../core/index.js';
 import { encodeAnswer } from '../../store/index.js';
-import { type Answering, countOpen, type OpenRequests, type PendingRead, respond } from './answers.js';
 import type { ClientRequest } from './messages.js';
+import {
+  countUnansweredRequests,
+  type PendingRead,
+  type ServerResponseContext,
+  sendClientResponses,
+  type UnansweredRequests,
+} from './responses.js';
 
-/** What a leader has room for. */
-export type Room = {
-  /** Requests without an answer, those that it holds already among them. */
-  readonly pendingMax: number;
-  /** Writes, and bytes of them, beside those that wait for a quorum. */
+/** How many more requests a leader can accept. */
+export type LeaderCapacity = {
+  /** Maximum number of unanswered requests, including those that the leader already has. */
+  readonly maxPending: number;
+  /** Number of additional uncommitted writes that the leader can accept. */
   readonly writes: number;
   readonly bytes: number;
-  /** Up to here a quorum has them. */
+  /** The leader's commit index. Writes up to it no longer count as uncommitted. */
   readonly commitIndex: Index;
 };
 
-/** `refused` is told to come again. What is in neither list came before, and will be answered. */
-export type Admitted = {
+/**
+ * The requests that a leader accepts, and those that get a `busy` response. Requests in neither list are
+ * duplicates of pending writes.
+ */
+export type AdmissionResult = {
   readonly taken: readonly ClientRequest[];
   readonly refused: readonly ClientRequest[];
 };
 
 /**
- * Which of a client's requests a leader takes, from the first on. No write that it holds already: a client repeats what is not answered soon,
- * and copies in the log would make answers come later still. And nobody gets more room than it leaves, so that who asks without end can't
- * have all others told to come again.
+ * Returns the requests of one client that fit within the leader's capacity, taken in order. A client may use
+ * at most half of the capacity that the others leave free, so that it cannot starve them. Retries of pending
+ * writes are skipped.
  */
-export function admit(
-  open: OpenRequests,
+export function selectRequestsWithinCapacity(
+  open: UnansweredRequests,
   client: NodeId,
   requests: readonly ClientRequest[],
-  { pendingMax, writes, bytes, commitIndex }: Room,
-): Admitted {
+  { maxPending, writes, bytes, commitIndex }: LeaderCapacity,
+): AdmissionResult {
   const isOwn = (pending: { readonly client: NodeId }): boolean => pending.client === client;
   const ownWrites = open.writes.filter(isOwn);
   const own = [...ownWrites, ...[...open.confirming, ...open.waiting, ...open.queries].filter(isOwn)];
   const known = new Set(ownWrites.map(({ request }) => request));
   const fresh = requests.filter(({ request }) => !known.has(request));
-  const room = pendingMax - countOpen(open);
+  const freeSlots = maxPending - countUnansweredRequests(open);
   const uncommitted = ownWrites.filter(({ index }) => index > commitIndex);
   const ownBytes = uncommitted.reduce((sum, write) => sum + write.bytes, 0);
   let [taken, entries, bytesTaken] = [0, 0, 0];
   for (const { mode, body } of fresh) {
-    if (own.length + taken >= room - taken) break;
+    if (own.length + taken >= freeSlots - taken) break;
     if (mode !== 'read') {
       const isFull =
         uncommitted.length + entries >= writes - entries || ownBytes + bytesTaken >= bytes - bytesTaken;
@@ -56,30 +65,33 @@ export function admit(
 
 const notFromLeader = encodeAnswer({
   kind: 'bad-command',
-  why: 'only who leads says that a session is over',
+  why: 'only the leader may expire a session',
 });
 
 /**
- * A leader takes what it has room for, and tells the client to come again with the rest. Of claims it takes its own alone: one that a former
- * leader has made counts time in which nobody may have heard the session.
+ * Returns the writes and reads that the leader accepts from a client, and responds `busy` to those that do
+ * not fit.
+ *
+ * Only the leader's own node may ask to expire an idle session. Another node's request may date from an
+ * earlier leadership, and the session may be in use again.
  */
-export function takeRequests(
-  step: Answering & { readonly state: { readonly self: NodeId } },
-  open: OpenRequests,
+export function acceptClientRequests(
+  step: ServerResponseContext & { readonly state: { readonly self: NodeId } },
+  open: UnansweredRequests,
   client: NodeId,
-  asked: readonly ClientRequest[],
-  room: Room,
+  received: readonly ClientRequest[],
+  capacity: LeaderCapacity,
 ): { readonly writes: readonly ClientRequest[]; readonly reads: readonly PendingRead[] } {
   const isForeign = ({ mode }: ClientRequest): boolean => mode === 'claim' && client !== step.state.self;
-  const foreign = asked.filter(isForeign);
-  const requests = foreign.length === 0 ? asked : asked.filter((request) => !isForeign(request));
-  respond(
+  const foreign = received.filter(isForeign);
+  const requests = foreign.length === 0 ? received : received.filter((request) => !isForeign(request));
+  sendClientResponses(
     step,
     client,
     foreign.map(({ request }) => ({ request, status: 'ok', result: notFromLeader })),
   );
-  const { taken, refused } = admit(open, client, requests, room);
-  respond(
+  const { taken, refused } = selectRequestsWithinCapacity(open, client, requests, capacity);
+  sendClientResponses(
     step,
     client,
     refused.map(({ request }) => ({ request, status: 'busy' })),

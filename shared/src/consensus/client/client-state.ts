@@ -1,76 +1,100 @@
 import type {
-  ControlAction,
+  AdminAction,
+  CounterJumpGuard,
   Effect,
   Index,
-  JumpGuard,
   NodeId,
   RequestId,
   WriteId,
 } from '../../core/index.js';
-import type { ConfigurationId } from './configuration-id.js';
+import type { ClusterConfigurationId } from './configuration-id.js';
 import type { ClientMessage } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
-import type { Ownership } from './ownership.js';
+import type { SessionResources } from './session-resources.js';
 
-/** A request of a local user, or the client's own: to open a session, to renew it, or to ask for its news. */
-export type Request = {
-  /** Its number among all that this client ever sends, earlier lives included: rises. */
+/**
+ * A request that a client has not yet had answered. Most come from the user. The client also makes its own,
+ * for example to open or renew its session.
+ */
+export type PendingClientRequest = {
+  /** The request's number, which increases across all incarnations of this client. */
   readonly id: number;
   readonly request: RequestId | null;
   mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
   readonly operation: Uint8Array;
-  /** What an administrator asks for; of `control` alone. */
-  readonly action: ControlAction | null;
-  /** Within the session; 0 without. */
+  /** The administrative action to perform, such as a change of leader. It is null for reads and writes. */
+  readonly action: AdminAction | null;
+  /** The sequence number within the session, or 0 if none has been assigned. */
   sequence: number;
   deadlineAt: number;
   resendAt: number;
   attempts: number;
-  /** Times that nobody answered; what waits for an election is not kept waiting longer for it. */
-  silences: number;
-  /** The message that it last went with; 0 before it has been sent. */
+  /**
+   * Number of attempts that timed out, which determines the retry backoff. Attempts that a server answered
+   * with `retry` are not counted.
+   */
+  timeouts: number;
+  /**
+   * The number of the outgoing batch (one message) in which this request was sent, or 0 if the request is not
+   * in flight.
+   */
   batch: number;
 };
 
-/** Raft's dissertation, section 6.3. Plain data. */
-export type ClientState = JumpGuard & {
+/**
+ * The state of a client of a leader-based protocol (Raft dissertation, section 6.3). It is plain serializable
+ * data.
+ */
+export type ClientState = CounterJumpGuard & {
   readonly self: NodeId;
-  /** Drawn for this life alone. */
+  /** A random number that changes on each restart of the client. */
   readonly seed: number;
   readonly options: LeaderClientOptions;
-  /** The newest configuration that this client has heard of, and who serves in it. */
-  configuration: ConfigurationId;
+  /** The id of the latest cluster membership configuration that this client knows. */
+  configuration: ClusterConfigurationId;
   servers: readonly NodeId[];
-  /** Those that served before, the last ones first: where none of today's can be reached, they may know who serves now. */
-  former: readonly NodeId[];
+  /**
+   * The servers of earlier cluster configurations, most recent first. If no current server is reachable, the
+   * client asks these for an up-to-date server list.
+   */
+  formerServers: readonly NodeId[];
   lastWrite: WriteId;
-  /** Counts this client's lives, durably: no request or session of an earlier one is ever taken for one of this. */
+  /**
+   * A counter on disk that increases on every restart. It keeps request ids and sessions from before a
+   * restart distinct from new ones.
+   */
   incarnation: number;
   nextRequest: number;
   session: number | null;
-  /** Requests wait here until the session is open. */
+  /** True while a session is being opened. Writes wait until it is open. */
   opening: boolean;
   nextSequence: number;
-  ownership: Ownership;
-  /** The server that is believed to lead; without one, the place of the server that is asked. */
+  ownership: SessionResources;
+  /**
+   * The server that the client assumes to be the leader. While it is null, the client tries the servers in
+   * turn.
+   */
   leader: NodeId | null;
   rotation: number;
-  /** How far the log had been applied where this client was answered: no later answer may show less. */
+  /**
+   * The highest applied log index that any server has reported to this client. Later reads must reflect the
+   * log at least up to this index.
+   */
   seen: Index;
-  /** A server runs in this tab, too. */
-  isBesideServer: boolean;
-  /** Nodes that this one has a link to. */
-  readonly linked: NodeId[];
-  /** By id, rising: all that is not answered yet. */
-  readonly requests: Request[];
-  /** Messages that are not wholly answered, and how many of their requests are open. */
+  /** True if this node also runs a server. */
+  hasLocalServer: boolean;
+  /** The nodes to which this node currently has a link. */
+  readonly connectedPeers: NodeId[];
+  /** All unanswered requests, in ascending id order. */
+  readonly requests: PendingClientRequest[];
+  /** The batches in flight, each with its number of unanswered requests. */
   readonly batches: { readonly batch: number; open: number }[];
   nextBatch: number;
-  /** When the retry timer is due; null when it is not set. */
+  /** The time at which the retry timer is due, or null if it is not set. */
   wakeAt: number | null;
 };
 
-export type ClientStep = {
+export type ClientStepContext = {
   readonly state: ClientState;
   readonly now: number;
   readonly effects: Effect<ClientMessage>[];

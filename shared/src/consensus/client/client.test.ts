@@ -8,21 +8,30 @@ import {
   encodeOperation,
   type Store,
 } from '../../store/index.js';
-import { encodeValue, frameBytesMax } from '../../wire/index.js';
+import { encodeValue, maxFrameBytes } from '../../wire/index.js';
 import type { RaftMessage } from '../raft/messages.js';
 import { parseOptions, type RaftOptions } from '../raft/options.js';
-import { deliver, lead, nowMs, persisted, sent, server, step, TestCluster } from '../raft/testing/index.js';
-import { leaderClient } from './client.js';
+import {
+  completeWrite,
+  createServer,
+  deliver,
+  electAsLeader,
+  getSentMessages,
+  handleRaftEvent,
+  TestCluster,
+  testNowMs,
+} from '../raft/testing/index.js';
+import { leaderBasedClientProcess } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientRequests, ClientResponse } from './messages.js';
 
-/** As Raft's servers know it. */
-const client: Process<ClientState, RaftMessage, RaftOptions> = leaderClient;
+/** The client state machine under test, typed with Raft's messages and options. */
+const client: Process<ClientState, RaftMessage, RaftOptions> = leaderBasedClientProcess;
 const voters = ['s1', 's2', 's3'];
 const operation = Uint8Array.of(1, 2, 3);
-const life = 2 ** 32;
+const firstIncarnationBase = 2 ** 32;
 
-/** A client on `self`, and what it is told and does. */
+/** A test harness that feeds events to a client on node `self` and returns the resulting effects. */
 class Client {
   readonly state: ClientState;
   nowMs = 1_000;
@@ -46,7 +55,7 @@ class Client {
     return this.step({ type: 'read', now: this.nowMs, request: this.#nextRequest++, operation });
   }
 
-  hear(leader: string | null, ...responses: readonly ClientResponse[]): Effect<RaftMessage>[] {
+  receive(leader: string | null, ...responses: readonly ClientResponse[]): Effect<RaftMessage>[] {
     const message: RaftMessage = { type: 'clientResponses', applied: 0, leader, responses };
     return this.step({ type: 'deliver', now: this.nowMs, from: leader ?? 's1', message });
   }
@@ -58,10 +67,10 @@ class Client {
 }
 
 const store = createStore();
-/** Answers of a real store: to an opened session, and to a put. */
+/** The result of opening a session, produced by the real store implementation for use in fake responses. */
 const opened = store.apply(1, encodeOpenSession('client', 'z'));
 const requestsIn = (effects: readonly Effect<RaftMessage>[]) =>
-  sent(effects).flatMap(({ to, message }) =>
+  getSentMessages(effects).flatMap(({ to, message }) =>
     message.type === 'clientRequests' ? message.requests.map((request) => ({ to, ...request })) : [],
   );
 const sequencesIn = (effects: readonly Effect<RaftMessage>[]) =>
@@ -70,21 +79,21 @@ const sequencesIn = (effects: readonly Effect<RaftMessage>[]) =>
     return command?.kind === 'command' ? [command.sequence, command.firstUnanswered] : null;
   });
 const ok = (request: number, result: Uint8Array): ClientResponse => ({ request, status: 'ok', result });
-/** `[1, bytes]` and `[2]` in the store's codec. */
+/** Returns the encoded store response for a successful command whose result is the single byte `byte`. */
 const answered = (byte: number) => Uint8Array.of(0x92, 1, 0xc4, 1, byte);
 const expired = Uint8Array.of(0x91, 2);
 
-/** With its session open, by request 1 of its life. */
+/** Creates a client that has opened its session and completed one write. */
 const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
   const client = new Client(self, options);
   client.propose();
-  client.hear('s1', ok(life + 1, opened));
-  client.hear('s1', ok(life + 2, answered(0)));
+  client.receive('s1', ok(firstIncarnationBase + 1, opened));
+  client.receive('s1', ok(firstIncarnationBase + 2, answered(0)));
   return client;
 };
 
-describe('the client (dissertation 6.2, 6.3)', () => {
-  it('opens a session first, and sends nothing before this life’s number is durable', () => {
+describe('the client of a leader-based protocol (Raft dissertation, sections 6.2 and 6.3)', () => {
+  it('sends nothing until its restart counter is on disk', () => {
     const client = new Client();
     const effects = client.propose();
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
@@ -97,78 +106,90 @@ describe('the client (dissertation 6.2, 6.3)', () => {
           client: 'z',
           hops: 0,
           configuration: { term: 0, index: 0 },
-          requests: [{ request: life + 1, mode: 'write', body: encodeOpenSession('z', `1/${life + 1}`) }],
+          requests: [
+            {
+              request: firstIncarnationBase + 1,
+              mode: 'write',
+              body: encodeOpenSession('z', `1/${firstIncarnationBase + 1}`),
+            },
+          ],
         },
         after: 1,
       },
     ]);
     expect(client.propose().filter(({ type }) => type === 'send')).toEqual([]);
-    expect(sequencesIn(client.hear('s2', ok(life + 1, opened)))).toEqual([
+    expect(sequencesIn(client.receive('s2', ok(firstIncarnationBase + 1, opened)))).toEqual([
       [1, 1],
       [2, 1],
     ]);
   });
 
-  it('numbers its requests anew in each life, so that no late answer is taken for one of this', () => {
+  it('ignores responses to requests from before a restart, because it uses new request ids', () => {
     const client = new Client('z', {}, 6);
-    expect(requestsIn(client.propose())[0]?.request).toBe(7 * life + 1);
-    expect(client.hear('s1', ok(life + 1, opened))).toEqual([]);
+    expect(requestsIn(client.propose())[0]?.request).toBe(7 * firstIncarnationBase + 1);
+    expect(client.receive('s1', ok(firstIncarnationBase + 1, opened))).toEqual([]);
   });
 
-  it('a request takes the next sequence number, and says which answers it still waits for', () => {
+  it('numbers its writes consecutively and includes the lowest unanswered number in each', () => {
     const client = ready();
     expect(sequencesIn(client.propose())).toEqual([[2, 2]]);
     expect(sequencesIn(client.propose())).toEqual([[3, 2]]);
-    expect(client.hear('s1', ok(life + 3, answered(7)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(7) },
     ]);
     expect(sequencesIn(client.propose())).toEqual([[4, 3]]);
   });
 
-  it('reads go without a session, and without its bytes being touched', () => {
+  it('sends reads unchanged and without a session', () => {
     const client = new Client();
     expect(requestsIn(client.read())).toEqual([
-      { to: 's1', request: life + 1, mode: 'read', body: operation },
+      { to: 's1', request: firstIncarnationBase + 1, mode: 'read', body: operation },
     ]);
     const result = Uint8Array.of(5);
-    expect(client.hear('s1', ok(life + 1, result))).toEqual([{ type: 'reply', request: 1, result }]);
+    expect(client.receive('s1', ok(firstIncarnationBase + 1, result))).toEqual([
+      { type: 'reply', request: 1, result },
+    ]);
   });
 
-  it('asks the server beside it first when it has one, and then whoever leads', () => {
+  it('contacts the server on its own node until it learns which server is the leader', () => {
     const client = new Client('s3');
     expect(requestsIn(client.read())[0]?.to).toBe('s3');
-    expect(requestsIn(client.hear('s2', { request: life + 1, status: 'retry' }))[0]?.to).toBe('s2');
+    expect(
+      requestsIn(client.receive('s2', { request: firstIncarnationBase + 1, status: 'retry' }))[0]?.to,
+    ).toBe('s2');
     expect(requestsIn(client.read())[0]?.to).toBe('s2');
   });
 
-  it('without a leader it waits a little each time, however long there is none, and asks others', () => {
+  it('retries at other servers after short, bounded delays while there is no leader', () => {
     const client = new Client();
     client.read();
     const targets = [];
     for (const waitMs of [50, 50, 50, 100, 100, 100]) {
-      expect(sent(client.hear(null, { request: life + 1, status: 'retry' }))).toEqual([]);
-      expect(sent(client.later(waitMs - 1))).toEqual([]);
+      expect(
+        getSentMessages(client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' })),
+      ).toEqual([]);
+      expect(getSentMessages(client.later(waitMs - 1))).toEqual([]);
       targets.push(...requestsIn(client.later(1)).map(({ to }) => to));
     }
     expect(new Set(targets).size).toBeGreaterThan(1);
   });
 
-  it('a request that is not answered goes to another server, with the same sequence number, later each time', () => {
+  it('resends an unanswered write to another server with the same sequence number and a growing delay', () => {
     const client = ready();
     expect(requestsIn(client.propose())[0]?.to).toBe('s1');
     const again = client.later(250);
-    expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: life + 3 });
+    expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: firstIncarnationBase + 3 });
     expect(sequencesIn(again)).toEqual([[2, 2]]);
-    expect(sent(client.later(250))).toEqual([]);
+    expect(getSentMessages(client.later(250))).toEqual([]);
     expect(requestsIn(client.later(250))[0]?.to).toBe('s3');
   });
 
-  it('where it has links it asks nobody without one: silence costs more than a refusal', () => {
+  it('does not contact a server to which it has no link while another is connected', () => {
     const client = new Client();
     client.step({ type: 'peerUp', now: client.nowMs, peer: 's2' });
     const targets = requestsIn(client.read()).map(({ to }) => to);
     for (let i = 0; i < 6; i++) {
-      client.hear(null, { request: life + 1, status: 'retry' });
+      client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' });
       targets.push(...requestsIn(client.later(100)).map(({ to }) => to));
     }
     expect(targets.length).toBeGreaterThan(4);
@@ -176,131 +197,140 @@ describe('the client (dissertation 6.2, 6.3)', () => {
     expect(new Set(targets)).toContain('s2');
   });
 
-  it('many refusals do not make it wait longer for a server that is silent', () => {
+  it('does not increase its retry backoff when a server responds `retry`', () => {
     const client = new Client();
     client.read();
     for (let i = 0; i < 8; i++) {
-      client.hear(null, { request: life + 1, status: 'retry' });
+      client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' });
       client.later(100);
     }
     expect(requestsIn(client.later(250))).toHaveLength(1);
   });
 
-  it('a lost link to the server it asks is not waited out', () => {
+  it('resends immediately when the link to its server goes down', () => {
     const client = ready();
     client.propose();
     const effects = client.step({ type: 'peerDown', now: client.nowMs, peer: 's1' });
-    expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: life + 3 }]);
+    expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: firstIncarnationBase + 3 }]);
   });
 
-  it('an answer that comes twice is given once', () => {
+  it('ignores a duplicate response', () => {
     const client = ready();
     client.propose();
-    client.hear('s1', ok(life + 3, answered(7)));
-    expect(client.hear('s1', ok(life + 3, answered(7)))).toEqual([]);
+    client.receive('s1', ok(firstIncarnationBase + 3, answered(7)));
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([]);
   });
 
-  it('a leader’s "busy" is waited out: nothing is dropped', () => {
+  it('resends a request after a delay when the leader is busy', () => {
     const client = ready();
     client.propose();
-    expect(client.hear('s1', { request: life + 3, status: 'busy' }).map(({ type }) => type)).toEqual([
-      'setTimer',
-    ]);
+    expect(
+      client.receive('s1', { request: firstIncarnationBase + 3, status: 'busy' }).map(({ type }) => type),
+    ).toEqual(['setTimer']);
     expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
   });
 
-  it('more requests than it may hold are refused at once: busy', () => {
+  it('retries a request that was refused as `busy` as soon as another request completes', () => {
+    const client = ready();
+    for (let i = 0; i < 3; i++) client.propose();
+    const busy = (n: number): ClientResponse => ({ request: firstIncarnationBase + n, status: 'busy' });
+    expect(getSentMessages(client.receive('s1', busy(4), busy(5)))).toEqual([]);
+    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 3, answered(0))))).toEqual([[3, 3]]);
+    expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 4, answered(0))))).toEqual([[4, 4]]);
+  });
+
+  it('fails requests beyond its pending request limit with a `busy` error', () => {
     const client = ready('z', { clientRequestsMax: 2 });
     client.propose();
     client.propose();
     expect(client.propose()).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
   });
 
-  it('what is too large is refused at once', () => {
+  it('refuses an oversized command immediately', () => {
     const client = ready('z', { commandBytesMax: 1_024 });
     expect(client.propose(new Uint8Array(1_025))).toEqual([
       { type: 'refuse', request: 2, error: 'too-large' },
     ]);
   });
 
-  it('what is not answered in time is refused, and no longer waited for', () => {
+  it('fails a request at its deadline and stops resending it', () => {
     const client = ready('z', { requestTimeoutMs: 5_000 });
     client.propose();
     const effects = client.later(5_000);
     expect(effects).toContainEqual({ type: 'refuse', request: 2, error: 'timeout' });
-    expect(sent(effects)).toEqual([]);
+    expect(getSentMessages(effects)).toEqual([]);
     expect(sequencesIn(client.propose())).toEqual([[3, 3]]);
   });
 
-  it('a server that let a request run out of time is not asked next', () => {
+  it('moves to another server after a request reaches its deadline', () => {
     const client = new Client('z', { requestTimeoutMs: 5_000, retryMinMs: 1_250, retryMaxMs: 5_000 });
-    const asked = [client.read(), client.later(1_250), client.later(2_500)].flatMap(requestsIn);
-    expect(asked.map(({ to }) => to)).toEqual(['s1', 's2', 's3']);
+    const requests = [client.read(), client.later(1_250), client.later(2_500)].flatMap(requestsIn);
+    expect(requests.map(({ to }) => to)).toEqual(['s1', 's2', 's3']);
     client.later(1_250);
     expect(requestsIn(client.read())[0]?.to).not.toBe('s3');
   });
 
-  it('requests beyond a few messages gather, and go together with the next answer', () => {
+  it('batches the requests that queue up while too many messages are in flight', () => {
     const client = ready();
     const counts = Array.from({ length: 10 }, () => requestsIn(client.propose()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
-    const effects = client.hear('s1', ok(life + 3, answered(1)));
-    expect(sent(effects)).toHaveLength(1);
+    const effects = client.receive('s1', ok(firstIncarnationBase + 3, answered(1)));
+    expect(getSentMessages(effects)).toHaveLength(1);
     expect(requestsIn(effects)).toHaveLength(6);
   });
 
-  it('an expired session: what was sent is of unknown fate, the rest goes into a new session', () => {
+  it('fails the commands that it has already sent when its session expires', () => {
     const client = ready();
     for (let i = 0; i < 6; i++) client.propose();
-    const effects = client.hear('s1', ok(life + 3, expired));
+    const effects = client.receive('s1', ok(firstIncarnationBase + 3, expired));
     expect(effects.filter(({ type }) => type === 'refuse')).toEqual(
       [2, 5, 4, 3].map((request) => ({ type: 'refuse', request, error: 'session-expired' })),
     );
     const [opening] = requestsIn(effects);
-    if (opening === undefined) throw new Error('a new session is asked for');
+    if (opening === undefined) throw new Error('the client did not open a new session');
     expect(decodeLogCommand(opening.body)).toMatchObject({ kind: 'openSession' });
-    expect(sequencesIn(client.hear('s1', ok(opening.request, opened)))).toEqual([
+    expect(sequencesIn(client.receive('s1', ok(opening.request, opened)))).toEqual([
       [1, 1],
       [2, 1],
     ]);
   });
 
-  it('an answer of a node that is no voter is nobody’s answer', () => {
+  it('ignores a response from a non-voter', () => {
     const client = ready();
     client.propose();
-    const responses = [ok(life + 3, answered(7))];
+    const responses = [ok(firstIncarnationBase + 3, answered(7))];
     const message: RaftMessage = { type: 'clientResponses', applied: 0, leader: 's3', responses };
     expect(client.step({ type: 'deliver', now: client.nowMs, from: 'y', message })).toEqual([]);
     expect(client.state.leader).toBe('s1');
-    expect(client.hear('s1', ok(life + 3, answered(8)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(8)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(8) },
     ]);
   });
 
-  it('a voter beside the client may answer it', () => {
+  it('accepts a response from the voter on its own node', () => {
     const client = new Client('s3');
     client.read();
     const message: RaftMessage = {
       type: 'clientResponses',
       applied: 0,
       leader: 's3',
-      responses: [ok(life + 1, Uint8Array.of(5))],
+      responses: [ok(firstIncarnationBase + 1, Uint8Array.of(5))],
     };
     expect(client.step({ type: 'deliver', now: client.nowMs, from: 's3', message })).toEqual([
       { type: 'reply', request: 1, result: Uint8Array.of(5) },
     ]);
   });
 
-  it('bytes that no store answers with are refused, and harm nobody', () => {
+  it('fails a request with a `bad-command` error when its result is malformed', () => {
     const client = ready();
     client.propose();
-    expect(client.hear('s1', ok(life + 3, Uint8Array.of(0xc1)))).toEqual([
+    expect(client.receive('s1', ok(firstIncarnationBase + 3, Uint8Array.of(0xc1)))).toEqual([
       { type: 'refuse', request: 2, error: 'bad-command' },
     ]);
   });
 });
 
-describe('servers and their clients', () => {
+describe('client requests at a Raft server', () => {
   const message = (hops: number): ClientRequests => ({
     type: 'clientRequests',
     client: 'z',
@@ -323,30 +353,30 @@ describe('servers and their clients', () => {
     round: 0,
   } as const;
 
-  it('a follower passes requests on to the leader it knows, and says how often that was done', () => {
-    const state = server();
+  it('a follower forwards requests to the leader and increments the hop count', () => {
+    const state = createServer();
     deliver(state, 'd', heartbeat);
-    expect(sent(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
-    expect(sent(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
+    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
+    expect(getSentMessages(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
   });
 
-  it('a follower without a leader, or without a link to it, says so', () => {
-    const state = server();
-    expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
+  it('a follower responds `retry` if it knows no leader or is not connected to the leader', () => {
+    const state = createServer();
+    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
     deliver(state, 'd', heartbeat);
-    expect(step(state, { type: 'peerDown', now: nowMs, peer: 'd' })).toEqual([]);
-    expect(sent(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
+    expect(handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'd' })).toEqual([]);
+    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
   });
 
-  it('a leader takes no more than it may hold: the rest is told to come again', () => {
-    const state = lead(server({}, { pendingRequestsMax: 64 }));
+  it('a leader responds `busy` to requests beyond its pending request limit', () => {
+    const state = electAsLeader(createServer({}, { pendingRequestsMax: 64 }));
     const requests = Array.from({ length: 34 }, (_, i) => ({
       request: i + 1,
       mode: 'write' as const,
       body: operation,
     }));
     const effects = deliver(state, 'z', { ...message(0), requests });
-    expect(sent(effects).filter(({ to }) => to === 'z')).toEqual([
+    expect(getSentMessages(effects).filter(({ to }) => to === 'z')).toEqual([
       {
         to: 'z',
         message: {
@@ -363,26 +393,26 @@ describe('servers and their clients', () => {
     expect(state.log.entries).toHaveLength(33);
   });
 
-  it('a leader lets no more bytes gather in its log than it may without their being committed: busy, nothing is lost', () => {
-    const state = lead(server({}, { uncommittedBytesMax: 1_024 }));
+  it('a leader responds `busy` to writes while it holds too many uncommitted bytes', () => {
+    const state = electAsLeader(createServer({}, { uncommittedBytesMax: 1_024 }));
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 1 });
     const ask = (request: number) => {
       const requests = [{ request, mode: 'write' as const, body: new Uint8Array(400) }];
       const effects = deliver(state, 'z', { ...message(0), requests });
-      return sent(effects).flatMap((to) =>
+      return getSentMessages(effects).flatMap((to) =>
         to.message.type === 'clientResponses' ? to.message.responses : [],
       );
     };
     expect([1, 2].map(ask)).toEqual([[], []]);
     expect(ask(3)).toEqual([{ request: 3, status: 'busy' }]);
     for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 3 });
-    persisted(state, state.durability.lastWrite);
+    completeWrite(state, state.durability.lastWrite);
     expect(state.commitIndex).toBe(3);
     expect(ask(3)).toEqual([]);
   });
 
-  it('a leader cuts large answers into messages that frames can carry, each in order and none left out', () => {
-    const state = lead(server());
+  it('a leader splits large responses across several messages, in order', () => {
+    const state = electAsLeader(createServer());
     deliver(state, 'b', { ...accepted, matchIndex: 1 });
     deliver(state, 'c', { ...accepted, matchIndex: 1 });
     const requests = Array.from({ length: 256 }, (_, i) => ({
@@ -395,8 +425,8 @@ describe('servers and their clients', () => {
       index: request + 1,
       result: new Uint8Array(request === 7 ? 300 * 1024 : 16 * 1024),
     }));
-    const effects = step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
-    const answers = sent(effects).flatMap(({ to, message: answer }) =>
+    const effects = handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    const answers = getSentMessages(effects).flatMap(({ to, message: answer }) =>
       to === 'z' && answer.type === 'clientResponses' ? [answer] : [],
     );
     expect(answers.flatMap(({ responses }) => responses.map(({ request }) => request))).toEqual(
@@ -404,13 +434,13 @@ describe('servers and their clients', () => {
     );
     expect(answers.every(({ responses }) => responses.length > 0)).toBe(true);
     const bytes = answers.map((body) => encodeValue(body).length).toSorted((a, b) => b - a);
-    expect(bytes[0]).toBeLessThan(frameBytesMax / 2);
+    expect(bytes[0]).toBeLessThan(maxFrameBytes / 2);
     expect(bytes[1]).toBeLessThan(160 * 1024);
   });
 });
 
-describe('exactly once', () => {
-  it('a command whose leader crashed before it could answer is carried out once, and answered by the next leader', () => {
+describe('exactly-once execution', () => {
+  it('executes a command once when its leader crashes before responding and the client retries', () => {
     const stores = new Map<string, Store>();
     const cluster = new TestCluster(3);
     cluster.execute = (node, index, command) => {
@@ -420,17 +450,20 @@ describe('exactly once', () => {
       return used.apply(index, command);
     };
     const client = new Client();
-    /** Carries the client's messages to servers and back, as long as there are any. */
-    const carry = (effects: readonly Effect<RaftMessage>[], hearsAnswers = true): Effect<RaftMessage>[] => {
+    /** Relays messages between the client and the servers until none are left. */
+    const carry = (
+      effects: readonly Effect<RaftMessage>[],
+      deliversResponses = true,
+    ): Effect<RaftMessage>[] => {
       const seen: Effect<RaftMessage>[] = [];
       let current = effects;
       for (;;) {
         seen.push(...current);
-        for (const { to, message } of sent(current))
+        for (const { to, message } of getSentMessages(current))
           cluster.step(to, { type: 'deliver', from: 'z', message });
         cluster.settle();
         const replies = cluster.replies.splice(0);
-        if (!hearsAnswers || replies.length === 0) return seen;
+        if (!deliversResponses || replies.length === 0) return seen;
         current = replies.flatMap((reply) =>
           client.step({ type: 'deliver', now: client.nowMs, from: 's1', message: reply.message }),
         );
@@ -439,7 +472,7 @@ describe('exactly once', () => {
     cluster.elect('s1');
     const put = (value: number) => encodeOperation({ op: 'put', path: '/a', value });
     expect(carry(client.propose(put(1))).some(({ type }) => type === 'reply')).toBe(true);
-    // It is committed everywhere; the leader dies with the answer.
+    // The command commits everywhere, but the leader crashes before its response is delivered.
     carry(client.propose(put(2)), false);
     cluster.crash('s1');
     cluster.elect('s2');

@@ -1,5 +1,5 @@
 import {
-  type ControlAction,
+  type AdminAction,
   type Effect,
   type Index,
   type NodeId,
@@ -8,47 +8,66 @@ import {
   type ProcessEvent,
   type ProcessInit,
   type RequestId,
-  serverInstance,
+  serverInstanceName,
   type WriteId,
 } from '../../core/index.js';
-import { answersMax, isClaim } from '../../store/index.js';
-import type { ClientState, Request, ClientStep as Step } from './client-state.js';
-import { firstConfiguration } from './configuration-id.js';
-import { askLeaderInstead, modeOfRead, nearestServer } from './local-reads.js';
+import { isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../store/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
+import { initialClusterConfigurationId } from './configuration-id.js';
+import { chooseLocalReadServer, chooseReadMode, convertToLeaderRead } from './local-reads.js';
 import {
   type ClientMessage,
   type ClientRequest,
   type ClientResponse,
-  requestBytesPerMessageMax,
-  requestsPerMessageMax,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
 } from './messages.js';
 import type { LeaderClientOptions } from './options.js';
-import { noteProposed, ownsNothing } from './ownership.js';
-import { askAgain, enqueue, giveUp, isRead, leaveBatch, refuse, remove, reply, wake } from './requests.js';
-import { askable, isBelieved, isVoterSet, onClusterServers, recallServers } from './servers.js';
 import {
-  bodyOf,
-  firstUnanswered,
-  onNudge,
-  onOpened,
-  onRead,
-  onResult,
+  enqueueRequest,
+  failRequest,
+  isReadMode,
+  removeFromInFlightBatch,
+  removeRequest,
+  replyToUser,
+  reportRequestError,
+  scheduleImmediateResend,
+  scheduleRetryTimerNoLaterThan,
+} from './requests.js';
+import {
+  getServersToTry,
+  isTrustedSender,
+  isValidVoterList,
+  onClusterServers,
+  restoreKnownServers,
+} from './servers.js';
+import {
+  encodeRequestBody,
+  getFirstUnansweredSequence,
+  onReadResult,
+  onSessionOpened,
+  onWatchEventsAvailable,
+  onWriteResult,
   openSession,
-  renewIfDue,
+  renewSessionIfDue,
 } from './session.js';
+import { createEmptySessionResources, updateSessionRenewalForCommand } from './session-resources.js';
 
 const incarnationKey = 'incarnation';
 const incarnationWrite: WriteId = 1;
-/** Room for each life's request numbers, within the whole numbers that are exact. */
-const requestsPerLife = 2 ** 32;
+/** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
+const requestsPerIncarnation = 2 ** 32;
 /**
- * Messages that may be unanswered before further requests wait to go together: what makes batches of a tab's requests
- * without delaying a single one.
+ * Maximum number of request messages that may await a response. Further requests wait and are then sent
+ * together in one message.
  */
-const batchesMax = 4;
+const maxBatchesInFlight = 4;
 
-/** Finds the leader, and repeats requests until they are answered, each carried out once. Runs on every tab of the run. */
-export const leaderClient: Process<ClientState, ClientMessage, LeaderClientOptions> = {
+/**
+ * The client state machine for leader-based protocols such as Raft. It runs on every node, finds the leader
+ * and retries requests. A session ensures that each request is executed at most once.
+ */
+export const leaderBasedClientProcess: Process<ClientState, ClientMessage, LeaderClientOptions> = {
   create,
   step,
   observe,
@@ -61,20 +80,20 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
     seed,
     options,
     servers: voters,
-    former: [],
-    configuration: firstConfiguration,
+    formerServers: [],
+    configuration: initialClusterConfigurationId,
     lastWrite: 0,
     incarnation: 0,
     nextRequest: 1,
     session: null,
     opening: false,
     nextSequence: 1,
-    ownership: ownsNothing(),
+    ownership: createEmptySessionResources(),
     leader: null,
     rotation: Math.max(0, voters.indexOf(self)),
     seen: 0,
-    isBesideServer: voters.includes(self),
-    linked: [],
+    hasLocalServer: voters.includes(self),
+    connectedPeers: [],
     requests: [],
     batches: [],
     nextBatch: 1,
@@ -83,29 +102,29 @@ function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions
 }
 
 function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<ClientMessage>[] {
-  const step: Step = { state, now: event.now, effects: [] };
+  const step: ClientStepContext = { state, now: event.now, effects: [] };
   switch (event.type) {
     case 'start':
-      beginLife(step, event.disk.values[incarnationKey]);
-      recallServers(state, event.disk.values);
+      beginIncarnation(step, event.disk.values[incarnationKey]);
+      restoreKnownServers(state, event.disk.values);
       break;
     case 'propose':
       add(step, event.request, 'write', event.operation);
       break;
     case 'read':
-      add(step, event.request, modeOfRead(state, event.operation), event.operation);
+      add(step, event.request, chooseReadMode(state, event.operation), event.operation);
       break;
     case 'control':
       addControl(step, event.request, event.action);
       break;
     case 'deliver':
-      if (isBelieved(state, event.from, event.message)) onDeliver(step, event.from, event.message);
+      if (isTrustedSender(state, event.from, event.message)) onDeliver(step, event.from, event.message);
       break;
     case 'timeout':
       onRetryTimeout(step);
       break;
     case 'peerUp':
-      if (!state.linked.includes(event.peer)) state.linked.push(event.peer);
+      if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);
       break;
     case 'peerDown':
       onPeerDown(step, event.peer);
@@ -113,89 +132,102 @@ function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<Cl
     default:
       break;
   }
-  renewIfDue(step);
+  renewSessionIfDue(step);
   sendCommands(step);
   sendControls(step);
   return step.effects;
 }
 
-function onDeliver(step: Step, from: NodeId, message: ClientMessage): void {
+function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage): void {
   if (message.type === 'clusterServers') return onClusterServers(step, message);
   if (message.type !== 'clientResponses') return;
   const { state } = step;
   const { leader } = message;
   const { leader: former } = state;
-  // It may have no vote.
-  if (from === state.self) state.isBesideServer = true;
-  // Where a server that was believed to lead says that nobody does, it leads no more.
+  // The local server may be a non-voter, so it is not necessarily in `servers`.
+  if (from === state.self) state.hasLocalServer = true;
+  // Forget the presumed leader if that server itself reports that there is no leader.
   if (leader === null ? state.leader === from : state.servers.includes(leader)) state.leader = leader;
-  // The server beside this client tells each new leader once. From others, old news could have the same asked again and again.
+  // Resend only for the local server, which announces each leader once. Stale announcements from others could
+  // cause endless resends.
   if (from === state.self && message.responses.length === 0 && state.leader !== former)
-    askAgain(step, state.requests);
-  if (message.responses.length === 0) onNudge(step);
+    scheduleImmediateResend(step, state.requests);
+  if (message.responses.length === 0) onWatchEventsAvailable(step);
   for (const response of message.responses) onResponse(step, response, message.applied);
 }
 
-function beginLife(step: Step, held: unknown): void {
+function beginIncarnation(step: ClientStepContext, stored: unknown): void {
   const { state } = step;
-  state.incarnation = (typeof held === 'number' ? held : 0) + 1;
-  state.nextRequest = state.incarnation * requestsPerLife + 1;
+  state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
+  state.nextRequest = state.incarnation * requestsPerIncarnation + 1;
   const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
   state.lastWrite = incarnationWrite;
   step.effects.push({ type: 'persist', write: incarnationWrite, ops });
 }
 
 function add(
-  step: Step,
+  step: ClientStepContext,
   request: RequestId,
   mode: 'write' | 'read' | 'localRead',
   operation: Uint8Array,
 ): void {
   const { state } = step;
   const { options } = state;
-  if (operation.length > options.commandBytesMax) return refuse(step, request, 'too-large');
-  if (isFull(state, quotaOf({ action: null, operation }))) return refuse(step, request, 'busy');
+  if (operation.length > options.commandBytesMax) return reportRequestError(step, request, 'too-large');
+  if (isFull(state, quotaOf({ action: null, operation }))) return reportRequestError(step, request, 'busy');
   if (mode === 'write' && state.session === null && !state.opening) openSession(step);
-  // Nothing was asked for but a session.
+  // An empty operation only opens a session.
   if (operation.length === 0) {
     step.effects.push({ type: 'reply', request, result: operation });
     return;
   }
-  if (mode === 'write') noteProposed(step, operation);
-  const added = enqueue(step, request, mode, operation);
+  if (mode === 'write') updateSessionRenewalForCommand(step, operation);
+  const added = enqueueRequest(step, request, mode, operation);
   if (mode === 'localRead') sendLocalRead(step, added);
 }
 
-function addControl(step: Step, request: RequestId, action: ControlAction): void {
-  if (action.kind === 'reconfigure' && !isVoterSet(action.voters)) return refuse(step, request, 'bad-voters');
-  if (isFull(step.state, 'control')) return refuse(step, request, 'busy');
-  enqueue(step, request, 'control', new Uint8Array(), action);
+function addControl(step: ClientStepContext, request: RequestId, action: AdminAction): void {
+  if (action.kind === 'reconfigure' && !isValidVoterList(action.voters))
+    return reportRequestError(step, request, 'bad-voters');
+  if (isFull(step.state, 'control')) return reportRequestError(step, request, 'busy');
+  enqueueRequest(step, request, 'control', new Uint8Array(), action);
 }
 
-/** Each kind of request has its own `clientRequestsMax`, so that a backlog of commands delays neither administration nor session expiry. */
+/**
+ * A category of request that has its own limit on pending requests: store commands (`command`),
+ * administrative requests (`control`) or session expiries (`claim`). Separate limits keep a backlog of
+ * commands from delaying the other two.
+ */
 type Quota = 'command' | 'control' | 'claim';
 
-function quotaOf({ action, operation }: Pick<Request, 'action' | 'operation'>): Quota {
+function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'operation'>): Quota {
   if (action !== null) return 'control';
-  return isClaim(operation) ? 'claim' : 'command';
+  return isSessionExpiryClaim(operation) ? 'claim' : 'command';
 }
 
-/** The client's own requests, such as renewals, are not counted. */
+/**
+ * Returns whether the user's pending requests of this kind have reached the limit. The client's own requests,
+ * such as renewals, are not counted.
+ */
 function isFull({ requests, options }: ClientState, quota: Quota): boolean {
   const counted = requests.filter((each) => each.request !== null && quotaOf(each) === quota);
   return counted.length >= options.clientRequestsMax;
 }
 
-function isDue({ now }: Step, { batch, resendAt }: Request): boolean {
+function isDue({ now }: ClientStepContext, { batch, resendAt }: PendingClientRequest): boolean {
   return batch === 0 && resendAt <= now;
 }
 
-/** Sends the reads and writes that are due, as far as the window allows. */
-function sendCommands(step: Step): void {
+/** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
+function sendCommands(step: ClientStepContext): void {
   const { state } = step;
-  if (state.batches.length >= batchesMax) return;
-  // The store keeps `answersMax` answers from the first unanswered command on, and ends a session that needs more.
-  let sequencesLeft = state.session === null ? 0 : firstUnanswered(state) + answersMax - state.nextSequence;
+  if (state.batches.length >= maxBatchesInFlight) return;
+  // The store retains at most `maxCachedAnswersPerSession` results from the first unanswered command onwards, and ends a
+  // session that needs more.
+  let sequencesLeft =
+    state.session === null
+      ? 0
+      : getFirstUnansweredSequence(state) + maxCachedAnswersPerSession - state.nextSequence;
   const waiting = state.requests.filter(
     (request) =>
       isDue(step, request) &&
@@ -203,20 +235,20 @@ function sendCommands(step: Step): void {
       request.mode !== 'localRead' &&
       (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
   );
-  for (let from = 0; from < waiting.length && state.batches.length < batchesMax; ) {
-    from += sendBatch(step, waiting.slice(from, from + requestsPerMessageMax));
+  for (let from = 0; from < waiting.length && state.batches.length < maxBatchesInFlight; ) {
+    from += sendBatch(step, waiting.slice(from, from + maxRequestsPerMessage));
   }
 }
 
 /** Sends as many of `requests` as fit in one message, and returns how many that is. */
-function sendBatch(step: Step, requests: readonly Request[]): number {
+function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequest[]): number {
   const { state } = step;
   const batch = state.nextBatch++;
   const sent: ClientRequest[] = [];
   let bytes = 0;
   for (const request of requests) {
     bytes += request.operation.length;
-    if (bytes > requestBytesPerMessageMax && sent.length > 0) break;
+    if (bytes > maxRequestBytesPerMessage && sent.length > 0) break;
     sent.push(toMessage(step, request, batch));
   }
   state.batches.push({ batch, open: sent.length });
@@ -226,179 +258,205 @@ function sendBatch(step: Step, requests: readonly Request[]): number {
 }
 
 /**
- * Sends the control requests that are due, one per message, within a window of their own. The one that has waited longest goes first:
- * otherwise retries of a stuck membership change would keep out the request that cancels it.
+ * Sends the administrative requests that are due, one per message. The request that has waited longest goes
+ * first, so that retries of a stuck membership change cannot block the request that cancels it.
  */
-function sendControls(step: Step): void {
+function sendControls(step: ClientStepContext): void {
   const { state } = step;
   const { self: client, configuration } = state;
   const controls = state.requests.filter(
-    (each): each is Request & { action: ControlAction } => each.action !== null,
+    (each): each is PendingClientRequest & { action: AdminAction } => each.action !== null,
   );
   const inFlight = controls.filter(({ batch }) => batch !== 0).length;
   const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
-  for (const control of due.slice(0, batchesMax - inFlight)) {
+  for (const control of due.slice(0, maxBatchesInFlight - inFlight)) {
     markSent(step, control, state.nextBatch++);
     const { id: request, action } = control;
     sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
   }
 }
 
-/** Waits for no other request: the server that answers it may be cut off from the leader. */
-function sendLocalRead(step: Step, read: Request): void {
+/**
+ * Sends a read to a nearby server, which answers it without involving the leader. The limit on messages in
+ * flight does not apply, so that these reads work even when the leader is unreachable.
+ */
+function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
   const { state } = step;
   markSent(step, read, state.nextBatch++);
   const { self: client, configuration, seen } = state;
-  const requests = [{ request: read.id, mode: 'read', body: bodyOf(state, read) }] as const;
+  const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
   const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
-  sendToServer(step, message, nearestServer(state));
+  sendToServer(step, message, chooseLocalReadServer(state));
 }
 
-function sendToServer(step: Step, message: ClientMessage, to = target(step.state)): void {
-  step.effects.push({ type: 'send', to, instance: serverInstance, message, after: incarnationWrite });
+function sendToServer(step: ClientStepContext, message: ClientMessage, to = targetServer(step.state)): void {
+  step.effects.push({ type: 'send', to, instance: serverInstanceName, message, after: incarnationWrite });
 }
 
-function toMessage(step: Step, request: Request, batch: number): ClientRequest {
+function toMessage(step: ClientStepContext, request: PendingClientRequest, batch: number): ClientRequest {
   const { state } = step;
   if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
   markSent(step, request, batch);
   const asked = request.mode === 'read' ? 'read' : 'write';
   return {
     request: request.id,
-    mode: request.mode === 'write' && isClaim(request.operation) ? 'claim' : asked,
-    body: bodyOf(state, request),
+    mode: request.mode === 'write' && isSessionExpiryClaim(request.operation) ? 'claim' : asked,
+    body: encodeRequestBody(state, request),
   };
 }
 
-function markSent(step: Step, request: Request, batch: number): void {
+function markSent(step: ClientStepContext, request: PendingClientRequest, batch: number): void {
   const { retryMinMs, retryMaxMs } = step.state.options;
   request.batch = batch;
-  request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.silences);
+  request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.timeouts);
   request.attempts += 1;
-  wake(step, request.resendAt);
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
 }
 
-function target(state: ClientState): NodeId {
+function targetServer(state: ClientState): NodeId {
   const { leader, rotation, self } = state;
-  const servers = askable(state);
+  const servers = getServersToTry(state);
   return leader ?? servers[rotation % servers.length] ?? self;
 }
 
-function onResponse(step: Step, response: ClientResponse, applied: Index): void {
+function onResponse(step: ClientStepContext, response: ClientResponse, applied: Index): void {
   const { state } = step;
   const request = state.requests.find(({ id }) => id === response.request);
-  // An answer to an earlier copy, or to a request that was given up.
+  // The response is a duplicate, or its request has been abandoned.
   if (request === undefined) return;
   if (response.status === 'refused') {
-    // Administrators alone are refused. The opening of a session is asked for again: commands wait for it.
+    // Only control requests can be refused. Keep retrying the client's own requests, because commands wait
+    // for the session.
     if (request.request === null) return;
-    remove(state, request);
-    return refuse(step, request.request, response.reason);
+    removeRequest(state, request);
+    return reportRequestError(step, request.request, response.reason);
   }
-  if (response.status !== 'ok') return sendLater(step, request, response.status);
+  if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
   state.seen = Math.max(state.seen, applied);
-  if (isRead(request.mode)) return onRead(step, request, response.result);
-  remove(state, request);
-  if (request.mode === 'openSession') onOpened(step, response.result);
-  else if (request.mode === 'write') onResult(step, request, response.result);
-  else reply(step, request, response.result);
+  if (request.mode !== 'localRead') expediteRetry(step);
+  if (isReadMode(request.mode)) return onReadResult(step, request, response.result);
+  removeRequest(state, request);
+  if (request.mode === 'openSession') onSessionOpened(step, response.result);
+  else if (request.mode === 'write') onWriteResult(step, request, response.result);
+  else replyToUser(step, request, response.result);
 }
 
-/** Attempts that may follow a hint at once: beliefs about who leads may go in a circle. */
-const promptAttemptsMax = 4;
+/**
+ * Maximum number of times that a request is immediately resent to the server that a response names as leader.
+ * The limit is needed because servers can name each other in a cycle.
+ */
+const maxImmediateRetries = 4;
 
-/** Not taken: again at once where a leader is known, else after a short while, since an election does not take long. */
-function sendLater(step: Step, request: Request, status: 'retry' | 'busy'): void {
+/**
+ * Schedules a request that got `retry` or `busy` to be resent: immediately if a leader is known, otherwise
+ * after a short delay.
+ */
+function scheduleRetry(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  status: 'retry' | 'busy',
+): void {
   const { state, now } = step;
   if (request.batch === 0) return;
-  if (request.mode === 'localRead') askLeaderInstead(request);
-  leaveBatch(state, request);
+  if (request.mode === 'localRead') convertToLeaderRead(request);
+  removeFromInFlightBatch(state, request);
   request.resendAt = now;
-  if (status === 'retry' && state.leader !== null && request.attempts < promptAttemptsMax) return;
+  if (status === 'retry' && state.leader !== null && request.attempts < maxImmediateRetries) return;
   const soonMs = Math.ceil(state.options.retryMinMs / 5);
-  request.resendAt += request.attempts < promptAttemptsMax ? soonMs : 2 * soonMs;
-  wake(step, request.resendAt);
+  request.resendAt += request.attempts < maxImmediateRetries ? soonMs : 2 * soonMs;
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
 }
 
-/** Gives up what has waited too long, and asks another server about what has not been answered in time. */
-function onRetryTimeout(step: Step): void {
+/**
+ * Retries the oldest waiting command now instead of after its delay. It is called when another request
+ * completes, because the leader then has free capacity.
+ */
+function expediteRetry({ state, now }: ClientStepContext): void {
+  const delayed = state.requests.find(
+    ({ action, batch, resendAt }) => action === null && batch === 0 && resendAt > now,
+  );
+  if (delayed !== undefined) delayed.resendAt = now;
+}
+
+/** Fails the requests that have reached their deadline, and retries unanswered ones at another server. */
+function onRetryTimeout(step: ClientStepContext): void {
   const { state, now } = step;
   state.wakeAt = null;
   for (const request of state.requests)
-    if (request.mode === 'localRead' && request.resendAt <= now) askLeaderInstead(request);
-  // A request may be given up before it is ever sent again: its silence says as much.
-  // A leader may work long on what an administrator wants: commands find out sooner whether it is there.
+    if (request.mode === 'localRead' && request.resendAt <= now) convertToLeaderRead(request);
+  // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so evaluate the
+  // server by commands if there are any.
   const commands = state.requests.filter(({ action }) => action === null);
   const isSilent = (commands.length > 0 ? commands : state.requests).some(
     ({ batch, resendAt, deadlineAt }) => batch !== 0 && Math.min(resendAt, deadlineAt) <= now,
   );
-  // Commands before the opening of their session, which goes on for those that are left.
+  // Iterate in reverse, so that commands expire before the request that opens their session.
   for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
-    if (isStillWanted(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
-    else giveUp(step, request, 'timeout');
+    if (isSessionStillNeeded(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
+    else failRequest(step, request, 'timeout');
   }
   const isRefused = state.requests.some(({ resendAt, attempts }) => attempts > 0 && resendAt <= now);
-  if (isSilent || (isRefused && state.leader === null)) turnToNext(state);
+  if (isSilent || (isRefused && state.leader === null)) rotateServer(state);
   for (const request of state.requests) {
     if (request.batch === 0 || request.resendAt > now) continue;
-    request.silences += 1;
-    leaveBatch(state, request);
+    request.timeouts += 1;
+    removeFromInFlightBatch(state, request);
   }
-  sleepUntilNext(step);
+  scheduleNextWake(step);
 }
 
 /**
- * Commands that came later than the attempt to open a session still wait for it. It goes on as the same request: where an answer takes longer than
- * a command may, each new attempt would be given up as well.
+ * Returns whether `request` opens a session that queued writes are waiting for. Such a request is kept past
+ * its deadline, because on a slow network every new attempt could time out too.
  */
-function isStillWanted(state: ClientState, request: Request): boolean {
+function isSessionStillNeeded(state: ClientState, request: PendingClientRequest): boolean {
   return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
 }
 
 /**
- * The server that does not answer may be cut off: the belief that it leads is given up as well. The next one follows whoever was asked last without
- * such a belief: else one that names a leader which is out of reach would be asked again and again.
+ * Forgets the presumed leader and moves on to the next server in round-robin order. This avoids repeatedly
+ * asking a server that redirects to an unreachable leader.
  */
-function turnToNext(state: ClientState): void {
-  const servers = askable(state);
-  const silent = target(state);
+function rotateServer(state: ClientState): void {
+  const servers = getServersToTry(state);
+  const silent = targetServer(state);
   const asked = state.leader === null ? servers.indexOf(silent) : state.rotation % servers.length;
   const next = (asked + 1) % servers.length;
   state.rotation = servers[next] === silent ? next + 1 : next;
   state.leader = null;
 }
 
-/** Requests on their way there are lost with the link, so the next server is asked at once. */
-function onPeerDown(step: Step, peer: NodeId): void {
+/** Resends in-flight requests to the next server immediately if the link to the current one goes down. */
+function onPeerDown(step: ClientStepContext, peer: NodeId): void {
   const { state } = step;
-  const wasAsked = target(state) === peer;
-  const at = state.linked.indexOf(peer);
-  if (at >= 0) state.linked.splice(at, 1);
+  const wasAsked = targetServer(state) === peer;
+  const at = state.connectedPeers.indexOf(peer);
+  if (at >= 0) state.connectedPeers.splice(at, 1);
   if (!wasAsked) return;
-  turnToNext(state);
-  askAgain(
+  rotateServer(state);
+  scheduleImmediateResend(
     step,
     state.requests.filter(({ batch }) => batch !== 0),
   );
 }
 
-function sleepUntilNext(step: Step): void {
+function scheduleNextWake(step: ClientStepContext): void {
   for (const { deadlineAt, resendAt } of step.state.requests) {
-    // A request that is due already waits for room among the messages on their way, not for time.
-    wake(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
+    // A request that is already due is waiting for space in the window, so only its deadline needs a timer.
+    scheduleRetryTimerNoLaterThan(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
   }
 }
 
 function observe(state: ClientState): Observation {
   return {
     role: 'client',
-    reign: 0,
+    epoch: 0,
     leader: state.leader,
     firstIndex: 1,
     lastIndex: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    logReigns: [],
+    logEpochs: [],
     detail: { session: state.session, requests: state.requests.length, messages: state.batches.length },
   };
 }

@@ -1,34 +1,40 @@
 import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import { encodeAnswer, encodeOperation } from '../../store/index.js';
-import { Solo, sent } from '../../testing/index.js';
+import { extractSentMessages, ProcessHarness } from '../../testing/index.js';
 import { parseOptions } from '../zab/options.js';
-import { leaderClient } from './client.js';
+import { leaderBasedClientProcess } from './client.js';
 import type { ClientState } from './client-state.js';
 import type { ClientMessage, ClientResponse } from './messages.js';
 
-type Client = Solo<ClientState, ClientMessage>;
+type Client = ProcessHarness<ClientState, ClientMessage>;
 
 const get = encodeOperation({ op: 'get', path: '/x' });
 const result = new Uint8Array();
 
-/** A client whose run answers reads locally; `a` has a server beside it, `z` has none. */
+/**
+ * Creates a client whose reads may be answered by any server, not only the leader. Pass `a` as `self` for a
+ * node that also runs a server, or `z` for one that does not.
+ */
 function client(self: string, ...linked: readonly string[]): Client {
-  const solo = new Solo<ClientState, ClientMessage>(leaderClient, {
+  const harness = new ProcessHarness<ClientState, ClientMessage>(leaderBasedClientProcess, {
     self,
     options: parseOptions({ localReads: true }),
   });
-  solo.start(...linked);
-  return solo;
+  harness.start(...linked);
+  return harness;
 }
 
 let requests = 0;
 const read = (of: Client, operation = get): Effect<ClientMessage>[] =>
   of.step({ type: 'read', request: ++requests, operation });
 
-/** Whom it asks for how much: `a 5` for a read that needs what is in the log up to 5, `a` for one of the leader's. */
-const asked = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
-  sent(effects).flatMap(([to, message]) =>
+/**
+ * Describes each read that the effects send. `a` means a read sent to `a` as the leader. `a 5` means that
+ * server `a` may answer the read itself once it has applied index 5.
+ */
+const readTargets = (effects: readonly Effect<ClientMessage>[]): readonly string[] =>
+  extractSentMessages(effects).flatMap(([to, message]) =>
     message.type === 'clientRequests' ? [`${to} ${message.seen ?? ''}`.trim()] : [],
   );
 
@@ -39,97 +45,97 @@ function answer(of: Client, from: string, applied: number, given: Uint8Array | '
   return of.deliver(from, { type: 'clientResponses', leader: 'b', applied, responses: [response] });
 }
 
-describe('a client whose reads may be old', () => {
-  test('asks the leader first, and from then on the server beside it, for no less than it has seen', () => {
+describe('a client with local reads (reads that any server may answer)', () => {
+  test('sends its first read to the leader and later reads to the server on its own node', () => {
     const a = client('a', 'b', 'c');
-    expect(asked(read(a))).toEqual(['a']);
+    expect(readTargets(read(a))).toEqual(['a']);
     answer(a, 'b', 5);
-    expect(asked(read(a))).toEqual(['a 5']);
+    expect(readTargets(read(a))).toEqual(['a 5']);
     answer(a, 'a', 7);
-    expect(asked(read(a))).toEqual(['a 7']);
+    expect(readTargets(read(a))).toEqual(['a 7']);
   });
 
-  test('has seen what it has written', () => {
+  test('requires local reads to reflect its own writes', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     a.propose(++requests, 'x');
     answer(a, 'b', 7, encodeAnswer({ kind: 'opened', session: 7 }));
     answer(a, 'b', 8, encodeAnswer({ kind: 'result', result }));
-    expect(asked(read(a))).toEqual(['a 8']);
+    expect(readTargets(read(a))).toEqual(['a 8']);
   });
 
-  test('asks the leader where that server lacks what the client has seen, or is silent', () => {
+  test('falls back to the leader if the local server is behind or does not respond', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     read(a);
-    expect(asked(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
+    expect(readTargets(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
     answer(a, 'b', 6);
-    expect(asked(read(a))).toEqual(['a 6']);
-    expect(asked(a.fire('retry', a.state.options.retryMinMs))).toEqual(['b']);
+    expect(readTargets(read(a))).toEqual(['a 6']);
+    expect(readTargets(a.fire('retry', a.state.options.retryMinMs))).toEqual(['b']);
   });
 
-  test('never lowers the index that it has seen', () => {
+  test('never lowers the minimum log index that its reads must reflect', () => {
     const a = client('a', 'b', 'c');
     for (const applied of [5, 3]) {
       read(a);
       answer(a, 'b', applied);
     }
-    expect(asked(read(a, Uint8Array.of(0xc1)))).toEqual(['a 5']);
+    expect(readTargets(read(a, Uint8Array.of(0xc1)))).toEqual(['a 5']);
   });
 
-  test('gives each local read its own retry time', () => {
+  test('retries each local read on its own schedule', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     read(a);
-    expect(asked(a.fire('retry', a.state.options.retryMinMs - 1))).toEqual([]);
-    expect(asked(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
+    expect(readTargets(a.fire('retry', a.state.options.retryMinMs - 1))).toEqual([]);
+    expect(readTargets(answer(a, 'a', 4, 'retry'))).toEqual(['b']);
   });
 
-  test('unwraps the result of a local read that comes with events', () => {
+  test('extracts the read’s result from a response that also carries watch events', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     read(a);
-    const news = { sessionMs: 0, events: [[1, 2, 3]] } as const;
-    expect(answer(a, 'a', 5, encodeAnswer({ kind: 'result', result, news }))).toMatchObject([
+    const update = { sessionMs: 0, events: [[1, 2, 3]] } as const;
+    expect(answer(a, 'a', 5, encodeAnswer({ kind: 'result', result, update }))).toMatchObject([
       { type: 'notify' },
       { type: 'reply', result },
     ]);
   });
 
   test('reads from the leader unless local reads are enabled', () => {
-    const a: Client = new Solo(leaderClient, { options: parseOptions({}) });
+    const a: Client = new ProcessHarness(leaderBasedClientProcess, { options: parseOptions({}) });
     a.start('b', 'c');
     read(a);
     answer(a, 'b', 5);
-    expect(asked(read(a))).toEqual(['b']);
+    expect(readTargets(read(a))).toEqual(['b']);
   });
 
-  test('asks the leader for a sync', () => {
+  test('sends a `sync` operation to the leader instead of the local server', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
-    expect(asked(read(a, encodeOperation({ op: 'sync', path: '/' })))).toEqual(['b']);
+    expect(readTargets(read(a, encodeOperation({ op: 'sync', path: '/' })))).toEqual(['b']);
   });
 
-  test('stays with one server that it can reach where there is none beside it', () => {
+  test('sends all local reads to the same reachable server if its own node runs no server', () => {
     const z = client('z', 'c');
     read(z);
     answer(z, 'c', 5);
-    expect(asked(read(z))).toEqual(['c 5']);
-    // Its own tab has come to have one.
+    expect(readTargets(read(z))).toEqual(['c 5']);
+    // The client's own node now runs a server.
     z.deliver('z', { type: 'clientResponses', leader: 'b', applied: 9, responses: [] });
-    expect(asked(read(z))).toEqual(['z 5']);
+    expect(readTargets(read(z))).toEqual(['z 5']);
   });
 
-  test('does not wait for commands that nobody answers', () => {
+  test('sends local reads while writes are still unanswered', () => {
     const a = client('a', 'b', 'c');
     read(a);
     answer(a, 'b', 5);
     for (let i = 0; i < 10; i++) a.propose(++requests, 'x');
-    expect(asked(read(a))).toEqual(['a 5']);
+    expect(readTargets(read(a))).toEqual(['a 5']);
   });
 });

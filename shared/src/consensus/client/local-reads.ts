@@ -1,26 +1,39 @@
 import type { NodeId } from '../../core/index.js';
-import { readOperation } from '../../store/index.js';
-import type { ClientState, Request } from './client-state.js';
+import { tryDecodeOperation } from '../../store/index.js';
+import type { ClientState, PendingClientRequest } from './client-state.js';
 
 /**
- * Local reads (ZooKeeper's): any server answers, from what it has applied. That may be old, but it shows all that this client was ever
- * answered. To know how far that is, a client asks the leader first: so what the same tab saw in an earlier life counts as well.
+ * Decides whether a read goes to the leader or, as in ZooKeeper, to a nearby server whose data may be stale.
+ * A `sync` operation always goes to the leader. So does the first read after a restart, because the client
+ * has forgotten how recent its earlier results were.
  */
-export function modeOfRead({ options, seen }: ClientState, operation: Uint8Array): 'read' | 'localRead' {
-  return options.localReads === true && seen > 0 && readOperation(operation)?.op !== 'sync'
+export function chooseReadMode({ options, seen }: ClientState, operation: Uint8Array): 'read' | 'localRead' {
+  return options.localReads === true && seen > 0 && tryDecodeOperation(operation)?.op !== 'sync'
     ? 'localRead'
     : 'read';
 }
 
-/** The server in this tab, or else one that stays the same: clients spread over all. */
-export function nearestServer({ self, seed, servers, linked, isBesideServer }: ClientState): NodeId {
-  if (isBesideServer) return self;
-  const reachable = servers.filter((server) => linked.includes(server));
+/**
+ * Returns the server that should answer this client's reads without the leader. It is the server on this node
+ * if there is one. Otherwise each client picks a reachable server pseudo-randomly, which spreads the load.
+ */
+export function chooseLocalReadServer({
+  self,
+  seed,
+  servers,
+  connectedPeers,
+  hasLocalServer,
+}: ClientState): NodeId {
+  if (hasLocalServer) return self;
+  const reachable = servers.filter((server) => connectedPeers.includes(server));
   return reachable[seed % reachable.length] ?? self;
 }
 
-/** The server that was asked lacks what this client has seen, or is silent: the leader answers. */
-export function askLeaderInstead(request: Request): void {
+/**
+ * Redirects a read to the leader, after the nearby server that was asked first was too far behind or did not
+ * respond.
+ */
+export function convertToLeaderRead(request: PendingClientRequest): void {
   request.mode = 'read';
   request.batch = 0;
   request.attempts = 0;

@@ -1,18 +1,20 @@
 import * as v from 'valibot';
 import {
-  type ControlAction,
+  type AdminAction,
   type Index,
+  maxNodeIdLength,
   type NodeId,
-  NodeNameSchema,
-  nodeIdLengthMax,
-  type Senders,
+  type PermittedSenderTable,
+  ReceivedNodeIdSchema,
 } from '../../core/index.js';
-import { isOwnCommand } from '../../store/index.js';
-import { type ConfigurationId, votersMax } from './configuration-id.js';
+import { mayClientSubmitCommand } from '../../store/index.js';
+import { type ClusterConfigurationId, maxVoters } from './configuration-id.js';
 
 /**
- * A write is an envelope of the store's sessions, a read an operation to look at the store with, in an envelope where a session is to hear its
- * news. A claim is a write by which who leads says that a session's time is over.
+ * One request from a client. Its `mode` is one of:
+ * - `write`: a command, with its session id and sequence number.
+ * - `read`: a query. It also names the session if the client is watching for changes.
+ * - `claim`: a command by which the leader expires an idle session.
  */
 export type ClientRequest = {
   readonly request: number;
@@ -20,164 +22,188 @@ export type ClientRequest = {
   readonly body: Uint8Array;
 };
 /**
- * Requests of one client, made in one go. `hops` counts the servers that have passed them on; `configuration` is the
- * newest that the client knows. With `seen` they are reads that any server may answer which has applied the log up to there.
+ * A batch of requests from one client.
+ * - `hops`: the number of servers that have forwarded it.
+ * - `configuration`: the latest cluster configuration that the client knows.
+ * - `seen`: if set, the requests are reads that any server may answer once it has applied this log index.
  */
 export type ClientRequests = {
   readonly type: 'clientRequests';
   readonly client: NodeId;
   readonly hops: number;
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly seen?: Index;
   readonly requests: readonly ClientRequest[];
 };
-/** What an administrator asks of the leader; answered like a client's request. */
-export type ControlRequest = {
+/** An administrator's request to change the voters or the leader. It is answered with a `ClientResponse`. */
+export type AdminRequestMessage = {
   readonly type: 'controlRequest';
   readonly client: NodeId;
   readonly hops: number;
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly request: number;
-  readonly action: ControlAction;
+  readonly action: AdminAction;
 };
-/** Why an administrator's request came to nothing. */
-export const controlRefusals = [
-  'another-under-way',
+/** The reasons for which a leader can refuse an administrator's request. */
+export const adminRefusalReasons = [
+  'change-in-progress',
   'bad-voters',
   'not-caught-up',
   'not-transferred',
 ] as const;
-export type ControlRefusal = (typeof controlRefusals)[number];
-/** `retry`: not taken, or its fate is unknown; the same request may be sent again. `busy`: the same, and not at once. */
+export type AdminRefusalReason = (typeof adminRefusalReasons)[number];
+/**
+ * The response to one client request. Status `retry` asks the client to resend the request, whose outcome may
+ * be unknown. Status `busy` asks it to resend after a delay.
+ */
 export type ClientResponse =
   | { readonly request: number; readonly status: 'ok'; readonly result: Uint8Array }
   | { readonly request: number; readonly status: 'retry' | 'busy' }
-  | { readonly request: number; readonly status: 'refused'; readonly reason: ControlRefusal };
-/** `applied`: how far the server had applied the log. So its answers show nothing that comes later. */
+  | { readonly request: number; readonly status: 'refused'; readonly reason: AdminRefusalReason };
+/**
+ * A batch of responses to one client. `applied` is the last log index that the server has applied, and no
+ * result reflects a later entry.
+ */
 export type ClientResponses = {
   readonly type: 'clientResponses';
   readonly leader: NodeId | null;
   readonly applied: Index;
   readonly responses: readonly ClientResponse[];
 };
-/** To a client that knows an older configuration: who serves now, so that it knows whose answers to believe. */
-export type ClusterServers = {
+/**
+ * A message that lists the cluster's current servers. It is sent to a client whose list is out of date, so
+ * that it knows whose responses to accept.
+ */
+export type ClusterServersMessage = {
   readonly type: 'clusterServers';
-  readonly configuration: ConfigurationId;
+  readonly configuration: ClusterConfigurationId;
   readonly servers: readonly NodeId[];
 };
 
-/** What clients and servers say to each other, whatever the servers agree by. */
-export type ClientMessage = ClientRequests | ControlRequest | ClientResponses | ClusterServers;
+/** A message between a client and a server. All leader-based protocols share these types. */
+export type ClientMessage = ClientRequests | AdminRequestMessage | ClientResponses | ClusterServersMessage;
 
-/** Who may send them if the voters never change. `mayAsk` also checks in whose name a request is made. */
-export const clientSenders: Senders<ClientMessage> = {
+/**
+ * Lists which kind of node may send each type of client message. It applies to protocols with a fixed set of
+ * voters.
+ */
+export const permittedClientMessageSenders: PermittedSenderTable<ClientMessage> = {
   clientRequests: 'participant',
   clientResponses: 'server',
   controlRequest: 'nobody',
   clusterServers: 'nobody',
 };
 
-/** Requests or answers in one message. */
-export const requestsPerMessageMax = 512;
-/** Bytes of commands or results in one message, unless a single one is larger: far below what a frame may carry. */
-export const requestBytesPerMessageMax = 128 * 1024;
-/** How often a request may be passed on: to whom the first server believes to lead, and once more if that has changed. */
-export const hopsMax = 2;
+/** Maximum number of requests or responses in one message. */
+export const maxRequestsPerMessage = 512;
+/**
+ * Maximum total bytes of commands or results in one message. A single larger command or result is sent in a
+ * message of its own.
+ */
+export const maxRequestBytesPerMessage = 128 * 1024;
+/**
+ * Maximum number of times that a request is forwarded: once to the presumed leader, and once more if the
+ * leader has changed.
+ */
+export const maxForwardingHops = 2;
 
 /**
- * Whether a server takes a request from this sender: a client asks in its own name alone, and only servers pass on what
- * others ask. Else anybody could have answers sent to another tab's user, who never asked, or use up the numbers of its session.
+ * Returns whether `from` may submit this request. Clients may act only for themselves, and only servers may
+ * forward. Otherwise any node could use up another client's session numbers or have responses sent to it.
  */
-export function mayAsk(
+export function isAuthorizedRequest(
   from: NodeId,
-  message: ClientRequests | ControlRequest,
+  message: ClientRequests | AdminRequestMessage,
   servers: readonly NodeId[],
 ): boolean {
   const { client, hops } = message;
   if (hops === 0 ? from !== client : !servers.includes(from)) return false;
   return (
     message.type === 'controlRequest' ||
-    message.requests.every(({ mode, body }) => isOwnCommand(client, body, mode !== 'write'))
+    message.requests.every(({ mode, body }) => mayClientSubmitCommand(client, body, mode !== 'write'))
   );
 }
-/** Of a node's id. */
-export const idLengthMax = nodeIdLengthMax;
-/** The largest command that options allow, in the store's envelope. */
-export const commandBytesLimit = 257 * 1024;
+/** Maximum length of a node id. */
+export const maxMessageNodeIdLength = maxNodeIdLength;
+/** Maximum size in bytes of a command together with its session header, however the options are set. */
+export const maxCommandBytes = 257 * 1024;
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const bytes = v.instance(Uint8Array);
 
-/** A command in the store's envelope, as requests and logs hold it. */
+/** Validates a command with its session envelope, as it appears in requests and logs. */
 export const commandSchema = v.pipe(
   bytes,
-  v.check((value) => value.length <= commandBytesLimit, 'a command is too large'),
+  v.check((value) => value.length <= maxCommandBytes, 'a command is too large'),
 );
 
-/** At most as many nodes as may vote, each once. */
-export const nodesSchema = v.pipe(
-  v.array(NodeNameSchema),
-  v.maxLength(votersMax),
+/** Validates a list of at most `maxVoters` distinct node ids. */
+export const nodeIdListSchema = v.pipe(
+  v.array(ReceivedNodeIdSchema),
+  v.maxLength(maxVoters),
   v.check((ids) => new Set(ids).size === ids.length, 'a node is named twice'),
 );
-export const votersSchema = v.pipe(nodesSchema, v.minLength(1));
+export const votersSchema = v.pipe(nodeIdListSchema, v.minLength(1));
 
-export const configurationIdSchema = v.strictObject({ term: whole, index: whole });
+export const configurationIdSchema = v.strictObject({ term: nonNegativeInt, index: nonNegativeInt });
 
 const actionSchema = v.variant('kind', [
   v.strictObject({ kind: v.literal('reconfigure'), voters: votersSchema }),
-  v.strictObject({ kind: v.literal('transferLeadership'), to: NodeNameSchema }),
+  v.strictObject({ kind: v.literal('transferLeadership'), to: ReceivedNodeIdSchema }),
 ]);
 
-const hops = v.pipe(whole, v.maxValue(hopsMax));
+const hops = v.pipe(nonNegativeInt, v.maxValue(maxForwardingHops));
 
-/** By their type, for the protocol's own reader of messages. */
-export const clientSchemas = {
+/** The schemas of client messages by type, for inclusion in a protocol's message parser. */
+export const clientMessageSchemas = {
   clientRequests: v.strictObject({
     type: v.literal('clientRequests'),
-    client: NodeNameSchema,
+    client: ReceivedNodeIdSchema,
     hops,
     configuration: configurationIdSchema,
-    seen: v.exactOptional(whole),
+    seen: v.exactOptional(nonNegativeInt),
     requests: v.pipe(
       v.array(
-        v.strictObject({ request: whole, mode: v.picklist(['write', 'read', 'claim']), body: commandSchema }),
+        v.strictObject({
+          request: nonNegativeInt,
+          mode: v.picklist(['write', 'read', 'claim']),
+          body: commandSchema,
+        }),
       ),
       v.minLength(1),
-      v.maxLength(requestsPerMessageMax),
+      v.maxLength(maxRequestsPerMessage),
     ),
   }),
   controlRequest: v.strictObject({
     type: v.literal('controlRequest'),
-    client: NodeNameSchema,
+    client: ReceivedNodeIdSchema,
     hops,
     configuration: configurationIdSchema,
-    request: whole,
+    request: nonNegativeInt,
     action: actionSchema,
   }),
   clusterServers: v.strictObject({
     type: v.literal('clusterServers'),
     configuration: configurationIdSchema,
-    servers: v.pipe(v.array(NodeNameSchema), v.minLength(1), v.maxLength(2 * votersMax)),
+    servers: v.pipe(v.array(ReceivedNodeIdSchema), v.minLength(1), v.maxLength(2 * maxVoters)),
   }),
   clientResponses: v.strictObject({
     type: v.literal('clientResponses'),
-    leader: v.nullable(NodeNameSchema),
-    applied: whole,
+    leader: v.nullable(ReceivedNodeIdSchema),
+    applied: nonNegativeInt,
     responses: v.pipe(
       v.array(
         v.variant('status', [
-          v.strictObject({ request: whole, status: v.literal('ok'), result: bytes }),
-          v.strictObject({ request: whole, status: v.picklist(['retry', 'busy']) }),
+          v.strictObject({ request: nonNegativeInt, status: v.literal('ok'), result: bytes }),
+          v.strictObject({ request: nonNegativeInt, status: v.picklist(['retry', 'busy']) }),
           v.strictObject({
-            request: whole,
+            request: nonNegativeInt,
             status: v.literal('refused'),
-            reason: v.picklist(controlRefusals),
+            reason: v.picklist(adminRefusalReasons),
           }),
         ]),
       ),
-      v.maxLength(requestsPerMessageMax),
+      v.maxLength(maxRequestsPerMessage),
     ),
   }),
 } satisfies { readonly [Type in ClientMessage['type']]: v.GenericSchema<unknown, ClientMessage> };

@@ -1,52 +1,66 @@
-import { nextInt, OptionsError, pick, type RandomState } from '../../core/index.js';
+import { nextInt, OptionsError, pickRandom, type RandomState } from '../../core/index.js';
 
-/** What a client goes by; each protocol's own options hold these. Times are in ms of the lab's clock. */
+/**
+ * The client's options, which are part of every leader-based protocol's options. Durations are in
+ * milliseconds of cluster time, a clock that the user can slow down or pause.
+ */
 export type ClientOptions = {
   readonly commandBytesMax: number;
-  /** Requests of one tab's users that may wait for an answer; beyond, `busy`. */
+  /** Maximum number of pending user requests per node. Further requests are refused as `busy`. */
   readonly clientRequestsMax: number;
   readonly requestTimeoutMs: number;
   readonly retryMinMs: number;
   readonly retryMaxMs: number;
 };
 
-/** Where a protocol's servers do that: any of them answers reads, which may be old. */
+/**
+ * The client's options plus `localReads`, for protocols in which any server can serve possibly stale reads.
+ */
 export type LeaderClientOptions = ClientOptions & { readonly localReads?: boolean };
 
-/** Waits between two tries: a client that asks more often floods the cluster, and one that asks less often is not answered in time. */
+/**
+ * The valid range of retry delays. Shorter ones would flood the cluster, and longer ones would miss
+ * deadlines.
+ */
 const retryMs = { min: 20, max: 5_000 } as const;
 
-/** Defaults and ranges, for `parseNamed`. */
-export const clientOptions = {
-  commandBytesMax: { byDefault: 64 * 1024, min: 1_024, max: 256 * 1024 },
-  // No host lets more of one tab's requests wait.
-  clientRequestsMax: { byDefault: 1_024, min: 1, max: 4_096 },
-  // A leader's queue over slow links takes a second and more: who gave up sooner would ask again and again, and never be answered.
-  requestTimeoutMs: { byDefault: 60_000, min: 5_000, max: 600_000 },
-  retryMinMs: { byDefault: 250, ...retryMs },
-  retryMaxMs: { byDefault: 2_000, ...retryMs },
+/** The default value and valid range of each client option. */
+export const clientOptionSpecs = {
+  commandBytesMax: { defaultValue: 64 * 1024, min: 1_024, max: 256 * 1024 },
+  // The maximum matches the runtime's own limit on pending requests.
+  clientRequestsMax: { defaultValue: 1_024, min: 1, max: 4_096 },
+  // Queueing at the leader can take over a second on slow links. With a shorter timeout, no request might
+  // ever succeed.
+  requestTimeoutMs: { defaultValue: 60_000, min: 5_000, max: 600_000 },
+  retryMinMs: { defaultValue: 250, ...retryMs },
+  retryMaxMs: { defaultValue: 2_000, ...retryMs },
 } as const;
 
-/** What must hold between them. Throws `OptionsError`. */
+/**
+ * Checks that the client's retry and timeout options are consistent. Throws `OptionsError` if they are not.
+ */
 export function checkClientOptions({ retryMinMs, retryMaxMs, requestTimeoutMs }: ClientOptions): void {
   if (retryMinMs > retryMaxMs) throw new OptionsError('retryMinMs must not be above retryMaxMs.');
   if (4 * retryMinMs > requestTimeoutMs) {
     throw new OptionsError(
-      'requestTimeoutMs must be four times retryMinMs at least: a client that gives up before it has asked others may never be answered.',
+      'requestTimeoutMs must be at least four times retryMinMs, so that a client can try other servers before it gives up.',
     );
   }
 }
 
-/** For one seed of the simulator: all that is allowed, short waits as often as long ones. Commands are small there, whatever their bound. */
-export function drawClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
-  const requestTimeoutMs = pick(random, [5_000, 10_000, 60_000]);
+/**
+ * Returns random client options for a simulation, with short and long delays equally likely. The command size
+ * limit is omitted, because simulated commands are small.
+ */
+export function sampleClientOptions(random: RandomState): Omit<ClientOptions, 'commandBytesMax'> {
+  const requestTimeoutMs = pickRandom(random, [5_000, 10_000, 60_000]);
   const retryMinMs = nextInt(
     random,
     retryMs.min,
-    Math.min(requestTimeoutMs / 4, pick(random, [300, retryMs.max])),
+    Math.min(requestTimeoutMs / 4, pickRandom(random, [300, retryMs.max])),
   );
   return {
-    clientRequestsMax: pick(random, [1, 8, 1_024]),
+    clientRequestsMax: pickRandom(random, [1, 8, 1_024]),
     requestTimeoutMs,
     retryMinMs,
     retryMaxMs: nextInt(random, retryMinMs, retryMs.max),

@@ -1,22 +1,25 @@
-import type { ControlAction, RequestError, RequestId } from '../../core/index.js';
-import type { ClientState, Request, ClientStep as Step } from './client-state.js';
+import type { AdminAction, RequestError, RequestId } from '../../core/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
 
-/* What a client has asked and not been answered: how requests come, wait and go. */
+/* Manages a client's queue of unanswered requests. */
 
 const retryTimer = 'retry';
 
-/** Adds a request of the local user, or where `request` is null the client's own. It is sent with the step's end. */
-export function enqueue(
-  step: Step,
+/**
+ * Queues a request, which is sent once the current event has been handled. `request` is the user's id for it,
+ * or null for an internal request such as a session renewal.
+ */
+export function enqueueRequest(
+  step: ClientStepContext,
   request: RequestId | null,
-  mode: Request['mode'],
+  mode: PendingClientRequest['mode'],
   operation: Uint8Array,
-  action: ControlAction | null = null,
-): Request {
+  action: AdminAction | null = null,
+): PendingClientRequest {
   const { state, now } = step;
   const deadlineAt = now + state.options.requestTimeoutMs;
   const id = state.nextRequest++;
-  const added: Request = {
+  const added: PendingClientRequest = {
     id,
     request,
     mode,
@@ -26,45 +29,57 @@ export function enqueue(
     deadlineAt,
     resendAt: now,
     attempts: 0,
-    silences: 0,
+    timeouts: 0,
     batch: 0,
   };
   state.requests.push(added);
-  wake(step, deadlineAt);
+  scheduleRetryTimerNoLaterThan(step, deadlineAt);
   return added;
 }
 
-/** Tells the user why there is no result. */
-export function refuse(step: Step, request: RequestId, error: RequestError): void {
+/** Reports a failed request to the user. */
+export function reportRequestError(step: ClientStepContext, request: RequestId, error: RequestError): void {
   step.effects.push({ type: 'refuse', request, error });
 }
 
-/** Hands a result on; nobody waits for those of the client's own requests. */
-export function reply(step: Step, { request }: Request, result: Uint8Array): void {
+/**
+ * Returns a request's result to the user. It does nothing for internal requests, such as session renewals.
+ */
+export function replyToUser(
+  step: ClientStepContext,
+  { request }: PendingClientRequest,
+  result: Uint8Array,
+): void {
   if (request !== null) step.effects.push({ type: 'reply', request, result });
 }
 
-/** The leader, and under another number: answers to what was sent before are heeded no more. */
-export function askAnew(state: ClientState, request: Request): void {
-  remove(state, request);
+/** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
+export function reissueRead(state: ClientState, request: PendingClientRequest): void {
+  removeRequest(state, request);
   state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0 });
 }
 
-/** Whether it looks at the store, whoever answers it. */
-export function isRead(mode: Request['mode']): boolean {
+/** Returns whether a request is a read, either local or at the leader. */
+export function isReadMode(mode: PendingClientRequest['mode']): boolean {
   return mode === 'read' || mode === 'localRead';
 }
 
-/** There is another server to ask: these wait no longer for an answer of the one before, or for their next try. */
-export function askAgain({ state, now }: Step, requests: readonly Request[]): void {
+/** Makes the requests due for resending immediately, after the target server has changed. */
+export function scheduleImmediateResend(
+  { state, now }: ClientStepContext,
+  requests: readonly PendingClientRequest[],
+): void {
   for (const request of requests) {
-    if (request.batch !== 0) leaveBatch(state, request);
+    if (request.batch !== 0) removeFromInFlightBatch(state, request);
     request.resendAt = now;
   }
 }
 
-/** It is on its way no more, and leaves room for another. */
-export function leaveBatch(state: ClientState, request: Request): void {
+/**
+ * Marks a request as no longer in flight. Once that is true of every request that was sent in the same
+ * message, the client may send another message.
+ */
+export function removeFromInFlightBatch(state: ClientState, request: PendingClientRequest): void {
   const at = state.batches.findIndex(({ batch }) => batch === request.batch);
   const left = state.batches[at];
   request.batch = 0;
@@ -73,21 +88,25 @@ export function leaveBatch(state: ClientState, request: Request): void {
   if (left.open === 0) state.batches.splice(at, 1);
 }
 
-/** It waits no more. */
-export function remove(state: ClientState, request: Request): void {
+/** Removes a request from the queue and from its batch. */
+export function removeRequest(state: ClientState, request: PendingClientRequest): void {
   state.requests.splice(state.requests.indexOf(request), 1);
-  leaveBatch(state, request);
+  removeFromInFlightBatch(state, request);
 }
 
-/** It waits no more, and whoever asked it hears why. */
-export function giveUp(step: Step, request: Request, error: RequestError): void {
-  remove(step.state, request);
+/** Removes a request and reports `error` to the user who submitted it. */
+export function failRequest(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  error: RequestError,
+): void {
+  removeRequest(step.state, request);
   if (request.mode === 'openSession') step.state.opening = false;
-  else if (request.request !== null) refuse(step, request.request, error);
+  else if (request.request !== null) reportRequestError(step, request.request, error);
 }
 
-/** Makes sure that the retry timer fires no later than `at`; it looks at everything then. */
-export function wake(step: Step, at: number): void {
+/** Ensures that the retry timer fires no later than the time `at`. All requests share this one timer. */
+export function scheduleRetryTimerNoLaterThan(step: ClientStepContext, at: number): void {
   const { state, now } = step;
   if (state.wakeAt !== null && state.wakeAt <= at) return;
   state.wakeAt = at;

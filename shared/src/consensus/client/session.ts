@@ -1,124 +1,175 @@
 import {
   encodeEnvelope,
   encodeOpenSession,
-  isList,
+  isEncodedWatchCommand,
+  isMessagePackArray,
   isResultDiscarded,
-  isWatch,
-  readAnswer,
-  renewal,
+  sessionRenewalOperation,
+  tryDecodeAnswer,
 } from '../../store/index.js';
-import type { ClientState, Request, ClientStep as Step } from './client-state.js';
-import { endRenewal, loseAll, noteProposed, renewalsMax, renewLater, takeNews } from './ownership.js';
-import { askAnew, enqueue, giveUp, isRead, refuse, remove, reply, wake } from './requests.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
+import {
+  enqueueRequest,
+  failRequest,
+  isReadMode,
+  reissueRead,
+  removeRequest,
+  replyToUser,
+  reportRequestError,
+  scheduleRetryTimerNoLaterThan,
+} from './requests.js';
+import {
+  applySessionInfoFromResponse,
+  dropSessionResources,
+  handleSessionRenewalResponse,
+  maxSessionRenewalsInFlight,
+  scheduleSessionRenewal,
+  updateSessionRenewalForCommand,
+} from './session-resources.js';
 
-/* A client's session with the store (Raft's dissertation, 6.3): how it is opened, kept and lost, and what its answers bring. */
+/*
+ * Opens, renews and expires a client's session with the store, and handles its responses (Raft dissertation,
+ * section 6.3).
+ */
 
-/** One committed command; commands wait for its answer. Its nonce is of this life alone, also where a disk was lost. */
-export function openSession(step: Step): void {
+/**
+ * Queues the command that opens a session. Writes wait until it completes. The command carries a nonce that
+ * changes on every restart, even if the disk was lost.
+ */
+export function openSession(step: ClientStepContext): void {
   const { state } = step;
   state.opening = true;
-  enqueue(step, null, 'openSession', encodeOpenSession(state.self, `${state.seed}/${state.nextRequest}`));
+  enqueueRequest(
+    step,
+    null,
+    'openSession',
+    encodeOpenSession(state.self, `${state.seed}/${state.nextRequest}`),
+  );
 }
 
-/** What is sent of a request: in the session's envelope where that has to be named. */
-export function bodyOf(state: ClientState, { mode, sequence, operation }: Request): Uint8Array {
+/**
+ * Returns the bytes to send for a request, wrapped in a session envelope if the store needs to know the
+ * session.
+ */
+export function encodeRequestBody(
+  state: ClientState,
+  { mode, sequence, operation }: PendingClientRequest,
+): Uint8Array {
   const { self: client, session, ownership } = state;
-  const { heard } = ownership;
+  const { lastEventSeen } = ownership;
   if (session === null) return operation;
-  if (isRead(mode) && ownership.sessionMs > 0)
-    return encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, heard, operation });
+  if (isReadMode(mode) && ownership.sessionMs > 0)
+    return encodeEnvelope({ client, session, sequence: 1, firstUnanswered: 1, lastEventSeen, operation });
   if (sequence === 0) return operation;
-  const first = firstUnanswered(state);
-  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, heard, operation });
+  const first = getFirstUnansweredSequence(state);
+  return encodeEnvelope({ client, session, sequence, firstUnanswered: first, lastEventSeen, operation });
 }
 
-/** Returns the lowest sequence number that is still unanswered, whether in flight or waiting for a retry. The store may drop earlier answers. */
-export function firstUnanswered(state: ClientState): number {
+/**
+ * Returns the lowest sequence number among the client's unanswered commands. The store may discard its cached
+ * results for all earlier commands.
+ */
+export function getFirstUnansweredSequence(state: ClientState): number {
   const first = state.requests.find(({ sequence }) => sequence > 0);
   return first?.sequence ?? state.nextSequence;
 }
 
-/** The session is open: commands may go. */
-export function onOpened(step: Step, result: Uint8Array): void {
+/** Records the newly opened session so that writes can be sent, or tries again if opening failed. */
+export function onSessionOpened(step: ClientStepContext, result: Uint8Array): void {
   const { state } = step;
-  const answer = readAnswer(result);
+  const answer = tryDecodeAnswer(result);
   state.opening = false;
   if (answer?.kind !== 'opened') return openSession(step);
   state.session = answer.session;
   state.nextSequence = 1;
 }
 
-/** The answer to a command of the session. */
-export function onResult(step: Step, request: Request, result: Uint8Array): void {
-  const answer = readAnswer(result);
+/** Handles the response to a write in the session. */
+export function onWriteResult(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  result: Uint8Array,
+): void {
+  const answer = tryDecodeAnswer(result);
   if (answer?.kind === 'result') {
-    takeNews(step, answer.news, request.sequence);
-    if (request.request === null) endRenewal(step, answer.news, isWatching(step.state), request.sequence);
-    return reply(step, request, answer.result);
+    applySessionInfoFromResponse(step, answer.update, request.sequence);
+    if (request.request === null)
+      handleSessionRenewalResponse(step, answer.update, isWatching(step.state), request.sequence);
+    return replyToUser(step, request, answer.result);
   }
-  // Nothing is wrong with a renewal: where it is refused the session is of no use any more, and asking again would never end.
-  // The same holds if the result of a pending command was discarded: a faulty server has used up the session's sequence numbers.
+  // A renewal is always valid, so a rejected one means that the session is unusable. So does a discarded
+  // result for a pending command: a faulty server has used up the session's sequence numbers.
   const isExpired =
     answer?.kind === 'session-expired' || request.request === null || isResultDiscarded(answer);
-  if (request.request !== null) refuse(step, request.request, isExpired ? 'session-expired' : 'bad-command');
+  if (request.request !== null)
+    reportRequestError(step, request.request, isExpired ? 'session-expired' : 'bad-command');
   if (isExpired) expireSession(step);
 }
 
 function isWatching({ requests }: ClientState): boolean {
-  return requests.some(({ operation }) => isWatch(operation));
-}
-
-/** The answer to a read, with the session's news where it owns something. One without may show what a watch has not told yet. */
-export function onRead(step: Step, request: Request, result: Uint8Array): void {
-  const { session, ownership } = step.state;
-  const answer = isList(result) ? readAnswer(result) : null;
-  if (answer?.kind === 'session-expired') return expireSession(step);
-  const isWithout = answer?.kind !== 'result';
-  if (isWithout && session !== null && ownership.sessionMs > 0) return askAnew(step.state, request);
-  remove(step.state, request);
-  if (isWithout) return reply(step, request, result);
-  takeNews(step, answer.news, 0);
-  if (request.request === null && ownership.isNudged) askForNews(step);
-  reply(step, request, answer.result);
-}
-
-/** A server has news for this client: it asks for them, once at a time. */
-export function onNudge(step: Step): void {
-  const { ownership, requests } = step.state;
-  if (ownership.sessionMs === 0) return;
-  const isAsking = requests.some(({ request, mode }) => request === null && mode === 'read');
-  if (isAsking) ownership.isNudged = true;
-  else askForNews(step);
-}
-
-function askForNews(step: Step): void {
-  step.state.ownership.isNudged = false;
-  enqueue(step, null, 'read', renewal);
-}
-
-/** Who owns something says that it is still there. */
-export function renewIfDue(step: Step): void {
-  const { ownership, requests, session } = step.state;
-  if (ownership.sessionMs === 0 || session === null) return;
-  if (ownership.renewAt <= step.now) {
-    const underWay = requests.filter(({ request, mode }) => request === null && mode === 'write');
-    if (underWay.length < renewalsMax) enqueue(step, null, 'write', renewal);
-    renewLater(ownership, step.now);
-  }
-  wake(step, ownership.renewAt);
+  return requests.some(({ operation }) => isEncodedWatchCommand(operation));
 }
 
 /**
- * The store has forgotten this session, and with it which of its commands have been carried out: those that were ever sent
- * may have been. The others go into a new session.
+ * Handles the response to a read. A client must see a watch event before the change that caused it. The read
+ * is therefore repeated if the session may have watches and the response omits their events.
  */
-function expireSession(step: Step): void {
+export function onReadResult(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  result: Uint8Array,
+): void {
+  const { session, ownership } = step.state;
+  const answer = isMessagePackArray(result) ? tryDecodeAnswer(result) : null;
+  if (answer?.kind === 'session-expired') return expireSession(step);
+  const lacksEnvelope = answer?.kind !== 'result';
+  if (lacksEnvelope && session !== null && ownership.sessionMs > 0) return reissueRead(step.state, request);
+  removeRequest(step.state, request);
+  if (lacksEnvelope) return replyToUser(step, request, result);
+  applySessionInfoFromResponse(step, answer.update, 0);
+  if (request.request === null && ownership.hasPendingEvents) pollForEvents(step);
+  replyToUser(step, request, answer.result);
+}
+
+/** Polls for watch events after a server's notification, with at most one poll in flight. */
+export function onWatchEventsAvailable(step: ClientStepContext): void {
+  const { ownership, requests } = step.state;
+  if (ownership.sessionMs === 0) return;
+  const isAsking = requests.some(({ request, mode }) => request === null && mode === 'read');
+  if (isAsking) ownership.hasPendingEvents = true;
+  else pollForEvents(step);
+}
+
+function pollForEvents(step: ClientStepContext): void {
+  step.state.ownership.hasPendingEvents = false;
+  enqueueRequest(step, null, 'read', sessionRenewalOperation);
+}
+
+/** Sends a renewal if the session has watches or ephemeral entries and one is due. */
+export function renewSessionIfDue(step: ClientStepContext): void {
+  const { ownership, requests, session } = step.state;
+  if (ownership.sessionMs === 0 || session === null) return;
+  if (ownership.renewAt <= step.now) {
+    const inFlight = requests.filter(({ request, mode }) => request === null && mode === 'write');
+    if (inFlight.length < maxSessionRenewalsInFlight)
+      enqueueRequest(step, null, 'write', sessionRenewalOperation);
+    scheduleSessionRenewal(ownership, step.now);
+  }
+  scheduleRetryTimerNoLaterThan(step, ownership.renewAt);
+}
+
+/**
+ * Handles an expired session. Commands that were already sent fail, because they may or may not have been
+ * executed. Unsent ones move to a new session.
+ */
+function expireSession(step: ClientStepContext): void {
   const { state } = step;
   state.session = null;
-  const hasLost = loseAll(step);
+  const hasLost = dropSessionResources(step);
   for (const request of state.requests.filter(({ sequence }) => sequence > 0).reverse())
-    giveUp(step, request, 'session-expired');
-  for (const { operation } of state.requests) noteProposed(step, operation);
-  if (hasLost) for (const read of state.requests.filter(({ mode }) => isRead(mode))) askAnew(state, read);
+    failRequest(step, request, 'session-expired');
+  for (const { operation } of state.requests) updateSessionRenewalForCommand(step, operation);
+  if (hasLost)
+    for (const read of state.requests.filter(({ mode }) => isReadMode(mode))) reissueRead(state, read);
   if (!state.opening && state.requests.some(({ mode }) => mode === 'write')) openSession(step);
 }

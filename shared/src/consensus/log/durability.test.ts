@@ -2,32 +2,32 @@ import { describe, expect, test } from 'vitest';
 import type { Effect } from '../../core/index.js';
 import {
   appendEntry,
-  createDurability,
+  createDurabilityTracker,
   createLog,
-  cutFrom,
   lastIndex,
-  markDurable,
-  promise,
-  writeEntry,
+  markWritesDurable,
+  persistLogEntry,
+  sendWhenDurable,
+  truncateAndPersist,
   writeHardState,
 } from './index.js';
 
-/** Steps of a server that says texts. */
+/** Creates a test server whose messages are strings. */
 function createServer() {
-  const durability = createDurability();
+  const durability = createDurabilityTracker();
   const effects: Effect<string>[] = [];
   return { durability, effects, step: () => ({ state: { durability }, now: 0, effects, ops: null }) };
 }
 
-describe('what a server promises', () => {
-  test('waits for the write that it speaks of, and for its hard state', () => {
+describe('sendWhenDurable', () => {
+  test('holds a message until both its disk write and the latest term or vote are on disk', () => {
     const { durability, effects, step } = createServer();
     const first = writeHardState(step(), 'term', 1);
-    const second = writeEntry(step(), 1, 'a');
-    promise(step(), 'b', 'has the entry', second);
-    promise(step(), 'b', 'is in the term');
-    markDurable(durability, first);
-    promise(step(), 'b', 'is still in the term');
+    const second = persistLogEntry(step(), 1, 'a');
+    sendWhenDurable(step(), 'b', 'has the entry', second);
+    sendWhenDurable(step(), 'b', 'is in the term');
+    markWritesDurable(durability, first);
+    sendWhenDurable(step(), 'b', 'is still in the term');
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
       { type: 'send', to: 'b', message: 'has the entry', after: second },
       { type: 'send', to: 'b', message: 'is in the term', after: first },
@@ -36,34 +36,34 @@ describe('what a server promises', () => {
   });
 });
 
-describe('an entry is durable', () => {
-  test('once its write is, with all others of that write', () => {
+describe('the durable index (the last log index known to be on disk)', () => {
+  test('advances past all entries of a write when that write completes', () => {
     const { durability, step } = createServer();
     const both = step();
-    writeEntry(both, 1, 'a');
-    const first = writeEntry(both, 2, 'b');
-    const second = writeEntry(step(), 3, 'c');
-    markDurable(durability, first);
+    persistLogEntry(both, 1, 'a');
+    const first = persistLogEntry(both, 2, 'b');
+    const second = persistLogEntry(step(), 3, 'c');
+    markWritesDurable(durability, first);
     expect(durability.durableIndex).toBe(2);
-    markDurable(durability, second);
+    markWritesDurable(durability, second);
     expect(durability).toMatchObject({ durableIndex: 3, unstable: [] });
   });
 
-  test('no longer when it is cut off, whether its write is under way or not', () => {
+  test('excludes truncated entries, even if their write completes later', () => {
     const { durability, step } = createServer();
     const log = createLog<unknown, unknown>(null);
     appendEntry(log, 'a', 1, 1);
     appendEntry(log, 'b', 1, 1);
-    const first = writeEntry(step(), 1, 'a');
-    const second = writeEntry(step(), 2, 'b');
-    markDurable(durability, first);
-    cutFrom(step(), log, 1);
+    const first = persistLogEntry(step(), 1, 'a');
+    const second = persistLogEntry(step(), 2, 'b');
+    markWritesDurable(durability, first);
+    truncateAndPersist(step(), log, 1);
     expect(lastIndex(log)).toBe(0);
     expect(durability.durableIndex).toBe(0);
-    const third = writeEntry(step(), 1, 'c');
-    markDurable(durability, second);
+    const third = persistLogEntry(step(), 1, 'c');
+    markWritesDurable(durability, second);
     expect(durability.durableIndex).toBe(0);
-    markDurable(durability, third);
+    markWritesDurable(durability, third);
     expect(durability.durableIndex).toBe(1);
   });
 });

@@ -1,25 +1,37 @@
-import { type Index, type NodeId, record, type WriteId, type WritingStepOf } from '../../core/index.js';
-import { type Log, truncateFrom } from './log.js';
+import {
+  addDiskOp,
+  type DiskWritingStepContext,
+  type Index,
+  type NodeId,
+  type WriteId,
+} from '../../core/index.js';
+import { type Log, truncateLogFrom } from './log.js';
 
-/** What this server's disk is known to hold, and so what it may say to others. */
-export type Durability = {
+/** Tracks which of a server's writes are durable, and therefore what the server may acknowledge. */
+export type DurabilityTracker = {
   lastWrite: WriteId;
   durableWrite: WriteId;
-  /** The newest write of what a server must not forget besides the log: Raft's term and vote, ZAB's epochs. */
+  /**
+   * The latest write of hard state, which is the persistent state other than the log: Raft's term and vote,
+   * or ZAB's epochs.
+   */
   hardStateWrite: WriteId;
-  /** Writes of entries that are under way, in order. */
+  /** Writes of log entries that are still in progress, oldest first. */
   readonly unstable: { readonly write: WriteId; lastIndex: Index }[];
   durableIndex: Index;
 };
 
-export function createDurability(): Durability {
+export function createDurabilityTracker(): DurabilityTracker {
   return { lastWrite: 0, durableWrite: 0, hardStateWrite: 0, unstable: [], durableIndex: 0 };
 }
 
-type Step<Message> = WritingStepOf<{ readonly durability: Durability }, Message>;
+type Step<Message> = DiskWritingStepContext<{ readonly durability: DurabilityTracker }, Message>;
 
-/** Sends what must not be taken back: once `write`, and the hard state that it is said under, are durable. */
-export function promise<Message>(
+/**
+ * Sends a message once both `write` and the latest hard state (such as Raft's term and vote) are on disk. Use
+ * it for messages, such as votes, that the sender must not forget in a crash.
+ */
+export function sendWhenDurable<Message>(
   { state, effects }: Step<Message>,
   to: NodeId,
   message: NoInfer<Message>,
@@ -31,32 +43,39 @@ export function promise<Message>(
 }
 
 export function writeHardState<Message>(step: Step<Message>, key: string, value: unknown): WriteId {
-  const write = record(step, { kind: 'set', key, value });
+  const write = addDiskOp(step, { kind: 'set', key, value });
   step.state.durability.hardStateWrite = write;
   return write;
 }
 
-/** Writes an entry that has been appended to the log in memory. */
-export function writeEntry<Message>(step: Step<Message>, index: Index, value: unknown): WriteId {
+/** Persists an entry that has been appended to the in-memory log, and returns the write's id. */
+export function persistLogEntry<Message>(step: Step<Message>, index: Index, value: unknown): WriteId {
   const { unstable } = step.state.durability;
-  const write = record(step, { kind: 'append', index, value });
+  const write = addDiskOp(step, { kind: 'append', index, value });
   const last = unstable.at(-1);
   if (last?.write === write) last.lastIndex = index;
   else unstable.push({ write, lastIndex: index });
   return write;
 }
 
-/** Drops the log's entries from `index` on; what was on its way to disk of them no longer counts as held. */
-export function cutFrom<Message>(step: Step<Message>, log: Log<unknown, unknown>, index: Index): void {
+/**
+ * Deletes the entries from `index` onwards, in memory and on disk. Pending writes of those entries no longer
+ * advance `durableIndex`.
+ */
+export function truncateAndPersist<Message>(
+  step: Step<Message>,
+  log: Log<unknown, unknown>,
+  index: Index,
+): void {
   const { durability } = step.state;
-  truncateFrom(log, index);
-  record(step, { kind: 'truncateFrom', index });
+  truncateLogFrom(log, index);
+  addDiskOp(step, { kind: 'truncateFrom', index });
   durability.durableIndex = Math.min(durability.durableIndex, index - 1);
   for (const unstable of durability.unstable) unstable.lastIndex = Math.min(unstable.lastIndex, index - 1);
 }
 
-/** Takes note of a write that is durable, and with it all before it. */
-export function markDurable(durability: Durability, write: WriteId): void {
+/** Records that `write` and all earlier writes are durable. */
+export function markWritesDurable(durability: DurabilityTracker, write: WriteId): void {
   durability.durableWrite = write;
   let done = 0;
   for (const unstable of durability.unstable) {

@@ -1,5 +1,5 @@
-/** The public face of this folder: what servers of one replicated log share. */
-export * from './applying.js';
+/** Building blocks shared by the replicated-log protocols. */
+export * from './apply-state.js';
 export * from './ballots.js';
 export * from './durability.js';
 export * from './lease.js';

@@ -2,103 +2,106 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   appendEntry,
-  bytesBetween,
-  compactTo,
+  compactLog,
   createLog,
-  entryAt,
+  findCompactionIndex,
+  getEntryBatch,
+  getLastLogPosition,
+  getLogEntry,
+  getLogPosition,
   type Log,
   lastIndex,
-  lastPosition,
-  positionAt,
-  sliceFrom,
-  trailingFrom,
-  truncateFrom,
+  sumEntryBytesInRange,
+  truncateLogFrom,
 } from './index.js';
 
-type Position = { readonly reign: number };
+type Position = { readonly epoch: number };
 
-function logOf(reigns: readonly number[]): Log<Position, Position> {
-  const log: Log<Position, Position> = createLog({ reign: 0 });
-  for (const reign of reigns) appendEntry(log, { reign }, reign, 100);
+function logOf(epochs: readonly number[]): Log<Position, Position> {
+  const log: Log<Position, Position> = createLog({ epoch: 0 });
+  for (const epoch of epochs) appendEntry(log, { epoch }, epoch, 100);
   return log;
 }
 
-type Act =
-  | { readonly kind: 'append'; readonly rise: number }
-  | { readonly kind: 'truncate' | 'compact'; readonly share: number };
+type LogOperation =
+  | { readonly kind: 'append'; readonly increment: number }
+  | { readonly kind: 'truncate' | 'compact'; readonly fraction: number };
 
-const acts: fc.Arbitrary<readonly Act[]> = fc.array(
+const operations: fc.Arbitrary<readonly LogOperation[]> = fc.array(
   fc.oneof(
-    { weight: 4, arbitrary: fc.record({ kind: fc.constant('append' as const), rise: fc.nat(2) }) },
+    { weight: 4, arbitrary: fc.record({ kind: fc.constant('append' as const), increment: fc.nat(2) }) },
     fc.record({
       kind: fc.constantFrom('truncate' as const, 'compact' as const),
-      share: fc.double({ min: 0, max: 1, noNaN: true }),
+      fraction: fc.double({ min: 0, max: 1, noNaN: true }),
     }),
   ),
   { maxLength: 60 },
 );
 
-/** The same log as a plain list of all its reigns, whatever has been compacted. */
-function run(all: readonly Act[]): {
+/**
+ * Applies the operations to a log and to a plain array that serves as a reference model. The array holds each
+ * entry's epoch (term) and is never compacted.
+ */
+function run(all: readonly LogOperation[]): {
   readonly log: Log<Position, Position>;
-  readonly reigns: readonly number[];
+  readonly epochs: readonly number[];
 } {
   const log = logOf([]);
-  const reigns: number[] = [];
-  for (const act of all) {
-    const span = reigns.length - log.offset;
-    if (act.kind === 'append') {
-      const reign = (reigns.at(-1) ?? 1) + Math.max(0, act.rise - 1);
-      reigns.push(reign);
-      appendEntry(log, { reign }, reign, reign);
+  const epochs: number[] = [];
+  for (const operation of all) {
+    const span = epochs.length - log.offset;
+    if (operation.kind === 'append') {
+      const epoch = (epochs.at(-1) ?? 1) + Math.max(0, operation.increment - 1);
+      epochs.push(epoch);
+      appendEntry(log, { epoch }, epoch, epoch);
     } else if (span > 0) {
-      const index = log.offset + 1 + Math.floor(act.share * (span - 1));
-      if (act.kind === 'compact') compactTo(log, index, { reign: reigns[index - 1] ?? 0 });
+      const index = log.offset + 1 + Math.floor(operation.fraction * (span - 1));
+      if (operation.kind === 'compact') compactLog(log, index, { epoch: epochs[index - 1] ?? 0 });
       else {
-        truncateFrom(log, index);
-        reigns.length = index - 1;
+        truncateLogFrom(log, index);
+        epochs.length = index - 1;
       }
     }
   }
-  return { log, reigns };
+  return { log, epochs };
 }
 
-test('a log agrees with a plain list, whatever was appended, cut and compacted', () => {
+test('a log matches a plain list after any sequence of appends, truncations and compactions', () => {
   fc.assert(
-    fc.property(acts, (all) => {
-      const { log, reigns } = run(all);
-      expect(lastIndex(log)).toBe(reigns.length);
-      expect(lastPosition(log).reign).toBe(reigns.at(-1) ?? 0);
-      expect(positionAt(log, reigns.length + 1)).toBeNull();
-      expect(positionAt(log, log.offset - 1)).toBeNull();
-      expect(positionAt(log, log.offset)?.reign).toBe(reigns[log.offset - 1] ?? 0);
+    fc.property(operations, (all) => {
+      const { log, epochs } = run(all);
+      expect(lastIndex(log)).toBe(epochs.length);
+      expect(getLastLogPosition(log).epoch).toBe(epochs.at(-1) ?? 0);
+      expect(getLogPosition(log, epochs.length + 1)).toBeNull();
+      expect(getLogPosition(log, log.offset - 1)).toBeNull();
+      expect(getLogPosition(log, log.offset)?.epoch).toBe(epochs[log.offset - 1] ?? 0);
       const runs: [number, number][] = [];
-      for (let index = log.offset + 1; index <= reigns.length; index++) {
-        const reign = reigns[index - 1] ?? 0;
-        expect(positionAt(log, index)?.reign).toBe(reign);
-        if (runs.at(-1)?.[1] !== reign) runs.push([index, reign]);
+      for (let index = log.offset + 1; index <= epochs.length; index++) {
+        const epoch = epochs[index - 1] ?? 0;
+        expect(getLogPosition(log, index)?.epoch).toBe(epoch);
+        if (runs.at(-1)?.[1] !== epoch) runs.push([index, epoch]);
       }
-      expect(log.runs).toEqual(runs);
-      expect(log.sizes).toEqual(reigns.slice(log.offset));
+      expect(log.epochRuns).toEqual(runs);
+      expect(log.sizes).toEqual(epochs.slice(log.offset));
     }),
   );
 });
 
-test('a log refuses indexes that it does not have', () => {
+test('a log throws when an index is out of range', () => {
   const log = logOf([3]);
-  expect(() => truncateFrom(log, 2)).toThrow('only entries that are there');
-  expect(() => compactTo(log, 2, { reign: 3 })).toThrow('up to its end');
-  expect(() => entryAt(log, 2)).toThrow('only where the log has one');
-  compactTo(log, 1, { reign: 3 });
-  appendEntry(log, { reign: 3 }, 3, 1);
-  expect(() => truncateFrom(log, 1)).toThrow('only entries that are there');
+  expect(() => truncateLogFrom(log, 2)).toThrow('truncation index is within the log');
+  expect(() => compactLog(log, 2, { epoch: 3 })).toThrow('compaction index is within the log');
+  expect(() => getLogEntry(log, 2)).toThrow('requested entry is in the log');
+  compactLog(log, 1, { epoch: 3 });
+  appendEntry(log, { epoch: 3 }, 3, 1);
+  expect(() => truncateLogFrom(log, 1)).toThrow('truncation index is within the log');
 });
 
-describe('by bytes', () => {
-  test('a message takes what fits within both limits to the byte, and one entry at least', () => {
+describe('log size limits', () => {
+  test('keeps a batch within the entry and byte limits, but includes at least one entry', () => {
     const log = logOf([1, 1, 1, 1, 1]);
     const taken = (from: number, entriesMax: number, bytesMax: number): readonly [number, number] => {
-      const { entries, bytes } = sliceFrom(log, from, entriesMax, bytesMax);
+      const { entries, bytes } = getEntryBatch(log, from, entriesMax, bytesMax);
       return [entries.length, bytes];
     };
     expect(taken(1, 3, 1_000)).toEqual([3, 300]);
@@ -106,19 +109,19 @@ describe('by bytes', () => {
     expect(taken(1, 9, 299)).toEqual([2, 200]);
     expect(taken(5, 9, 1)).toEqual([1, 100]);
     expect(taken(6, 9, 1_000)).toEqual([0, 0]);
-    compactTo(log, 1, { reign: 1 });
+    compactLog(log, 1, { epoch: 1 });
     expect(taken(2, 9, 1_000)).toEqual([4, 400]);
-    expect(() => taken(1, 9, 1_000)).toThrow('sent as a snapshot');
+    expect(() => taken(1, 9, 1_000)).toThrow('have not been compacted');
   });
 
-  test('what stays behind a snapshot ends with it, and keeps both limits', () => {
+  test('keeps the entries retained after a snapshot within the entry and byte limits', () => {
     const log = logOf([1, 1, 1, 1, 1]);
-    expect(trailingFrom(log, 4, 2, 1_000)).toBe(2);
-    expect(trailingFrom(log, 4, 9, 300)).toBe(1);
-    expect(trailingFrom(log, 4, 9, 299)).toBe(2);
-    expect(trailingFrom(log, 4, 0, 1_000)).toBe(4);
-    compactTo(log, 3, { reign: 1 });
-    expect(trailingFrom(log, 4, 9, 1_000)).toBe(3);
-    expect(bytesBetween(log, 3, 5)).toBe(200);
+    expect(findCompactionIndex(log, 4, 2, 1_000)).toBe(2);
+    expect(findCompactionIndex(log, 4, 9, 300)).toBe(1);
+    expect(findCompactionIndex(log, 4, 9, 299)).toBe(2);
+    expect(findCompactionIndex(log, 4, 0, 1_000)).toBe(4);
+    compactLog(log, 3, { epoch: 1 });
+    expect(findCompactionIndex(log, 4, 9, 1_000)).toBe(3);
+    expect(sumEntryBytesInRange(log, 3, 5)).toBe(200);
   });
 });

@@ -1,134 +1,156 @@
-import { assert, type DiskImage, type Index, type Reign } from '../../core/index.js';
+import { assert, type DiskContents, type Epoch, type Index } from '../../core/index.js';
 
 /**
- * The entries after `offset`, which a snapshot covers. `runs` are their reigns, run-length coded as [first index, reign], rising: a search by
- * reign looks at changes of reign, never at entries.
- *
- * `Position` is what servers compare to find out how far their logs agree: Raft's term, ZAB's zxid. Of the entry at `offset` it is still known.
+ * An in-memory log that holds the entries after index `offset`. A snapshot covers the earlier ones.
+ * - `Position` identifies an entry when servers compare logs: Raft's term or ZAB's zxid.
+ * - `offsetPosition` is the position of the entry at `offset`.
+ * - `epochRuns` lists `[first index, epoch]` for each epoch in the log, for fast searches.
  */
 export type Log<Position, Entry extends Position> = {
   offset: Index;
-  covered: Position;
+  offsetPosition: Position;
   readonly entries: Entry[];
-  /** How many bytes each takes in a message: a close upper bound. */
+  /** A close upper bound on the encoded size of each entry, in bytes. */
   readonly sizes: number[];
-  readonly runs: [Index, Reign][];
+  readonly epochRuns: [Index, Epoch][];
 };
 
 type AnyLog = Log<unknown, unknown>;
 
 export function createLog<Position, Entry extends Position>(
-  covered: Position,
+  offsetPosition: Position,
   offset: Index = 0,
 ): Log<Position, Entry> {
-  return { offset, covered, entries: [], sizes: [], runs: [] };
+  return { offset, offsetPosition, entries: [], sizes: [], epochRuns: [] };
 }
 
 export function lastIndex({ offset, entries }: AnyLog): Index {
   return offset + entries.length;
 }
 
-export function lastPosition<Position>({ covered, entries }: Log<Position, Position>): Position {
-  return entries.at(-1) ?? covered;
+export function getLastLogPosition<Position>({ offsetPosition, entries }: Log<Position, Position>): Position {
+  return entries.at(-1) ?? offsetPosition;
 }
 
-/** Null where the log knows none: before its offset or after its end. */
-export function positionAt<Position>(log: Log<Position, Position>, index: Index): Position | null {
-  return index === log.offset ? log.covered : (log.entries[index - log.offset - 1] ?? null);
+/**
+ * Returns the term (Raft) or zxid (ZAB) of the entry at `index`, or null if `index` has been compacted or is
+ * beyond the end of the log.
+ */
+export function getLogPosition<Position>(log: Log<Position, Position>, index: Index): Position | null {
+  return index === log.offset ? log.offsetPosition : (log.entries[index - log.offset - 1] ?? null);
 }
 
-export function entryAt<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
+export function getLogEntry<Entry>(log: Log<unknown, Entry>, index: Index): Entry {
   const entry = log.entries[index - log.offset - 1];
-  assert(entry !== undefined, 'an entry is asked for only where the log has one');
+  assert(entry !== undefined, 'the requested entry is in the log');
   return entry;
 }
 
 export function appendEntry<Entry>(
   log: Log<unknown, Entry>,
   entry: Entry,
-  reign: Reign,
+  epoch: Epoch,
   bytes: number,
 ): Index {
   log.entries.push(entry);
   log.sizes.push(bytes);
   const index = lastIndex(log);
-  if (log.runs.at(-1)?.[1] !== reign) log.runs.push([index, reign]);
+  if (log.epochRuns.at(-1)?.[1] !== epoch) log.epochRuns.push([index, epoch]);
   return index;
 }
 
-/** Appends the entries that a disk holds behind the offset. Throws where they leave a gap. */
-export function restoreEntries(log: AnyLog, disk: DiskImage, append: (value: unknown) => Index): void {
+/** Loads the log entries after the log's offset from disk into memory. Throws if their indexes have a gap. */
+export function restoreEntries(log: AnyLog, disk: DiskContents, append: (value: unknown) => Index): void {
   for (const { index, value } of disk.log) {
-    if (index > log.offset) assert(append(value) === index, 'a log on disk has no gap');
+    if (index > log.offset) assert(append(value) === index, 'the log on disk has no gaps');
   }
-  assert((disk.snapshot?.index ?? 0) <= lastIndex(log), 'a log on disk reaches its snapshot');
+  assert((disk.snapshot?.index ?? 0) <= lastIndex(log), 'the log on disk reaches the snapshot index');
 }
 
-/** Drops the entries from `index` on. */
-export function truncateFrom(log: AnyLog, index: Index): void {
-  assert(index > log.offset && index <= lastIndex(log), 'only entries that are there are dropped');
+/** Deletes the entries from `index` onwards. */
+export function truncateLogFrom(log: AnyLog, index: Index): void {
+  assert(index > log.offset && index <= lastIndex(log), 'the truncation index is within the log');
   log.entries.length = index - log.offset - 1;
   log.sizes.length = log.entries.length;
-  while ((log.runs.at(-1)?.[0] ?? 0) >= index) log.runs.pop();
+  while ((log.epochRuns.at(-1)?.[0] ?? 0) >= index) log.epochRuns.pop();
 }
 
-/** Forgets the entries up to and with `index`, which a snapshot covers. */
-export function compactTo<Position>(log: Log<Position, Position>, index: Index, covered: Position): void {
-  assert(index >= log.offset && index <= lastIndex(log), 'a log is compacted only up to its end');
+/** Discards the entries up to and including `index`, which a snapshot now covers. */
+export function compactLog<Position>(
+  log: Log<Position, Position>,
+  index: Index,
+  offsetPosition: Position,
+): void {
+  assert(index >= log.offset && index <= lastIndex(log), 'the compaction index is within the log');
   log.entries.splice(0, index - log.offset);
   log.sizes.splice(0, index - log.offset);
   log.offset = index;
-  log.covered = covered;
-  const { runs } = log;
-  const kept = runs.findIndex((_, i) => (runs[i + 1]?.[0] ?? lastIndex(log) + 1) > index + 1);
-  runs.splice(0, kept < 0 ? runs.length : kept);
-  if (runs[0] !== undefined) runs[0][0] = index + 1;
+  log.offsetPosition = offsetPosition;
+  const { epochRuns } = log;
+  const firstRetained = epochRuns.findIndex(
+    (_, i) => (epochRuns[i + 1]?.[0] ?? lastIndex(log) + 1) > index + 1,
+  );
+  epochRuns.splice(0, firstRetained < 0 ? epochRuns.length : firstRetained);
+  if (epochRuns[0] !== undefined) epochRuns[0][0] = index + 1;
 }
 
-/** Starts anew behind a snapshot with which the log disagrees. */
-export function resetTo<Position>(log: Log<Position, Position>, offset: Index, covered: Position): void {
+/**
+ * Discards the whole log and restarts it after `offset`. Used when an installed snapshot conflicts with the
+ * log.
+ */
+export function resetLog<Position>(
+  log: Log<Position, Position>,
+  offset: Index,
+  offsetPosition: Position,
+): void {
   log.offset = offset;
-  log.covered = covered;
+  log.offsetPosition = offsetPosition;
   log.entries.length = 0;
   log.sizes.length = 0;
-  log.runs.length = 0;
+  log.epochRuns.length = 0;
 }
 
-/** The bytes of the entries after `from`, up to and with `to`. */
-export function bytesBetween({ offset, sizes }: AnyLog, from: Index, to: Index): number {
+/** Returns the total size in bytes of the entries after `from`, up to and including `to`. */
+export function sumEntryBytesInRange({ offset, sizes }: AnyLog, from: Index, to: Index): number {
   let bytes = 0;
   for (let index = from + 1; index <= to; index++) bytes += sizes[index - offset - 1] ?? 0;
   return bytes;
 }
 
-/** Where the newest entries up to and with `index` begin that are within both limits: the index before the first of them. */
-export function trailingFrom(log: AnyLog, index: Index, entriesMax: number, bytesMax: number): Index {
+/**
+ * Returns the index up to which the log should be discarded after a snapshot at `index`. Some entries before
+ * the snapshot are kept for slow followers, up to `maxEntries` entries and `maxBytes` bytes.
+ */
+export function findCompactionIndex(log: AnyLog, index: Index, maxEntries: number, maxBytes: number): Index {
   let from = index;
   let bytes = 0;
-  while (from > log.offset && index - from < entriesMax) {
+  while (from > log.offset && index - from < maxEntries) {
     bytes += log.sizes[from - log.offset - 1] ?? 0;
-    if (bytes > bytesMax) break;
+    if (bytes > maxBytes) break;
     from -= 1;
   }
   return from;
 }
 
-export type Slice<Entry> = { readonly entries: readonly Entry[]; readonly bytes: number };
+export type LogSlice<Entry> = { readonly entries: readonly Entry[]; readonly bytes: number };
 
-/** Entries from `from` on for one message: at least one where there is one, and within both limits. */
-export function sliceFrom<Entry>(
+/**
+ * Returns consecutive log entries starting at `from`, up to a maximum count and `maxBytes` in total. The
+ * first entry is included even if it exceeds `maxBytes`.
+ */
+export function getEntryBatch<Entry>(
   { offset, entries, sizes }: Log<unknown, Entry>,
   from: Index,
-  entriesMax: number,
-  bytesMax: number,
-): Slice<Entry> {
+  maxEntries: number,
+  maxBytes: number,
+): LogSlice<Entry> {
   const start = from - offset - 1;
-  assert(start >= 0, 'what a snapshot covers is sent as a snapshot');
+  assert(start >= 0, 'the requested entries have not been compacted');
   let end = start;
   let bytes = 0;
-  while (end < entries.length && end - start < entriesMax) {
+  while (end < entries.length && end - start < maxEntries) {
     const more = sizes[end] ?? 0;
-    if (bytes + more > bytesMax && end > start) break;
+    if (bytes + more > maxBytes && end > start) break;
     bytes += more;
     end += 1;
   }

@@ -1,26 +1,32 @@
-import { type Index, note, type StepOf } from '../../core/index.js';
-import type { OpenRequests, PendingRead } from '../client/index.js';
+import { addTraceNote, type Index, type StepContext } from '../../core/index.js';
+import type { PendingRead, UnansweredRequests } from '../client/index.js';
 
 /**
- * What a leader holds unanswered. Reads need no entry in the log (Raft's dissertation, 6.4): each waits for a round of messages that begins
- * after it came. Once a quorum has answered that, nobody else can have committed anything before the round began, for it would have needed
- * one of them.
+ * The client requests that a leader has not yet answered. Reads do not enter the log. Each waits until a
+ * quorum acknowledges a later heartbeat, which confirms that this server is still the leader (ReadIndex; Raft
+ * dissertation, section 6.4).
  */
-export type Requests = OpenRequests & {
+export type LeaderPendingRequests = UnansweredRequests & {
   waiting: PendingRead[];
   confirming: PendingRead[];
   readIndex: Index;
-  /** The round that `confirming` waits for, and the newest one. */
+  /**
+   * The number of the heartbeat round that a quorum must acknowledge before the reads in `confirming` can be
+   * served.
+   */
   readRound: number;
   round: number;
 };
 
-export function createRequests(): Requests {
+export function createLeaderPendingRequests(): LeaderPendingRequests {
   return { writes: [], waiting: [], confirming: [], queries: [], readIndex: 0, readRound: 0, round: 0 };
 }
 
-/** One round at a time, which all reads that wait share. Answers whether one begins, for which the leader has to ask everybody. */
-export function beginReads(leader: Requests, commitIndex: Index): boolean {
+/**
+ * Starts one heartbeat round to confirm the leadership for all waiting reads, unless a round is in progress.
+ * Returns true if the caller must now send heartbeats.
+ */
+export function startReadRound(leader: LeaderPendingRequests, commitIndex: Index): boolean {
   if (leader.waiting.length === 0 || leader.confirming.length > 0) return false;
   leader.round += 1;
   leader.readRound = leader.round;
@@ -30,33 +36,39 @@ export function beginReads(leader: Requests, commitIndex: Index): boolean {
   return true;
 }
 
-type Step<Message> = StepOf<{ nextQuery: number }, Message>;
+type Step<Message> = StepContext<{ nextQuery: number }, Message>;
 
-/** A quorum has answered the round: the store is asked, once it has applied what was committed then. */
-export function endReads<Message>(step: Step<Message>, leader: Requests): void {
-  query(step, leader, leader.confirming, leader.readIndex);
+/**
+ * Executes the waiting reads once a quorum has acknowledged their heartbeat round, which confirms the
+ * leadership (ReadIndex).
+ */
+export function completeReadIndexRound<Message>(step: Step<Message>, leader: LeaderPendingRequests): void {
+  queryStoreForReads(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];
 }
 
-/** The note by which a leader says that it has answered reads alone: others may know of more that was committed by then. */
-export const readByLease = 'read-by-lease';
+/**
+ * The code of the trace event that a leader records when it serves reads under its lease. The trace checker
+ * uses it to detect stale reads.
+ */
+export const leaseReadTraceCode = 'read-by-lease';
 
-/** Answers reads at once, for as long as a lease says that nobody else can lead. */
-export function queryByLease<Message>(
+/** Serves reads without first confirming the leadership with a quorum. The caller must hold a valid lease. */
+export function serveReadsUnderLease<Message>(
   step: Step<Message>,
-  leader: Requests,
+  leader: LeaderPendingRequests,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {
   const [first] = reads;
   if (first === undefined) return;
-  note(step, readByLease, { index: atIndex, client: first.client });
-  query(step, leader, reads, atIndex);
+  addTraceNote(step, leaseReadTraceCode, { index: atIndex, client: first.client });
+  queryStoreForReads(step, leader, reads, atIndex);
 }
 
-export function query<Message>(
+export function queryStoreForReads<Message>(
   { state, effects }: Step<Message>,
-  { queries }: Pick<Requests, 'queries'>,
+  { queries }: Pick<LeaderPendingRequests, 'queries'>,
   reads: readonly PendingRead[],
   atIndex: Index,
 ): void {

@@ -1,55 +1,68 @@
-import { admitJump, type NodeId, nextInt, note, type Reign, record } from '../../core/index.js';
-import { answerAllRetry, tellLeader } from '../client/index.js';
 import {
+  addDiskOp,
+  addTraceNote,
+  type Epoch,
+  mayAdoptPeerCounter,
+  type NodeId,
+  nextInt,
+} from '../../core/index.js';
+import { notifyLocalClientOfLeader, respondWithRetryToAllPending } from '../client/index.js';
+import {
+  type ClockSpeed,
+  getBallotOwner,
   grantLease,
   lastIndex,
-  ownerOf,
-  promise,
-  recordLeaderSpeed,
-  type Speed,
+  recordLeaderClockSpeed,
+  sendWhenDurable,
   writeHardState,
 } from '../log/index.js';
-import { fetchMissing, learnAccepted } from './learner.js';
-import { isBound } from './lease.js';
-import { type Accept, type Heartbeat, type Prepare, type SlotProposal, sizeOf } from './messages.js';
+import { fetchMissingChosenValues, learnFromAcceptedValues } from './learner.js';
+import { mustRejectCandidate } from './lease.js';
 import {
-  electionTimer,
-  heartbeatTimer,
+  type Accept,
+  getValueSizeBytes,
+  type Heartbeat,
+  type Prepare,
+  type SlotProposal,
+} from './messages.js';
+import {
+  electionTimerName,
+  getSlotStorageKey,
+  heartbeatTimerName,
   type MultiPaxosState,
-  openBytesMax,
-  promisedKey,
-  type Step,
-  send,
-  slotKey,
+  type MultiPaxosStepContext,
+  maxProposedSlotBytes,
+  promisedBallotStorageKey,
+  sendMessage,
 } from './state.js';
 
 /**
- * Maximum total size of the accepted values that are not known to be chosen. Several leaders can each leave `openBytesMax` behind, so
- * honest servers can reach it. The first unchosen slot is exempt: choosing it is the only way to free space.
+ * Maximum total bytes of accepted values that an acceptor holds before it learns that they are chosen. The
+ * first unchosen slot is exempt from the limit, because choosing it is the only way to free space.
  */
-const acceptedBytesMax = 2 * openBytesMax;
+const maxAcceptedBytes = 2 * maxProposedSlotBytes;
 
 /**
- * Phase 1b. Once for all slots: it promises to accept nothing below the ballot, and tells what it has accepted in each slot of which it does
- * not know what was chosen. How far it knows belongs to it: who would lead may lack some of that, and must not propose anything there.
+ * Handles Prepare (phase 1b) for all slots at once. The promise reports the index up to which all slots are
+ * known to be chosen, and the proposals accepted in later slots.
  */
-export function onPrepare(step: Step, from: NodeId, { ballot, after }: Prepare): void {
+export function onPrepare(step: MultiPaxosStepContext, from: NodeId, { ballot, after }: Prepare): void {
   const { state } = step;
-  if (!isOwn(state, from, ballot)) return;
-  if (ballot < state.promised || isBound(step, from)) return refuse(step, from, ballot);
+  if (!isValidBallot(state, from, ballot)) return;
+  if (ballot < state.promised || mustRejectCandidate(step, from)) return refuse(step, from, ballot);
   if (ballot > state.promised) {
     stepDown(step, null);
-    raisePromise(step, ballot);
-    note(step, 'promised', { to: from, ballot });
+    raisePromisedBallot(step, ballot);
+    addTraceNote(step, 'promised', { to: from, ballot });
   }
   resetElectionTimer(step);
   const chosenIndex = lastIndex(state.log);
-  const { told, isWhole } = acceptedAfter(state, Math.max(after, chosenIndex));
-  // All that it tells is on disk by then.
-  promise(
+  const { reported, isWhole } = acceptedAfter(state, Math.max(after, chosenIndex));
+  // Wait until everything that the promise reports is durable.
+  sendWhenDurable(
     step,
     from,
-    { type: 'promise', ballot, chosenIndex, accepted: told, isWhole },
+    { type: 'promise', ballot, chosenIndex, accepted: reported, isWhole },
     state.durability.lastWrite,
   );
 }
@@ -57,29 +70,32 @@ export function onPrepare(step: Step, from: NodeId, { ballot, after }: Prepare):
 function acceptedAfter(
   { accepted, options }: MultiPaxosState,
   after: number,
-): { readonly told: readonly SlotProposal[]; readonly isWhole: boolean } {
-  const told: SlotProposal[] = [];
+): { readonly reported: readonly SlotProposal[]; readonly isWhole: boolean } {
+  const reported: SlotProposal[] = [];
   let bytes = 0;
-  // Whole numbers come in their order.
+  // Integer keys are enumerated in ascending order.
   for (const [key, proposal] of Object.entries(accepted)) {
     const slot = Number(key);
     if (slot <= after) continue;
-    bytes += sizeOf(proposal.value);
-    const isFull = told.length === options.valuesPerMessageMax || bytes > options.bytesPerMessageMax;
-    if (isFull && told.length > 0) return { told, isWhole: false };
-    told.push({ slot, ...proposal });
+    bytes += getValueSizeBytes(proposal.value);
+    const isFull = reported.length === options.valuesPerMessageMax || bytes > options.bytesPerMessageMax;
+    if (isFull && reported.length > 0) return { reported, isWhole: false };
+    reported.push({ slot, ...proposal });
   }
-  return { told, isWhole: true };
+  return { reported, isWhole: true };
 }
 
-/** Phase 2b, for slots that follow one another: those that are on disk are counted by the leader, whatever came before them. */
-export function onAccept(step: Step, from: NodeId, message: Accept): void {
+/**
+ * Handles Accept (phase 2b) for a run of consecutive slots. It acknowledges them once they are durable, even
+ * if earlier slots are missing.
+ */
+export function onAccept(step: MultiPaxosStepContext, from: NodeId, message: Accept): void {
   const { ballot, slot, values, chosenIndex } = message;
   const { state } = step;
   if (!followLeader(step, from, ballot, chosenIndex)) return;
   const { window } = state.options;
   const firstUnchosen = lastIndex(state.log) + 1;
-  let bytes = Object.values(state.accepted).reduce((sum, { value }) => sum + sizeOf(value), 0);
+  let bytes = Object.values(state.accepted).reduce((sum, { value }) => sum + getValueSizeBytes(value), 0);
   let count = 0;
   for (const value of values) {
     const at = slot + count;
@@ -87,82 +103,100 @@ export function onAccept(step: Step, from: NodeId, message: Accept): void {
     if (at >= firstUnchosen + window) break;
     const previous = state.accepted[at];
     if (at >= firstUnchosen && previous?.ballot !== ballot) {
-      const growth = sizeOf(value) - sizeOf(previous?.value);
-      if (at > firstUnchosen && growth > 0 && bytes + growth > acceptedBytesMax) break;
+      const growth = getValueSizeBytes(value) - getValueSizeBytes(previous?.value);
+      if (at > firstUnchosen && growth > 0 && bytes + growth > maxAcceptedBytes) break;
       bytes += growth;
       state.accepted[at] = { ballot, value };
-      record(step, { kind: 'set', key: slotKey(at, window), value: { slot: at, ballot, value } });
+      addDiskOp(step, {
+        kind: 'set',
+        key: getSlotStorageKey(at, window),
+        value: { slot: at, ballot, value },
+      });
     }
     count += 1;
   }
-  if (count > 0) promise(step, from, { type: 'accepted', ballot, slot, count }, state.durability.lastWrite);
+  if (count > 0)
+    sendWhenDurable(step, from, { type: 'accepted', ballot, slot, count }, state.durability.lastWrite);
 }
 
-export function onHeartbeat(step: Step, from: NodeId, message: Heartbeat): void {
+export function onHeartbeat(step: MultiPaxosStepContext, from: NodeId, message: Heartbeat): void {
   const { ballot, round, chosenIndex, speed } = message;
   if (!followLeader(step, from, ballot, chosenIndex, speed)) return;
-  if (round > 0) promise(step, from, { type: 'heard', ballot, round });
+  if (round > 0) sendWhenDurable(step, from, { type: 'heartbeatAck', ballot, round });
 }
 
-/** Takes the word of a ballot's owner, unless it has promised a higher one. */
-function followLeader(step: Step, from: NodeId, ballot: Reign, chosenIndex: number, speed?: Speed): boolean {
+/**
+ * Accepts the owner of `ballot` as leader and learns the slots that it reports as chosen. Returns false if
+ * the ballot is invalid or below the promise.
+ */
+function followLeader(
+  step: MultiPaxosStepContext,
+  from: NodeId,
+  ballot: Epoch,
+  chosenIndex: number,
+  speed?: ClockSpeed,
+): boolean {
   const { state } = step;
-  if (!isOwn(state, from, ballot)) return false;
+  if (!isValidBallot(state, from, ballot)) return false;
   if (ballot < state.promised) {
     refuse(step, from, ballot);
     return false;
   }
-  if (ballot > state.promised) raisePromise(step, ballot);
+  if (ballot > state.promised) raisePromisedBallot(step, ballot);
   if (from !== state.self) {
     if (state.leader !== from || state.role.name !== 'acceptor') stepDown(step, from);
-    recordLeaderSpeed(step, ballot, speed);
+    recordLeaderClockSpeed(step, ballot, speed);
     grantLease(state, step.now, from);
-    state.inVain = 0;
+    state.failedBallots = 0;
     resetElectionTimer(step);
-    learnAccepted(step, ballot, chosenIndex);
-    if (lastIndex(state.log) < chosenIndex) fetchMissing(step, from);
+    learnFromAcceptedValues(step, ballot, chosenIndex);
+    if (lastIndex(state.log) < chosenIndex) fetchMissingChosenValues(step, from);
   }
   return true;
 }
 
-/** Gives up what it was, for this leader or for a ballot that nobody leads yet. Its clients ask the next one. */
-export function stepDown(step: Step, leader: NodeId | null): void {
+/**
+ * Reverts to the acceptor role and records the new leader, if known. A former leader asks its clients to
+ * retry.
+ */
+export function stepDown(step: MultiPaxosStepContext, leader: NodeId | null): void {
   const { state, effects } = step;
   const { role } = state;
-  const isNews = leader !== null && leader !== state.leader;
+  const isNewLeader = leader !== null && leader !== state.leader;
   state.role = { name: 'acceptor' };
   state.leader = leader;
-  if (isNews) tellLeader(step);
+  if (isNewLeader) notifyLocalClientOfLeader(step);
   if (role.name !== 'leading') return;
-  effects.push({ type: 'cancelTimer', timer: heartbeatTimer });
-  answerAllRetry(step, role);
+  effects.push({ type: 'cancelTimer', timer: heartbeatTimerName });
+  respondWithRetryToAllPending(step, role);
   resetElectionTimer(step);
 }
 
-export function raisePromise(step: Step, ballot: Reign): void {
+export function raisePromisedBallot(step: MultiPaxosStepContext, ballot: Epoch): void {
   step.state.promised = ballot;
-  writeHardState(step, promisedKey, ballot);
+  writeHardState(step, promisedBallotStorageKey, ballot);
 }
 
-/** Two who prepare at once draw from twice as long a time after each ballot in vain, up to sixteen times. */
-const doublingsMax = 4;
+/** Maximum number of times that the upper bound of the election timeout doubles after failed ballots. */
+const maxBackoffDoublings = 4;
 
-/** A random time, so that two rarely prepare at once. */
-export function resetElectionTimer(step: Step): void {
-  const { random, options, inVain } = step.state;
-  const mostMs = options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, inVain - 1), doublingsMax);
-  const afterMs = nextInt(random, options.electionTimeoutMinMs, mostMs);
-  step.effects.push({ type: 'setTimer', timer: electionTimer, afterMs });
+/** Restarts the election timer with a random timeout, so that two servers rarely start phase 1 together. */
+export function resetElectionTimer(step: MultiPaxosStepContext): void {
+  const { random, options, failedBallots } = step.state;
+  const maxTimeoutMs =
+    options.electionTimeoutMaxMs * 2 ** Math.min(Math.max(0, failedBallots - 1), maxBackoffDoublings);
+  const afterMs = nextInt(random, options.electionTimeoutMinMs, maxTimeoutMs);
+  step.effects.push({ type: 'setTimer', timer: electionTimerName, afterMs });
 }
 
-/** The ballot is its sender's, and no lie that would leave no number above it. */
-function isOwn(state: MultiPaxosState, from: NodeId, ballot: Reign): boolean {
-  return ownerOf(ballot, state.voters) === from && admitJump(state, ballot, state.promised);
+/** Returns whether the sender owns the ballot and the ballot is not an implausibly large jump. */
+function isValidBallot(state: MultiPaxosState, from: NodeId, ballot: Epoch): boolean {
+  return getBallotOwner(ballot, state.voters) === from && mayAdoptPeerCounter(state, ballot, state.promised);
 }
 
-/** A refusal binds nobody, and so waits for no write. */
-function refuse(step: Step, to: NodeId, ballot: Reign): void {
+/** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */
+function refuse(step: MultiPaxosStepContext, to: NodeId, ballot: Epoch): void {
   const { promised } = step.state;
-  note(step, 'ballot-refused', { to, ballot, promised });
-  send(step, to, { type: 'refused', ballot, promised });
+  addTraceNote(step, 'ballot-refused', { to, ballot, promised });
+  sendMessage(step, to, { type: 'refused', ballot, promised });
 }

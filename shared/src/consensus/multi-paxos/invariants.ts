@@ -1,58 +1,74 @@
 import {
-  beginWrites,
-  completeWrites,
-  createMirror,
+  createDiskMirror,
   type DiskMirror,
   type Effect,
+  type Epoch,
   equalBytes,
+  getDurableValueAfterWrite,
   type Index,
   type InvariantChecker,
   majority,
   type NodeId,
   type ProcessEvent,
-  type Reign,
+  recordCompletedWrites,
+  recordStartedWrites,
   type Violation,
-  valueHeldBy,
   type WriteId,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import type { MultiPaxosMessage, Proposal, SlotProposal, Value } from './messages.js';
+import { type InvariantName, multiPaxosInvariants } from './invariant-definitions.js';
+import type { MultiPaxosMessage, Proposal, SlotProposal, SlotValue } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
-import { type RuleName, rules } from './rules.js';
-import { isSlotKey, type MultiPaxosState, promisedKey, slotKey } from './state.js';
+import {
+  getSlotStorageKey,
+  isSlotStorageKey,
+  type MultiPaxosState,
+  promisedBallotStorageKey,
+} from './state.js';
 
-type Memory = {
+type NodeHistory = {
   readonly mirror: DiskMirror;
-  promised: Reign;
+  promised: Epoch;
   offset: Index;
   commitIndex: Index;
   appliedIndex: Index;
-  handedIndex: Index;
-  /** The highest ballot that it has begun, and in which of its lives. */
-  begun: { readonly ballot: Reign; readonly life: number };
-  life: number;
-  /** Writes for which what it says to itself waits. */
-  readonly ownWords: Map<MultiPaxosMessage, WriteId>;
+  dispatchedIndex: Index;
+  /**
+   * The highest ballot that the node has started, and the node's incarnation (restart count) at that time.
+   */
+  begun: { readonly ballot: Epoch; readonly incarnation: number };
+  incarnation: number;
+  /**
+   * For each message that the node has sent to itself, the disk write that must complete before it is
+   * delivered.
+   */
+  readonly selfMessageWrites: Map<MultiPaxosMessage, WriteId>;
 };
-type Vote = { readonly value: Value; readonly voters: Set<NodeId> };
-type Found = readonly [rule: RuleName, why: string];
+type Vote = { readonly value: SlotValue; readonly voters: Set<NodeId> };
+type Finding = readonly [invariant: InvariantName, reason: string];
 
-/** Watches what nodes say and have on disk. A majority's disks decide what is chosen, whether or not anybody has heard of it. */
-export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, MultiPaxosMessage> {
-  readonly rules = rules;
+/**
+ * Checks the Multi-Paxos invariants from the nodes' messages and disks. A value counts as chosen once it is
+ * on a majority's disks, even if no node knows that yet.
+ */
+export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosState, MultiPaxosMessage> {
+  readonly invariants = multiPaxosInvariants;
   readonly #voters: readonly NodeId[];
   readonly #options: MultiPaxosOptions;
-  readonly #nodes = new Map<NodeId, Memory>();
-  /** By slot and ballot; forgotten once every node has compacted the slot. */
-  readonly #votes = new Map<Index, Map<Reign, Vote>>();
-  readonly #chosen = new Map<Index, Value>();
-  #forgotten: Index = 0;
+  readonly #nodes = new Map<NodeId, NodeHistory>();
+  /**
+   * The acceptances that are on the acceptors' disks, by slot and ballot. A slot is pruned once all nodes
+   * have compacted it.
+   */
+  readonly #votes = new Map<Index, Map<Epoch, Vote>>();
+  readonly #chosen = new Map<Index, SlotValue>();
+  #prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[], options: MultiPaxosOptions) {
     this.#voters = voters;
     this.#options = options;
-    for (const node of voters) this.#nodes.set(node, freshMemory());
+    for (const node of voters) this.#nodes.set(node, createHistory());
   }
 
   afterStep(
@@ -61,59 +77,59 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     event: ProcessEvent<MultiPaxosMessage>,
     effects: readonly Effect<MultiPaxosMessage>[],
   ): Violation | null {
-    const memory = this.#memoryOf(node);
-    const written = completeWrites(memory.mirror, writtenBy(node, memory, event));
-    if (event.type === 'start') forgetVolatile(memory, state);
-    if (event.type === 'snapshotInstalled') memory.handedIndex = event.index;
-    beginWrites(memory.mirror, effects);
+    const history = this.#historyOf(node);
+    const written = recordCompletedWrites(history.mirror, asWriteCompletion(node, history, event));
+    if (event.type === 'start') resetAfterRestart(history, state);
+    if (event.type === 'snapshotInstalled') history.dispatchedIndex = event.index;
+    recordStartedWrites(history.mirror, effects);
     const found =
       this.#countVotes(node, written) ??
-      checkPromise(memory, state) ??
-      this.#checkWords(node, memory, state.promised, effects) ??
+      checkPromise(history, state) ??
+      this.#checkMessages(node, history, state.promised, effects) ??
       this.#checkLog(node, state, effects) ??
-      this.#checkDelivered(memory, effects) ??
-      checkIndexes(memory, state);
-    memory.promised = state.promised;
-    memory.offset = state.log.offset;
-    memory.commitIndex = state.commitIndex;
-    memory.appliedIndex = state.appliedIndex;
-    this.#forget();
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+      this.#checkDelivered(history, effects) ??
+      checkIndexes(history, state);
+    history.promised = state.promised;
+    history.offset = state.log.offset;
+    history.commitIndex = state.commitIndex;
+    history.appliedIndex = state.appliedIndex;
+    this.#prune();
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const memory = this.#memoryOf(node);
-    // A write under way may reach the disk or not: the next start's image tells.
-    memory.mirror.pending.length = 0;
-    memory.ownWords.clear();
-    memory.life += 1;
+    const history = this.#historyOf(node);
+    // A write in progress may or may not survive. The next `start` event shows which did.
+    history.mirror.pending.length = 0;
+    history.selfMessageWrites.clear();
+    history.incarnation += 1;
   }
 
-  #memoryOf(node: NodeId): Memory {
-    const memory = this.#nodes.get(node) ?? freshMemory();
-    this.#nodes.set(node, memory);
-    return memory;
+  #historyOf(node: NodeId): NodeHistory {
+    const history = this.#nodes.get(node) ?? createHistory();
+    this.#nodes.set(node, history);
+    return history;
   }
 
-  /** What an acceptor has on its disk it has accepted. */
-  #countVotes(node: NodeId, written: readonly WrittenValue[]): Found | null {
+  /** Counts each proposal that has become durable on an acceptor as a vote. */
+  #countVotes(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
-      if (!isSlotKey(key)) continue;
+      if (!isSlotStorageKey(key)) continue;
       const { slot, ballot, value: voted } = value as SlotProposal;
-      if (slot <= this.#forgotten) continue;
+      if (slot <= this.#prunedIndex) continue;
       const found = this.#vote(node, slot, { ballot, value: voted });
       if (found !== null) return found;
     }
     return null;
   }
 
-  #vote(node: NodeId, slot: Index, { ballot, value }: Proposal): Found | null {
-    const ballots = this.#votes.get(slot) ?? new Map<Reign, Vote>();
+  #vote(node: NodeId, slot: Index, { ballot, value }: Proposal): Finding | null {
+    const ballots = this.#votes.get(slot) ?? new Map<Epoch, Vote>();
     this.#votes.set(slot, ballots);
     const vote = ballots.get(ballot) ?? { value, voters: new Set() };
     ballots.set(ballot, vote);
     if (!isSame(vote.value, value))
-      return ['one-value-a-ballot', `ballot ${ballot} has two values in slot ${slot}`];
+      return ['one-value-per-ballot', `ballot ${ballot} has two values in slot ${slot}`];
     vote.voters.add(node);
     if (vote.voters.size < majority(this.#voters.length)) return null;
     const before = this.#chosen.get(slot);
@@ -122,28 +138,33 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     return ['one-value-chosen', `a second value is chosen in slot ${slot}, at ballot ${ballot}`];
   }
 
-  #checkWords(
+  #checkMessages(
     node: NodeId,
-    memory: Memory,
-    kept: Reign,
+    history: NodeHistory,
+    currentPromise: Epoch,
     effects: readonly Effect<MultiPaxosMessage>[],
-  ): Found | null {
-    const { mirror, life } = memory;
+  ): Finding | null {
+    const { mirror, incarnation } = history;
     for (const effect of effects) {
       if (effect.type !== 'send' || !('ballot' in effect.message)) continue;
       const { to, message, after = 0 } = effect;
-      if (to === node && after > 0) memory.ownWords.set(message, after);
-      const promised = (valueHeldBy(mirror, after, promisedKey) as Reign | undefined) ?? 0;
+      if (to === node && after > 0) history.selfMessageWrites.set(message, after);
+      const promised =
+        (getDurableValueAfterWrite(mirror, after, promisedBallotStorageKey) as Epoch | undefined) ?? 0;
       const { type, ballot } = message;
-      if (type === 'promise' || type === 'accepted' || type === 'heard' || type === 'prepare') {
+      if (type === 'promise' || type === 'accepted' || type === 'heartbeatAck' || type === 'prepare') {
         if (promised < ballot)
-          return ['promise-needs-disk', `${type} of ballot ${ballot} leaves with ${promised} on disk`];
-        if (ballot < kept) return ['promise-kept', `${type} of ballot ${ballot}, after ${kept} was promised`];
+          return [
+            'durable-before-send',
+            `${type} of ballot ${ballot} is sent with ballot ${promised} on disk`,
+          ];
+        if (ballot < currentPromise)
+          return ['promise-kept', `${type} of ballot ${ballot}, after ${currentPromise} was promised`];
       }
       if (type === 'prepare') {
-        if (ballot <= memory.begun.ballot && life !== memory.begun.life)
-          return ['new-ballot', `after a restart ${node} begins ballot ${ballot} again`];
-        memory.begun = { ballot, life };
+        if (ballot <= history.begun.ballot && incarnation !== history.begun.incarnation)
+          return ['new-ballot', `${node} reuses ballot ${ballot} after a restart`];
+        history.begun = { ballot, incarnation };
       }
       if (type === 'accepted') {
         const found = this.#checkAccepted(mirror, message, after);
@@ -157,13 +178,15 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     mirror: DiskMirror,
     { ballot, slot, count }: Extract<MultiPaxosMessage, { type: 'accepted' }>,
     after: number,
-  ): Found | null {
+  ): Finding | null {
     for (let at = slot; at < slot + count; at += 1) {
-      // What is chosen there can't change any more, and need not stand there either.
-      if (this.#chosen.has(at) || at <= this.#forgotten) continue;
-      const held = valueHeldBy(mirror, after, slotKey(at, this.#options.window)) as SlotProposal | undefined;
+      // A chosen slot cannot change, so its proposal need not still be on disk.
+      if (this.#chosen.has(at) || at <= this.#prunedIndex) continue;
+      const held = getDurableValueAfterWrite(mirror, after, getSlotStorageKey(at, this.#options.window)) as
+        | SlotProposal
+        | undefined;
       if (held?.slot !== at || held.ballot !== ballot)
-        return ['promise-needs-disk', `slot ${at} is accepted at ${ballot}, and the disk does not hold that`];
+        return ['durable-before-send', `slot ${at} is acknowledged in ballot ${ballot} before it is on disk`];
     }
     return null;
   }
@@ -172,100 +195,109 @@ export class MultiPaxosChecker implements InvariantChecker<MultiPaxosState, Mult
     node: NodeId,
     _state: MultiPaxosState,
     effects: readonly Effect<MultiPaxosMessage>[],
-  ): Found | null {
+  ): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       for (const op of effect.ops) {
-        if (op.kind !== 'append' || op.index <= this.#forgotten) continue;
+        if (op.kind !== 'append' || op.index <= this.#prunedIndex) continue;
         const chosen = this.#chosen.get(op.index);
         if (chosen === undefined)
           return [
             'chosen-needs-majority',
-            `${node} takes slot ${op.index} for chosen, and no majority holds it`,
+            `${node} treats slot ${op.index} as chosen, but no majority has accepted it`,
           ];
         if (!isSame(chosen, (op.value as Proposal).value))
-          return ['agreement', `${node} has another value than was chosen in slot ${op.index}`];
+          return ['agreement', `${node} has a value other than the chosen one in slot ${op.index}`];
       }
     }
     return null;
   }
 
-  #checkDelivered(memory: Memory, effects: readonly Effect<MultiPaxosMessage>[]): Found | null {
+  #checkDelivered(history: NodeHistory, effects: readonly Effect<MultiPaxosMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
       for (const { index, command } of effect.entries) {
-        if (index !== memory.handedIndex + 1)
-          return ['agreement', `slot ${index} is delivered after ${memory.handedIndex}`];
-        memory.handedIndex = index;
-        if (index <= this.#forgotten) continue;
+        if (index !== history.dispatchedIndex + 1)
+          return ['agreement', `slot ${index} is delivered after ${history.dispatchedIndex}`];
+        history.dispatchedIndex = index;
+        if (index <= this.#prunedIndex) continue;
         const chosen = this.#chosen.get(index);
         if (chosen === undefined || !isSame(chosen, command))
-          return ['agreement', `slot ${index} is delivered with another value than was chosen`];
+          return ['agreement', `slot ${index} is delivered with a value other than the chosen one`];
       }
     }
     return null;
   }
 
-  #forget(): void {
+  #prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
     for (const { offset, mirror } of this.#nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
-    for (let slot = this.#forgotten + 1; slot <= lowest; slot += 1) {
+    for (let slot = this.#prunedIndex + 1; slot <= lowest; slot += 1) {
       this.#votes.delete(slot);
       this.#chosen.delete(slot);
     }
-    this.#forgotten = Math.max(this.#forgotten, lowest);
+    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
   }
 }
 
-/** What a node hears of itself is on disk before the node is told that the write is done. */
-function writtenBy(
+/**
+ * Treats a node's message to itself as a `persisted` (write completed) event. Such a message is delivered
+ * only after the node's disk write, so its arrival proves that the write is durable.
+ */
+function asWriteCompletion(
   node: NodeId,
-  { ownWords }: Memory,
+  { selfMessageWrites }: NodeHistory,
   event: ProcessEvent<MultiPaxosMessage>,
 ): ProcessEvent<MultiPaxosMessage> {
   if (event.type !== 'deliver' || event.from !== node) return event;
-  const write = ownWords.get(event.message);
-  ownWords.delete(event.message);
+  const write = selfMessageWrites.get(event.message);
+  selfMessageWrites.delete(event.message);
   return write === undefined ? event : { type: 'persisted', now: event.now, write };
 }
 
-function isSame(a: Value, b: Value): boolean {
+function isSame(a: SlotValue, b: SlotValue): boolean {
   return a === null || b === null ? a === b : equalBytes(a, b);
 }
 
-function freshMemory(): Memory {
+function createHistory(): NodeHistory {
   return {
-    mirror: createMirror(),
+    mirror: createDiskMirror(),
     promised: 0,
     offset: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    handedIndex: 0,
-    begun: { ballot: 0, life: 0 },
-    life: 0,
-    ownWords: new Map(),
+    dispatchedIndex: 0,
+    begun: { ballot: 0, incarnation: 0 },
+    incarnation: 0,
+    selfMessageWrites: new Map(),
   };
 }
 
-/** A new life: what counts for "never back" is what the last one had made durable. */
-function forgetVolatile(memory: Memory, state: MultiPaxosState): void {
-  memory.promised = (memory.mirror.values.get(promisedKey) as Reign | undefined) ?? 0;
-  // Nobody has heard of a ballot that had not reached the disk.
-  if (memory.promised < memory.begun.ballot) memory.begun = { ballot: 0, life: 0 };
-  memory.commitIndex = 0;
-  memory.appliedIndex = 0;
-  memory.handedIndex = state.snapshot?.index ?? 0;
+/**
+ * Resets the checker's record of a node after a restart. A crash may lose unwritten state, so later checks
+ * compare only with what the node had on disk.
+ */
+function resetAfterRestart(history: NodeHistory, state: MultiPaxosState): void {
+  history.promised = (history.mirror.values.get(promisedBallotStorageKey) as Epoch | undefined) ?? 0;
+  // A ballot that never reached the disk was never sent, so it may be reused.
+  if (history.promised < history.begun.ballot) history.begun = { ballot: 0, incarnation: 0 };
+  history.commitIndex = 0;
+  history.appliedIndex = 0;
+  history.dispatchedIndex = state.snapshot?.index ?? 0;
 }
 
-function checkPromise(memory: Memory, { promised, accepted }: MultiPaxosState): Found | null {
-  if (promised < memory.promised)
-    return ['promise-kept', `${promised} after ${memory.promised} was promised`];
+function checkPromise(history: NodeHistory, { promised, accepted }: MultiPaxosState): Finding | null {
+  if (promised < history.promised)
+    return ['promise-kept', `${promised} after ${history.promised} was promised`];
   const above = Object.entries(accepted).find(([, { ballot }]) => ballot > promised);
   if (above === undefined) return null;
-  return ['promise-kept', `slot ${above[0]} is accepted at ${above[1].ballot}, above what it has promised`];
+  return [
+    'promise-kept',
+    `slot ${above[0]} is accepted in ballot ${above[1].ballot}, above the promised ballot`,
+  ];
 }
 
-function checkIndexes(memory: Memory, state: MultiPaxosState): Found | null {
+function checkIndexes(history: NodeHistory, state: MultiPaxosState): Finding | null {
   const { appliedIndex, commitIndex, log } = state;
   const snapshotIndex = state.snapshot?.index ?? 0;
   const last = lastIndex(log);
@@ -274,6 +306,6 @@ function checkIndexes(memory: Memory, state: MultiPaxosState): Found | null {
       'index-order',
       `snapshot ${snapshotIndex}, applied ${appliedIndex}, committed ${commitIndex}, last ${last}`,
     ];
-  if (commitIndex >= memory.commitIndex && appliedIndex >= memory.appliedIndex) return null;
-  return ['commit-never-back', `committed ${commitIndex} after ${memory.commitIndex}`];
+  if (commitIndex >= history.commitIndex && appliedIndex >= history.appliedIndex) return null;
+  return ['commit-monotonic', `committed ${commitIndex} after ${history.commitIndex}`];
 }

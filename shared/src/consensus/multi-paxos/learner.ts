@@ -1,73 +1,92 @@
-import { assert, type Index, type NodeId, type Reign } from '../../core/index.js';
+import { assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
 import {
   appendEntry,
-  type Committed,
+  type CommittedEntry,
   commitEntries,
-  compactTo,
+  compactLog,
+  completeSnapshot,
+  getEntryBatch,
+  getLastLogPosition,
+  getLogPosition,
   lastIndex,
-  lastPosition,
-  positionAt,
-  resetTo,
-  settleSnapshot,
-  sliceFrom,
-  snapshotIfDue,
-  startAt,
-  writeEntry,
+  persistLogEntry,
+  requestSnapshotIfDue,
+  resetLog,
+  resetToSnapshot,
 } from '../log/index.js';
-import { type Fetch, type Learn, type Proposal, type Snapshot, sizeOf } from './messages.js';
-import { type Step, send } from './state.js';
+import {
+  type ChosenValuesMessage,
+  type FetchChosenValuesMessage,
+  getValueSizeBytes,
+  type Proposal,
+  type SnapshotMessage,
+} from './messages.js';
+import { type MultiPaxosStepContext, sendMessage } from './state.js';
 
-/** What a value takes in a message besides its own bytes, at most. */
+/** Upper bound on the encoding overhead of one log entry in a message, in bytes. */
 const fieldsBytes = 24;
 
 /** Returns an upper bound on the size of a log entry in a message. */
-export function entrySize({ value }: Proposal): number {
-  return fieldsBytes + sizeOf(value);
+export function estimateEntryBytes({ value }: Proposal): number {
+  return fieldsBytes + getValueSizeBytes(value);
 }
 
-/** The next slot is chosen. It goes into the log, on disk and to the store, and makes room for one that is a window later. */
-export function appendChosen(step: Step, { ballot, value }: Proposal): void {
+/**
+ * Appends the next chosen value to the log and persists it. The disk key that held this slot's accepted
+ * proposal can then be reused for a later slot.
+ */
+export function appendChosenValue(step: MultiPaxosStepContext, { ballot, value }: Proposal): void {
   const { state } = step;
-  // One that was learnt from somebody behind may come under an older ballot: along the log they rise.
-  const entry = { ballot: Math.max(ballot, lastPosition(state.log).ballot), value };
-  const index = appendEntry(state.log, entry, entry.ballot, entrySize(entry));
-  writeEntry(step, index, entry);
+  // A value learned from a lagging server may have an older ballot. Ballots in the log must not decrease.
+  const entry = { ballot: Math.max(ballot, getLastLogPosition(state.log).ballot), value };
+  const index = appendEntry(state.log, entry, entry.ballot, estimateEntryBytes(entry));
+  persistLogEntry(step, index, entry);
   delete state.accepted[index];
 }
 
-export function handChosen(step: Step): void {
-  const read = ({ ballot, value }: Proposal): Committed => ({ reign: ballot, command: value });
+export function applyChosenValues(step: MultiPaxosStepContext): void {
+  const read = ({ ballot, value }: Proposal): CommittedEntry => ({ epoch: ballot, command: value });
   commitEntries(step, step.state.log, lastIndex(step.state.log), read);
 }
 
-/** Up to `chosenIndex` all is chosen that the ballot's leader proposed: what was accepted from it is that. */
-export function learnAccepted(step: Step, ballot: Reign, chosenIndex: Index): void {
+/**
+ * Learns chosen values from this server's own accepted proposals. The leader has reported that all slots up
+ * to `chosenIndex` are chosen, so a value accepted there in the leader's `ballot` is the chosen one.
+ */
+export function learnFromAcceptedValues(
+  step: MultiPaxosStepContext,
+  ballot: Epoch,
+  chosenIndex: Index,
+): void {
   const { state } = step;
   if (state.installing !== null) return;
   while (lastIndex(state.log) < chosenIndex) {
     const next = state.accepted[lastIndex(state.log) + 1];
     if (next?.ballot !== ballot) break;
-    appendChosen(step, next);
+    appendChosenValue(step, next);
   }
-  handChosen(step);
+  applyChosenValues(step);
 }
 
-/** Asks for what this server lacks, again where the answer was lost. */
-export function fetchMissing(step: Step, from: NodeId): void {
+/**
+ * Requests the chosen values that this server lacks, at most once per heartbeat interval until it gets a
+ * response.
+ */
+export function fetchMissingChosenValues(step: MultiPaxosStepContext, from: NodeId): void {
   const { state, now } = step;
   const { fetchedAt, installing, options, log } = state;
   if (installing !== null || (fetchedAt !== null && now - fetchedAt < options.heartbeatMs)) return;
   state.fetchedAt = now;
-  send(step, from, { type: 'fetch', from: lastIndex(log) + 1 });
+  sendMessage(step, from, { type: 'fetch', from: lastIndex(log) + 1 });
 }
 
-export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
-  const { log, options, transfers, snapshot } = step.state;
+export function onFetch(step: MultiPaxosStepContext, to: NodeId, { from }: FetchChosenValuesMessage): void {
+  const { log, options, snapshotRecipients, snapshot } = step.state;
   const chosenIndex = lastIndex(log);
-  if (from > chosenIndex + 1 || transfers.includes(to)) return;
+  if (from > chosenIndex + 1 || snapshotRecipients.includes(to)) return;
   if (from <= log.offset) {
-    assert(snapshot !== null, 'a log is compacted only behind a snapshot');
-    transfers.push(to);
+    assert(snapshot !== null, 'a compacted log has a snapshot');
+    snapshotRecipients.push(to);
     const { index, meta } = snapshot;
     step.effects.push({
       type: 'sendSnapshot',
@@ -76,22 +95,29 @@ export function onFetch(step: Step, to: NodeId, { from }: Fetch): void {
     });
     return;
   }
-  const { entries } = sliceFrom(log, from, options.valuesPerMessageMax, options.bytesPerMessageMax);
-  send(step, to, { type: 'learn', from, chosen: entries, chosenIndex });
+  const { entries } = getEntryBatch(log, from, options.valuesPerMessageMax, options.bytesPerMessageMax);
+  sendMessage(step, to, { type: 'learn', from, chosen: entries, chosenIndex });
 }
 
-/** What is chosen is so under every ballot, whoever tells it. */
-export function onLearn(step: Step, sender: NodeId, { from, chosen, chosenIndex }: Learn): void {
+/**
+ * Appends the chosen values fetched from another server. A chosen value is final, so its ballot and sender do
+ * not matter.
+ */
+export function onLearn(
+  step: MultiPaxosStepContext,
+  sender: NodeId,
+  { from, chosen, chosenIndex }: ChosenValuesMessage,
+): void {
   const { state } = step;
   const next = lastIndex(state.log) + 1;
   if (state.installing !== null || from > next) return;
   state.fetchedAt = null;
-  for (const proposal of chosen.slice(next - from)) appendChosen(step, proposal);
-  handChosen(step);
-  if (lastIndex(state.log) < chosenIndex && chosen.length > 0) fetchMissing(step, sender);
+  for (const proposal of chosen.slice(next - from)) appendChosenValue(step, proposal);
+  applyChosenValues(step);
+  if (lastIndex(state.log) < chosenIndex && chosen.length > 0) fetchMissingChosenValues(step, sender);
 }
 
-export function onSnapshot(step: Step, { index, ballot }: Snapshot): void {
+export function onSnapshot(step: MultiPaxosStepContext, { index, ballot }: SnapshotMessage): void {
   const { state, effects } = step;
   const { log, installing, taking } = state;
   state.fetchedAt = null;
@@ -102,35 +128,35 @@ export function onSnapshot(step: Step, { index, ballot }: Snapshot): void {
   effects.push({ type: 'installSnapshot', index, meta, ops });
 }
 
-/** The store stands at the snapshot, and so does the disk. */
-export function onSnapshotInstalled({ state }: Step): void {
+/** Resets the log to the snapshot once it is in the store and on disk. */
+export function onSnapshotInstalled({ state }: MultiPaxosStepContext): void {
   const { installing, log, durability, accepted } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
-  startAt(state, installing);
-  resetTo(log, index, { ballot: meta.ballot });
+  resetToSnapshot(state, installing);
+  resetLog(log, index, { ballot: meta.ballot });
   durability.unstable.length = 0;
   durability.durableIndex = index;
   for (const slot of Object.keys(accepted)) if (Number(slot) <= index) delete accepted[Number(slot)];
 }
 
-export function takeSnapshotIfDue(step: Step): void {
+export function takeSnapshotIfDue(step: MultiPaxosStepContext): void {
   const { log, options } = step.state;
   const { snapshotEverySlots: every, snapshotTrailingSlots: trailing } = options;
-  snapshotIfDue(step, log, every, trailing, (index, compactedIndex) => ({
+  requestSnapshotIfDue(step, log, every, trailing, (index, compactedIndex) => ({
     ballot: ballotAt(step, index),
     compactedIndex,
     compactedBallot: ballotAt(step, compactedIndex),
   }));
 }
 
-function ballotAt({ state: { log } }: Step, index: Index): Reign {
-  const position = positionAt(log, index);
-  assert(position !== null, 'the log reaches back to what is compacted');
+function ballotAt({ state: { log } }: MultiPaxosStepContext, index: Index): Epoch {
+  const position = getLogPosition(log, index);
+  assert(position !== null, 'the ballots at the snapshot and compaction indexes are known');
   return position.ballot;
 }
 
-export function onSnapshotTaken({ state }: Step): void {
-  const { compactedIndex, compactedBallot: ballot } = settleSnapshot(state);
-  compactTo(state.log, compactedIndex, { ballot });
+export function onSnapshotTaken({ state }: MultiPaxosStepContext): void {
+  const { compactedIndex, compactedBallot: ballot } = completeSnapshot(state);
+  compactLog(state.log, compactedIndex, { ballot });
 }

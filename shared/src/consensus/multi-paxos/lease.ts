@@ -1,15 +1,21 @@
 import type { NodeId } from '../../core/index.js';
-import { isGuardedFrom, noGuard } from '../log/index.js';
-import type { Step } from './state.js';
+import { isCandidateBlockedByLease, noLeaseGrant } from '../log/index.js';
+import type { MultiPaxosStepContext } from './state.js';
 
-/** Whether it may not help `candidate` to lead. Who was away for a while would else disturb everybody when it comes back. */
-export function isBound({ state, now }: Step, candidate: NodeId): boolean {
-  const { guard, self, role } = state;
-  return role.name === 'leading' ? candidate !== self : isGuardedFrom(candidate, guard, now);
+/**
+ * Returns whether this server must reject `candidate` because another leader is active. This stops a
+ * rejoining server from disrupting the cluster.
+ */
+export function mustRejectCandidate({ state, now }: MultiPaxosStepContext, candidate: NodeId): boolean {
+  const { grant, self, role } = state;
+  return role.name === 'leading' ? candidate !== self : isCandidateBlockedByLease(candidate, grant, now);
 }
 
-/** A lost link ends no lease: its holder may still answer others. Without leases there is nothing to wait for. */
-export function forgetHolder({ state }: Step, peer: NodeId): void {
+/**
+ * Forgets the leader when the link to it goes down. If lease reads are on, this server still honours the
+ * leader's lease, because the leader may still be serving reads.
+ */
+export function onLeaderLinkDown({ state }: MultiPaxosStepContext, peer: NodeId): void {
   if (state.leader === peer) state.leader = null;
-  if (!state.options.leaseReads && state.guard.holder === peer) state.guard = noGuard;
+  if (!state.options.leaseReads && state.grant.holder === peer) state.grant = noLeaseGrant;
 }

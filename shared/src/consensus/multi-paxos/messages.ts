@@ -1,129 +1,157 @@
 import * as v from 'valibot';
-import { CounterSchema, type Index, messageParser, type Reign } from '../../core/index.js';
-import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
-import { type Speed, speedSchema } from '../log/index.js';
-import { commandsMax } from './options.js';
+import { CounterSchema, createMessageParser, type Epoch, type Index } from '../../core/index.js';
+import { type ClientMessage, clientMessageSchemas, commandSchema } from '../client/index.js';
+import { type ClockSpeed, clockSpeedSchema } from '../log/index.js';
+import { maxValuesPerMessage } from './options.js';
 
-/** A change of the store, in its sessions' envelope; null for a no-op, which fills a gap. */
-export type Value = Uint8Array | null;
+/**
+ * The value of a Multi-Paxos slot: an encoded client command, or null for a no-op that fills a gap in the
+ * log.
+ */
+export type SlotValue = Uint8Array | null;
 
 /** Returns the size of a value in bytes: 0 for a no-op or an empty slot. */
-export function sizeOf(value: Value | undefined): number {
+export function getValueSizeBytes(value: SlotValue | undefined): number {
   return value?.length ?? 0;
 }
-/** What an acceptor has accepted last in a slot. */
-export type Proposal = { readonly ballot: Reign; readonly value: Value };
+/** A value together with the ballot in which an acceptor accepted it. */
+export type Proposal = { readonly ballot: Epoch; readonly value: SlotValue };
 export type SlotProposal = Proposal & { readonly slot: Index };
 
-/** Phase 1a: asks for a promise, and for what was accepted in slots after `after`; one message covers them all. */
-export type Prepare = { readonly type: 'prepare'; readonly ballot: Reign; readonly after: Index };
+/** Phase 1a: asks for a promise, and for the proposals accepted in all slots after `after`. */
+export type Prepare = { readonly type: 'prepare'; readonly ballot: Epoch; readonly after: Index };
 /**
- * Phase 1b: accepts nothing below the ballot any more. It knows what is chosen up to `chosenIndex`, and `accepted` is what it has accepted
- * behind that. `isWhole`: there is no more of it than fits here.
+ * Phase 1b: promises to accept no lower ballot. The sender knows the chosen values up to `chosenIndex`, and
+ * `accepted` lists its proposals in later slots. `isWhole` is false if more proposals remain than fit in this
+ * message.
  */
-export type Promised = {
+export type PromiseMessage = {
   readonly type: 'promise';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly chosenIndex: Index;
   readonly accepted: readonly SlotProposal[];
   readonly isWhole: boolean;
 };
-/** It has promised a higher ballot, or hears the leader of one: `promised` is the highest that it knows. */
-export type Refused = { readonly type: 'refused'; readonly ballot: Reign; readonly promised: Reign };
-/** Phase 2a, for slots that follow one another. Everything up to `chosenIndex` is chosen. */
+/**
+ * Rejects a ballot because the acceptor has promised a higher one or has an active leader. `promised` is its
+ * current promise.
+ */
+export type BallotRefusedMessage = {
+  readonly type: 'refused';
+  readonly ballot: Epoch;
+  readonly promised: Epoch;
+};
+/**
+ * Phase 2a: proposes values for consecutive slots starting at `slot`. It also reports that all slots up to
+ * `chosenIndex` are chosen.
+ */
 export type Accept = {
   readonly type: 'accept';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly slot: Index;
-  readonly values: readonly Value[];
+  readonly values: readonly SlotValue[];
   readonly chosenIndex: Index;
 };
-/** Phase 2b: so many slots from `slot` on are on its disk, accepted at this ballot. */
+/** Phase 2b: confirms that `count` slots starting at `slot` are accepted in `ballot` and durable. */
 export type Accepted = {
   readonly type: 'accepted';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly slot: Index;
   readonly count: number;
 };
-/** Says that the leader is there, and what is chosen. Above 0, `round` asks for an answer. */
+/**
+ * The leader's heartbeat. It reports the index up to which all slots are chosen. The receiver acknowledges it
+ * only if `round` is above 0.
+ */
 export type Heartbeat = {
   readonly type: 'heartbeat';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly chosenIndex: Index;
   readonly round: number;
-  /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
-  readonly speed?: Speed;
+  /**
+   * The speed of the leader's clock relative to real time, or absent for normal speed. It determines how long
+   * the receiver must honour the leader's lease.
+   */
+  readonly speed?: ClockSpeed;
 };
-/** Still promises no higher ballot than this one. */
-export type Heard = { readonly type: 'heard'; readonly ballot: Reign; readonly round: number };
-/** A learner lacks what is chosen from `from` on. */
-export type Fetch = { readonly type: 'fetch'; readonly from: Index };
-export type Learn = {
+/** Acknowledges a heartbeat round, confirming that the sender has promised no higher ballot. */
+export type HeartbeatAck = { readonly type: 'heartbeatAck'; readonly ballot: Epoch; readonly round: number };
+/** A learner's request for the chosen values from slot `from` onwards. */
+export type FetchChosenValuesMessage = { readonly type: 'fetch'; readonly from: Index };
+export type ChosenValuesMessage = {
   readonly type: 'learn';
   readonly from: Index;
   readonly chosen: readonly Proposal[];
   readonly chosenIndex: Index;
 };
-/** The log no longer reaches back so far. The host moves the snapshot itself; this arrives when all of it is there. */
-export type Snapshot = { readonly type: 'snapshot'; readonly index: Index; readonly ballot: Reign };
+/**
+ * Announces a snapshot that replaces slots that the sender has compacted. The snapshot's data travels
+ * separately, and this message is delivered once all of it has arrived.
+ */
+export type SnapshotMessage = { readonly type: 'snapshot'; readonly index: Index; readonly ballot: Epoch };
 
-/** What servers say to each other. */
+/** A message between Multi-Paxos servers. */
 export type ServerMessage =
   | Prepare
-  | Promised
-  | Refused
+  | PromiseMessage
+  | BallotRefusedMessage
   | Accept
   | Accepted
   | Heartbeat
-  | Heard
-  | Fetch
-  | Learn
-  | Snapshot;
+  | HeartbeatAck
+  | FetchChosenValuesMessage
+  | ChosenValuesMessage
+  | SnapshotMessage;
 export type MultiPaxosMessage = ServerMessage | ClientMessage;
 
 const number = CounterSchema;
-const place = v.pipe(number, v.minValue(1));
+const positiveCounter = v.pipe(number, v.minValue(1));
 const value = v.nullable(commandSchema);
 const proposal = { ballot: number, value };
 
-/** As it stands in messages and on disks. */
+/** Validates a proposal in a message or on disk. */
 export const proposalSchema = v.strictObject(proposal);
-export const slotProposalSchema = v.strictObject({ ...proposal, slot: place });
+export const slotProposalSchema = v.strictObject({ ...proposal, slot: positiveCounter });
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of Multi-Paxos'. */
-export const parseMessage = messageParser<MultiPaxosMessage>('Multi-Paxos', {
-  ...clientSchemas,
-  prepare: v.strictObject({ type: v.literal('prepare'), ballot: place, after: number }),
+/** Validates a decoded frame body as a Multi-Paxos message. Throws `InvalidMessageError` if it is invalid. */
+export const parseMessage = createMessageParser<MultiPaxosMessage>('Multi-Paxos', {
+  ...clientMessageSchemas,
+  prepare: v.strictObject({ type: v.literal('prepare'), ballot: positiveCounter, after: number }),
   promise: v.strictObject({
     type: v.literal('promise'),
-    ballot: place,
+    ballot: positiveCounter,
     chosenIndex: number,
-    accepted: v.pipe(v.array(slotProposalSchema), v.maxLength(commandsMax)),
+    accepted: v.pipe(v.array(slotProposalSchema), v.maxLength(maxValuesPerMessage)),
     isWhole: v.boolean(),
   }),
-  refused: v.strictObject({ type: v.literal('refused'), ballot: place, promised: number }),
+  refused: v.strictObject({ type: v.literal('refused'), ballot: positiveCounter, promised: number }),
   accept: v.strictObject({
     type: v.literal('accept'),
-    ballot: place,
-    slot: place,
-    values: v.pipe(v.array(value), v.minLength(1), v.maxLength(commandsMax)),
+    ballot: positiveCounter,
+    slot: positiveCounter,
+    values: v.pipe(v.array(value), v.minLength(1), v.maxLength(maxValuesPerMessage)),
     chosenIndex: number,
   }),
-  accepted: v.strictObject({ type: v.literal('accepted'), ballot: place, slot: place, count: place }),
+  accepted: v.strictObject({
+    type: v.literal('accepted'),
+    ballot: positiveCounter,
+    slot: positiveCounter,
+    count: positiveCounter,
+  }),
   heartbeat: v.strictObject({
     type: v.literal('heartbeat'),
-    ballot: place,
+    ballot: positiveCounter,
     chosenIndex: number,
     round: number,
-    speed: v.exactOptional(speedSchema),
+    speed: v.exactOptional(clockSpeedSchema),
   }),
-  heard: v.strictObject({ type: v.literal('heard'), ballot: place, round: number }),
-  fetch: v.strictObject({ type: v.literal('fetch'), from: place }),
+  heartbeatAck: v.strictObject({ type: v.literal('heartbeatAck'), ballot: positiveCounter, round: number }),
+  fetch: v.strictObject({ type: v.literal('fetch'), from: positiveCounter }),
   learn: v.strictObject({
     type: v.literal('learn'),
-    from: place,
-    chosen: v.pipe(v.array(proposalSchema), v.maxLength(commandsMax)),
+    from: positiveCounter,
+    chosen: v.pipe(v.array(proposalSchema), v.maxLength(maxValuesPerMessage)),
     chosenIndex: number,
   }),
-  snapshot: v.strictObject({ type: v.literal('snapshot'), index: place, ballot: number }),
+  snapshot: v.strictObject({ type: v.literal('snapshot'), index: positiveCounter, ballot: number }),
 });

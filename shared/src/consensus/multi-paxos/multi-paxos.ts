@@ -1,17 +1,23 @@
 import {
+  type ApplyResult,
   type Effect,
   type NodeId,
-  type Outcome,
   type Process,
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { answerExecuted, answerQueried, mayAsk } from '../client/index.js';
-import { changeSpeed, endLease, markDurable, noteApplied, waitOutLease } from '../log/index.js';
-import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
-import { onAccepted, onClientRequests, onHeard, onHeartbeatTimeout } from './leader.js';
+import { isAuthorizedRequest, respondToAppliedWrites, respondWithReadResult } from '../client/index.js';
 import {
-  handChosen,
+  blockElectionsForLeaseDuration,
+  changeClockSpeed,
+  endLease,
+  markWritesDurable,
+  recordAppliedEntries,
+} from '../log/index.js';
+import { onAccept, onHeartbeat, onPrepare, resetElectionTimer } from './acceptor.js';
+import { onAccepted, onClientRequests, onHeartbeatAck, onHeartbeatTimeout } from './leader.js';
+import {
+  applyChosenValues,
   onFetch,
   onLearn,
   onSnapshot,
@@ -19,56 +25,66 @@ import {
   onSnapshotTaken,
   takeSnapshotIfDue,
 } from './learner.js';
-import { forgetHolder } from './lease.js';
+import { onLeaderLinkDown } from './lease.js';
 import type { MultiPaxosMessage, ServerMessage } from './messages.js';
-import { observe, standing } from './observe.js';
+import { getLeadershipStatus, summarizeMultiPaxosState } from './observe.js';
 import type { MultiPaxosOptions } from './options.js';
-import { leadIfPromised, onPromise, onRefused, prepare } from './proposer.js';
-import { recover } from './recovery.js';
-import { createState, electionTimer, heartbeatTimer, type MultiPaxosState, type Step } from './state.js';
+import { becomeLeaderIfMajorityPromised, onPromise, onRefused, startBallot } from './proposer.js';
+import { recoverMultiPaxosState } from './recovery.js';
+import {
+  createState,
+  electionTimerName,
+  heartbeatTimerName,
+  type MultiPaxosState,
+  type MultiPaxosStepContext,
+} from './state.js';
 
-/** A server of Multi-Paxos: proposer, acceptor and learner in one, which speak to each other as they do to others. */
+/**
+ * The state machine of a Multi-Paxos server. It acts as proposer, acceptor and learner, and these roles
+ * exchange messages even within one node.
+ */
 export const multiPaxosServer: Process<MultiPaxosState, MultiPaxosMessage, MultiPaxosOptions> = {
   create: createState,
   step,
-  observe,
-  standing,
+  observe: summarizeMultiPaxosState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: MultiPaxosState, event: ProcessEvent<MultiPaxosMessage>): Effect<MultiPaxosMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: MultiPaxosStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
+function handle(step: MultiPaxosStepContext, event: ProcessEvent<MultiPaxosMessage>): void {
   const { state } = step;
   const { role } = state;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
-      handChosen(step);
-      waitOutLease(state, event.now, null);
+      recoverMultiPaxosState(state, event.disk);
+      applyChosenValues(step);
+      blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
-      // Without its snapshot it says nothing.
+      // Ignore a snapshot message that arrives without snapshot data.
       if (event.message.type === 'snapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
-      if (event.timer === electionTimer && role.name !== 'leading') return prepare(step);
-      if (event.timer === heartbeatTimer && role.name === 'leading') return onHeartbeatTimeout(step, role);
+      if (event.timer === electionTimerName && role.name !== 'leading') return startBallot(step);
+      if (event.timer === heartbeatTimerName && role.name === 'leading')
+        return onHeartbeatTimeout(step, role);
       return;
     case 'persisted':
-      return markDurable(state.durability, event.write);
+      return markWritesDurable(state.durability, event.write);
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      if (role.name === 'leading') answerQueried(step, role, event.query, event.result);
+      if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerDown':
-      return forgetHolder(step, event.peer);
+      return onLeaderLinkDown(step, event.peer);
     case 'speedChanged':
-      return changeSpeed(state, event.now, event.speed, event.isPaused);
+      return changeClockSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
       return onClockJumped(step, event.byMs);
     case 'snapshotTaken':
@@ -79,34 +95,42 @@ function handle(step: Step, event: ProcessEvent<MultiPaxosMessage>): void {
       state.installing = null;
       return;
     case 'snapshotSent':
-      state.transfers.splice(0, state.transfers.length, ...state.transfers.filter((to) => to !== event.to));
+      state.snapshotRecipients.splice(
+        0,
+        state.snapshotRecipients.length,
+        ...state.snapshotRecipients.filter((to) => to !== event.to),
+      );
       return;
-    // Requests come through the client Process.
+    // Requests arrive as messages from the client Process.
     default:
       return;
   }
 }
 
-/** The node slept, or (0 ms) resumed or changed speed. A leader ends its lease; an acceptor gives the leader another election timeout. */
-function onClockJumped(step: Step, byMs: number): void {
+/**
+ * Keeps leases safe after this node's clock has jumped, which makes its lease timing unreliable. A leader
+ * ends its lease, and a follower delays elections. `byMs` is how long the device slept, or 0 after a pause or
+ * a change of clock speed.
+ */
+function onClockJumped(step: MultiPaxosStepContext, byMs: number): void {
   const { state, now } = step;
-  const { role, guard, options } = state;
-  if (byMs > 0) waitOutLease(state, now, guard.holder);
+  const { role, grant, options } = state;
+  if (byMs > 0) blockElectionsForLeaseDuration(state, now, grant.holder);
   if (role.name === 'leading') endLease(role.lease);
   else if (options.leaseReads) resetElectionTimer(step);
 }
 
-function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
+function onExecuted(step: MultiPaxosStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  noteApplied(state, state.log, outcomes);
-  if (state.role.name === 'leading') answerExecuted(step, state.role, outcomes);
+  recordAppliedEntries(state, state.log, outcomes);
+  if (state.role.name === 'leading') respondToAppliedWrites(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
-function onDeliver(step: Step, from: NodeId, message: MultiPaxosMessage): void {
+function onDeliver(step: MultiPaxosStepContext, from: NodeId, message: MultiPaxosMessage): void {
   switch (message.type) {
     case 'clientRequests':
-      if (mayAsk(from, message, step.state.voters)) onClientRequests(step, message);
+      if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
       return;
     case 'controlRequest':
     case 'clusterServers':
@@ -117,7 +141,7 @@ function onDeliver(step: Step, from: NodeId, message: MultiPaxosMessage): void {
   }
 }
 
-function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
+function onServerMessage(step: MultiPaxosStepContext, from: NodeId, message: ServerMessage): void {
   const { role } = step.state;
   switch (message.type) {
     case 'prepare':
@@ -132,17 +156,18 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
     case 'accepted':
       if (role.name === 'leading') onAccepted(step, role, from, message);
       return;
-    case 'heard':
-      if (role.name === 'leading') onHeard(step, role, from, message);
+    case 'heartbeatAck':
+      if (role.name === 'leading') onHeartbeatAck(step, role, from, message);
       return;
     case 'refused':
       return onRefused(step, message);
     case 'fetch':
       return onFetch(step, from, message);
-    // A leader knows all that is chosen by others. What it has asked for before must not come into its own slots' way.
+    // A leader already has everything chosen under earlier ballots. A late response to an earlier fetch must
+    // not overwrite its open slots.
     case 'learn':
       if (role.name !== 'leading') onLearn(step, from, message);
-      if (role.name === 'preparing') leadIfPromised(step, role);
+      if (role.name === 'preparing') becomeLeaderIfMajorityPromised(step, role);
       return;
     case 'snapshot':
       if (role.name !== 'leading') onSnapshot(step, message);

@@ -1,118 +1,137 @@
-import { admitJump, type Index, majority, type NodeId, note } from '../../core/index.js';
+import { addTraceNote, type Index, majority, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
 import {
-  ballotAbove,
+  createLeaderPendingRequests,
   createLease,
-  createRequests,
   lastIndex,
-  noGuard,
-  promise,
-  recordLeaderSpeed,
+  nextBallot,
+  noLeaseGrant,
+  recordLeaderClockSpeed,
+  sendWhenDurable,
 } from '../log/index.js';
-import { raisePromise, resetElectionTimer, stepDown } from './acceptor.js';
+import { raisePromisedBallot, resetElectionTimer, stepDown } from './acceptor.js';
 import { beginLeading } from './leader.js';
-import { fetchMissing } from './learner.js';
-import { isBound } from './lease.js';
-import type { Promised, Proposal, Refused } from './messages.js';
-import { electionTimer, type LeadingRole, type PreparingRole, type Step, send } from './state.js';
+import { fetchMissingChosenValues } from './learner.js';
+import { mustRejectCandidate } from './lease.js';
+import type { BallotRefusedMessage, PromiseMessage, Proposal } from './messages.js';
+import {
+  electionTimerName,
+  type LeaderRoleState,
+  type MultiPaxosStepContext,
+  type PreparePhaseState,
+  sendMessage,
+} from './state.js';
 
-/** Phase 1a, once for all slots that follow. Its own promise is on disk before anybody hears of the ballot: after a crash it takes another. */
-export function prepare(step: Step, above = 0): void {
+/**
+ * Starts phase 1a for all slots after the log. The server persists its own promise first, so that it never
+ * reuses the ballot after a crash.
+ */
+export function startBallot(step: MultiPaxosStepContext, above = 0): void {
   const { state } = step;
   const { self, voters } = state;
   stepDown(step, null);
   resetElectionTimer(step);
-  // Its timer runs out no earlier than what it has granted, unless somebody fires it by hand: that only shows how others refuse.
-  if (state.options.leaseReads && isBound(step, self)) return;
-  state.guard = noGuard;
-  state.inVain += 1;
-  const ballot = ballotAbove(Math.max(state.promised, above), self, voters);
-  // A snapshot that is on its way in leads nobody.
+  // The timer normally outlasts the lease grant, but a user can fire it by hand. Without leases the ballot
+  // proceeds and the others reject it.
+  if (state.options.leaseReads && mustRejectCandidate(step, self)) return;
+  state.grant = noLeaseGrant;
+  state.failedBallots += 1;
+  const ballot = nextBallot(Math.max(state.promised, above), self, voters);
+  // A server must not become leader while it is installing a snapshot.
   if (state.installing !== null) return;
-  if (ballot === null) return note(step, 'no-ballot-left', { highest: state.promised });
+  if (ballot === null) return addTraceNote(step, 'no-ballot-left', { highest: state.promised });
   state.role = { name: 'preparing', ballot, promises: {} };
-  raisePromise(step, ballot);
-  note(step, 'ballot-begun', { ballot });
+  raisePromisedBallot(step, ballot);
+  addTraceNote(step, 'ballot-begun', { ballot });
   const after = lastIndex(state.log);
-  for (const voter of voters) promise(step, voter, { type: 'prepare', ballot, after });
+  for (const voter of voters) sendWhenDurable(step, voter, { type: 'prepare', ballot, after });
 }
 
-export function onPromise(step: Step, role: PreparingRole, from: NodeId, message: Promised): void {
+export function onPromise(
+  step: MultiPaxosStepContext,
+  role: PreparePhaseState,
+  from: NodeId,
+  message: PromiseMessage,
+): void {
   if (message.ballot !== role.ballot) return;
   const { chosenIndex, accepted } = message;
-  // Answers to copies of a prepare may come in any order: what one of them has told stays so.
+  // Promises for duplicate Prepares can arrive in any order, so merge them instead of replacing earlier ones.
   const before = role.promises[from];
   const isWhole = message.isWhole || before?.isWhole === true;
-  const told = before?.accepted ?? [];
-  const lastTold = told.at(-1)?.slot ?? 0;
-  // Only a liar has accepted anything further ahead than its window.
+  const reported = before?.accepted ?? [];
+  const lastReportedSlot = reported.at(-1)?.slot ?? 0;
+  // Ignore slots beyond the acceptor's window, which only a Byzantine node would report.
   const end = chosenIndex + step.state.options.window;
-  const more = accepted.filter(({ slot }) => slot > lastTold && slot <= end);
-  told.push(...more);
+  const more = accepted.filter(({ slot }) => slot > lastReportedSlot && slot <= end);
+  reported.push(...more);
   role.promises[from] = {
     chosenIndex: Math.max(chosenIndex, before?.chosenIndex ?? 0),
     isWhole,
-    accepted: told,
+    accepted: reported,
   };
   if (!isWhole && more.length > 0) {
-    const after = told.at(-1)?.slot ?? 0;
-    send(step, from, { type: 'prepare', ballot: role.ballot, after });
-    // Who has much to tell takes longer than an election may.
+    const after = reported.at(-1)?.slot ?? 0;
+    sendMessage(step, from, { type: 'prepare', ballot: role.ballot, after });
+    // Extend the election, because a promise in many parts can take longer than the timeout.
     resetElectionTimer(step);
   }
-  leadIfPromised(step, role);
+  becomeLeaderIfMajorityPromised(step, role);
 }
 
 /**
- * Phase 2 begins with the promises of a majority, and with all that any of them knows to be chosen: there is nothing left to propose there.
- * In each slot behind that it is bound by the highest ballot at which one of them has accepted something.
+ * Makes this server the leader once a majority has promised and it has fetched every value that they know to
+ * be chosen. It then re-proposes the highest-ballot value reported for each later slot.
  */
-export function leadIfPromised(step: Step, role: PreparingRole): void {
+export function becomeLeaderIfMajorityPromised(step: MultiPaxosStepContext, role: PreparePhaseState): void {
   const { state } = step;
   const promises = Object.entries(role.promises).filter(([, { isWhole }]) => isWhole);
   if (promises.length < majority(state.voters.length) || state.installing !== null) return;
-  const [[informed, { chosenIndex }] = ['', { chosenIndex: 0 }]] = promises.toSorted(
+  const [[mostAdvanced, { chosenIndex }] = ['', { chosenIndex: 0 }]] = promises.toSorted(
     ([, a], [, b]) => b.chosenIndex - a.chosenIndex,
   );
-  if (lastIndex(state.log) < chosenIndex) return fetchMissing(step, informed);
-  const bound = new Map<Index, Proposal>();
+  if (lastIndex(state.log) < chosenIndex) return fetchMissingChosenValues(step, mostAdvanced);
+  const highestProposals = new Map<Index, Proposal>();
   for (const [, { accepted }] of promises) {
     for (const { slot, ballot, value } of accepted)
-      if (ballot > (bound.get(slot)?.ballot ?? 0)) bound.set(slot, { ballot, value });
+      if (ballot > (highestProposals.get(slot)?.ballot ?? 0)) highestProposals.set(slot, { ballot, value });
   }
-  const limboIndex = Math.max(lastIndex(state.log), ...bound.keys());
-  const leading: LeadingRole = {
+  const lastRecoveredSlot = Math.max(lastIndex(state.log), ...highestProposals.keys());
+  const leading: LeaderRoleState = {
     name: 'leading',
     ballot: role.ballot,
     since: step.now,
-    ...createRequests(),
+    ...createLeaderPendingRequests(),
     open: {},
     openBytes: 0,
     nextSlot: lastIndex(state.log) + 1,
-    limboIndex,
+    lastRecoveredSlot,
     lease: createLease(),
-    heard: {},
+    lastResponses: {},
   };
   state.role = leading;
-  state.inVain = 0;
+  state.failedBallots = 0;
   state.leader = state.self;
-  recordLeaderSpeed(step, role.ballot);
-  step.effects.push({ type: 'cancelTimer', timer: electionTimer });
-  note(step, 'ballot-won', { ballot: role.ballot });
+  recordLeaderClockSpeed(step, role.ballot);
+  step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
+  addTraceNote(step, 'ballot-won', { ballot: role.ballot });
   beginLeading(
     step,
     leading,
-    Array.from({ length: limboIndex - lastIndex(state.log) }, (_, i) => {
+    Array.from({ length: lastRecoveredSlot - lastIndex(state.log) }, (_, i) => {
       const slot = lastIndex(state.log) + 1 + i;
-      return bound.get(slot)?.value ?? null;
+      return highestProposals.get(slot)?.value ?? null;
     }),
   );
 }
 
-/** Someone has promised a higher ballot: this one takes one above that. Where only a leader is heard, it waits. */
-export function onRefused(step: Step, { ballot, promised }: Refused): void {
+/**
+ * Makes a leader whose ballot was rejected start a new ballot above the promised one. Rejections without a
+ * higher promise are ignored.
+ */
+export function onRefused(step: MultiPaxosStepContext, { ballot, promised }: BallotRefusedMessage): void {
   const { role } = step.state;
   if (role.name === 'acceptor' || role.ballot !== ballot || promised <= ballot) return;
-  if (!admitJump(step.state, promised, ballot)) return;
-  // A candidate waits for its timer: two that answer each other's refusals at once would go on for ever.
-  if (role.name === 'leading') prepare(step, promised);
+  if (!mayAdoptPeerCounter(step.state, promised, ballot)) return;
+  // A candidate waits for its timer instead, because two candidates that retry immediately would pre-empt
+  // each other for ever.
+  if (role.name === 'leading') startBallot(step, promised);
 }

@@ -1,57 +1,61 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { canReadByLease, leaseBound, readByLease } from '../log/index.js';
-import { describe } from './describe.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
-import { MultiPaxosChecker } from './invariants.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../client/index.js';
+import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../log/index.js';
+import { describeMultiPaxosMessage } from './describe.js';
+import { MultiPaxosInvariantChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { type MultiPaxosMessage, parseMessage, type SlotProposal } from './messages.js';
 import { multiPaxosServer } from './multi-paxos.js';
-import { drawOptions, type MultiPaxosOptions } from './options.js';
-import { isSlotKey, type MultiPaxosState } from './state.js';
+import { multiPaxosByzantineMutator } from './mutator.js';
+import { type MultiPaxosOptions, sampleMultiPaxosOptions } from './options.js';
+import { isSlotStorageKey, type MultiPaxosState } from './state.js';
 
-const senders: Senders<MultiPaxosMessage> = {
-  ...clientSenders,
+const senders: PermittedSenderTable<MultiPaxosMessage> = {
+  ...permittedClientMessageSenders,
   prepare: 'server',
   promise: 'server',
   refused: 'server',
   accept: 'server',
   accepted: 'server',
   heartbeat: 'server',
-  heard: 'server',
+  heartbeatAck: 'server',
   fetch: 'server',
   learn: 'server',
   snapshot: 'server',
 };
 
-/** Multi-Paxos, as host and simulator know it. */
+/** The Multi-Paxos protocol definition, as used by the runtime and the simulator. */
 export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessage, MultiPaxosOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: multiPaxosServer },
-    client: { ...facts.instances.client, process: leaderClient },
+    server: { ...manifest.instances.server, process: multiPaxosServer },
+    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  forgery: { ...facts.forgery, ...forgery },
-  describe,
+  mutator: { ...manifest.mutator, ...multiPaxosByzantineMutator },
+  describe: describeMultiPaxosMessage,
   entryIn: (write) => {
-    if (write.kind !== 'set' || !isSlotKey(write.key)) return null;
-    const { slot: index, ballot: reign, value: command } = write.value as SlotProposal;
-    return command === null ? null : { index, reign, command };
+    if (write.kind !== 'set' || !isSlotStorageKey(write.key)) return null;
+    const { slot: index, ballot: epoch, value: command } = write.value as SlotProposal;
+    return command === null ? null : { index, epoch, command };
   },
-  bears: {
-    clocks: leaseBound,
+  faultModel: {
+    clocks: getLeaseClockAssumptions,
     links: ({ electionTimeoutMinMs, heartbeatMs }) => ({
       roundTripMs: electionTimeoutMinMs / 2,
       heartbeatMs,
     }),
-    drawOptions,
+    sampleOptions: sampleMultiPaxosOptions,
   },
-  rules: {
-    ...facts.rules,
-    createChecker: (voters, options) => new MultiPaxosChecker(voters, options),
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters, options) => new MultiPaxosInvariantChecker(voters, options),
     holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
-    provingNotes: [readByLease],
+    evidenceNotes: [leaseReadTraceCode],
   },
 };

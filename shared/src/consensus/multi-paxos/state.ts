@@ -1,116 +1,135 @@
 import {
   assert,
+  type CounterJumpGuard,
+  type DiskWritingStepContext,
+  type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
   seedRandom,
-  type WritingStepOf,
 } from '../../core/index.js';
 import {
-  type Applying,
-  createApplying,
-  createDurability,
+  createDurabilityTracker,
   createLeaseState,
   createLog,
-  type Durability,
+  createLogApplyProgress,
+  type DurabilityTracker,
+  type LeaderPendingRequests,
   type Lease,
   type LeaseState,
   type Log,
-  type Requests,
+  type LogApplyProgress,
 } from '../log/index.js';
-import type { MultiPaxosMessage, Promised, Proposal, SlotProposal, Value } from './messages.js';
+import type { MultiPaxosMessage, PromiseMessage, Proposal, SlotProposal, SlotValue } from './messages.js';
 import type { MultiPaxosOptions } from './options.js';
 
-/** Phase 1: asks for promises. */
-export type PreparingRole = {
+/** The state of a server that is collecting promises (phase 1). */
+export type PreparePhaseState = {
   readonly name: 'preparing';
-  readonly ballot: Reign;
-  /** By acceptor: what it knows to be chosen, and all that it has told of slots behind that. */
+  readonly ballot: Epoch;
+  /**
+   * The promises received so far, by acceptor. Each holds the index up to which that acceptor knows the
+   * chosen values, and its accepted proposals for later slots.
+   */
   readonly promises: {
-    [node: NodeId]: Pick<Promised, 'chosenIndex' | 'isWhole'> & { readonly accepted: SlotProposal[] };
+    [node: NodeId]: Pick<PromiseMessage, 'chosenIndex' | 'isWhole'> & { readonly accepted: SlotProposal[] };
   };
 };
 
-/** A slot in phase 2. */
-export type OpenSlot = {
-  readonly value: Value;
+/** A slot that the leader has proposed (phase 2) but not yet appended to its log. */
+export type ProposedSlot = {
+  readonly value: SlotValue;
   readonly votes: NodeId[];
   isChosen: boolean;
-  /** When it was last sent to those who have not accepted it. */
+  /** Time at which the proposal was last sent to the acceptors that have not accepted it. */
   sentAt: number;
 };
 
-/** Phase 2, for slot after slot: phase 1 covers all that follow. */
-export type LeadingRole = Requests & {
+/** The state of a leader. It has completed phase 1 for all future slots and runs only phase 2 for each. */
+export type LeaderRoleState = LeaderPendingRequests & {
   readonly name: 'leading';
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly since: number;
-  readonly open: { [slot: Index]: OpenSlot };
+  readonly open: { [slot: Index]: ProposedSlot };
   openBytes: number;
   nextSlot: Index;
-  /** The last slot of which phase 1 told something: until it is chosen this leader does not know all that is. */
-  readonly limboIndex: Index;
+  /**
+   * The last slot that this leader took over from earlier leaders in phase 1. It must not serve reads until
+   * that slot is chosen, because its store may be out of date.
+   */
+  readonly lastRecoveredSlot: Index;
   readonly lease: Lease;
-  /** When each acceptor was heard last, and the last round that it has answered. */
-  readonly heard: { [node: NodeId]: { at: number; round: number } };
+  /**
+   * For each acceptor, the time of its last response and the latest heartbeat round that it has acknowledged.
+   */
+  readonly lastResponses: { [node: NodeId]: { at: number; round: number } };
 };
 
-export type Role = { readonly name: 'acceptor' } | PreparingRole | LeadingRole;
+export type Role = { readonly name: 'acceptor' } | PreparePhaseState | LeaderRoleState;
 
-/** What stands beside a snapshot on disk, and where the log began then. */
+/**
+ * The metadata stored with a snapshot: the ballot at its index, and the position to which the log was
+ * compacted.
+ */
 export type SnapshotMeta = {
-  readonly ballot: Reign;
+  readonly ballot: Epoch;
   readonly compactedIndex: Index;
-  readonly compactedBallot: Reign;
+  readonly compactedBallot: Epoch;
 };
 
-/** Plain data. */
-export type MultiPaxosState = JumpGuard &
+/** The state of a Multi-Paxos server, as plain serializable data. */
+export type MultiPaxosState = CounterJumpGuard &
   LeaseState &
-  Applying<SnapshotMeta> & {
+  LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: MultiPaxosOptions;
     readonly random: RandomState;
     /** The highest ballot that this acceptor has promised. */
-    promised: Reign;
-    /** What it has accepted in slots that it does not know to be chosen. */
+    promised: Epoch;
+    /** The proposals accepted in slots that this server does not know to be chosen. */
     readonly accepted: { [slot: Index]: Proposal };
-    /** What is chosen, in order, from the first slot on. */
-    readonly log: Log<{ readonly ballot: Reign }, Proposal>;
+    /** The chosen values in slot order, without gaps. */
+    readonly log: Log<{ readonly ballot: Epoch }, Proposal>;
     role: Role;
-    /** Ballots that it has begun since it last heard a leader. */
-    inVain: number;
-    /** Who leads, as far as this server knows. */
+    /**
+     * Number of ballots that this server has started since it last had a leader. It determines the backoff.
+     */
+    failedBallots: number;
+    /** The current leader as known to this server, or null. */
     leader: NodeId | null;
-    /** When it last asked somebody for what it lacks; null once it has been answered. */
+    /** Time of the last request for missing values, or null once it has been answered. */
     fetchedAt: number | null;
-    /** Learners to whom the host is sending a snapshot. */
-    readonly transfers: NodeId[];
-    readonly durability: Durability;
+    /** The learners to which a snapshot is being sent. */
+    readonly snapshotRecipients: NodeId[];
+    readonly durability: DurabilityTracker;
     nextQuery: number;
   };
 
-export type Step = WritingStepOf<MultiPaxosState, MultiPaxosMessage>;
+export type MultiPaxosStepContext = DiskWritingStepContext<MultiPaxosState, MultiPaxosMessage>;
 
-export const electionTimer = 'election';
-export const heartbeatTimer = 'heartbeat';
-export const promisedKey = 'promised';
+export const electionTimerName = 'election';
+export const heartbeatTimerName = 'heartbeat';
+export const promisedBallotStorageKey = 'promised';
 
-/** Values that wait for acceptors may take so many bytes: each acceptor tells what it has accepted of them to the next leader. */
-export const openBytesMax = 4 * 1024 * 1024;
+/**
+ * Maximum total bytes of the values that a leader has proposed but not yet appended to its log. It bounds
+ * what each acceptor must report to the next leader.
+ */
+export const maxProposedSlotBytes = 4 * 1024 * 1024;
 
 const slotPrefix = 'slot-';
 
-/** Accepted proposals stand on disk under their slots' numbers modulo the window: a slot gives way to the one that follows a window later. */
-export function slotKey(slot: Index, window: number): string {
+/**
+ * Returns the disk key under which a slot's accepted proposal is stored. The key is the slot number modulo
+ * `window` (the maximum number of outstanding slots), so keys are reused.
+ */
+export function getSlotStorageKey(slot: Index, window: number): string {
   return `${slotPrefix}${slot % window}`;
 }
 
-export function isSlotKey(key: string): boolean {
+export function isSlotStorageKey(key: string): boolean {
   return key.startsWith(slotPrefix);
 }
 
@@ -120,7 +139,7 @@ export function createState({
   options,
   seed,
 }: ProcessInit<MultiPaxosOptions>): MultiPaxosState {
-  assert(voters.length > 0, 'a cluster has a voter');
+  assert(voters.length > 0, 'a cluster has at least one voter');
   return {
     self,
     rejectedJumps: 0,
@@ -130,18 +149,18 @@ export function createState({
     promised: 0,
     accepted: {},
     log: createLog({ ballot: 0 }),
-    ...createApplying(),
+    ...createLogApplyProgress(),
     role: { name: 'acceptor' },
-    inVain: 0,
+    failedBallots: 0,
     leader: null,
     ...createLeaseState(),
     fetchedAt: null,
-    transfers: [],
-    durability: createDurability(),
+    snapshotRecipients: [],
+    durability: createDurabilityTracker(),
     nextQuery: 1,
   };
 }
 
-export function send(step: Step, to: NodeId, message: MultiPaxosMessage): void {
+export function sendMessage(step: MultiPaxosStepContext, to: NodeId, message: MultiPaxosMessage): void {
   step.effects.push({ type: 'send', to, message });
 }

@@ -1,62 +1,72 @@
-import { admitJump, type NodeId, note } from '../../core/index.js';
-import { ownerOf } from '../log/index.js';
+import { addTraceNote, mayAdoptPeerCounter, type NodeId } from '../../core/index.js';
+import { getBallotOwner } from '../log/index.js';
 import type { Accept, Prepare } from './messages.js';
-import { type Step, send, write } from './step.js';
-import { valueTold } from './value.js';
+import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
+import { summarizeValue } from './value.js';
 
-export const acceptorKey = 'acceptor';
+export const acceptorStorageKey = 'acceptor';
 
-/** Phase 1b: a promise to accept nothing below this ballot, with the highest that was accepted. */
-export function onPrepare(step: Step, from: NodeId, { ballot }: Prepare): void {
+/**
+ * Handles Prepare (phase 1b): promises to accept no lower ballot, and reports the highest-numbered proposal
+ * accepted so far.
+ */
+export function onPrepare(step: PaxosStepContext, from: NodeId, { ballot }: Prepare): void {
   const { acceptor } = step.state;
-  if (!isForMe(step, from, ballot)) return;
+  if (!isValidBallotRequest(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
-  // The same promise is given again where it was lost; the disk has it already.
+  // A repeated Prepare gets the same promise again, without another disk write.
   if (ballot > acceptor.promised) {
     acceptor.promised = ballot;
-    remember(step);
-    note(step, 'promised', { to: from, ballot });
+    persistAcceptor(step);
+    addTraceNote(step, 'promised', { to: from, ballot });
   }
-  send(step, from, { type: 'promise', ballot, accepted: acceptor.accepted }, step.state.acceptorWrite);
+  sendMessage(step, from, { type: 'promise', ballot, accepted: acceptor.accepted }, step.state.acceptorWrite);
 }
 
-/** Phase 2b: accepts, unless it has promised a higher ballot, and tells every learner. */
-export function onAccept(step: Step, from: NodeId, { ballot, value }: Accept): void {
+/**
+ * Handles Accept (phase 2b): accepts the proposal unless a higher ballot was promised, and notifies all
+ * learners.
+ */
+export function onAccept(step: PaxosStepContext, from: NodeId, { ballot, value }: Accept): void {
   const { acceptor, self, peers } = step.state;
-  if (!isForMe(step, from, ballot)) return;
+  if (!isValidBallotRequest(step, from, ballot)) return;
   if (ballot < acceptor.promised) return refuse(step, from, ballot);
-  if (acceptor.accepted?.ballot === ballot) return tellAccepted(step, from);
+  if (acceptor.accepted?.ballot === ballot) return sendAccepted(step, from);
   acceptor.promised = ballot;
   acceptor.accepted = { ballot, value };
-  remember(step);
-  note(step, 'accepted', { ballot, ...valueTold(value) });
-  for (const learner of [self, ...peers]) tellAccepted(step, learner);
+  persistAcceptor(step);
+  addTraceNote(step, 'accepted', { ballot, ...summarizeValue(value) });
+  for (const learner of [self, ...peers]) sendAccepted(step, learner);
 }
 
-/** The highest proposal that it has accepted, if any. */
-export function tellAccepted(step: Step, to: NodeId): void {
+/** Sends the highest-numbered accepted proposal, if there is one, to `to`. */
+export function sendAccepted(step: PaxosStepContext, to: NodeId): void {
   const { acceptor, acceptorWrite } = step.state;
-  if (acceptor.accepted !== null) send(step, to, { type: 'accepted', ...acceptor.accepted }, acceptorWrite);
+  if (acceptor.accepted !== null)
+    sendMessage(step, to, { type: 'accepted', ...acceptor.accepted }, acceptorWrite);
 }
 
-/** Whether this node accepts at all, and the ballot is its sender's and no lie that would leave no number above it. */
-function isForMe({ state }: Step, from: NodeId, ballot: number): boolean {
+/**
+ * Returns whether this node is an acceptor, the sender owns the ballot, and the ballot is not an implausibly
+ * large jump.
+ */
+function isValidBallotRequest({ state }: PaxosStepContext, from: NodeId, ballot: number): boolean {
   const { self, acceptors, acceptor, voters } = state;
   return (
     acceptors.includes(self) &&
-    ownerOf(ballot, voters) === from &&
-    admitJump(state, ballot, acceptor.promised)
+    getBallotOwner(ballot, voters) === from &&
+    mayAdoptPeerCounter(state, ballot, acceptor.promised)
   );
 }
 
-/** A refusal binds nobody, and so waits for no write. */
-function refuse(step: Step, to: NodeId, ballot: number): void {
+/** Rejects a ballot. A rejection makes no promise, so it does not wait for a disk write. */
+function refuse(step: PaxosStepContext, to: NodeId, ballot: number): void {
   const { promised } = step.state.acceptor;
-  note(step, 'ballot-refused', { to, ballot, promised });
-  send(step, to, { type: 'refused', ballot, promised });
+  addTraceNote(step, 'ballot-refused', { to, ballot, promised });
+  sendMessage(step, to, { type: 'refused', ballot, promised });
 }
 
-function remember(step: Step): void {
+function persistAcceptor(step: PaxosStepContext): void {
   const { promised, accepted } = step.state.acceptor;
-  step.state.acceptorWrite = write(step, acceptorKey, { promised, accepted });
+  step.state.acceptorWrite = persistValue(step, acceptorStorageKey, { promised, accepted });
 }

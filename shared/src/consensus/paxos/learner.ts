@@ -1,33 +1,46 @@
-import { type Delivery, majority, type NodeId, nextInt, note, pick } from '../../core/index.js';
-import { tellAccepted } from './acceptor.js';
-import type { Accepted, Chosen, Proposal, Value } from './messages.js';
-import { endBallot, prepare } from './proposer.js';
-import { answerAll } from './requests.js';
-import { type Step, send, write } from './step.js';
-import { valueName, valueTold } from './value.js';
+import {
+  addTraceNote,
+  type DeliveredBroadcast,
+  majority,
+  type NodeId,
+  nextInt,
+  pickRandom,
+} from '../../core/index.js';
+import { sendAccepted } from './acceptor.js';
+import type { Accepted, ChosenValueMessage, PaxosValue, Proposal } from './messages.js';
+import { endBallot, startBallot } from './proposer.js';
+import { replyToPendingRequests } from './requests.js';
+import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
+import { computeValueId, summarizeValue } from './value.js';
 
-export const chosenKey = 'chosen';
-export const askTimer = 'ask';
-/** A learner that has heard of nothing has little reason to ask, and waits so many times longer. */
-const idleTimes = 10;
+export const chosenValueStorageKey = 'chosen';
+export const chosenValuePollTimerName = 'ask';
+/**
+ * Multiplies the interval at which a learner polls for the chosen value. It applies until the learner sees an
+ * accepted proposal, because before that there is probably nothing to learn.
+ */
+const idleAskFactor = 10;
 
-/** A value is chosen once a majority of the acceptors has accepted it under one ballot. */
-export function onAccepted(step: Step, from: NodeId, { ballot, value }: Accepted): void {
+/**
+ * Records an acceptance, and learns the value once a majority of the acceptors has accepted it in the same
+ * ballot.
+ */
+export function onAccepted(step: PaxosStepContext, from: NodeId, { ballot, value }: Accepted): void {
   const { learner, acceptors } = step.state;
   if (!acceptors.includes(from) || ballot <= (learner.accepted[from]?.ballot ?? 0)) return;
-  const isFirst = !hasHeard(step);
+  const isFirst = !hasSeenAcceptance(step);
   learner.accepted[from] = { ballot, value };
-  if (isFirst && learner.chosen === null) askLater(step);
+  if (isFirst && learner.chosen === null) scheduleChosenValuePoll(step);
   const holders = Object.entries(learner.accepted)
-    .filter(([, other]) => other.ballot === ballot && valueName(other.value) === valueName(value))
+    .filter(([, other]) => other.ballot === ballot && computeValueId(other.value) === computeValueId(value))
     .map(([node]) => node);
   if (holders.length < majority(acceptors.length)) return;
   learn(step, { ballot, value }, { holders: holders.join(' ') });
 }
 
-/** The decision, once and for all: it is remembered, delivered, and the answer to every request. */
+/** Persists the chosen value, delivers it and replies to all pending requests. Later calls do nothing. */
 function learn(
-  step: Step,
+  step: PaxosStepContext,
   chosen: Proposal,
   how: { readonly holders: string } | { readonly from: NodeId },
 ): void {
@@ -36,59 +49,66 @@ function learn(
   if (learner.chosen !== null) return;
   learner.chosen = chosen;
   const { ballot, value } = chosen;
-  write(step, chosenKey, chosen);
-  note(step, 'chosen', { ballot, ...valueTold(value), ...how });
-  effects.push({ type: 'indicate', output: deliveryOf(value) });
-  effects.push({ type: 'cancelTimer', timer: askTimer });
+  persistValue(step, chosenValueStorageKey, chosen);
+  addTraceNote(step, 'chosen', { ballot, ...summarizeValue(value), ...how });
+  effects.push({ type: 'indicate', output: toApplicationDelivery(value) });
+  effects.push({ type: 'cancelTimer', timer: chosenValuePollTimerName });
   state.proposer.value = null;
   endBallot(step);
-  answerAll(step, value);
+  replyToPendingRequests(step, value);
 }
 
-/** There is one decision a run, so its proposer's name is enough to tell it. */
-export function deliveryOf({ by, payload }: Value): Delivery {
-  return { type: 'delivery', origin: by, incarnation: 1, sequence: 1, payload };
+/** Converts the chosen value to the record that is delivered to the application (a `DeliveredBroadcast`). */
+export function toApplicationDelivery({ by, payload }: PaxosValue): DeliveredBroadcast {
+  return { type: 'delivery', origin: by, originIncarnation: 1, sequence: 1, payload };
 }
 
 /**
- * A learner that knows no value asks a voter. Where something was accepted and nobody says what has become of it, a proposer finishes it:
- * the one that had proposed it may have crashed.
+ * Polls a random voter for the chosen value. An idle proposer that has seen a value accepted but not chosen
+ * also starts a new ballot, because the original proposer may have crashed.
  */
-export function onAskTimeout(step: Step): void {
+export function onChosenValuePollTimeout(step: PaxosStepContext): void {
   const { learner, proposer, proposers, self, voters, peers, random } = step.state;
   if (learner.chosen !== null) return;
-  const isUnfinished = hasHeard(step);
+  const isUnfinished = hasSeenAcceptance(step);
   const mayFinish = proposers.includes(self) && proposer.ballot.phase === 'idle';
-  if (isUnfinished && learner.wasUnfinished && mayFinish) prepare(step);
-  learner.wasUnfinished = isUnfinished;
+  if (isUnfinished && learner.wasUndecided && mayFinish) startBallot(step);
+  learner.wasUndecided = isUnfinished;
   const known = voters.filter((voter) => peers.includes(voter));
-  if (known.length > 0) send(step, pick(random, known), { type: 'ask' });
-  askLater(step);
+  if (known.length > 0) sendMessage(step, pickRandom(random, known), { type: 'ask' });
+  scheduleChosenValuePoll(step);
 }
 
-export function askLater(step: Step): void {
+export function scheduleChosenValuePoll(step: PaxosStepContext): void {
   const { state, effects } = step;
-  const askMs = state.options.askMs * (hasHeard(step) ? 1 : idleTimes);
-  effects.push({ type: 'setTimer', timer: askTimer, afterMs: nextInt(state.random, askMs, 2 * askMs) });
+  const askMs = state.options.askMs * (hasSeenAcceptance(step) ? 1 : idleAskFactor);
+  effects.push({
+    type: 'setTimer',
+    timer: chosenValuePollTimerName,
+    afterMs: nextInt(state.random, askMs, 2 * askMs),
+  });
 }
 
-/** Whether it knows that something has been accepted. */
-function hasHeard({ state }: Step): boolean {
+/** Returns whether this learner has received any Accepted message. */
+function hasSeenAcceptance({ state }: PaxosStepContext): boolean {
   return Object.keys(state.learner.accepted).length > 0;
 }
 
-/** A voter has learned the value, and is believed. What a tab without a vote says of it decides nothing: anybody may open one. */
-export function onChosen(step: Step, from: NodeId, { ballot, value }: Chosen): void {
+/**
+ * Learns the chosen value from a voter's announcement. Announcements from non-voters are ignored, because
+ * anyone can join as a non-voter.
+ */
+export function onChosen(step: PaxosStepContext, from: NodeId, { ballot, value }: ChosenValueMessage): void {
   if (step.state.voters.includes(from)) learn(step, { ballot, value }, { from });
 }
 
-/** Tells what was chosen; where that is not known, what was accepted here. */
-export function onAsk(step: Step, from: NodeId): void {
-  if (step.state.learner.chosen === null) tellAccepted(step, from);
-  else tellChosen(step, from);
+/** Replies with the chosen value if it is known, and otherwise with this node's accepted proposal. */
+export function onChosenValueRequest(step: PaxosStepContext, from: NodeId): void {
+  if (step.state.learner.chosen === null) sendAccepted(step, from);
+  else sendChosenValue(step, from);
 }
 
-export function tellChosen(step: Step, to: NodeId): void {
+export function sendChosenValue(step: PaxosStepContext, to: NodeId): void {
   const { chosen } = step.state.learner;
-  if (chosen !== null) send(step, to, { type: 'chosen', ...chosen });
+  if (chosen !== null) sendMessage(step, to, { type: 'chosen', ...chosen });
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
-import { counterMax, MessageError } from '../../core/index.js';
-import { bytes, spoilt } from '../../testing/index.js';
+import { InvalidMessageError, maxCounter } from '../../core/index.js';
+import { createMalformedMessages, encodeTestPayload } from '../../testing/index.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
-import { valueBytesLimit } from './options.js';
+import { maxValueBytesLimit } from './options.js';
 
-const value = { by: 'b', payload: bytes('red') };
+const value = { by: 'b', payload: encodeTestPayload('red') };
 const proposal = { ballot: 1, value };
 const messages: readonly PaxosMessage[] = [
-  { type: 'prepare', ballot: counterMax },
+  { type: 'prepare', ballot: maxCounter },
   { type: 'promise', ballot: 1, accepted: null },
   { type: 'promise', ballot: 4, accepted: proposal },
   { type: 'accept', ...proposal },
@@ -18,31 +18,28 @@ const messages: readonly PaxosMessage[] = [
   { type: 'propose', value },
 ];
 
-test.each(messages)('a message of each type is read as it was written: $type', (message) => {
+test.each(messages)('parses a valid $type message unchanged', (message) => {
   expect(parseMessage(message)).toEqual(message);
 });
 
-test.each(messages)(
-  'a message is refused with a field missing, one too many, or another value in one: $type',
-  (message) => {
-    const fields = Object.keys(message).filter((field) => field !== 'type');
-    const changed = [
-      ...spoilt(message),
-      ...fields
-        .filter((field) => field !== 'value' && field !== 'accepted')
-        .map((field) => ({ ...message, [field]: 0 })),
-      ...('value' in message
-        ? [
-            { ...message, value: { by: 'b', payload: new Uint8Array(valueBytesLimit + 1) } },
-            { ...message, value: {} },
-          ]
-        : []),
-    ];
-    for (const each of changed) expect(() => parseMessage(each)).toThrow(MessageError);
-  },
-);
+test.each(messages)('rejects a $type message with a missing, extra or invalid field', (message) => {
+  const fields = Object.keys(message).filter((field) => field !== 'type');
+  const changed = [
+    ...createMalformedMessages(message),
+    ...fields
+      .filter((field) => field !== 'value' && field !== 'accepted')
+      .map((field) => ({ ...message, [field]: 0 })),
+    ...('value' in message
+      ? [
+          { ...message, value: { by: 'b', payload: new Uint8Array(maxValueBytesLimit + 1) } },
+          { ...message, value: {} },
+        ]
+      : []),
+  ];
+  for (const each of changed) expect(() => parseMessage(each)).toThrow(InvalidMessageError);
+});
 
-test('the largest value that options allow is taken', () => {
-  const largest = { by: 'b', payload: new Uint8Array(valueBytesLimit) };
+test('accepts a value of the maximum configurable size', () => {
+  const largest = { by: 'b', payload: new Uint8Array(maxValueBytesLimit) };
   expect(parseMessage({ type: 'propose', value: largest }).type).toBe('propose');
 });

@@ -1,65 +1,84 @@
-import { majority, type NodeId, noLog, type Observation, type Standing } from '../../core/index.js';
+import {
+  emptyLogObservation,
+  type LeadershipStatus,
+  majority,
+  type NodeId,
+  type Observation,
+} from '../../core/index.js';
 import type { Proposal } from './messages.js';
 import type { PaxosState } from './state.js';
-import { valueTold } from './value.js';
+import { summarizeValue } from './value.js';
 
-/** A proposer in phase 2 leads its ballot, though others may have promised a higher one. */
-export function standing(state: PaxosState): Standing {
+/**
+ * Returns the node's role and ballot. A proposer in phase 2 counts as the leader, even if acceptors have
+ * promised a higher ballot.
+ */
+export function getLeadershipStatus(state: PaxosState): LeadershipStatus {
   const { ballot } = state.proposer;
   return {
     role: roleOf(state),
-    reign: 'ballot' in ballot ? ballot.ballot : highestOf(state),
+    epoch: 'ballot' in ballot ? ballot.ballot : highestBallot(state),
     leader: ballot.phase === 'accepting' ? state.self : null,
   };
 }
 
 /**
- * What the screen shows: the one decision as a log of one entry, under the ballot in which it was accepted last, and committed once
- * this node knows that it is chosen.
+ * Summarises a Paxos node for display. The UI shows logs, so the single Paxos value is presented as a log
+ * with one entry. That entry counts as committed once the node has learned the value.
  */
-export function observe(state: PaxosState): Observation {
+export function summarizePaxosState(state: PaxosState): Observation {
   const { acceptor, proposer, learner, acceptors } = state;
   const { ballot } = proposer;
   const shown = learner.chosen ?? acceptor.accepted;
   const length = shown === null ? 0 : 1;
   const commitIndex = learner.chosen === null ? 0 : 1;
   return {
-    ...noLog,
-    ...standing(state),
+    ...emptyLogObservation,
+    ...getLeadershipStatus(state),
     lastIndex: length,
     commitIndex,
     appliedIndex: commitIndex,
-    logReigns: shown === null ? [] : [[1, (acceptor.accepted ?? shown).ballot]],
+    logEpochs: shown === null ? [] : [[1, (acceptor.accepted ?? shown).ballot]],
     ...(ballot.phase === 'preparing'
-      ? { votes: yesOf(Object.keys(ballot.promises)), votesNeeded: majority(acceptors.length) }
+      ? { votes: yesVotes(Object.keys(ballot.promises)), votesNeeded: majority(acceptors.length) }
       : {}),
-    ...(ballot.phase === 'accepting' ? { votes: yesOf(acceptedAt(state, ballot.ballot)) } : {}),
+    ...(ballot.phase === 'accepting' ? { votes: yesVotes(acceptedAt(state, ballot.ballot)) } : {}),
     detail: {
-      // Of whoever accepts nothing there is nothing to tell.
+      // Only acceptors have these fields.
       ...(acceptors.includes(state.self)
         ? { promised: acceptor.promised, accepted: acceptor.accepted?.ballot ?? 0 }
         : {}),
-      ...told('accepted', acceptor.accepted),
-      ...told('chosen', learner.chosen),
+      ...proposalDetail('accepted', acceptor.accepted),
+      ...proposalDetail('chosen', learner.chosen),
       quorum: majority(acceptors.length),
-      ...(proposer.value === null ? {} : { wanted: valueTold(proposer.value).value }),
+      ...(proposer.value === null ? {} : { wanted: summarizeValue(proposer.value).value }),
     },
   };
 }
 
-/** Enough of a digest to tell two values apart. */
-const digestShown = 8;
+/** Number of digest characters shown, which is enough to distinguish values. */
+const digestPrefixLength = 8;
 
-/** A value under the names of what it is here; without one, nothing. */
-function told(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
+/**
+ * Returns the fields that the UI shows for a node's accepted or chosen proposal, or no fields if the proposal
+ * is null.
+ */
+function proposalDetail(what: 'accepted' | 'chosen', proposal: Proposal | null): Observation['detail'] {
   if (proposal === null) return {};
-  const { value, by, digest } = valueTold(proposal.value);
-  return { [`${what}Value`]: value, [`${what}By`]: by, [`${what}Digest`]: digest.slice(0, digestShown) };
+  const { value, by, digest } = summarizeValue(proposal.value);
+  return {
+    [`${what}Value`]: value,
+    [`${what}By`]: by,
+    [`${what}Digest`]: digest.slice(0, digestPrefixLength),
+  };
 }
 
-/** The highest ballot that it has promised or begun, or by which it knows the decision: it never falls. */
-function highestOf({ acceptor, proposer, learner }: PaxosState): number {
-  return Math.max(acceptor.promised, proposer.begun, learner.chosen?.ballot ?? 0);
+/**
+ * Returns the highest ballot that the node has promised, has started or has seen a value chosen in. It never
+ * decreases.
+ */
+function highestBallot({ acceptor, proposer, learner }: PaxosState): number {
+  return Math.max(acceptor.promised, proposer.lastBallot, learner.chosen?.ballot ?? 0);
 }
 
 function roleOf({ self, proposer, proposers, acceptors }: PaxosState): string {
@@ -74,6 +93,6 @@ function acceptedAt({ learner }: PaxosState, ballot: number): readonly NodeId[] 
   return Object.keys(learner.accepted).filter((node) => learner.accepted[node]?.ballot === ballot);
 }
 
-function yesOf(nodes: readonly NodeId[]): { readonly [node: NodeId]: 'yes' } {
+function yesVotes(nodes: readonly NodeId[]): { readonly [node: NodeId]: 'yes' } {
   return Object.fromEntries(nodes.map((node) => [node, 'yes']));
 }

@@ -1,58 +1,69 @@
 import { describe, expect, test } from 'vitest';
-import { counterMax, emptyDisk, jumpMax } from '../../core/index.js';
-import { bytes, delivered, Solo, sent } from '../../testing/index.js';
-import type { PaxosMessage, Proposal, Value } from './messages.js';
-import { standing } from './observe.js';
+import { emptyDisk, maxCounter, maxCounterJump } from '../../core/index.js';
+import {
+  encodeTestPayload,
+  extractDeliveredBroadcasts,
+  extractSentMessages,
+  ProcessHarness,
+} from '../../testing/index.js';
+import type { PaxosMessage, PaxosValue, Proposal } from './messages.js';
+import { getLeadershipStatus } from './observe.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 import { decodeDecision } from './value.js';
 
 const five = ['a', 'b', 'c', 'd', 'e'];
-const red: Value = { by: 'b', payload: bytes('red') };
-const blue: Value = { by: 'c', payload: bytes('blue') };
+const red: PaxosValue = { by: 'b', payload: encodeTestPayload('red') };
+const blue: PaxosValue = { by: 'c', payload: encodeTestPayload('blue') };
 
-/** Node `a` of three, or of these; its ballots are 1, 4, 7, or 1, 6, 11 of five. */
-function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
-  return new Solo<PaxosState, PaxosMessage>(paxosServer, { options: parseOptions(options), voters });
+/**
+ * Creates test node `a`. With the default three voters its ballot numbers are 1, 4, 7 and so on, and with
+ * five they are 1, 6, 11.
+ */
+function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}) {
+  return new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, {
+    options: parseOptions(options),
+    voters,
+  });
 }
 
-function typesTo(effects: ReturnType<typeof sent<PaxosMessage>>, to: string): string[] {
+function typesTo(effects: ReturnType<typeof extractSentMessages<PaxosMessage>>, to: string): string[] {
   return effects.filter(([node]) => node === to).map(([, { type }]) => type);
 }
 
 describe('an acceptor (phase 1b, 2b)', () => {
-  test('promises once the promise is on disk, and tells the highest that it has accepted', () => {
-    const a = solo();
+  test('persists a promise before sending it, and reports its highest accepted proposal', () => {
+    const a = createNode();
     a.start('b', 'c');
     const [promise] = a.deliver('b', { type: 'prepare', ballot: 2 }).filter(({ type }) => type === 'send');
     expect(promise).toMatchObject({ after: 1, message: { type: 'promise', ballot: 2, accepted: null } });
     a.flush();
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
     a.flush();
-    expect(sent(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
       ['c', { type: 'promise', ballot: 3, accepted: { ballot: 2, value: red } }],
     ]);
   });
 
-  test('refuses what is below its promise, and names the higher ballot', () => {
-    const a = solo();
+  test('rejects a ballot below its promise and reports the promised ballot', () => {
+    const a = createNode();
     a.start('b', 'c');
     a.deliver('c', { type: 'prepare', ballot: 3 });
     const refusal = [['b', { type: 'refused', ballot: 2, promised: 3 }]];
-    expect(sent(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
-    expect(sent(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
+    expect(extractSentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual(refusal);
+    expect(extractSentMessages(a.deliver('b', { type: 'accept', ballot: 2, value: red }))).toEqual(refusal);
   });
 
-  test('takes a ballot from its owner alone', () => {
-    const a = solo();
+  test('ignores a ballot that the sender does not own', () => {
+    const a = createNode();
     a.start('b', 'c');
     expect(a.deliver('b', { type: 'prepare', ballot: 3 })).toEqual([]);
     expect(a.deliver('b', { type: 'accept', ballot: 3, value: red })).toEqual([]);
   });
 
-  test('answers a repeated prepare or accept without a write: the first answer may be lost, and binds it already', () => {
-    const a = solo();
+  test('answers a repeated Prepare or Accept without another disk write', () => {
+    const a = createNode();
     a.start('b', 'c');
     const requests: readonly PaxosMessage[] = [
       { type: 'prepare', ballot: 2 },
@@ -64,31 +75,31 @@ describe('an acceptor (phase 1b, 2b)', () => {
       a.flush();
       const again = a.deliver('b', request);
       expect(again.map(({ type }) => type)).toEqual(['send']);
-      expect(sent(again)).toEqual(sent(first).filter(([to]) => to === 'b'));
+      expect(extractSentMessages(again)).toEqual(extractSentMessages(first).filter(([to]) => to === 'b'));
     }
   });
 
-  test('accepts without having promised, and has promised then', () => {
-    const a = solo();
+  test('accepts a proposal without a prior Prepare and treats that as a promise', () => {
+    const a = createNode();
     a.start('b', 'c');
     a.deliver('c', { type: 'accept', ballot: 3, value: blue });
     a.flush();
-    expect(sent(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
+    expect(extractSentMessages(a.deliver('b', { type: 'prepare', ballot: 2 }))).toEqual([
       ['b', { type: 'refused', ballot: 2, promised: 3 }],
     ]);
   });
 
-  test('keeps promise and vote through a restart', () => {
-    const a = solo();
+  test('remembers its promise and accepted proposal across a restart', () => {
+    const a = createNode();
     a.start('b', 'c');
     a.deliver('b', { type: 'accept', ballot: 2, value: red });
     a.deliver('c', { type: 'prepare', ballot: 6 });
     a.flush();
     a.restart('b', 'c');
-    expect(sent(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'prepare', ballot: 3 }))).toEqual([
       ['c', { type: 'refused', ballot: 3, promised: 6 }],
     ]);
-    expect(sent(a.deliver('c', { type: 'prepare', ballot: 9 }))).toEqual([
+    expect(extractSentMessages(a.deliver('c', { type: 'prepare', ballot: 9 }))).toEqual([
       ['c', { type: 'promise', ballot: 9, accepted: { ballot: 2, value: red } }],
     ]);
   });
@@ -101,64 +112,64 @@ describe('a proposer (phase 1a, 2a)', () => {
     accepted,
   });
 
-  test('proposes its own value where a majority has accepted nothing', () => {
-    const a = solo(five);
+  test('proposes its own value if no promise reports an accepted proposal', () => {
+    const a = createNode(five);
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
     a.deliver('b', promise(null));
-    expect(sent(a.deliver('b', promise(null)))).toEqual([]);
+    expect(extractSentMessages(a.deliver('b', promise(null)))).toEqual([]);
     a.deliver('c', promise(null));
-    expect(sent(a.deliver('d', promise(null)))).toContainEqual([
+    expect(extractSentMessages(a.deliver('d', promise(null)))).toContainEqual([
       'b',
-      { type: 'accept', ballot: 1, value: { by: 'a', payload: bytes('mine') } },
+      { type: 'accept', ballot: 1, value: { by: 'a', payload: encodeTestPayload('mine') } },
     ]);
   });
 
-  test('is bound by the highest that any of them has accepted, whoever tells it first', () => {
-    const a = solo(five);
+  test('proposes the value of the highest reported proposal, regardless of arrival order', () => {
+    const a = createNode(five);
     a.start('b', 'c', 'd');
     a.propose(1, 'mine');
     a.deliver('b', { type: 'refused', ballot: 1, promised: 4 });
     a.fire('ballot', 1_000);
     a.deliver('b', promise({ ballot: 3, value: blue }, 6));
     a.deliver('c', promise({ ballot: 2, value: red }, 6));
-    const effects = sent(a.deliver('d', promise(null, 6)));
+    const effects = extractSentMessages(a.deliver('d', promise(null, 6)));
     expect(effects).toContainEqual(['b', { type: 'accept', ballot: 6, value: blue }]);
   });
 
-  test('takes a new ballot after a restart, though nobody has answered the last one', () => {
-    const a = solo();
+  test('uses a new ballot after a restart, even if the last one got no response', () => {
+    const a = createNode();
     a.start('b', 'c');
     a.propose(1, 'mine');
     a.flush();
     a.restart('b', 'c');
-    expect(sent(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
+    expect(extractSentMessages(a.propose(1, 'other'))).toContainEqual(['b', { type: 'prepare', ballot: 4 }]);
   });
 
-  test('asks again those who have not answered, and whoever has just come back', () => {
-    const a = solo();
+  test('resends Prepare to a newly connected acceptor, but not to one that has promised', () => {
+    const a = createNode();
     a.start('b');
     a.propose(1, 'mine');
     a.deliver('b', promise(null));
-    expect(typesTo(sent(a.fire('ballot', 300)), 'b')).toEqual([]);
-    expect(typesTo(sent(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
+    expect(typesTo(extractSentMessages(a.fire('ballot', 300)), 'b')).toEqual([]);
+    expect(typesTo(extractSentMessages(a.step({ type: 'peerUp', peer: 'c' })), 'c')).toEqual(['prepare']);
   });
 
-  test('proposes what it has heard of where a majority has accepted nothing and its user wants nothing', () => {
-    const a = solo(five);
+  test('falls back to a value that it has seen accepted when it has nothing else to propose', () => {
+    const a = createNode(five);
     a.start('b', 'c', 'd');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.fire('ask', 1_000);
-    expect(typesTo(sent(a.fire('ask', 1_000)), 'c')).toContain('prepare');
+    expect(typesTo(extractSentMessages(a.fire('ask', 1_000)), 'c')).toContain('prepare');
     for (const node of ['b', 'c']) a.deliver(node, promise(null, 1));
-    expect(sent(a.deliver('d', promise(null, 1)))).toContainEqual([
+    expect(extractSentMessages(a.deliver('d', promise(null, 1)))).toContainEqual([
       'c',
       { type: 'accept', ballot: 1, value: red },
     ]);
   });
 
-  test('ignores a ballot that leaps far ahead: no honest node comes so far, and none could go on from there', () => {
-    const a = solo();
+  test('ignores messages whose ballot is implausibly far ahead', () => {
+    const a = createNode();
     a.start('b', 'c');
     a.propose(1, 'mine');
     const far = 3 * 2 ** 40 + 2;
@@ -167,17 +178,17 @@ describe('a proposer (phase 1a, 2a)', () => {
     expect(a.deliver('b', { type: 'accept', ballot: far, value: red })).toEqual([]);
   });
 
-  test('promises a ballot that is far ahead once the proposer has repeated it', () => {
-    const a = solo();
+  test('an implausibly high ballot is accepted as genuine once its proposer has repeated it several times', () => {
+    const a = createNode();
     a.start('b', 'c');
-    const ballot = 3 * jumpMax + 2;
+    const ballot = 3 * maxCounterJump + 2;
     for (let times = 0; times < 4; times++) a.deliver('b', { type: 'prepare', ballot });
     expect(a.state.acceptor.promised).toBe(ballot);
   });
 
-  test('says so where no number is left, and goes on as an acceptor', () => {
-    const a = solo();
-    const values = { proposer: counterMax };
+  test('records a trace event and stays idle when it has run out of ballot numbers', () => {
+    const a = createNode();
+    const values = { proposer: maxCounter };
     a.step({ type: 'start', disk: { ...emptyDisk, values } });
     expect(a.propose(1, 'mine')).toContainEqual({
       type: 'note',
@@ -189,47 +200,61 @@ describe('a proposer (phase 1a, 2a)', () => {
 });
 
 describe('a learner', () => {
-  test('needs a majority under one ballot', () => {
-    const a = solo(five);
+  test('learns a value only when a majority accepts it in the same ballot', () => {
+    const a = createNode(five);
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 3, value: red });
-    expect(delivered(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual([]);
-    // What comes late of an older ballot changes nothing.
+    expect(extractDeliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 3, value: red }))).toEqual(
+      [],
+    );
+    // A delayed message from an older ballot is ignored.
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(delivered(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual(['b/1 red']);
+    expect(extractDeliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 3, value: red }))).toEqual([
+      'b/1 red',
+    ]);
   });
 
-  test('keeps the newest vote of each acceptor: an older one that comes late does not take its place', () => {
-    const a = solo(five);
+  test('keeps each acceptor’s highest ballot when an older Accepted arrives late', () => {
+    const a = createNode(five);
     a.start('b', 'c', 'd', 'e');
     for (const ballot of [7, 3]) {
       for (const node of ['b', 'c'])
         a.deliver(node, { type: 'accepted', ballot, value: ballot === 7 ? red : blue });
     }
-    expect(delivered(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual(['b/1 red']);
+    expect(extractDeliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 7, value: red }))).toEqual([
+      'b/1 red',
+    ]);
   });
 
-  test('counts votes for one value: who votes for another under the same ballot lies', () => {
-    const a = solo(five);
+  test('does not count an acceptance of a different value in the same ballot', () => {
+    const a = createNode(five);
     a.start('b', 'c', 'd', 'e');
     a.deliver('b', { type: 'accepted', ballot: 2, value: red });
     a.deliver('c', { type: 'accepted', ballot: 2, value: red });
-    expect(delivered(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual([]);
-    expect(delivered(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual(['b/1 red']);
+    expect(extractDeliveredBroadcasts(a.deliver('d', { type: 'accepted', ballot: 2, value: blue }))).toEqual(
+      [],
+    );
+    expect(extractDeliveredBroadcasts(a.deliver('e', { type: 'accepted', ballot: 2, value: red }))).toEqual([
+      'b/1 red',
+    ]);
   });
 
-  test('learns once, and tells who asks', () => {
-    const a = solo();
+  test('delivers the chosen value once and sends it to learners that ask', () => {
+    const a = createNode();
     a.start('b', 'c');
-    expect(delivered(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual(['b/1 red']);
+    expect(extractDeliveredBroadcasts(a.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toEqual([
+      'b/1 red',
+    ]);
     expect(a.deliver('c', { type: 'chosen', ballot: 2, value: red })).toEqual([]);
-    expect(sent(a.deliver('c', { type: 'ask' }))).toEqual([['c', { type: 'chosen', ballot: 2, value: red }]]);
+    expect(extractSentMessages(a.deliver('c', { type: 'ask' }))).toEqual([
+      ['c', { type: 'chosen', ballot: 2, value: red }],
+    ]);
   });
 });
 
-describe('a user', () => {
-  const answers = (effects: ReturnType<Solo<PaxosState, PaxosMessage>['step']>) =>
+describe('a node that handles user requests', () => {
+  const answers = (effects: ReturnType<ProcessHarness<PaxosState, PaxosMessage>['step']>) =>
     effects.flatMap((effect) => {
       if (effect.type === 'refuse') return [`${effect.request} ${effect.error}`];
       if (effect.type !== 'reply') return [];
@@ -237,8 +262,8 @@ describe('a user', () => {
       return [`${effect.request} ${String.fromCharCode(...payload)} of ${by}`];
     });
 
-  test('is told what was chosen, whatever it has proposed', () => {
-    const a = solo();
+  test('replies with the chosen value, even if the user proposed another', () => {
+    const a = createNode();
     a.start('b', 'c');
     a.propose(1, 'mine');
     a.propose(2, 'other');
@@ -247,8 +272,8 @@ describe('a user', () => {
     expect(answers(a.propose(3, 'late'))).toEqual(['3 red of b']);
   });
 
-  test('is refused what is too large, more than there is room for, and what nobody decides in time', () => {
-    const a = solo(undefined, { valueBytesMax: 1_024, requestTimeoutMs: 1_000 });
+  test('fails requests that are too large, exceed the queue limit or time out', () => {
+    const a = createNode(undefined, { valueBytesMax: 1_024, requestTimeoutMs: 1_000 });
     a.start();
     expect(answers(a.propose(1, 'x'.repeat(1_025)))).toEqual(['1 too-large']);
     expect(answers(a.propose(2, 'x'.repeat(1_024)))).toEqual([]);
@@ -258,38 +283,40 @@ describe('a user', () => {
     expect(answers(a.propose(259, 'x'))).toEqual([]);
   });
 
-  test('whose node may not propose has its value handed to who may, and again until something is chosen', () => {
-    const a = new Solo<PaxosState, PaxosMessage>(paxosServer, {
+  test('forwards a non-proposer’s value to a proposer repeatedly until a value is chosen', () => {
+    const a = new ProcessHarness<PaxosState, PaxosMessage>(paxosServer, {
       options: parseOptions({ proposers: 1 }),
       voters: ['b', 'a', 'c'],
     });
     a.start('b', 'c');
-    const handed = ['b', { type: 'propose', value: { by: 'a', payload: bytes('mine') } }];
-    expect(sent(a.propose(1, 'mine'))).toEqual([handed]);
-    expect(sent(a.fire('forward', 300))).toEqual([handed]);
+    const handed = ['b', { type: 'propose', value: { by: 'a', payload: encodeTestPayload('mine') } }];
+    expect(extractSentMessages(a.propose(1, 'mine'))).toEqual([handed]);
+    expect(extractSentMessages(a.fire('forward', 300))).toEqual([handed]);
     a.deliver('b', { type: 'chosen', ballot: 1, value: red });
-    expect(sent(a.fire('forward', 300))).toEqual([]);
+    expect(extractSentMessages(a.fire('forward', 300))).toEqual([]);
   });
 });
 
-test('a value that is handed on is its sender’s own: nobody proposes in a third one’s name', () => {
-  const a = solo();
+test('ignores a forwarded value whose submitter is not the node that sent it', () => {
+  const a = createNode();
   a.start('b', 'c');
   expect(a.deliver('b', { type: 'propose', value: blue })).toEqual([]);
-  expect(typesTo(sent(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual(['prepare']);
+  expect(typesTo(extractSentMessages(a.deliver('b', { type: 'propose', value: red })), 'c')).toEqual([
+    'prepare',
+  ]);
 });
 
-test('the ballot that a node shows never falls, though it learns by a higher one than it has promised', () => {
-  const a = solo();
+test('keeps displaying the chosen value’s ballot after it promises a lower one', () => {
+  const a = createNode();
   a.start('b', 'c');
   a.deliver('b', { type: 'chosen', ballot: 5, value: red });
   a.deliver('c', { type: 'prepare', ballot: 3 });
   expect(a.state.acceptor.promised).toBe(3);
-  expect(standing(a.state).reign).toBe(5);
+  expect(getLeadershipStatus(a.state).epoch).toBe(5);
 });
 
-test('a disk that another server has written is refused', () => {
-  const a = solo();
+test('throws on startup if the disk contents are invalid', () => {
+  const a = createNode();
   const values = { acceptor: { promised: 'much', accepted: null } };
   expect(() => a.step({ type: 'start', disk: { ...emptyDisk, values } })).toThrow();
 });

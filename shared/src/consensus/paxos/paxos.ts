@@ -1,34 +1,51 @@
 import { type Effect, type NodeId, type Process, type ProcessEvent, unreachable } from '../../core/index.js';
 import { onAccept, onPrepare } from './acceptor.js';
-import { askTimer, onAccepted, onAsk, onAskTimeout, onChosen, tellChosen } from './learner.js';
-import type { PaxosMessage, Value } from './messages.js';
-import { observe, standing } from './observe.js';
+import {
+  chosenValuePollTimerName,
+  onAccepted,
+  onChosen,
+  onChosenValuePollTimeout,
+  onChosenValueRequest,
+  sendChosenValue,
+} from './learner.js';
+import type { PaxosMessage, PaxosValue } from './messages.js';
+import { getLeadershipStatus, summarizePaxosState } from './observe.js';
 import type { PaxosOptions } from './options.js';
-import { askAcceptor, ballotTimer, onBallotTimeout, onPromise, onRefused, proposeValue } from './proposer.js';
-import { onStart } from './recovery.js';
-import { forward, forwardTimer, onPropose, onRequestTimeout } from './requests.js';
+import {
+  ballotTimerName,
+  onBallotTimeout,
+  onPromise,
+  onRefused,
+  proposeValue,
+  sendPhaseRequestToAcceptor,
+} from './proposer.js';
+import { restorePaxosStateFromDisk } from './recovery.js';
+import { forwardValue, onPropose, onRequestTimeout, valueForwardingTimerName } from './requests.js';
 import { createState, type PaxosState } from './state.js';
-import type { Step } from './step.js';
+import type { PaxosStepContext } from './step.js';
 
-/** Single-decree Paxos (Lamport, "Paxos Made Simple", 2001): the nodes choose one value of those that are proposed, once and for all. */
+/**
+ * The state machine for single-decree Paxos (Lamport, "Paxos Made Simple", 2001), which chooses exactly one
+ * of the proposed values.
+ */
 export const paxosServer: Process<PaxosState, PaxosMessage, PaxosOptions> = {
   create: createState,
   step,
-  observe,
-  standing,
+  observe: summarizePaxosState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: PaxosState, event: ProcessEvent<PaxosMessage>): Effect<PaxosMessage>[] {
-  const current: Step = { state, now: event.now, effects: [] };
+  const current: PaxosStepContext = { state, now: event.now, effects: [] };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<PaxosMessage>): void {
+function handle(step: PaxosStepContext, event: ProcessEvent<PaxosMessage>): void {
   const { state, effects } = step;
   switch (event.type) {
     case 'start':
-      return onStart(step, event.disk);
+      return restorePaxosStateFromDisk(step, event.disk);
     case 'persisted':
       state.durableWrite = event.write;
       return;
@@ -48,12 +65,12 @@ function handle(step: Step, event: ProcessEvent<PaxosMessage>): void {
       state.peers.splice(0, state.peers.length, ...state.peers.filter((peer) => peer !== event.peer));
       return;
     default:
-      // There is no store and no log, and nothing is expected of others that a suspicion would change.
+      // Paxos has no store or log, and does not use a failure detector.
       return;
   }
 }
 
-function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
+function onMessage(step: PaxosStepContext, from: NodeId, message: PaxosMessage): void {
   switch (message.type) {
     case 'prepare':
       return onPrepare(step, from, message);
@@ -66,7 +83,7 @@ function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
     case 'refused':
       return onRefused(step, from, message);
     case 'ask':
-      return onAsk(step, from);
+      return onChosenValueRequest(step, from);
     case 'chosen':
       return onChosen(step, from, message);
     case 'propose':
@@ -76,26 +93,32 @@ function onMessage(step: Step, from: NodeId, message: PaxosMessage): void {
   }
 }
 
-/** The value of a user whose node may not propose. A node hands over its own alone, and none that its options would refuse. */
-function onForwarded(step: Step, from: NodeId, value: Value): void {
+/**
+ * Handles a value forwarded by a non-proposer. It is ignored unless it is the sender's own and within the
+ * size limit.
+ */
+function onForwarded(step: PaxosStepContext, from: NodeId, value: PaxosValue): void {
   const { learner, proposers, self, options } = step.state;
   if (!proposers.includes(self) || value.by !== from) return;
   if (value.payload.length > options.valueBytesMax) return;
   if (learner.chosen === null) proposeValue(step, value);
-  else tellChosen(step, from);
+  else sendChosenValue(step, from);
 }
 
-function onTimeout(step: Step, timer: string): void {
-  if (timer === ballotTimer) return onBallotTimeout(step);
-  if (timer === askTimer) return onAskTimeout(step);
-  if (timer === forwardTimer) return forward(step);
+function onTimeout(step: PaxosStepContext, timer: string): void {
+  if (timer === ballotTimerName) return onBallotTimeout(step);
+  if (timer === chosenValuePollTimerName) return onChosenValuePollTimeout(step);
+  if (timer === valueForwardingTimerName) return forwardValue(step);
   return onRequestTimeout(step);
 }
 
-/** A node that has just come, or come back, may have missed everything. */
-function onPeerUp(step: Step, peer: NodeId): void {
+/**
+ * Brings a newly connected peer up to date, because it may have missed all earlier messages. It sends the
+ * chosen value if known, and any pending Prepare or Accept.
+ */
+function onPeerUp(step: PaxosStepContext, peer: NodeId): void {
   const { peers, voters, self } = step.state;
   if (!peers.includes(peer)) peers.push(peer);
-  if (voters.includes(self)) tellChosen(step, peer);
-  askAcceptor(step, peer);
+  if (voters.includes(self)) sendChosenValue(step, peer);
+  sendPhaseRequestToAcceptor(step, peer);
 }

@@ -1,52 +1,66 @@
-import { admitJump, assert, majority, type NodeId, nextInt, note } from '../../core/index.js';
-import { ballotAbove } from '../log/index.js';
-import type { PaxosMessage, Promised, Proposal, Refused, Value } from './messages.js';
-import { type Step, send, write } from './step.js';
-import { valueTold } from './value.js';
+import {
+  addTraceNote,
+  assert,
+  majority,
+  mayAdoptPeerCounter,
+  type NodeId,
+  nextInt,
+} from '../../core/index.js';
+import { nextBallot } from '../log/index.js';
+import type { BallotRefusedMessage, PaxosMessage, PaxosValue, PromiseMessage, Proposal } from './messages.js';
+import { type PaxosStepContext, persistValue, sendMessage } from './step.js';
+import { summarizeValue } from './value.js';
 
-export const proposerKey = 'proposer';
-export const ballotTimer = 'ballot';
+export const proposerStorageKey = 'proposer';
+export const ballotTimerName = 'ballot';
 
-/** The wait after being pre-empted doubles up to so many times. */
-export const doublingsMax = 4;
+/** Maximum number of times that the backoff doubles after repeated pre-emption. */
+export const maxBackoffDoublings = 4;
 
-/** Proposes this value, unless it proposes one already: of several one alone can be chosen. */
-export function proposeValue(step: Step, value: Value): void {
+/** Starts proposing `value`, unless this node is already proposing one. */
+export function proposeValue(step: PaxosStepContext, value: PaxosValue): void {
   const { proposer } = step.state;
   proposer.value ??= value;
-  if (proposer.ballot.phase === 'idle') prepare(step);
+  if (proposer.ballot.phase === 'idle') startBallot(step);
 }
 
-/** Phase 1a, with a number that it has never used: a restarted proposer finds the last one on its disk. */
-export function prepare(step: Step): void {
+/**
+ * Starts phase 1a with a ballot that this node has never used. The ballot is persisted, so that it is not
+ * reused after a restart.
+ */
+export function startBallot(step: PaxosStepContext): void {
   const { proposer, acceptor, self, voters } = step.state;
-  const ballot = ballotAbove(Math.max(proposer.begun, proposer.highest, acceptor.promised), self, voters);
+  const ballot = nextBallot(
+    Math.max(proposer.lastBallot, proposer.highestRejection, acceptor.promised),
+    self,
+    voters,
+  );
   if (ballot === null) {
-    // Only lies lead so far.
-    note(step, 'no-ballot-left', { highest: proposer.highest });
+    // Only a Byzantine node can exhaust the ballot numbers.
+    addTraceNote(step, 'no-ballot-left', { highest: proposer.highestRejection });
     return endBallot(step);
   }
-  proposer.begun = ballot;
+  proposer.lastBallot = ballot;
   proposer.ballot = { phase: 'preparing', ballot, promises: {} };
-  step.state.proposerWrite = write(step, proposerKey, ballot);
-  note(step, 'ballot-begun', { ballot });
-  askAcceptors(step);
+  step.state.proposerWrite = persistValue(step, proposerStorageKey, ballot);
+  addTraceNote(step, 'ballot-begun', { ballot });
+  sendToAcceptors(step);
 }
 
-/** Sends this phase's request to the acceptors that have not answered it, and again after a while: messages get lost. */
-function askAcceptors(step: Step): void {
+/** Sends the current phase's request to all acceptors that have not responded, and sets the retry timer. */
+function sendToAcceptors(step: PaxosStepContext): void {
   const { state, effects } = step;
-  for (const acceptor of state.acceptors) askAcceptor(step, acceptor);
-  effects.push({ type: 'setTimer', timer: ballotTimer, afterMs: state.options.retryMs });
+  for (const acceptor of state.acceptors) sendPhaseRequestToAcceptor(step, acceptor);
+  effects.push({ type: 'setTimer', timer: ballotTimerName, afterMs: state.options.retryMs });
 }
 
-/** Sends this phase's request to one acceptor, unless that has answered it. */
-export function askAcceptor(step: Step, acceptor: NodeId): void {
+/** Sends the current phase's request to one acceptor, unless it has already responded. */
+export function sendPhaseRequestToAcceptor(step: PaxosStepContext, acceptor: NodeId): void {
   const message = requestTo(step, acceptor);
-  if (message !== null) send(step, acceptor, message, step.state.proposerWrite);
+  if (message !== null) sendMessage(step, acceptor, message, step.state.proposerWrite);
 }
 
-function requestTo({ state }: Step, acceptor: NodeId): PaxosMessage | null {
+function requestTo({ state }: PaxosStepContext, acceptor: NodeId): PaxosMessage | null {
   const { proposer, learner, acceptors } = state;
   const { ballot } = proposer;
   if (!acceptors.includes(acceptor)) return null;
@@ -59,26 +73,29 @@ function requestTo({ state }: Step, acceptor: NodeId): PaxosMessage | null {
 }
 
 /**
- * Phase 2a, once a majority has promised: with the value of the highest proposal that any of them has accepted. Where they have accepted
- * nothing it is free to choose: what its user wants, or else what it has heard of, which it began this ballot to finish.
+ * Records a promise, and starts phase 2a once a majority has promised. It proposes the first of these that
+ * exists:
+ * 1. the value of the highest-numbered proposal that the promises report
+ * 2. the value that its user submitted
+ * 3. a value that it has seen accepted
  */
-export function onPromise(step: Step, from: NodeId, { ballot, accepted }: Promised): void {
+export function onPromise(step: PaxosStepContext, from: NodeId, { ballot, accepted }: PromiseMessage): void {
   const { proposer, learner, acceptors } = step.state;
   const current = proposer.ballot;
   if (current.phase !== 'preparing' || current.ballot !== ballot || !acceptors.includes(from)) return;
   current.promises[from] = accepted;
   const promises = Object.values(current.promises);
   if (promises.length < majority(acceptors.length)) return;
-  const highest = highestOf(promises);
-  const value = highest?.value ?? proposer.value ?? highestOf(Object.values(learner.accepted))?.value;
-  assert(value !== undefined, 'a ballot is begun to have something chosen');
-  if (highest === null) note(step, 'value-free', { ballot, ...valueTold(value) });
-  else note(step, 'value-bound', { ballot, ...valueTold(value), earlier: highest.ballot });
+  const highest = highestProposal(promises);
+  const value = highest?.value ?? proposer.value ?? highestProposal(Object.values(learner.accepted))?.value;
+  assert(value !== undefined, 'a proposer has a value when it starts a ballot');
+  if (highest === null) addTraceNote(step, 'value-free', { ballot, ...summarizeValue(value) });
+  else addTraceNote(step, 'value-bound', { ballot, ...summarizeValue(value), earlier: highest.ballot });
   proposer.ballot = { phase: 'accepting', ballot, value };
-  askAcceptors(step);
+  sendToAcceptors(step);
 }
 
-function highestOf(promises: readonly (Proposal | null)[]): Proposal | null {
+function highestProposal(promises: readonly (Proposal | null)[]): Proposal | null {
   let highest: Proposal | null = null;
   for (const accepted of promises) {
     if (accepted !== null && accepted.ballot > (highest?.ballot ?? 0)) highest = accepted;
@@ -86,31 +103,35 @@ function highestOf(promises: readonly (Proposal | null)[]): Proposal | null {
   return highest;
 }
 
-/** An acceptor has promised a higher ballot: this one comes to nothing, and the next one goes above that. */
-export function onRefused(step: Step, from: NodeId, { ballot, promised }: Refused): void {
+/** Abandons a ballot that an acceptor has rejected, and schedules a higher one after a random backoff. */
+export function onRefused(
+  step: PaxosStepContext,
+  from: NodeId,
+  { ballot, promised }: BallotRefusedMessage,
+): void {
   const { state, effects } = step;
   const { proposer, acceptors, options, random } = state;
   const current = proposer.ballot;
   if (!('ballot' in current) || current.ballot !== ballot || !acceptors.includes(from)) return;
-  if (!admitJump(state, promised, ballot)) return;
-  proposer.highest = promised;
+  if (!mayAdoptPeerCounter(state, promised, ballot)) return;
+  proposer.highestRejection = promised;
   proposer.preempted += 1;
-  note(step, 'pre-empted', { ballot, promised, from });
-  if (options.backoffMs === 0) return prepare(step);
+  addTraceNote(step, 'pre-empted', { ballot, promised, from });
+  if (options.backoffMs === 0) return startBallot(step);
   proposer.ballot = { phase: 'waiting' };
-  const mostMs = options.backoffMs * 2 ** Math.min(proposer.preempted - 1, doublingsMax);
-  effects.push({ type: 'setTimer', timer: ballotTimer, afterMs: nextInt(random, 1, mostMs) });
+  const maxBackoffMs = options.backoffMs * 2 ** Math.min(proposer.preempted - 1, maxBackoffDoublings);
+  effects.push({ type: 'setTimer', timer: ballotTimerName, afterMs: nextInt(random, 1, maxBackoffMs) });
 }
 
-export function onBallotTimeout(step: Step): void {
+export function onBallotTimeout(step: PaxosStepContext): void {
   const { phase } = step.state.proposer.ballot;
-  if (phase === 'waiting') prepare(step);
-  else if (phase !== 'idle') askAcceptors(step);
+  if (phase === 'waiting') startBallot(step);
+  else if (phase !== 'idle') sendToAcceptors(step);
 }
 
-/** Nothing is left to propose. */
-export function endBallot({ state, effects }: Step): void {
+/** Makes the proposer idle and cancels its retry timer. */
+export function endBallot({ state, effects }: PaxosStepContext): void {
   state.proposer.ballot = { phase: 'idle' };
   state.proposer.preempted = 0;
-  effects.push({ type: 'cancelTimer', timer: ballotTimer });
+  effects.push({ type: 'cancelTimer', timer: ballotTimerName });
 }

@@ -1,14 +1,14 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { describe } from './describe.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
-import { PaxosChecker } from './invariants.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import { describePaxosMessage } from './describe.js';
+import { PaxosInvariantChecker } from './invariants.js';
+import { manifest } from './manifest.js';
 import { type PaxosMessage, parseMessage } from './messages.js';
-import { drawOptions, type PaxosOptions } from './options.js';
+import { paxosByzantineMutator } from './mutator.js';
+import { type PaxosOptions, samplePaxosOptions } from './options.js';
 import { paxosServer } from './paxos.js';
 import type { PaxosState } from './state.js';
 
-const senders: Senders<PaxosMessage> = {
+const senders: PermittedSenderTable<PaxosMessage> = {
   ask: 'participant',
   propose: 'participant',
   prepare: 'server',
@@ -19,21 +19,21 @@ const senders: Senders<PaxosMessage> = {
   chosen: 'server',
 };
 
-/** Single-decree Paxos, as host and simulator know it. */
+/** The single-decree Paxos protocol definition, as used by the runtime and the simulator. */
 export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
-  ...facts,
-  instances: { server: { ...facts.instances.server, process: paxosServer } },
+  ...manifest,
+  instances: { server: { ...manifest.instances.server, process: paxosServer } },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  forgery: { ...facts.forgery, ...forgery },
-  describe,
-  bears: {
-    ...facts.bears,
-    drawOptions,
+  mutator: { ...manifest.mutator, ...paxosByzantineMutator },
+  describe: describePaxosMessage,
+  faultModel: {
+    ...manifest.faultModel,
+    sampleOptions: samplePaxosOptions,
   },
-  rules: {
-    ...facts.rules,
-    createChecker: (voters, options) => new PaxosChecker(voters, options),
-    provingNotes: ['accepted', 'chosen'],
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters, options) => new PaxosInvariantChecker(voters, options),
+    evidenceNotes: ['accepted', 'chosen'],
   },
 };

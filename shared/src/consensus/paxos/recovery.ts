@@ -1,37 +1,40 @@
 import * as v from 'valibot';
-import { CounterSchema, type DiskImage } from '../../core/index.js';
-import { acceptorKey } from './acceptor.js';
-import { askLater, chosenKey, deliveryOf } from './learner.js';
+import { CounterSchema, type DiskContents } from '../../core/index.js';
+import { acceptorStorageKey } from './acceptor.js';
+import { chosenValueStorageKey, scheduleChosenValuePoll, toApplicationDelivery } from './learner.js';
 import { proposalSchema } from './messages.js';
-import { proposerKey } from './proposer.js';
-import type { Step } from './step.js';
+import { proposerStorageKey } from './proposer.js';
+import type { PaxosStepContext } from './step.js';
 
 const diskSchema = v.object({
-  [acceptorKey]: v.optional(
+  [acceptorStorageKey]: v.optional(
     v.strictObject({ promised: CounterSchema, accepted: v.nullable(proposalSchema) }),
     {
       promised: 0,
       accepted: null,
     },
   ),
-  [proposerKey]: v.optional(CounterSchema, 0),
-  [chosenKey]: v.optional(v.nullable(proposalSchema), null),
+  [proposerStorageKey]: v.optional(CounterSchema, 0),
+  [chosenValueStorageKey]: v.optional(v.nullable(proposalSchema), null),
 });
 
-/** Begins with what the disk holds: promises, what was accepted, the last ballot begun, what was chosen. Throws when no server wrote that. */
-export function onStart(step: Step, disk: DiskImage): void {
+/**
+ * Restores the promise, the accepted proposal, the last ballot and the chosen value from disk. Throws if the
+ * disk contents are invalid.
+ */
+export function restorePaxosStateFromDisk(step: PaxosStepContext, disk: DiskContents): void {
   const { state, effects } = step;
   const { self, voters, acceptor, proposer, learner } = state;
-  const held = v.parse(diskSchema, disk.values);
-  acceptor.promised = held.acceptor.promised;
-  acceptor.accepted = held.acceptor.accepted;
-  proposer.begun = held.proposer;
+  const stored = v.parse(diskSchema, disk.values);
+  acceptor.promised = stored.acceptor.promised;
+  acceptor.accepted = stored.acceptor.accepted;
+  proposer.lastBallot = stored.proposer;
   if (acceptor.accepted !== null) learner.accepted[self] = acceptor.accepted;
   for (const peer of voters) if (peer !== self) effects.push({ type: 'connect', peer });
-  learner.chosen = held.chosen;
-  if (held.chosen === null) return askLater(step);
+  learner.chosen = stored.chosen;
+  if (stored.chosen === null) return scheduleChosenValuePoll(step);
   effects.push({
     type: 'indicate',
-    output: { type: 'recovery', deliveries: [deliveryOf(held.chosen.value)] },
+    output: { type: 'recovery', deliveries: [toApplicationDelivery(stored.chosen.value)] },
   });
 }

@@ -1,64 +1,70 @@
 import {
-  type JumpGuard,
+  type CounterJumpGuard,
+  type Epoch,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
   type RequestId,
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
-import type { Proposal, Value } from './messages.js';
+import type { PaxosValue, Proposal } from './messages.js';
 import type { PaxosOptions } from './options.js';
-import { type Roles, rolesOf } from './roles.js';
+import { assignRoles, type PaxosRoles } from './roles.js';
 
-/** What an acceptor must not forget: it is on disk before anybody hears of it. */
+/** An acceptor's persistent state. It is written to disk before any message reveals it. */
 export type Acceptor = {
-  /** It accepts nothing below this ballot; 0 before its first promise. */
-  promised: Reign;
-  /** The highest proposal that it has accepted. */
+  /** The highest ballot promised, or 0 before the first promise. Lower ballots are rejected. */
+  promised: Epoch;
+  /** The highest-numbered proposal that the acceptor has accepted. */
   accepted: Proposal | null;
 };
 
 /**
- * A proposer's ballot. `preparing`: it collects promises (phase 1). `accepting`: it has named a value (phase 2). `waiting`: it was
- * pre-empted and tries again later.
+ * The phase of a proposer's current ballot. `preparing` is phase 1 and `accepting` is phase 2. `waiting` is
+ * the delay before a retry, after acceptors have promised a higher ballot.
  */
-export type Ballot =
+export type BallotState =
   | { readonly phase: 'idle' }
   | { readonly phase: 'waiting' }
   | {
       readonly phase: 'preparing';
-      readonly ballot: Reign;
+      readonly ballot: Epoch;
       readonly promises: { [acceptor: NodeId]: Proposal | null };
     }
-  | { readonly phase: 'accepting'; readonly ballot: Reign; readonly value: Value };
+  | { readonly phase: 'accepting'; readonly ballot: Epoch; readonly value: PaxosValue };
 
 export type Proposer = {
-  /** The value that it proposes where it is free to choose, its own user's or one that was forwarded; null: nobody has asked for anything. */
-  value: Value | null;
-  ballot: Ballot;
-  /** The last ballot that it has begun: on disk before anybody hears of it, since it must never be used again. */
-  begun: Reign;
-  /** The promise that an acceptor has refused its last ballot for. */
-  highest: Reign;
-  /** How often in a row it was pre-empted. */
+  /**
+   * The value to propose if no acceptor reports an accepted one, or null. It comes from this node's user or
+   * was forwarded by another node.
+   */
+  value: PaxosValue | null;
+  ballot: BallotState;
+  /** The last ballot that this proposer started. It is persisted before use, so that it is never reused. */
+  lastBallot: Epoch;
+  /** The promised ballot reported in the most recent rejection. */
+  highestRejection: Epoch;
+  /** Number of consecutive ballots that lost to a higher ballot. The retry delay grows with it. */
   preempted: number;
 };
 
 export type Learner = {
-  /** The highest proposal that each acceptor is known to have accepted. */
+  /** The highest-numbered proposal that each acceptor is known to have accepted. */
   readonly accepted: { [acceptor: NodeId]: Proposal };
   chosen: Proposal | null;
-  /** When it last asked, something had been accepted and nothing chosen, as far as it knew. */
-  wasUnfinished: boolean;
+  /**
+   * True if, at the previous periodic check, a value had been accepted but none was known to be chosen. After
+   * two such checks in a row, an idle proposer starts a ballot to finish the decision.
+   */
+  wasUndecided: boolean;
 };
 
-/** One user's request, which is answered with what is chosen. */
-export type Request = { readonly request: RequestId; readonly untilMs: number };
+/** A user's request that is waiting for the chosen value, with its deadline. */
+export type PendingProposal = { readonly request: RequestId; readonly untilMs: number };
 
-export type PaxosState = JumpGuard &
-  Roles & {
+export type PaxosState = CounterJumpGuard &
+  PaxosRoles & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: PaxosOptions;
@@ -66,15 +72,15 @@ export type PaxosState = JumpGuard &
     readonly acceptor: Acceptor;
     readonly proposer: Proposer;
     readonly learner: Learner;
-    /** Oldest first. */
-    readonly requests: Request[];
-    /** Nodes that it has a link to. */
+    /** The pending user requests, oldest first. */
+    readonly requests: PendingProposal[];
+    /** The nodes to which this node currently has a link. */
     readonly peers: NodeId[];
     lastWrite: WriteId;
     durableWrite: WriteId;
-    /** The last write of what the acceptor has promised and accepted. */
+    /** The id of the latest disk write of the acceptor's state. */
     acceptorWrite: WriteId;
-    /** The last write of a ballot's number. */
+    /** The id of the latest disk write of the proposer's ballot number. */
     proposerWrite: WriteId;
   };
 
@@ -83,12 +89,12 @@ export function createState({ self, voters, options, seed }: ProcessInit<PaxosOp
     self,
     rejectedJumps: 0,
     voters,
-    ...rolesOf(voters, options),
+    ...assignRoles(voters, options),
     options,
     random: seedRandom(seed, 'paxos'),
     acceptor: { promised: 0, accepted: null },
-    proposer: { value: null, ballot: { phase: 'idle' }, begun: 0, highest: 0, preempted: 0 },
-    learner: { accepted: {}, chosen: null, wasUnfinished: false },
+    proposer: { value: null, ballot: { phase: 'idle' }, lastBallot: 0, highestRejection: 0, preempted: 0 },
+    learner: { accepted: {}, chosen: null, wasUndecided: false },
     requests: [],
     peers: [],
     lastWrite: 0,

@@ -1,33 +1,42 @@
 import { expect, test } from 'vitest';
 import { type Effect, emptyDisk, nextInt, seedRandom } from '../../core/index.js';
-import { bytes, Solo, told } from '../../testing/index.js';
-import type { PaxosMessage, Value } from './messages.js';
+import { encodeTestPayload, formatEffects, ProcessHarness } from '../../testing/index.js';
+import type { PaxosMessage, PaxosValue } from './messages.js';
 import { parseOptions } from './options.js';
 import { paxosServer } from './paxos.js';
-import { doublingsMax } from './proposer.js';
+import { maxBackoffDoublings } from './proposer.js';
 import type { PaxosState } from './state.js';
 import { encodeDecision } from './value.js';
 
-type Server = Solo<PaxosState, PaxosMessage>;
-/** What happens to a server, and all that it does then. */
-type Case = readonly [what: (a: Server) => readonly Effect<PaxosMessage>[], does: readonly string[]];
+type Server = ProcessHarness<PaxosState, PaxosMessage>;
+/** An action on a server, and all the effects that it is expected to produce. */
+type Case = readonly [
+  action: (a: Server) => readonly Effect<PaxosMessage>[],
+  expectedEffects: readonly string[],
+];
 
-const red: Value = { by: 'b', payload: bytes('red') };
-const own: Value = { by: 'a', payload: bytes('own') };
-/** As notes tell them: whose they are, how they begin (in hexadecimal), a digest. */
-const redTold = 'by b, value 726564, digest b1f51a511f1da0cd';
-const ownTold = 'by a, value 6f776e, digest 5b3975651c3cab92';
+const red: PaxosValue = { by: 'b', payload: encodeTestPayload('red') };
+const own: PaxosValue = { by: 'a', payload: encodeTestPayload('own') };
+/**
+ * How trace events describe the test value "red": the node that submitted it, its bytes in hexadecimal, and
+ * its digest.
+ */
+const redSummary = 'by b, value 726564, digest b1f51a511f1da0cd';
+const ownSummary = 'by a, value 6f776e, digest 5b3975651c3cab92';
 const ownAnswer = JSON.stringify(String.fromCharCode(...encodeDecision(own)));
 const redShown = 'value {by b, payload "red"}';
 const ownShown = 'value {by a, payload "own"}';
 
-/** Node `a` of three; its ballots are 1, 4, 7. */
-function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
-  return new Solo(paxosServer, { options: parseOptions(options), voters });
+/**
+ * Creates node `a`, by default in a cluster of three. Each node uses every third ballot number, so `a` uses
+ * 1, 4, 7 and so on.
+ */
+function createNode(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
+  return new ProcessHarness(paxosServer, { options: parseOptions(options), voters });
 }
 
-function play(a: Server, cases: readonly Case[]): void {
-  for (const [what, does] of cases) expect(told(what(a))).toEqual(does);
+function runCases(a: Server, cases: readonly Case[]): void {
+  for (const [action, expectedEffects] of cases) expect(formatEffects(action(a))).toEqual(expectedEffects);
 }
 
 const start = (a: Server) => a.step({ type: 'start', disk: emptyDisk });
@@ -38,15 +47,18 @@ const deliver = (from: string, message: PaxosMessage) => (a: Server) => a.delive
 const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, afterMs);
 const propose = (request: number, text: string) => (a: Server) => a.propose(request, text);
 
-/** What the server draws, in its order: `[1, 6]` for one from 1 to 6. */
-function draws(...ranges: readonly (readonly [number, number])[]): readonly number[] {
+/**
+ * Returns the random numbers that the server under test will generate, in order, one for each inclusive
+ * range.
+ */
+function expectedSamples(...ranges: readonly (readonly [number, number])[]): readonly number[] {
   const random = seedRandom(1, 'paxos');
   return ranges.map(([from, to]) => nextInt(random, from, to));
 }
 
-test('a proposer asks those that have not answered, and tells everybody what is chosen', () => {
-  const [idle, soon] = draws([4_000, 8_000], [400, 800]);
-  play(solo(), [
+test('a proposer retries unanswered requests until a value is chosen, then announces it', () => {
+  const [idle, soon] = expectedSamples([4_000, 8_000], [400, 800]);
+  runCases(createNode(), [
     [start, ['connect, peer b', 'connect, peer c', `ask in ${idle} ms`]],
     [up('b'), []],
     [up('b'), []],
@@ -61,7 +73,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
         'ballot in 300 ms',
       ],
     ],
-    // A second user waits for the same decision, and the timer runs for the first.
+    // A second request waits for the same decision. The timer stays set for the first.
     [propose(2, 'other'), []],
     [flush, []],
     [up('c'), ['c <- prepare, ballot 1']],
@@ -71,7 +83,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
     [
       deliver('b', { type: 'promise', ballot: 1, accepted: null }),
       [
-        `value-free, ballot 1, ${ownTold}`,
+        `value-free, ballot 1, ${ownSummary}`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accept, ballot 1, ${ownShown}`),
         'ballot in 300 ms',
       ],
@@ -83,7 +95,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
       deliver('a', { type: 'accept', ballot: 1, value: own }),
       [
         `write 2: acceptor = {promised 1, accepted {ballot 1, ${ownShown}}}`,
-        `accepted, ballot 1, ${ownTold}`,
+        `accepted, ballot 1, ${ownSummary}`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accepted, ballot 1, ${ownShown} (write 2)`),
       ],
     ],
@@ -99,8 +111,8 @@ test('a proposer asks those that have not answered, and tells everybody what is 
       deliver('c', { type: 'accepted', ballot: 1, value: own }),
       [
         `write 3: chosen = {ballot 1, ${ownShown}}`,
-        `chosen, ballot 1, ${ownTold}, holders a c`,
-        'indicate, output {type delivery, origin a, incarnation 1, sequence 1, payload "own"}',
+        `chosen, ballot 1, ${ownSummary}, holders a c`,
+        'indicate, output {type delivery, origin a, originIncarnation 1, sequence 1, payload "own"}',
         'no ask',
         'no ballot',
         ...[1, 2].map((request) => `reply, request ${request}, result ${ownAnswer}`),
@@ -108,7 +120,7 @@ test('a proposer asks those that have not answered, and tells everybody what is 
         'no forward',
       ],
     ],
-    // All is done: timers that fire late do nothing, and nobody else's word changes anything.
+    // After the decision, late timers and Accepted messages have no effect.
     [fire('ballot', 300), []],
     [fire('ask', 300), []],
     [fire('request', 60_000), []],
@@ -121,16 +133,16 @@ test('a proposer asks those that have not answered, and tells everybody what is 
       [
         'connect, peer b',
         'connect, peer c',
-        'indicate, output {type recovery, deliveries [{type delivery, origin a, incarnation 1, sequence 1, payload "own"}]}',
+        'indicate, output {type recovery, deliveries [{type delivery, origin a, originIncarnation 1, sequence 1, payload "own"}]}',
         `b <- chosen, ballot 1, ${ownShown}`,
       ],
     ],
   ]);
 });
 
-test('an acceptor writes what binds it, and finishes what nobody else does', () => {
-  const [soonAgain, alone] = draws([400, 800], [400, 800]);
-  const [idle, soon, first, again, second, later, third, last] = draws(
+test('a node starts its own ballot when a value that it accepted remains unchosen', () => {
+  const [soonAgain, alone] = expectedSamples([400, 800], [400, 800]);
+  const [idle, soon, first, again, second, later, third, last] = expectedSamples(
     [4_000, 8_000],
     [400, 800],
     [0, 1],
@@ -141,7 +153,7 @@ test('an acceptor writes what binds it, and finishes what nobody else does', () 
     [400, 800],
   );
   const asked = ['b', 'c'];
-  play(solo(), [
+  runCases(createNode(), [
     [(a) => a.start('b', 'c'), ['connect, peer b', 'connect, peer c', `ask in ${idle} ms`]],
     [deliver('b', { type: 'ask' }), []],
     [
@@ -159,7 +171,7 @@ test('an acceptor writes what binds it, and finishes what nobody else does', () 
       deliver('b', { type: 'accept', ballot: 2, value: red }),
       [
         `write 2: acceptor = {promised 2, accepted {ballot 2, ${redShown}}}`,
-        `accepted, ballot 2, ${redTold}`,
+        `accepted, ballot 2, ${redSummary}`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accepted, ballot 2, ${redShown} (write 2)`),
       ],
     ],
@@ -191,36 +203,36 @@ test('an acceptor writes what binds it, and finishes what nobody else does', () 
         `ask in ${later} ms`,
       ],
     ],
-    // One ballot is enough.
+    // No second ballot starts while one is in progress.
     [fire('ask', 800), [`${asked[third ?? 0]} <- ask`, `ask in ${last} ms`]],
     [deliver('b', { type: 'promise', ballot: 4, accepted: null }), []],
     [
       deliver('c', { type: 'promise', ballot: 4, accepted: { ballot: 2, value: red } }),
       [
-        `value-bound, ballot 4, ${redTold}, earlier 2`,
+        `value-bound, ballot 4, ${redSummary}, earlier 2`,
         ...['a', 'b', 'c'].map((to) => `${to} <- accept, ballot 4, ${redShown} (write 4)`),
         'ballot in 300 ms',
       ],
     ],
     [flush, []],
-    // It knows from its disk that something was accepted, and asks soon.
+    // After a restart, the accepted proposal on disk selects the short polling interval.
     [(a) => a.restart(), ['connect, peer b', 'connect, peer c', `ask in ${soonAgain} ms`]],
     [fire('ask', 800), [`ask in ${alone} ms`]],
   ]);
 });
 
-test('a proposer that is pre-empted waits longer each time, up to a bound, and begins above what it was refused for', () => {
-  const a = solo(['a', 'b', 'c'], { backoffMs: 100 });
+test('a proposer that loses to a higher ballot retries with exponential backoff', () => {
+  const a = createNode(['a', 'b', 'c'], { backoffMs: 100 });
   a.start('b', 'c');
   a.propose(1, 'own');
   a.flush();
-  const mostMs = [100, 200, 400, 800, 1_600, 1_600];
-  const [, ...waits] = draws([4_000, 8_000], ...mostMs.map((ms) => [1, ms] as const));
-  expect(mostMs).toHaveLength(doublingsMax + 2);
+  const maxWaitsMs = [100, 200, 400, 800, 1_600, 1_600];
+  const [, ...waits] = expectedSamples([4_000, 8_000], ...maxWaitsMs.map((ms) => [1, ms] as const));
+  expect(maxWaitsMs).toHaveLength(maxBackoffDoublings + 2);
   waits.forEach((ms, i) => {
     const [ballot, promised] = [3 * i + 1, 3 * i + 3];
-    play(a, [
-      // Neither an older ballot's refusal counts, nor that of a node which accepts nothing, nor one that leaves no number above it.
+    runCases(a, [
+      // Rejections are ignored if they name another ballot, come from a non-acceptor or jump too far.
       [deliver('c', { type: 'refused', ballot: ballot + 3, promised: ballot + 5 }), []],
       [deliver('d', { type: 'refused', ballot, promised }), []],
       [deliver('c', { type: 'refused', ballot, promised: 2 ** 47 }), []],
@@ -241,7 +253,7 @@ test('a proposer that is pre-empted waits longer each time, up to a bound, and b
         ],
       ],
       [flush, []],
-      // Promises for the last ballot count for nothing now.
+      // Promises for the previous ballot are now ignored.
       ...['a', 'b', 'c'].map(
         (from): Case => [deliver(from, { type: 'promise', ballot, accepted: null }), []],
       ),
@@ -249,11 +261,11 @@ test('a proposer that is pre-empted waits longer each time, up to a bound, and b
   });
 });
 
-test('without a backoff a proposer goes on at once, above whatever it was refused for', () => {
-  const a = solo(['a', 'b', 'c'], { backoffMs: 0 });
+test('a proposer that loses to a higher ballot retries immediately when backoff is off', () => {
+  const a = createNode(['a', 'b', 'c'], { backoffMs: 0 });
   a.start('b');
   a.propose(1, 'own');
-  const lines = told(a.deliver('c', { type: 'refused', ballot: 1, promised: 12 }));
+  const lines = formatEffects(a.deliver('c', { type: 'refused', ballot: 1, promised: 12 }));
   expect(lines.slice(0, 3)).toEqual([
     'pre-empted, ballot 1, promised 12, from c',
     'write 2: proposer = 13',
@@ -261,42 +273,42 @@ test('without a backoff a proposer goes on at once, above whatever it was refuse
   ]);
 });
 
-test('a learner counts the first vote of an acceptor under a ballot, and a decision once', () => {
-  const a = solo(['a', 'b', 'c', 'd', 'e']);
+test('a learner counts each acceptor only once per ballot', () => {
+  const a = createNode(['a', 'b', 'c', 'd', 'e']);
   a.start('b');
-  const [, soon] = draws([4_000, 8_000], [400, 800]);
-  play(a, [
+  const [, soon] = expectedSamples([4_000, 8_000], [400, 800]);
+  runCases(a, [
     [deliver('b', { type: 'accepted', ballot: 2, value: red }), [`ask in ${soon} ms`]],
     [deliver('c', { type: 'accepted', ballot: 2, value: own }), []],
     [deliver('c', { type: 'accepted', ballot: 2, value: red }), []],
     [deliver('d', { type: 'accepted', ballot: 2, value: red }), []],
-    // Nobody wants anything of who comes back: it proposes nothing.
+    // The node is not proposing, so it sends nothing to a peer that reconnects.
     [up('b'), []],
   ]);
-  const late = solo();
+  const late = createNode();
   late.start('b');
-  expect(told(late.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toContain(
-    `chosen, ballot 2, ${redTold}, from b`,
+  expect(formatEffects(late.deliver('b', { type: 'chosen', ballot: 2, value: red }))).toContain(
+    `chosen, ballot 2, ${redSummary}, from b`,
   );
-  play(late, [[deliver('c', { type: 'accepted', ballot: 2, value: red }), []]]);
+  runCases(late, [[deliver('c', { type: 'accepted', ballot: 2, value: red }), []]]);
 });
 
-test('a value that is chosen ends the row of pre-emptions, and one that nobody wants any more begins no ballot', () => {
-  const a = solo();
+test('learning the chosen value resets the backoff and stops further ballots', () => {
+  const a = createNode();
   a.start('b', 'c');
   a.propose(1, 'own');
   a.deliver('c', { type: 'refused', ballot: 1, promised: 3 });
   a.deliver('c', { type: 'chosen', ballot: 3, value: red });
   expect(a.state.proposer).toMatchObject({ value: null, ballot: { phase: 'idle' }, preempted: 0 });
-  play(a, [[fire('ballot', 100), []]]);
+  runCases(a, [[fire('ballot', 100), []]]);
 });
 
-test('where some propose and others accept, each does its own part alone', () => {
+test('with separate roles, proposers do not accept and acceptors do not propose', () => {
   const roles = { proposers: 1, valueBytesMax: 1_024 };
-  const proposer = solo(['a', 'b', 'c'], roles);
+  const proposer = createNode(['a', 'b', 'c'], roles);
   proposer.start('b', 'c');
-  const large: Value = { by: 'c', payload: new Uint8Array(1_025) };
-  play(proposer, [
+  const large: PaxosValue = { by: 'c', payload: new Uint8Array(1_025) };
+  runCases(proposer, [
     [deliver('a', { type: 'prepare', ballot: 1 }), []],
     [deliver('a', { type: 'accept', ballot: 1, value: own }), []],
     [deliver('c', { type: 'propose', value: large }), []],
@@ -310,25 +322,25 @@ test('where some propose and others accept, each does its own part alone', () =>
       ],
     ],
     [flush, []],
-    // Its own promise would be worth nothing.
+    // The proposer is not an acceptor, so its own promise does not count.
     [deliver('a', { type: 'promise', ballot: 1, accepted: null }), []],
     [deliver('b', { type: 'promise', ballot: 1, accepted: null }), []],
     [
       deliver('c', { type: 'promise', ballot: 1, accepted: null }),
       [
-        `value-free, ballot 1, ${redTold}`,
+        `value-free, ballot 1, ${redSummary}`,
         ...['b', 'c'].map((to) => `${to} <- accept, ballot 1, ${redShown}`),
         'ballot in 300 ms',
       ],
     ],
     [deliver('a', { type: 'accepted', ballot: 1, value: red }), []],
   ]);
-  const acceptor = solo(['b', 'a', 'c'], roles);
-  const [, first, second] = draws([4_000, 8_000], [0, 0], [0, 0]);
+  const acceptor = createNode(['b', 'a', 'c'], roles);
+  const [, first, second] = expectedSamples([4_000, 8_000], [0, 0], [0, 0]);
   expect([first, second]).toEqual([0, 0]);
   acceptor.start('b', 'c');
-  play(acceptor, [
-    [deliver('c', { type: 'propose', value: { by: 'c', payload: bytes('x') } }), []],
+  runCases(acceptor, [
+    [deliver('c', { type: 'propose', value: { by: 'c', payload: encodeTestPayload('x') } }), []],
     [propose(1, 'own'), ['request in 60000 ms', `b <- propose, ${ownShown}`, 'forward in 300 ms']],
     [propose(2, 'other'), []],
     [down('b'), []],
@@ -336,24 +348,24 @@ test('where some propose and others accept, each does its own part alone', () =>
     [up('b'), []],
     [fire('forward', 300), [`b <- propose, ${ownShown}`, 'forward in 300 ms']],
   ]);
-  // It finishes nothing itself: only proposers may.
+  // A pure acceptor never starts a ballot to finish an undecided value.
   acceptor.deliver('c', { type: 'accepted', ballot: 1, value: red });
   acceptor.fire('ask', 800);
-  expect(told(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
+  expect(formatEffects(acceptor.fire('ask', 800)).filter((line) => line.startsWith('ballot'))).toEqual([]);
 });
 
-test('a tab without a vote hands its user’s value over, and what it says of ballots and decisions counts for nothing', () => {
-  const tab = solo(['b', 'c', 'd']);
+test('a node that is neither proposer nor acceptor forwards its user’s value to a proposer', () => {
+  const tab = createNode(['b', 'c', 'd']);
   tab.start('b', 'e');
-  play(tab, [
+  runCases(tab, [
     [deliver('b', { type: 'prepare', ballot: 1 }), []],
     [deliver('b', { type: 'accept', ballot: 1, value: red }), []],
     [propose(1, 'own'), ['request in 60000 ms', `b <- propose, ${ownShown}`, 'forward in 300 ms']],
   ]);
-  const voter = solo();
+  const voter = createNode();
   voter.start('b', 'c', 'tab');
   voter.propose(1, 'own');
-  play(voter, [
+  runCases(voter, [
     [deliver('tab', { type: 'chosen', ballot: 9, value: red }), []],
     [deliver('tab', { type: 'accepted', ballot: 9, value: red }), []],
     [deliver('tab', { type: 'prepare', ballot: 9 }), []],
@@ -361,18 +373,20 @@ test('a tab without a vote hands its user’s value over, and what it says of ba
     [deliver('tab', { type: 'promise', ballot: 1, accepted: null }), []],
     [deliver('tab', { type: 'refused', ballot: 1, promised: 9 }), []],
   ]);
-  // Once it knows the decision it tells it to no newcomer: voters do.
+  // Only voters announce the chosen value to new peers.
   tab.deliver('b', { type: 'chosen', ballot: 1, value: red });
-  play(tab, [[up('f'), []]]);
+  runCases(tab, [[up('f'), []]]);
   voter.deliver('b', { type: 'chosen', ballot: 2, value: red });
-  const late = { by: 'tab', payload: bytes('late') };
-  play(voter, [[deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]]]);
+  const late = { by: 'tab', payload: encodeTestPayload('late') };
+  runCases(voter, [
+    [deliver('tab', { type: 'propose', value: late }), [`tab <- chosen, ballot 2, ${redShown}`]],
+  ]);
 });
 
-test('users are told in time that nothing was decided, each by its own deadline', () => {
-  const a = solo(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
+test('a node times out each proposal at its own deadline', () => {
+  const a = createNode(['b', 'a', 'c'], { requestTimeoutMs: 1_000, proposers: 1 });
   a.start();
-  play(a, [
+  runCases(a, [
     [propose(1, 'own'), ['request in 1000 ms', 'forward in 300 ms']],
     [fire('forward', 300), ['forward in 300 ms']],
     [propose(2, 'other'), []],
@@ -380,7 +394,7 @@ test('users are told in time that nothing was decided, each by its own deadline'
     [fire('request', 200), ['request in 100 ms']],
     [fire('request', 100), ['refuse, request 2, error timeout']],
     [
-      (each) => each.step({ type: 'read', request: 3, operation: bytes('x') }),
+      (each) => each.step({ type: 'read', request: 3, operation: encodeTestPayload('x') }),
       ['refuse, request 3, error unsupported'],
     ],
     [
@@ -391,9 +405,9 @@ test('users are told in time that nothing was decided, each by its own deadline'
   ]);
 });
 
-test('a proposer takes the largest value that its options allow from another node', () => {
-  const a = solo(['a', 'b', 'c'], { valueBytesMax: 1_024 });
+test('a proposer accepts a forwarded value of exactly the maximum size', () => {
+  const a = createNode(['a', 'b', 'c'], { valueBytesMax: 1_024 });
   a.start('b');
   const value = { by: 'b', payload: new Uint8Array(1_024) };
-  expect(told(a.deliver('b', { type: 'propose', value }))).toContain('ballot-begun, ballot 1');
+  expect(formatEffects(a.deliver('b', { type: 'propose', value }))).toContain('ballot-begun, ballot 1');
 });

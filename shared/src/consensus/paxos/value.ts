@@ -1,16 +1,16 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
-import { NodeNameSchema } from '../../core/index.js';
-import { previewMax } from '../../trace/index.js';
-import { decodeValue, encodeValue, previewOf } from '../../wire/index.js';
-import type { Value } from './messages.js';
+import { ReceivedNodeIdSchema } from '../../core/index.js';
+import { maxPayloadPreviewLength } from '../../trace/index.js';
+import { decodeValue, encodeValue, formatPayloadPreview } from '../../wire/index.js';
+import type { PaxosValue } from './messages.js';
 
-/** As many as the trace tells of what is delivered. */
+/** Length of a value's digest in bytes. Other digests in trace events have the same length. */
 const digestBytes = 8;
 
-/** One word for a value, the same for equal ones: who proposed it, and a digest of its bytes. */
-export function valueName({ by, payload }: Value): string {
+/** Returns a string that identifies a value by its submitter and the digest of its payload. */
+export function computeValueId({ by, payload }: PaxosValue): string {
   return `${by}/${digestOf(payload)}`;
 }
 
@@ -18,28 +18,38 @@ function digestOf(payload: Uint8Array): string {
   return bytesToHex(sha256(payload).subarray(0, digestBytes));
 }
 
-/** What the notes tell of a value: whose it is, how it begins, and its digest. */
-export type ValueTold = { readonly by: string; readonly value: string; readonly digest: string };
+/**
+ * A short description of a Paxos value for trace events: its submitter, a preview of its payload and its
+ * digest.
+ */
+export type ValueSummary = { readonly by: string; readonly value: string; readonly digest: string };
 
-/** What has been told once, by its bytes, which never change: a screen asks at every step, and 64 kB take a while to read. */
-const told = new WeakMap<Uint8Array, ValueTold>();
+/**
+ * Caches the display summary of each value, keyed by its payload. The UI needs a summary after every event,
+ * and hashing a large payload each time would be slow.
+ */
+const summaryCache = new WeakMap<Uint8Array, ValueSummary>();
 
-export function valueTold({ by, payload }: Value): ValueTold {
-  const known = told.get(payload);
+export function summarizeValue({ by, payload }: PaxosValue): ValueSummary {
+  const known = summaryCache.get(payload);
   if (known?.by === by) return known;
-  const now = { by, value: previewOf(payload, previewMax), digest: digestOf(payload) };
-  told.set(payload, now);
-  return now;
+  const summary = {
+    by,
+    value: formatPayloadPreview(payload, maxPayloadPreviewLength),
+    digest: digestOf(payload),
+  };
+  summaryCache.set(payload, summary);
+  return summary;
 }
 
-const decisionSchema = v.strictObject({ by: NodeNameSchema, payload: v.instance(Uint8Array) });
+const decisionSchema = v.strictObject({ by: ReceivedNodeIdSchema, payload: v.instance(Uint8Array) });
 
-/** The answer to whoever proposed something: what was chosen. */
-export function encodeDecision({ by, payload }: Value): Uint8Array {
+/** Encodes the chosen value as the reply to a `propose` request. */
+export function encodeDecision({ by, payload }: PaxosValue): Uint8Array {
   return encodeValue({ by, payload });
 }
 
-/** Reads the answer to a `propose`. Throws when it is none. */
-export function decodeDecision(result: Uint8Array): Value {
+/** Decodes the reply to a `propose` request. Throws if it is malformed. */
+export function decodeDecision(result: Uint8Array): PaxosValue {
   return v.parse(decisionSchema, decodeValue(result));
 }

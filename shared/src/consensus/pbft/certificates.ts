@@ -1,4 +1,4 @@
-import { byzantineQuorum, liarsTolerated, type NodeId, type Reign } from '../../core/index.js';
+import { byzantineFaultsTolerated, byzantineQuorumSize, type Epoch, type NodeId } from '../../core/index.js';
 import type {
   PreparedCertificate,
   SignedCheckpoint,
@@ -6,92 +6,103 @@ import type {
   StableCheckpoint,
 } from './messages.js';
 
-/** The replicas of a run, and how many of them prove what. */
-export type Group = {
+/** The set of PBFT replicas, with the number of faults that it tolerates and its quorum size. */
+export type ReplicaGroup = {
   readonly replicas: readonly NodeId[];
-  /** f: so many may lie. */
-  readonly faults: number;
-  /** Any two of so many share an honest replica: 2f + 1 of 3f + 1. */
+  /** The paper's f: the maximum number of Byzantine replicas tolerated. */
+  readonly maxFaulty: number;
+  /** Quorum size: 2f + 1 of 3f + 1 replicas. Any two quorums share at least one correct replica. */
   readonly quorum: number;
 };
 
-export function groupOf(replicas: readonly NodeId[]): Group {
+export function createReplicaGroup(replicas: readonly NodeId[]): ReplicaGroup {
   const { length } = replicas;
-  return { replicas, faults: liarsTolerated(length), quorum: byzantineQuorum(length) };
+  return { replicas, maxFaulty: byzantineFaultsTolerated(length), quorum: byzantineQuorumSize(length) };
 }
 
-/** 4: the primary of view v is the replica v mod n. */
-export function primaryOf({ replicas }: Group, view: Reign): NodeId {
+/** Returns the primary of a view, which is replica `view mod n` (section 4). */
+export function getPrimaryForView({ replicas }: ReplicaGroup, view: Epoch): NodeId {
   return replicas[view % replicas.length] ?? '';
 }
 
 /**
- * Why these statements do not prove that a batch prepared in a view before `before`, or null. The host has checked that
- * each is its signer's; whose they are and what they say is checked here.
+ * Validates a prepared certificate, which must come from a view earlier than `before`. Returns the reason if
+ * it is invalid, or null. Signatures are not checked here, because they were verified on receipt.
  */
-export function preparedFault(
-  group: Group,
+export function validatePreparedCertificate(
+  group: ReplicaGroup,
   { prePrepare, prepares }: PreparedCertificate,
-  before: Reign,
+  before: Epoch,
 ): string | null {
   const { view, sequence, digest } = prePrepare.body;
-  if (view >= before) return 'of a later view';
-  const primary = primaryOf(group, view);
-  if (prePrepare.signer !== primary) return 'pre-prepared by no primary';
+  if (view >= before) return 'certificate is not from an earlier view';
+  const primary = getPrimaryForView(group, view);
+  if (prePrepare.signer !== primary) return 'pre-prepare is not signed by the primary';
   const backups = new Set<NodeId>();
   for (const { signer, body } of prepares) {
     const isSame = body.view === view && body.sequence === sequence && body.digest === digest;
-    if (!isSame) return 'prepares of something else';
-    if (signer === primary || !group.replicas.includes(signer)) return 'prepares of no backups';
+    if (!isSame) return 'prepare does not match the pre-prepare';
+    if (signer === primary || !group.replicas.includes(signer)) return 'prepare is not signed by a backup';
     backups.add(signer);
   }
   return backups.size >= group.quorum - 1 ? null : 'too few prepares';
 }
 
 /**
- * Why these statements do not prove a checkpoint, or null: a quorum proves that it is stable, f + 1 that an honest replica
- * has come to it (4.6.2, a weak certificate). Sequence 0 needs no proof.
+ * Checks that at least `needed` distinct replicas have signed this checkpoint. Returns the reason if the
+ * proof is invalid, or null. The initial checkpoint, at sequence number 0, needs no signatures.
+ *
+ * A quorum proves that the checkpoint is stable. f + 1 signatures prove that a correct replica has reached it
+ * (section 4.6.2).
  */
-export function checkpointFault(
-  group: Group,
+export function validateCheckpointProof(
+  group: ReplicaGroup,
   { sequence, digest, proof }: StableCheckpoint,
   interval: number,
   needed: number,
 ): string | null {
-  if (sequence === 0) return proof.length === 0 && digest === '' ? null : 'a proof of the beginning';
-  if (sequence % interval !== 0) return 'no checkpoint is due there';
+  if (sequence === 0)
+    return proof.length === 0 && digest === '' ? null : 'initial checkpoint must have no digest or proof';
+  if (sequence % interval !== 0) return 'sequence number is not a multiple of the checkpoint interval';
   const signers = new Set<NodeId>();
   for (const { signer, body } of proof) {
-    if (body.sequence !== sequence || body.digest !== digest) return 'checkpoints of something else';
-    if (!group.replicas.includes(signer)) return 'checkpoints of no replicas';
+    if (body.sequence !== sequence || body.digest !== digest) return 'proof is for a different checkpoint';
+    if (!group.replicas.includes(signer)) return 'proof is signed by a non-replica';
     signers.add(signer);
   }
   return signers.size >= needed ? null : 'too few checkpoints';
 }
 
-/** Why a view change is none that a replica that keeps to the protocol makes, or null. */
-export function viewChangeFault(
-  group: Group,
+/**
+ * Checks that a VIEW-CHANGE could have come from a correct replica. Returns the reason if it is invalid, or
+ * null.
+ */
+export function validateViewChange(
+  group: ReplicaGroup,
   { signer, body }: SignedViewChange,
   { interval, window }: { readonly interval: number; readonly window: number },
 ): string | null {
   const { view, stable, prepared } = body;
-  if (!group.replicas.includes(signer)) return 'of no replica';
-  const fault = checkpointFault(group, stable, interval, group.quorum);
+  if (!group.replicas.includes(signer)) return 'signer is not a replica';
+  const fault = validateCheckpointProof(group, stable, interval, group.quorum);
   if (fault !== null) return fault;
   let last = stable.sequence;
   for (const certificate of prepared) {
     const { sequence } = certificate.prePrepare.body;
-    if (sequence <= last || sequence > stable.sequence + window) return 'certificates out of the window';
+    if (sequence <= last || sequence > stable.sequence + window)
+      return 'certificates are out of order or outside the window';
     last = sequence;
-    const why = preparedFault(group, certificate, view);
-    if (why !== null) return why;
+    const problem = validatePreparedCertificate(group, certificate, view);
+    if (problem !== null) return problem;
   }
   return null;
 }
 
-/** As many equal statements among these as are needed, of `sequence`; null where there are none. */
-export function provenAmong(
+/**
+ * Looks for `needed` signed CHECKPOINT messages from distinct replicas that agree on the digest at
+ * `sequence`. Returns them as a proof, or null if there are too few.
+ */
+export function findCheckpointProof(
   needed: number,
   statements: readonly SignedCheckpoint[],
   sequence: number,

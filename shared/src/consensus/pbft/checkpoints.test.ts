@@ -1,32 +1,41 @@
 import { describe, expect, it } from 'vitest';
 import type { SignedCheckpoint } from './messages.js';
-import { type Flight, newView, prePrepare, request, signed, TestGroup, viewChange } from './testing/index.js';
+import {
+  type InFlightMessage,
+  makeNewView,
+  makePrePrepare,
+  makeRequest,
+  makeSignedStatement,
+  makeViewChange,
+  TestReplicaGroup,
+} from './testing/index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
-const lows = (group: TestGroup): readonly number[] => all.map((id) => group.state(id).stable.sequence);
+const lowWatermarks = (group: TestReplicaGroup): readonly number[] =>
+  all.map((id) => group.state(id).stable.sequence);
 const without =
   (id: string) =>
-  ({ from, to }: Flight): boolean =>
+  ({ from, to }: InFlightMessage): boolean =>
     from !== id && to !== id;
 
-describe('checkpoints (4.3)', () => {
-  it('become stable by a quorum, and all below is forgotten', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0');
-    expect(lows(group)).toEqual([4, 4, 4, 4]);
+describe('checkpoints (section 4.3)', () => {
+  it('a replica that has a quorum of CHECKPOINT messages marks the checkpoint stable and discards earlier slots', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0');
+    expect(lowWatermarks(group)).toEqual([4, 4, 4, 4]);
     expect(Object.keys(group.state('r2').slots)).toEqual([]);
     expect(group.state('r2').stable.proof).toHaveLength(3);
   });
 
-  it('are stated once the snapshot is durable', () => {
-    const group = new TestGroup();
-    group.order(3, 'r0');
-    group.ask('client', 'r0');
+  it('a replica broadcasts CHECKPOINT only after its snapshot is durable', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(3, 'r0');
+    group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
     for (const id of all)
       for (const other of all)
         if (id !== other)
-          group.say(
+          group.sendFrom(
             other,
             {
               type: 'commit',
@@ -35,61 +44,66 @@ describe('checkpoints (4.3)', () => {
             id,
           );
     expect(group.state('r1').executed).toBe(4);
-    expect(group.underWay('checkpoint')).toEqual([]);
+    expect(group.inFlightOfType('checkpoint')).toEqual([]);
     group.flush('r1');
-    expect(group.underWay('checkpoint').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
+    expect(group.inFlightOfType('checkpoint').map(({ from }) => from)).toEqual(['r1', 'r1', 'r1']);
   });
 
-  it('hold a primary at the high watermark until one is stable', () => {
-    const group = new TestGroup();
-    const noCheckpoint = ({ message }: Flight): boolean => message.type !== 'checkpoint';
-    group.order(12, 'r0', noCheckpoint);
+  it('the primary stops proposing at the high watermark until a checkpoint becomes stable', () => {
+    const group = new TestReplicaGroup();
+    const noCheckpoint = ({ message }: InFlightMessage): boolean => message.type !== 'checkpoint';
+    group.orderRequests(12, 'r0', noCheckpoint);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
     expect(group.state('r0').waiting).toHaveLength(4);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([12, 12, 12, 12]);
-    expect(lows(group)).toEqual([12, 12, 12, 12]);
+    expect(lowWatermarks(group)).toEqual([12, 12, 12, 12]);
   });
 
-  it('with another digest than the others state never become stable', () => {
-    const group = new TestGroup();
-    group.lie('r3');
-    group.order(4, 'r0', without('r2'));
-    const lie = signed('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    for (let i = 0; i < 3; i++) group.say('r3', { type: 'checkpoint', checkpoints: [lie] }, 'r0', 'r1');
+  it('a CHECKPOINT with a different digest does not count towards making a checkpoint stable', () => {
+    const group = new TestReplicaGroup();
+    group.markByzantine('r3');
+    group.orderRequests(4, 'r0', without('r2'));
+    const wrongCheckpoint = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    for (let i = 0; i < 3; i++)
+      group.sendFrom('r3', { type: 'checkpoint', checkpoints: [wrongCheckpoint] }, 'r0', 'r1');
     expect(group.state('r0').stable.sequence).toBe(0);
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect([group.state('r0').stable.sequence, group.state('r2').executed]).toEqual([4, 4]);
   });
 
-  it('far ahead, of one liar, move nobody and cost little', () => {
-    const group = new TestGroup();
-    group.lie('r3');
+  it('a replica stores only two of the 200 future checkpoints that a Byzantine replica announces', () => {
+    const group = new TestReplicaGroup();
+    group.markByzantine('r3');
     for (let i = 1; i <= 200; i++) {
       const body = { sequence: 4 * i, digest: 'f'.repeat(64) };
-      group.say('r3', { type: 'checkpoint', checkpoints: [signed('r3', 'checkpoint', body)] }, 'r1');
+      group.sendFrom(
+        'r3',
+        { type: 'checkpoint', checkpoints: [makeSignedStatement('r3', 'checkpoint', body)] },
+        'r1',
+      );
     }
     expect(group.state('r1').checkpoints['r3']).toHaveLength(2);
     expect(group.state('r1').stable.sequence).toBe(0);
   });
 
-  it('are where a restarted replica goes on, with what it had prepared since', () => {
-    const group = new TestGroup();
-    group.order(6, 'r0');
+  it('a restarted replica resumes from its checkpoint and the batches that it prepared after that checkpoint', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(6, 'r0');
     group.crash('r2');
     group.restart('r2');
     expect([group.state('r2').executed, group.state('r2').stable.sequence]).toEqual([4, 4]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([6, 6, 6, 6]);
     expect(group.store('r2').digest()).toBe(group.store('r1').digest());
   });
 });
 
-it('a checkpoint that a view has begun at before the own snapshot was written is not stated any more', () => {
-  const group = new TestGroup();
-  group.order(3, 'r0');
-  group.ask('client', 'r0');
-  // r3 alone is slow to write.
+it('a replica does not announce a checkpoint that became stable before its own snapshot was written', () => {
+  const group = new TestReplicaGroup();
+  group.orderRequests(3, 'r0');
+  group.sendRequest('client', 'r0');
+  // Only r3 has a slow disk.
   for (let i = 0; i < 20; i++) {
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
     if (group.state('r3').executed < 4) group.flush('r3');
@@ -97,104 +111,115 @@ it('a checkpoint that a view has begun at before the own snapshot was written is
   }
   expect(group.state('r3')).toMatchObject({ executed: 4, snapshot: null, stable: { sequence: 0 } });
   const { stable } = group.state('r0');
-  const viewChanges = ['r0', 'r1', 'r2'].map((signer) => viewChange(signer, 1, [], stable));
-  for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r3');
-  group.say('r1', newView('r1', 1, viewChanges), 'r3');
+  const viewChanges = ['r0', 'r1', 'r2'].map((signer) => makeViewChange(signer, 1, [], stable));
+  for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
+  group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r3');
   expect(group.state('r3')).toMatchObject({ view: 1, stable: { sequence: 4 }, fetch: null });
   group.flush('r3');
   expect(group.state('r3').snapshot?.meta.sequence).toBe(4);
-  expect(group.underWay('checkpoint')).toEqual([]);
+  expect(group.inFlightOfType('checkpoint')).toEqual([]);
 });
 
-describe('the word of others on checkpoints', () => {
+describe('a replica that receives CHECKPOINT messages', () => {
   const digest = 'd'.repeat(64);
-  const states = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
-    signed(signer, 'checkpoint', { sequence, digest: what });
-  const tell = (group: TestGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
-    group.say('r3', { type: 'checkpoint', checkpoints }, 'r1');
-  const known = (group: TestGroup, id = 'r3'): readonly number[] =>
+  const checkpointFrom = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
+    makeSignedStatement(signer, 'checkpoint', { sequence, digest: what });
+  const sendCheckpoints = (group: TestReplicaGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
+    group.sendFrom('r3', { type: 'checkpoint', checkpoints }, 'r1');
+  const known = (group: TestReplicaGroup, id = 'r3'): readonly number[] =>
     (group.state('r1').checkpoints[id] ?? []).map(({ body }) => body.sequence);
 
-  it('is kept as it came first, of each the newest that fit between the watermarks, in their order', () => {
-    const group = new TestGroup(4, { checkpointInterval: 4, window: 12 });
-    for (const sequence of [12, 4, 8]) tell(group, states('r3', sequence));
+  it('stores a limited number per sender and evicts the oldest first', () => {
+    const group = new TestReplicaGroup(4, { checkpointInterval: 4, window: 12 });
+    for (const sequence of [12, 4, 8]) sendCheckpoints(group, checkpointFrom('r3', sequence));
     expect(known(group)).toEqual([4, 8, 12]);
-    tell(group, states('r3', 8, 'e'.repeat(64)));
+    sendCheckpoints(group, checkpointFrom('r3', 8, 'e'.repeat(64)));
     expect(group.state('r1').checkpoints['r3']?.[1]?.body.digest).toBe(digest);
-    tell(group, states('r3', 16));
+    sendCheckpoints(group, checkpointFrom('r3', 16));
     expect(known(group)).toEqual([8, 12, 16]);
-    tell(group, states('r3', 4));
+    sendCheckpoints(group, checkpointFrom('r3', 4));
     expect(known(group)).toEqual([8, 12, 16]);
   });
 
-  it('counts where a checkpoint is due, and of replicas', () => {
-    const group = new TestGroup();
-    tell(group, states('r3', 3), states('x', 4), states('r1', 4), states('r2', 8));
-    expect(group.state('r1').checkpoints).toEqual({ r2: [states('r2', 8)] });
+  it('ignores those from non-replicas and those for sequence numbers that are not checkpoints', () => {
+    const group = new TestReplicaGroup();
+    sendCheckpoints(
+      group,
+      checkpointFrom('r3', 3),
+      checkpointFrom('x', 4),
+      checkpointFrom('r1', 4),
+      checkpointFrom('r2', 8),
+    );
+    expect(group.state('r1').checkpoints).toEqual({ r2: [checkpointFrom('r2', 8)] });
   });
 
-  it('is forgotten below what is stable', () => {
-    const group = new TestGroup();
-    tell(group, states('r3', 8));
-    group.order(4, 'r0');
+  it('discards those at or below its stable checkpoint', () => {
+    const group = new TestReplicaGroup();
+    sendCheckpoints(group, checkpointFrom('r3', 8));
+    group.orderRequests(4, 'r0');
     expect([known(group), known(group, 'r2'), known(group, 'r1')]).toEqual([[8], [], []]);
-    tell(group, states('r2', 4));
+    sendCheckpoints(group, checkpointFrom('r2', 4));
     expect(known(group, 'r2')).toEqual([]);
   });
 
-  it('is a quorum’s proof, of a place that this replica has yet to come to, the furthest', () => {
-    const group = new TestGroup();
+  it('remembers the highest quorum-signed checkpoint that is ahead of its own execution', () => {
+    const group = new TestReplicaGroup();
     const proofOf = (sequence: number): SignedCheckpoint[] =>
-      ['r0', 'r2', 'r3'].map((signer) => states(signer, sequence));
-    tell(group, ...proofOf(8));
-    tell(group, ...proofOf(4));
+      ['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, sequence));
+    sendCheckpoints(group, ...proofOf(8));
+    sendCheckpoints(group, ...proofOf(4));
     expect(group.state('r1')).toMatchObject({ ahead: { sequence: 8 }, stable: { sequence: 0 } });
-    tell(group, ...proofOf(12));
+    sendCheckpoints(group, ...proofOf(12));
     expect(group.state('r1').ahead?.sequence).toBe(12);
   });
 
-  it('proves nothing where one of them states something else, or says it twice', () => {
-    const group = new TestGroup();
-    tell(group, states('r0', 4), states('r2', 4), states('r3', 4, 'e'.repeat(64)));
+  it('rejects a proof with a mismatched digest or a duplicate signer', () => {
+    const group = new TestReplicaGroup();
+    sendCheckpoints(
+      group,
+      checkpointFrom('r0', 4),
+      checkpointFrom('r2', 4),
+      checkpointFrom('r3', 4, 'e'.repeat(64)),
+    );
     expect(group.state('r1').ahead).toBeNull();
-    tell(group, states('r0', 8), states('r2', 8), states('r2', 8));
+    sendCheckpoints(group, checkpointFrom('r0', 8), checkpointFrom('r2', 8), checkpointFrom('r2', 8));
     expect(group.state('r1').ahead).toBeNull();
   });
 
   it.each([4, 8])(
-    'that differs from this replica’s own state is told, since more lie than the group bears (at %i)',
+    'reports that its state has diverged when a quorum signs a different digest (after %i requests)',
     (ordered) => {
-      const group = new TestGroup();
-      group.order(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
-      tell(group, ...['r0', 'r2', 'r3'].map((signer) => states(signer, 4)));
+      const group = new TestReplicaGroup();
+      group.orderRequests(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
+      sendCheckpoints(group, ...['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, 4)));
       expect(group.notes).toContainEqual({ node: 'r1', code: 'state-diverged', data: { sequence: 4 } });
       expect(group.state('r1').stable.sequence).toBe(0);
     },
   );
 });
 
-describe('a replica that others are ahead of', () => {
-  const isNoCommit = ({ to, message }: Flight): boolean => to !== 'r3' || message.type !== 'commit';
+describe('a replica that lags behind a stable checkpoint', () => {
+  const isNoCommit = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'commit';
 
-  it('goes on by the messages under way, and asks for the state after three ticks', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', isNoCommit);
+  it('waits three timer ticks for delayed messages before it requests a state transfer', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', isNoCommit);
     expect(group.state('r3')).toMatchObject({ executed: 0, ahead: { sequence: 4 } });
-    const lows = [1, 2, 3].map(() => {
+    const lowWatermarks = [1, 2, 3].map(() => {
       group.fire('r3', 'status');
       return group.state('r3').stable.sequence;
     });
-    expect(lows).toEqual([0, 0, 4]);
-    expect(group.noted('state-asked')).toEqual(['r3']);
+    expect(lowWatermarks).toEqual([0, 0, 4]);
+    expect(group.nodesThatNoted('state-requested')).toEqual(['r3']);
     expect(group.state('r3')).toMatchObject({ ahead: null, slots: {}, nextSequence: 5 });
   });
 
-  it('waits for the state that it has asked for, whatever is stable by then', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', isNoCommit);
+  it('continues its state transfer when a later checkpoint becomes stable', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', isNoCommit);
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
-    group.order(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
-    group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
+    group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
     for (let i = 0; i < 4; i++) group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({
       stable: { sequence: 4 },
@@ -203,18 +228,18 @@ describe('a replica that others are ahead of', () => {
     });
   });
 
-  it('has no use any more for what it was writing of places below', () => {
-    const group = new TestGroup();
-    group.order(3, 'r0', isNoCommit);
-    group.ask('client', 'r0');
+  it('discards its pending votes for slots below the new low watermark', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(3, 'r0', isNoCommit);
+    group.sendRequest('client', 'r0');
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
-    const toR3: Flight[] = [];
+    const toR3: InFlightMessage[] = [];
     for (const flight of group.flights.splice(0)) (flight.to === 'r3' ? toR3 : group.flights).push(flight);
     for (const flight of toR3) group.deliver(flight);
     const proof = ['r0', 'r1', 'r2'].map((signer) =>
-      signed(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
+      makeSignedStatement(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
     );
-    group.say('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, slots: {} });
     expect(group.state('r3').durability.marks).toMatchObject([{ sequence: 4, what: 'accepted' }]);
@@ -222,32 +247,32 @@ describe('a replica that others are ahead of', () => {
     expect(group.state('r3')).toMatchObject({ slots: {}, durability: { marks: [] } });
   });
 
-  it('asks for nothing once it has come there, and waits as long for the next', () => {
-    const group = new TestGroup();
-    const late: Flight[] = [];
-    group.order(4, 'r0', (flight) => {
+  it('requests no state transfer if it reaches the checkpoint by itself in time', () => {
+    const group = new TestReplicaGroup();
+    const late: InFlightMessage[] = [];
+    group.orderRequests(4, 'r0', (flight) => {
       if (!isNoCommit(flight)) late.push(flight);
       return isNoCommit(flight);
     });
     for (let i = 0; i < 2; i++) group.fire('r3', 'status');
     for (const flight of late) group.deliver(flight);
     expect(group.state('r3').executed).toBe(4);
-    // Its own snapshot is not on its disk yet.
+    // The replica's own snapshot is not yet durable.
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 0 }, aheadTicks: 0, fetch: null });
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, ahead: null });
-    expect(group.noted('state-asked')).toEqual([]);
+    expect(group.nodesThatNoted('state-requested')).toEqual([]);
   });
 });
 
 describe('watermarks', () => {
-  it('keep whatever a liar says of other sequence numbers out of memory', () => {
-    const group = new TestGroup();
-    group.lie('r0');
+  it('a replica stores nothing for a Byzantine primary’s messages above the high watermark', () => {
+    const group = new TestReplicaGroup();
+    group.markByzantine('r0');
     for (let sequence = 9; sequence <= 400; sequence++) {
-      group.say('r0', prePrepare('r0', 0, sequence, [request('a', sequence)]), 'r1');
-      group.say('r0', { type: 'commit', view: 0, sequence, digest: 'f'.repeat(64) }, 'r1');
+      group.sendFrom('r0', makePrePrepare('r0', 0, sequence, [makeRequest('a', sequence)]), 'r1');
+      group.sendFrom('r0', { type: 'commit', view: 0, sequence, digest: 'f'.repeat(64) }, 'r1');
     }
     expect(Object.keys(group.state('r1').slots)).toEqual([]);
   });

@@ -1,63 +1,86 @@
-import { assert, note } from '../../core/index.js';
-import { checkpointFault, provenAmong } from './certificates.js';
-import { stateDigest } from './digests.js';
+import { addTraceNote, assert } from '../../core/index.js';
+import { findCheckpointProof, validateCheckpointProof } from './certificates.js';
+import { computeStateDigest } from './digests.js';
 import type { CheckpointBody, CheckpointMessage, SignedCheckpoint, StableCheckpoint } from './messages.js';
 import type { PbftState } from './state.js';
-import { broadcast, isReplica, recordValue, type Step, stableKey, statementOf } from './step.js';
-import { serveFetchers, startFetch } from './transfer.js';
+import {
+  broadcast,
+  createUnsignedStatement,
+  isReplica,
+  type PbftStepContext,
+  persistValue,
+  stableCheckpointStorageKey,
+} from './step.js';
+import { serveStateTransferRequests, startStateTransfer } from './transfer.js';
 
-/** So many ticks of the status timer a replica waits to come to a checkpoint that others have before it asks for the state. */
-const aheadTicksMax = 3;
+/**
+ * Number of periodic timer ticks that a replica may stay behind a stable checkpoint before it requests a
+ * state transfer.
+ */
+const maxTicksBehind = 3;
 
-/** 4.3: the snapshot is durable, so the replica can vouch for it. */
-export function onSnapshotTaken(step: Step, snapshotDigest: string): void {
+/** Broadcasts this replica's CHECKPOINT now that its snapshot is durable (section 4.3). */
+export function onSnapshotTaken(step: PbftStepContext, snapshotDigest: string): void {
   const { state } = step;
-  const { taking: meta } = state;
-  assert(meta !== null, 'a snapshot that was taken had been asked for');
-  state.taking = null;
-  const digest = stateDigest(snapshotDigest, meta);
+  const { pendingSnapshot: meta } = state;
+  assert(meta !== null, 'a snapshot was taken without being requested');
+  state.pendingSnapshot = null;
+  const digest = computeStateDigest(snapshotDigest, meta);
   state.snapshot = { meta, digest };
-  const statement = ownCheckpoint(state, { sequence: meta.sequence, digest });
+  const statement = recordOwnCheckpoint(state, { sequence: meta.sequence, digest });
   if (statement === null) return;
   broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
-  tally(step, meta.sequence);
+  countCheckpointVotes(step, meta.sequence);
 }
 
-/** Keeps the own statement among the others'; null where it tells nothing new. */
-export function ownCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
+/**
+ * Creates and stores this replica's own CHECKPOINT message. Returns null if its sequence number is not above
+ * the stable checkpoint.
+ */
+export function recordOwnCheckpoint(state: PbftState, body: CheckpointBody): SignedCheckpoint | null {
   if (body.sequence <= state.stable.sequence) return null;
-  const statement = statementOf(state, 'checkpoint', body);
-  keepCheckpoint(state, statement);
+  const statement = createUnsignedStatement(state, 'checkpoint', body);
+  storeCheckpoint(state, statement);
   return statement;
 }
 
-/** 4.3: one statement, or a quorum of them that somebody passes on. */
-export function onCheckpoint(step: Step, { checkpoints }: CheckpointMessage): void {
+/**
+ * Handles a CHECKPOINT message (section 4.3). It carries either one replica's signed checkpoint, or a quorum
+ * of them as proof that the checkpoint is stable.
+ */
+export function onCheckpoint(step: PbftStepContext, { checkpoints }: CheckpointMessage): void {
   const { state } = step;
   const sequences = new Set<number>();
   for (const statement of checkpoints) {
     const { signer, body } = statement;
     const isDue = body.sequence % state.options.checkpointInterval === 0;
     if (!isReplica(state, signer) || signer === state.self || !isDue) continue;
-    if (body.sequence > state.stable.sequence && keepCheckpoint(state, statement))
+    if (body.sequence > state.stable.sequence && storeCheckpoint(state, statement))
       sequences.add(body.sequence);
   }
-  for (const sequence of sequences) tally(step, sequence);
-  noteProof(step, checkpoints);
+  for (const sequence of sequences) countCheckpointVotes(step, sequence);
+  acceptForwardedProof(step, checkpoints);
 }
 
-/** A quorum that somebody passes on proves itself: one of them may have stated something else to this replica before, and that is what is kept. */
-function noteProof(step: Step, checkpoints: readonly SignedCheckpoint[]): void {
+/**
+ * Accepts a forwarded proof of a stable checkpoint: a quorum of signed CHECKPOINT messages. The proof is
+ * validated on its own, because a Byzantine signer may have sent this replica a conflicting CHECKPOINT
+ * earlier.
+ */
+function acceptForwardedProof(step: PbftStepContext, checkpoints: readonly SignedCheckpoint[]): void {
   const { group, options } = step.state;
   const [first] = checkpoints;
   if (first === undefined || checkpoints.length < group.quorum) return;
   const stable = { ...first.body, proof: checkpoints };
-  if (checkpointFault(group, stable, options.checkpointInterval, group.quorum) === null)
-    noteStable(step, stable);
+  if (validateCheckpointProof(group, stable, options.checkpointInterval, group.quorum) === null)
+    onCheckpointProven(step, stable);
 }
 
-/** Of each replica the newest few: as many as there are between the watermarks. Answers false for one that is known. */
-function keepCheckpoint({ checkpoints, options }: PbftState, statement: SignedCheckpoint): boolean {
+/**
+ * Stores a signed CHECKPOINT message. Only the newest few from each replica are kept. Returns false if the
+ * message is a duplicate or too old to keep.
+ */
+function storeCheckpoint({ checkpoints, options }: PbftState, statement: SignedCheckpoint): boolean {
   const { signer, body } = statement;
   const own = checkpoints[signer] ?? [];
   checkpoints[signer] = own;
@@ -68,37 +91,47 @@ function keepCheckpoint({ checkpoints, options }: PbftState, statement: SignedCh
   return own.includes(statement);
 }
 
-/** Counts who states the same; it may be stable, and it may be enough to prove the state to who asks for it. */
-export function tally(step: Step, sequence: number): void {
+/**
+ * Counts the matching CHECKPOINT messages for `sequence`. With a quorum, the checkpoint becomes stable. With
+ * f + 1, this replica can send its snapshot to replicas that are waiting for it.
+ */
+export function countCheckpointVotes(step: PbftStepContext, sequence: number): void {
   const { state } = step;
-  const stable = provenAmong(state.group.quorum, Object.values(state.checkpoints).flat(), sequence);
-  if (stable !== null) noteStable(step, stable);
-  serveFetchers(step);
+  const stable = findCheckpointProof(state.group.quorum, Object.values(state.checkpoints).flat(), sequence);
+  if (stable !== null) onCheckpointProven(step, stable);
+  serveStateTransferRequests(step);
 }
 
-/** A quorum vouches for this checkpoint, as its proof shows. It is stable here once this replica has come to it, too. */
-export function noteStable(step: Step, stable: StableCheckpoint): void {
+/**
+ * Handles a checkpoint that a quorum has signed. It becomes stable locally once this replica has reached it
+ * too.
+ */
+export function onCheckpointProven(step: PbftStepContext, stable: StableCheckpoint): void {
   const { state } = step;
   if (stable.sequence <= state.stable.sequence) return;
   const own = state.checkpoints[state.self]?.find(({ body }) => body.sequence === stable.sequence);
-  // Its own state went through there, though what it said of it has been forgotten.
+  // This replica has already passed the checkpoint, but has discarded its own statement for it.
   if (own === undefined && (state.snapshot?.meta.sequence ?? 0) > stable.sequence)
-    return makeStable(step, stable);
+    return markCheckpointStable(step, stable);
   if (own === undefined) {
     if (stable.sequence > (state.ahead?.sequence ?? 0)) state.ahead = stable;
     return;
   }
-  if (own.body.digest === stable.digest) return makeStable(step, stable);
-  // Only more liars than the group bears, or a fault of this node's own, can bring this about.
-  note(step, 'state-diverged', { sequence: stable.sequence });
+  if (own.body.digest === stable.digest) return markCheckpointStable(step, stable);
+  // The digests can differ only with more than f Byzantine replicas, or after a local fault.
+  addTraceNote(step, 'state-diverged', { sequence: stable.sequence });
 }
 
-/** 4.3: the low watermark rises, and all that lies below is forgotten. Without the state there it has to be fetched. */
-export function makeStable(step: Step, stable: StableCheckpoint): void {
+/**
+ * Advances the low watermark to this checkpoint and discards everything below it (section 4.3). Starts a
+ * state transfer if this replica has not reached the checkpoint.
+ */
+export function markCheckpointStable(step: PbftStepContext, stable: StableCheckpoint): void {
   const { state } = step;
-  // A quorum of different replicas and no more: the own view changes carry it, and hold so many signatures at most.
-  state.stable = provenAmong(state.group.quorum, stable.proof, stable.sequence) ?? stable;
-  recordValue(step, stableKey, state.stable);
+  // Trim the proof to exactly one quorum of distinct replicas, because VIEW-CHANGE messages carry it and have
+  // a limit on signatures.
+  state.stable = findCheckpointProof(state.group.quorum, stable.proof, stable.sequence) ?? stable;
+  persistValue(step, stableCheckpointStorageKey, state.stable);
   for (const sequence of Object.keys(state.slots)) {
     if (Number(sequence) <= stable.sequence) delete state.slots[Number(sequence)];
   }
@@ -109,12 +142,15 @@ export function makeStable(step: Step, stable: StableCheckpoint): void {
   }
   if ((state.ahead?.sequence ?? 0) <= stable.sequence) state.ahead = null;
   state.nextSequence = Math.max(state.nextSequence, stable.sequence + 1);
-  note(step, 'checkpoint-stable', { sequence: stable.sequence });
-  if (state.handed < stable.sequence) startFetch(step);
+  addTraceNote(step, 'checkpoint-stable', { sequence: stable.sequence });
+  if (state.lastSubmitted < stable.sequence) startStateTransfer(step);
 }
 
-/** Others are ahead, and what would bring this replica there by itself may have been forgotten there. */
-export function onAheadTick(step: Step): void {
+/**
+ * Starts a state transfer once this replica has been behind a stable checkpoint for several timer ticks. It
+ * may be unable to catch up otherwise, because other replicas discard the messages before that checkpoint.
+ */
+export function startStateTransferIfBehind(step: PbftStepContext): void {
   const { state } = step;
   const { ahead } = state;
   if (ahead === null || state.executed >= ahead.sequence || state.fetch !== null) {
@@ -122,7 +158,7 @@ export function onAheadTick(step: Step): void {
     return;
   }
   state.aheadTicks += 1;
-  if (state.aheadTicks < aheadTicksMax || state.installing !== null) return;
+  if (state.aheadTicks < maxTicksBehind || state.installing !== null) return;
   state.aheadTicks = 0;
-  makeStable(step, ahead);
+  markCheckpointStable(step, ahead);
 }

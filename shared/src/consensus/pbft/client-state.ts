@@ -1,46 +1,66 @@
-import type { Effect, NodeId, Reign, RequestId, WriteId } from '../../core/index.js';
-import { type Ownership, ownsNothing } from '../client/index.js';
-import { type Group, groupOf } from './certificates.js';
+import type { Effect, Epoch, NodeId, RequestId, WriteId } from '../../core/index.js';
+import { createEmptySessionResources, type SessionResources } from '../client/index.js';
+import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type { PbftMessage, Request } from './messages.js';
 import type { PbftOptions } from './options.js';
 
-/** What a local user asked for, or the client itself: to open a session, or to renew it. */
-export type Asked = {
-  /** Rises with each. */
+/**
+ * An operation that awaits its result. It comes from the local user, or from the client itself when it opens
+ * or renews a session.
+ */
+export type PendingOperation = {
+  /** The operation's id, which increases with each operation of this client. */
   readonly id: number;
   readonly request: RequestId | null;
   readonly mode: 'write' | 'read' | 'openSession';
   readonly operation: Uint8Array;
   deadlineAt: number;
-  /** Within the session; 0 before it has been sent, -1 for a read that is to be ordered all the same. */
+  /**
+   * The operation's sequence number within the client's session. Before the operation is sent, it is 0, or -1
+   * for a read that must go through consensus.
+   */
   sequence: number;
 };
 
-/** A replica's answer: `tentativeIn` is the view in which it has prepared and not committed, null for what is final. */
-export type Vote = { readonly result: Uint8Array; readonly tentativeIn: Reign | null };
+/**
+ * One replica's reply to an operation. `tentativeIn` is the view in which the replica executed it tentatively
+ * (prepared but not committed), or null if the result is final.
+ */
+export type ReplicaReply = { readonly result: Uint8Array; readonly tentativeIn: Epoch | null };
 
-/** One signed request on its way, with the votes for each of its results. It goes again as it is until all are answered. */
-export type Sent = {
+/**
+ * A request that has been sent, with the replies received for each of its operations. It is retransmitted
+ * unchanged until all operations have a result.
+ */
+export type InFlightRequest = {
   readonly number: number;
-  /** Null for a read of the stores, which nobody orders. */
+  /**
+   * The signed request. It is null for a read-only request, which bypasses consensus and needs no signature.
+   */
   readonly request: Request | null;
   readonly read: Uint8Array | null;
-  /** By their places in the request; null once answered, or given up. */
-  readonly asked: (Asked | null)[];
-  /** For each place what each replica has answered last. */
-  readonly votes: { [replica: NodeId]: Vote }[];
+  /**
+   * The operations, by position in the request. An element becomes null once it has a result or has timed
+   * out.
+   */
+  readonly operations: (PendingOperation | null)[];
+  /** For each operation, the latest reply from each replica. */
+  readonly votes: { [replica: NodeId]: ReplicaReply }[];
   resendAt: number;
   attempts: number;
-  /** After so many attempts its number may be given up for a new one. */
-  renewableFrom: number;
+  /** Number of attempts after which the request may be reissued under a new request number. */
+  reissueAfterAttempts: number;
 };
 
-/** Plain data. */
+/** The state of a PBFT client, as plain serializable data. */
 export type ClientState = {
   readonly self: NodeId;
   readonly options: PbftOptions;
-  readonly group: Group;
-  /** Counts this client's lives, durably: no request or session of an earlier one is ever taken for one of this. */
+  readonly group: ReplicaGroup;
+  /**
+   * Persisted counter that increases on every restart, so that requests and sessions from before a restart
+   * are never mistaken for current ones.
+   */
   incarnation: number;
   nextNumber: number;
   nextRead: number;
@@ -48,31 +68,34 @@ export type ClientState = {
   session: number | null;
   isOpening: boolean;
   nextSequence: number;
-  ownership: Ownership;
-  /** The newest view that each replica has answered in: the primary is asked first. */
-  readonly views: { [replica: NodeId]: Reign };
-  /** Nodes that this one has a link to. */
-  readonly linked: NodeId[];
-  /** Not sent yet, by rising id. */
-  readonly waiting: Asked[];
-  readonly sent: Sent[];
-  /** When the retry timer is due; null when it is not set. */
+  ownership: SessionResources;
+  /**
+   * The highest view that each replica has reported in a reply. The client uses these views to find the
+   * primary.
+   */
+  readonly views: { [replica: NodeId]: Epoch };
+  /** The peers that this node is currently connected to. */
+  readonly connectedPeers: NodeId[];
+  /** Operations that have not been sent yet, in order of increasing id. */
+  readonly waiting: PendingOperation[];
+  readonly inFlight: InFlightRequest[];
+  /** The time at which the retry timer fires, or null if it is not set. */
   wakeAt: number | null;
 };
 
-export type ClientStep = {
+export type PbftClientStepContext = {
   readonly state: ClientState;
   readonly now: number;
   readonly effects: Effect<PbftMessage>[];
 };
 
-export const incarnationWrite: WriteId = 1;
+export const incarnationWriteId: WriteId = 1;
 
 export function createClient(self: NodeId, voters: readonly NodeId[], options: PbftOptions): ClientState {
   return {
     self,
     options,
-    group: groupOf(voters),
+    group: createReplicaGroup(voters),
     incarnation: 0,
     nextNumber: 1,
     nextRead: 1,
@@ -80,11 +103,11 @@ export function createClient(self: NodeId, voters: readonly NodeId[], options: P
     session: null,
     isOpening: false,
     nextSequence: 1,
-    ownership: ownsNothing(),
+    ownership: createEmptySessionResources(),
     views: {},
-    linked: [],
+    connectedPeers: [],
     waiting: [],
-    sent: [],
+    inFlight: [],
     wakeAt: null,
   };
 }

@@ -1,128 +1,188 @@
 import { describe, expect, it } from 'vitest';
-import { encodeAnswer, encodeClaim } from '../../store/index.js';
+import { encodeAnswer, encodeSessionExpiryClaim } from '../../store/index.js';
 import {
-  answered,
-  answers,
-  Client,
-  life,
-  opened,
-  ready,
-  requestsIn,
-  sequencesIn,
-  voters,
+  createClientWithSession,
+  encodeTestResult,
+  firstRequestNumberOffset,
+  getRequestOutcomes,
+  getSentRequests,
+  getSessionSequenceNumbers,
+  sessionOpenedResult,
+  TestClient,
+  testReplicaIds,
 } from './testing/index.js';
 
-describe('the client (4.1)', () => {
-  it('opens a session first, and says nothing before this life’s number is durable', () => {
-    const client = new Client();
+describe('PBFT client (section 4.1)', () => {
+  it('sends no request until its restart counter is on disk', () => {
+    const client = new TestClient();
     const sends = client.propose().filter((effect) => effect.type === 'send');
     expect(sends).toMatchObject([
       {
         to: 'r0',
         instance: 'server',
         after: 1,
-        message: { request: { signer: 'z', instance: 'client', body: { number: life + 1 } } },
+        message: {
+          request: { signer: 'z', instance: 'client', body: { number: firstRequestNumberOffset + 1 } },
+        },
       },
     ]);
-    expect(client.hear('r0', life + 1, opened).filter(({ type }) => type === 'send')).toEqual([]);
-    expect(sequencesIn(requestsIn(client.hear('r1', life + 1, opened))[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(
+      client
+        .receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult)
+        .filter(({ type }) => type === 'send'),
+    ).toEqual([]);
+    expect(
+      getSessionSequenceNumbers(
+        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult))[0]
+          ?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
   });
 
-  it('opens one, too, where it is asked for nothing else', () => {
-    const client = new Client();
+  it('opens a session when given an empty operation', () => {
+    const client = new TestClient();
     const effects = client.propose(new Uint8Array());
-    expect(sequencesIn(requestsIn(effects)[0]?.request)).toEqual(['openSession']);
+    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
     expect(effects).toContainEqual({ type: 'reply', request: 1, result: new Uint8Array() });
-    client.hear('r0', life + 1, opened);
-    client.hear('r1', life + 1, opened);
-    expect(requestsIn(client.propose(new Uint8Array()))).toEqual([]);
-    expect(sequencesIn(requestsIn(client.propose())[0]?.request)).toEqual([[1, 1, 1]]);
+    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
+    client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult);
+    expect(getSentRequests(client.propose(new Uint8Array()))).toEqual([]);
+    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
-  it('keeps to the opening of its session while commands wait for it, though its answer takes longer than a command has', () => {
-    const client = new Client({ requestTimeoutMs: 5_000 });
+  it('keeps opening a session for a later command after the first command times out', () => {
+    const client = new TestClient({ requestTimeoutMs: 5_000 });
     client.propose();
-    client.later(4_000);
+    client.fireTimerAfter(4_000);
     client.propose();
-    expect(answers(client.later(1_000))).toEqual([[1, 'timeout']]);
-    client.hear('r0', life + 1, opened);
-    expect(sequencesIn(requestsIn(client.hear('r1', life + 1, opened))[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(getRequestOutcomes(client.fireTimerAfter(1_000))).toEqual([[1, 'timeout']]);
+    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
+    expect(
+      getSessionSequenceNumbers(
+        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult))[0]
+          ?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
   });
 
-  it('numbers its requests anew in each life, so that no late answer is taken for one of this', () => {
-    const client = new Client({}, { incarnation: 6 });
+  it('uses a new range of request numbers after each restart', () => {
+    const client = new TestClient({}, { incarnation: 6 });
     const ops = [{ kind: 'set', key: 'incarnation', value: 7 }];
-    expect(client.begun).toEqual([{ type: 'persist', write: 1, ops }]);
-    expect(requestsIn(client.propose())[0]?.request.body.number).toBe(7 * life + 1);
+    expect(client.startEffects).toEqual([{ type: 'persist', write: 1, ops }]);
+    expect(getSentRequests(client.propose())[0]?.request.body.number).toBe(7 * firstRequestNumberOffset + 1);
   });
 
-  it('believes f + 1 equal answers of replicas, and none that one of them alone repeats', () => {
-    const client = ready();
+  it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
+    const client = createClientWithSession();
     client.propose();
-    for (let i = 0; i < 5; i++) expect(answers(client.hear('r3', life + 3, answered(9)))).toEqual([]);
-    expect(answers(client.hear('stranger', life + 3, answered(9)))).toEqual([]);
-    expect(answers(client.hear('r0', life + 3, answered(7)))).toEqual([]);
-    expect(answers(client.hear('r2', life + 3, answered(7)))).toEqual([[2, [7]]]);
-    expect(answers(client.hear('r1', life + 3, answered(7)))).toEqual([]);
+    for (let i = 0; i < 5; i++)
+      expect(
+        getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(9))),
+      ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('stranger', firstRequestNumberOffset + 3, encodeTestResult(9))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([]);
   });
 
-  it('believes tentative answers once a quorum gives them', () => {
-    const client = ready();
-    client.propose();
-    expect(answers(client.hear('r0', life + 3, answered(7), { tentative: true }))).toEqual([]);
-    expect(answers(client.hear('r1', life + 3, answered(7), { tentative: true }))).toEqual([]);
-    expect(answers(client.hear('r2', life + 3, answered(7)))).toEqual([[2, [7]]]);
-  });
-
-  it('counts tentative answers of one view: only there a batch has prepared at a quorum', () => {
-    const client = ready();
-    client.propose();
-    client.hear('r0', life + 3, answered(7), { tentative: true, view: 0 });
-    client.hear('r1', life + 3, answered(7), { tentative: true, view: 1 });
-    expect(answers(client.hear('r2', life + 3, answered(7), { tentative: true, view: 1 }))).toEqual([]);
-    expect(answers(client.hear('r3', life + 3, answered(7), { tentative: true, view: 1 }))).toEqual([
-      [2, [7]],
-    ]);
-  });
-
-  it('asks all replicas the very same again when no answer comes, less and less often', () => {
-    const client = ready({ retryMinMs: 100, retryMaxMs: 300 });
-    const [first] = requestsIn(client.propose());
-    expect(first?.to).toBe('r0');
-    const again = requestsIn(client.later(100));
-    expect(again.map(({ to }) => to)).toEqual(voters);
-    expect(again.every(({ request }) => request === first?.request)).toBe(true);
-    expect(requestsIn(client.later(150))).toEqual([]);
-    expect(requestsIn(client.later(50))).toHaveLength(4);
-  });
-
-  it('turns to the primary of the view that f + 1 have reached, whatever one says', () => {
-    const client = ready();
-    client.hear('r3', life + 99, answered(0), { view: 7 });
-    expect(requestsIn(client.propose())[0]?.to).toBe('r0');
-    for (const from of ['r0', 'r1']) client.hear(from, life + 3, answered(1));
-    client.hear('r2', life + 99, answered(0), { view: 2 });
-    expect(requestsIn(client.propose())[0]?.to).toBe('r2');
-  });
-
-  it('asks all at once where its link to the primary is gone', () => {
-    const client = ready();
+  it('accepts a result of tentative execution (before the commit) only if a quorum of replicas returns it', () => {
+    const client = createClientWithSession();
     client.propose();
     expect(
-      requestsIn(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).map(({ to }) => to),
-    ).toEqual(voters);
-    for (const from of ['r1', 'r2']) client.hear(from, life + 3, answered(1));
-    expect(requestsIn(client.propose()).map(({ to }) => to)).toEqual(voters);
+      getRequestOutcomes(
+        client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
   });
 
-  it('has one request on its way, and what comes meanwhile goes together, under one signature', () => {
-    const client = ready();
-    expect(requestsIn(client.propose())).toHaveLength(1);
-    for (let i = 0; i < 3; i++) expect(requestsIn(client.propose())).toEqual([]);
-    client.hear('r0', life + 3, answered(1));
-    const [next, ...more] = requestsIn(client.hear('r1', life + 3, answered(1)));
-    // Each says which answers are still waited for, so that the store may forget the others.
-    expect(sequencesIn(next?.request)).toEqual([
+  it('counts tentative replies together only if they come from the same view', () => {
+    const client = createClientWithSession();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), {
+      tentative: true,
+      view: 0,
+    });
+    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7), {
+      tentative: true,
+      view: 1,
+    });
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7), {
+          tentative: true,
+          view: 1,
+        }),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(7), {
+          tentative: true,
+          view: 1,
+        }),
+      ),
+    ).toEqual([[2, [7]]]);
+  });
+
+  it('retransmits the same request to all replicas with increasing delays', () => {
+    const client = createClientWithSession({ retryMinMs: 100, retryMaxMs: 300 });
+    const [first] = getSentRequests(client.propose());
+    expect(first?.to).toBe('r0');
+    const again = getSentRequests(client.fireTimerAfter(100));
+    expect(again.map(({ to }) => to)).toEqual(testReplicaIds);
+    expect(again.every(({ request }) => request === first?.request)).toBe(true);
+    expect(getSentRequests(client.fireTimerAfter(150))).toEqual([]);
+    expect(getSentRequests(client.fireTimerAfter(50))).toHaveLength(4);
+  });
+
+  it('switches to a new primary only when f + 1 replicas report its view', () => {
+    const client = createClientWithSession();
+    client.receiveReply('r3', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 7 });
+    expect(getSentRequests(client.propose())[0]?.to).toBe('r0');
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.receiveReply('r2', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 2 });
+    expect(getSentRequests(client.propose())[0]?.to).toBe('r2');
+  });
+
+  it('sends to all replicas immediately when the link to the primary goes down', () => {
+    const client = createClientWithSession();
+    client.propose();
+    expect(
+      getSentRequests(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).map(({ to }) => to),
+    ).toEqual(testReplicaIds);
+    for (const from of ['r1', 'r2'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(testReplicaIds);
+  });
+
+  it('keeps one request in flight and combines later commands into one signed request', () => {
+    const client = createClientWithSession();
+    expect(getSentRequests(client.propose())).toHaveLength(1);
+    for (let i = 0; i < 3; i++) expect(getSentRequests(client.propose())).toEqual([]);
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
+    const [next, ...more] = getSentRequests(
+      client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(1)),
+    );
+    // Each command carries the first unanswered sequence number, so that the store can discard earlier
+    // results.
+    expect(getSessionSequenceNumbers(next?.request)).toEqual([
       [1, 3, 3],
       [1, 4, 3],
       [1, 5, 3],
@@ -130,59 +190,64 @@ describe('the client (4.1)', () => {
     expect(more).toEqual([]);
   });
 
-  it('gives up after its deadline, with a `timeout`, since it may still be carried out', () => {
-    const client = ready({ requestTimeoutMs: 5_000 });
+  it('fails a command with `timeout` after its deadline', () => {
+    const client = createClientWithSession({ requestTimeoutMs: 5_000 });
     client.propose();
-    expect(answers(client.later(5_000))).toEqual([[2, 'timeout']]);
-    expect(client.state.sent).toEqual([]);
+    expect(getRequestOutcomes(client.fireTimerAfter(5_000))).toEqual([[2, 'timeout']]);
+    expect(client.state.inFlight).toEqual([]);
   });
 
-  it('refuses what its session’s end leaves unknown, and opens another', () => {
-    const client = ready();
+  it('fails the commands already sent when the session expires, and opens a new session', () => {
+    const client = createClientWithSession();
     for (let i = 0; i < 3; i++) client.propose();
-    for (const from of ['r0', 'r1']) client.hear(from, life + 3, answered(1));
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
     client.propose();
     const expired = encodeAnswer({ kind: 'session-expired' });
-    client.hear('r0', life + 4, expired);
-    const effects = client.hear('r1', life + 4, expired);
-    // The fifth was never sent: it goes into the new session.
-    expect(answers(effects)).toEqual([
+    client.receiveReply('r0', firstRequestNumberOffset + 4, expired);
+    const effects = client.receiveReply('r1', firstRequestNumberOffset + 4, expired);
+    // The fifth command was never sent, so it moves to the new session.
+    expect(getRequestOutcomes(effects)).toEqual([
       [3, 'session-expired'],
       [4, 'session-expired'],
     ]);
-    expect(sequencesIn(requestsIn(effects)[0]?.request)).toEqual(['openSession']);
+    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
   });
 
-  it('does not count the answered commands of a partly answered request against its limit', () => {
-    const client = new Client({ clientRequestsMax: 2 });
+  it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {
+    const client = new TestClient({ clientRequestsMax: 2 });
     client.propose();
     client.propose();
-    for (const from of ['r0', 'r1']) client.hear(from, life + 1, opened);
-    for (const from of ['r0', 'r1']) client.hear(from, life + 2, answered(0));
-    expect(answers(client.propose())).toEqual([]);
-    expect(answers(client.propose())).toEqual([[4, 'busy']]);
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
+    expect(getRequestOutcomes(client.propose())).toEqual([]);
+    expect(getRequestOutcomes(client.propose())).toEqual([[4, 'busy']]);
   });
 
-  it('counts session expiry claims separately from commands', () => {
-    const client = ready({ clientRequestsMax: 1 });
-    const claim = encodeClaim({ session: 7, lastUse: 9 });
+  it('applies its pending limit separately to ordinary commands and to session expiry commands', () => {
+    const client = createClientWithSession({ clientRequestsMax: 1 });
+    const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
     const effects = [client.propose(), client.propose(claim), client.propose(claim), client.propose()];
-    expect(answers(effects.flat())).toEqual([
+    expect(getRequestOutcomes(effects.flat())).toEqual([
       [4, 'busy'],
       [5, 'busy'],
     ]);
   });
 
-  it('refuses more than its bounds', () => {
-    const client = new Client({ clientRequestsMax: 2, commandBytesMax: 1_024 });
+  it('rejects oversized commands, commands beyond its queue limit, and administrative requests', () => {
+    const client = new TestClient({ clientRequestsMax: 2, commandBytesMax: 1_024 });
     expect(
-      answers(client.step({ type: 'propose', now: 1_000, request: 9, operation: new Uint8Array(1_025) })),
+      getRequestOutcomes(
+        client.step({ type: 'propose', now: 1_000, request: 9, operation: new Uint8Array(1_025) }),
+      ),
     ).toEqual([[9, 'too-large']]);
-    expect(answers(client.propose(new Uint8Array(1_024)))).toEqual([]);
-    expect(answers(client.propose())).toEqual([]);
-    expect(answers(client.propose())).toEqual([[3, 'busy']]);
+    expect(getRequestOutcomes(client.propose(new Uint8Array(1_024)))).toEqual([]);
+    expect(getRequestOutcomes(client.propose())).toEqual([]);
+    expect(getRequestOutcomes(client.propose())).toEqual([[3, 'busy']]);
     expect(
-      answers(
+      getRequestOutcomes(
         client.step({
           type: 'control',
           now: 1_000,
@@ -194,69 +259,95 @@ describe('the client (4.1)', () => {
   });
 });
 
-describe('reads of the stores (5.1.3)', () => {
-  const reader = (): Client => ready({ readOnlyOptimisation: true, retryMinMs: 100 });
+describe('a client with the read-only optimisation (section 5.1.3)', () => {
+  const reader = (): TestClient => createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100 });
 
-  it('go to all replicas, and take a quorum of equal answers', () => {
+  it('sends a read to all replicas and waits for a quorum of matching replies', () => {
     const client = reader();
     const sends = client
       .read()
       .flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message.type]] : []));
-    expect(sends).toEqual(voters.map((to) => [to, 'read']));
-    expect(answers(client.hearRead('r0', life + 1, answered(5)))).toEqual([]);
-    expect(answers(client.hearRead('r1', life + 1, answered(4)))).toEqual([]);
-    expect(answers(client.hearRead('r2', life + 1, answered(5)))).toEqual([]);
-    expect(answers(client.hearRead('r3', life + 1, answered(5)))).toEqual([[2, [...answered(5)]]]);
+    expect(sends).toEqual(testReplicaIds.map((to) => [to, 'read']));
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r0', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r1', firstRequestNumberOffset + 1, encodeTestResult(4))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r2', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r3', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([[2, [...encodeTestResult(5)]]]);
   });
 
-  it('go on where a session has expired meanwhile', () => {
+  it('completes a read-only request even if the session expires meanwhile', () => {
     const client = reader();
     client.propose();
     client.read();
     const expired = encodeAnswer({ kind: 'session-expired' });
-    for (const replica of ['r0', 'r1', 'r2']) client.hear(replica, life + 3, expired);
-    client.hearRead('r0', life + 1, answered(5));
-    client.hearRead('r1', life + 1, answered(5));
-    expect(answers(client.hearRead('r2', life + 1, answered(5)))).toEqual([[3, [...answered(5)]]]);
+    for (const replica of ['r0', 'r1', 'r2'])
+      client.receiveReply(replica, firstRequestNumberOffset + 3, expired);
+    client.receiveReadReply('r0', firstRequestNumberOffset + 1, encodeTestResult(5));
+    client.receiveReadReply('r1', firstRequestNumberOffset + 1, encodeTestResult(5));
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r2', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([[3, [...encodeTestResult(5)]]]);
   });
 
-  it('are ordered like writes where the stores do not agree', () => {
+  it('sends a read through consensus when it gets no quorum of matching replies in time', () => {
     const client = reader();
     client.read();
-    const [ordered] = requestsIn(client.later(100));
-    expect(sequencesIn(ordered?.request)).toEqual([[1, 2, 2]]);
+    const [ordered] = getSentRequests(client.fireTimerAfter(100));
+    expect(getSessionSequenceNumbers(ordered?.request)).toEqual([[1, 2, 2]]);
   });
 
-  it('make writes wait for a quorum, too: f + 1 may be all that have carried one out', () => {
+  it('requires a quorum of replies for writes as well', () => {
     const client = reader();
     client.propose();
-    client.hear('r0', life + 3, answered(7));
-    expect(answers(client.hear('r1', life + 3, answered(7)))).toEqual([]);
-    expect(answers(client.hear('r2', life + 3, answered(7)))).toEqual([[2, [7]]]);
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    expect(
+      getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
   });
 
-  it('make a write that only f + 1 answer a new request, whose answers count with theirs: who is missing may have left the view', () => {
+  it('resends a write under a new request number when only f + 1 replicas have answered', () => {
     const client = reader();
     client.propose();
-    client.hear('r0', life + 3, answered(7));
-    const again = requestsIn(client.later(100));
-    client.hear('r1', life + 3, answered(7));
-    expect(requestsIn(client.later(200))[0]?.request).toBe(again[0]?.request);
-    const renewed = requestsIn(client.later(400));
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    const again = getSentRequests(client.fireTimerAfter(100));
+    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7));
+    expect(getSentRequests(client.fireTimerAfter(200))[0]?.request).toBe(again[0]?.request);
+    const renewed = getSentRequests(client.fireTimerAfter(400));
     expect(renewed.map(({ to, request }) => [to, request.body.number])).toEqual(
-      voters.map((to) => [to, life + 4]),
+      testReplicaIds.map((to) => [to, firstRequestNumberOffset + 4]),
     );
-    expect(sequencesIn(renewed[0]?.request)).toEqual(sequencesIn(again[0]?.request));
-    expect(answers(client.hear('r3', life + 4, answered(7)))).toEqual([[2, [7]]]);
-    expect(client.state.sent).toEqual([]);
+    expect(getSessionSequenceNumbers(renewed[0]?.request)).toEqual(
+      getSessionSequenceNumbers(again[0]?.request),
+    );
+    expect(
+      getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 4, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
+    expect(client.state.inFlight).toEqual([]);
   });
 
-  it('leave a write its number while fewer than f + 1 answer, who would not wait for a new one any more than they do', () => {
+  it('does not resend a write under a new number while fewer than f + 1 replies match', () => {
     const client = reader();
     client.propose();
-    client.hear('r0', life + 3, answered(7));
-    client.hear('r1', life + 3, answered(8));
-    const numbers = [100, 200, 400, 800].map((ms) => requestsIn(client.later(ms))[0]?.request.body.number);
-    expect(numbers).toEqual([life + 3, life + 3, life + 3, life + 3]);
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(8));
+    const numbers = [100, 200, 400, 800].map(
+      (ms) => getSentRequests(client.fireTimerAfter(ms))[0]?.request.body.number,
+    );
+    expect(numbers).toEqual([
+      firstRequestNumberOffset + 3,
+      firstRequestNumberOffset + 3,
+      firstRequestNumberOffset + 3,
+      firstRequestNumberOffset + 3,
+    ]);
   });
 });

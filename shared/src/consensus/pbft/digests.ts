@@ -1,31 +1,44 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { encodeCanonical } from '../../wire/index.js';
-import type { Batch, CheckpointBody, Digest, NewViewBody, SignedViewChange, StateMeta } from './messages.js';
+import type {
+  Batch,
+  CheckpointBody,
+  CheckpointStateMetadata,
+  Digest,
+  NewViewBody,
+  SignedViewChange,
+} from './messages.js';
 
-/** Signatures are no part of any digest: who holds its own statement has not got the one that its host makes. */
-function digestOf(what: string, value: unknown): Digest {
-  return bytesToHex(sha256(encodeCanonical([what, value])));
+/**
+ * Returns the SHA-256 digest of `label` and `value`. `value` must contain no signatures, because a replica's
+ * copy of its own message is unsigned and must have the same digest as the sent copy.
+ */
+function digestOf(label: string, value: unknown): Digest {
+  return bytesToHex(sha256(encodeCanonical([label, value])));
 }
 
-/** Of the requests in their order; that of the empty batch names the null request. */
-export function batchDigest(batch: Batch): Digest {
+/** Returns the digest of a batch of requests, in order. The empty batch represents the null request. */
+export function computeBatchDigest(batch: Batch): Digest {
   return digestOf(
     'batch',
     batch.map(({ signer, body }) => [signer, body.number, body.operations]),
   );
 }
 
-/** The null request's digest (4.4). */
-export const nullDigest: Digest = batchDigest([]);
+/** The digest of the null request (section 4.4). */
+export const nullRequestDigest: Digest = computeBatchDigest([]);
 
-/** What a checkpoint states: the store, by its snapshot's bytes, and what else is state. */
-export function stateDigest(snapshotDigest: string, meta: StateMeta): Digest {
+/**
+ * Returns the digest that a CHECKPOINT message carries. It covers the snapshot of the key-value store and the
+ * metadata saved with it.
+ */
+export function computeStateDigest(snapshotDigest: string, meta: CheckpointStateMetadata): Digest {
   return digestOf('state', [snapshotDigest, meta]);
 }
 
-/** What a view change says; equal statements have equal ones, whoever's signatures are in them. */
-export function viewChangeDigest({ signer, body }: SignedViewChange): Digest {
+/** Returns the digest of a VIEW-CHANGE's contents, ignoring signatures. */
+export function computeViewChangeDigest({ signer, body }: SignedViewChange): Digest {
   const { view, stable, prepared } = body;
   const checkpoint = ({ sequence, digest }: CheckpointBody): unknown => [sequence, digest];
   return digestOf('view-change', [
@@ -41,7 +54,7 @@ export function viewChangeDigest({ signer, body }: SignedViewChange): Digest {
   ]);
 }
 
-/** What a NEW-VIEW says: V and O, whoever's signatures are in them. */
-export function newViewDigest({ view, viewChanges, prePrepares }: NewViewBody): Digest {
+/** Returns the digest of a NEW-VIEW's contents (the paper's sets V and O), ignoring signatures. */
+export function computeNewViewDigest({ view, viewChanges, prePrepares }: NewViewBody): Digest {
   return digestOf('new-view', [view, viewChanges, prePrepares.map(({ signer, body }) => [signer, body])]);
 }

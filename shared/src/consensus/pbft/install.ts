@@ -1,63 +1,77 @@
-import { assert, type NodeId, note } from '../../core/index.js';
-import { checkpointFault } from './certificates.js';
-import { noteStable, ownCheckpoint, tally } from './checkpoints.js';
-import { stateDigest } from './digests.js';
-import { rollBack } from './execution.js';
-import type { StateMessage } from './messages.js';
-import { broadcast, type Step } from './step.js';
-import { endFetch, startFetch } from './transfer.js';
+import { addTraceNote, assert, type NodeId } from '../../core/index.js';
+import { validateCheckpointProof } from './certificates.js';
+import { countCheckpointVotes, onCheckpointProven, recordOwnCheckpoint } from './checkpoints.js';
+import { computeStateDigest } from './digests.js';
+import { rollBackTentativeExecution } from './execution.js';
+import type { StateTransferMessage } from './messages.js';
+import { broadcast, type PbftStepContext } from './step.js';
+import { endStateTransfer, startStateTransfer } from './transfer.js';
 
-/** 4.6.2: the state has come, from anybody: the statements of f + 1 prove it, down to the snapshot's bytes. */
-export function onState(
-  step: Step,
+/**
+ * Handles a snapshot received by state transfer (section 4.6.2). The sender need not be trusted, because f +
+ * 1 replicas have signed the snapshot's digest.
+ */
+export function onStateTransfer(
+  step: PbftStepContext,
   from: NodeId,
-  { checkpoint, meta }: StateMessage,
+  { checkpoint, meta }: StateTransferMessage,
   snapshotDigest: string,
 ): void {
   const { state } = step;
-  const isBusy = state.installing !== null || state.taking !== null || state.executing.length > 0;
+  const isBusy = state.installing !== null || state.pendingSnapshot !== null || state.executing.length > 0;
   const { sequence } = checkpoint;
   const isWanted = sequence > state.executed && sequence >= state.stable.sequence;
-  const why =
-    checkpointFault(state.group, checkpoint, state.options.checkpointInterval, state.group.faults + 1) ??
-    (meta.sequence === sequence && stateDigest(snapshotDigest, meta) === checkpoint.digest
+  const problem =
+    validateCheckpointProof(
+      state.group,
+      checkpoint,
+      state.options.checkpointInterval,
+      state.group.maxFaulty + 1,
+    ) ??
+    (meta.sequence === sequence && computeStateDigest(snapshotDigest, meta) === checkpoint.digest
       ? null
-      : 'it is not the state that the statements are about');
-  if (isBusy || !isWanted || why !== null) {
-    if (why !== null) note(step, 'state-refused', { from, sequence, why });
+      : 'state does not match the checkpoint digest');
+  if (isBusy || !isWanted || problem !== null) {
+    if (problem !== null) addTraceNote(step, 'state-refused', { from, sequence, why: problem });
     return;
   }
-  rollBack(step);
+  rollBackTentativeExecution(step);
   state.installing = { checkpoint, meta };
   step.effects.push({ type: 'installSnapshot', index: meta.index, meta, ops: [] });
 }
 
-/** The store stands at the checkpoint, and so does the disk. Which requests it holds nobody can tell: who waits asks again. */
-export function onSnapshotInstalled(step: Step): void {
+/**
+ * Moves the replica to the checkpoint whose snapshot is now in the store and on disk. Waiting requests are
+ * dropped, because the snapshot may already include them. Their clients will retransmit.
+ */
+export function onSnapshotInstalled(step: PbftStepContext): void {
   const { state } = step;
   const { installing } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshot was installed without being requested');
   const { checkpoint, meta } = installing;
   state.installing = null;
   state.executed = meta.sequence;
-  state.handed = meta.sequence;
-  state.handedIndex = meta.index;
+  state.lastSubmitted = meta.sequence;
+  state.submittedIndex = meta.index;
   state.appliedIndex = meta.index;
-  state.reigns.splice(0);
+  state.epochs.splice(0);
   state.newest = [...meta.newest];
   state.waiting.splice(0);
   state.snapshot = { meta, digest: checkpoint.digest };
   const { sequence, digest, proof } = checkpoint;
-  const statement = ownCheckpoint(state, { sequence, digest });
+  const statement = recordOwnCheckpoint(state, { sequence, digest });
   if (statement !== null) broadcast(step, { type: 'checkpoint', checkpoints: [statement] });
-  if (proof.length >= state.group.quorum) noteStable(step, checkpoint);
-  tally(step, sequence);
-  if (state.executed >= state.stable.sequence) endFetch(step);
-  else startFetch(step);
+  if (proof.length >= state.group.quorum) onCheckpointProven(step, checkpoint);
+  countCheckpointVotes(step, sequence);
+  if (state.executed >= state.stable.sequence) endStateTransfer(step);
+  else startStateTransfer(step);
 }
 
-/** Damaged on its way, or no snapshot at all: nothing has changed, and the next one is asked. */
-export function onSnapshotRejected(step: Step): void {
-  assert(step.state.installing !== null, 'a snapshot that was rejected had been asked for');
+/**
+ * Handles a corrupt or invalid snapshot. The replica's state is unchanged, and the state transfer continues
+ * with the next replica.
+ */
+export function onSnapshotRejected(step: PbftStepContext): void {
+  assert(step.state.installing !== null, 'a snapshot was rejected without being requested');
   step.state.installing = null;
 }

@@ -1,23 +1,41 @@
 import { describe, expect, it } from 'vitest';
-import { clientInstance, MessageError, serverInstance } from '../../core/index.js';
-import { encodeValue, frameBytesMax } from '../../wire/index.js';
-import { describe as describeMessage } from './describe.js';
-import { viewChangeDigest } from './digests.js';
-import { type PbftMessage, type Request, signaturesMax, signedParts, windowMax } from './messages.js';
+import { clientInstanceName, InvalidMessageError, serverInstanceName } from '../../core/index.js';
+import { encodeValue, maxFrameBytes } from '../../wire/index.js';
+import { describePbftMessage as describeMessage } from './describe.js';
+import { computeViewChangeDigest } from './digests.js';
+import {
+  computeMaxSignaturesPerMessage,
+  getSignedStatements,
+  maxWatermarkWindow,
+  type PbftMessage,
+  type Request,
+} from './messages.js';
 import { parseMessage } from './schemas.js';
-import { nothingStable } from './state.js';
-import { certificate, prePrepare, prepare, proposal, request, signed, viewChange } from './testing/index.js';
+import { initialCheckpoint } from './state.js';
+import {
+  makeCertificate,
+  makePrePrepare,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  makeSignedStatement,
+  makeViewChange,
+} from './testing/index.js';
 
-const batch = [request('a', 1)];
-const body = proposal(3, 7, batch);
+const batch = [makeRequest('a', 1)];
+const body = makeProposal(3, 7, batch);
 const digest = 'd'.repeat(64);
-const stable = { sequence: 4, digest, proof: [signed('r1', 'checkpoint', { sequence: 4, digest })] };
-const asked = viewChange('r2', 4, [certificate('r3', ['r1', 'r2'], body)], stable);
+const stable = {
+  sequence: 4,
+  digest,
+  proof: [makeSignedStatement('r1', 'checkpoint', { sequence: 4, digest })],
+};
+const asked = makeViewChange('r2', 4, [makeCertificate('r3', ['r1', 'r2'], body)], stable);
 
 const messages: readonly PbftMessage[] = [
-  { type: 'request', request: request('a', 1) },
-  prePrepare('r3', 3, 7, batch),
-  { type: 'prepare', prepare: prepare('r1', body) },
+  { type: 'request', request: makeRequest('a', 1) },
+  makePrePrepare('r3', 3, 7, batch),
+  { type: 'prepare', prepare: makePrepare('r1', body) },
   { type: 'commit', ...body },
   { type: 'reply', view: 3, number: 1, tentative: false, results: [{ at: 0, result: Uint8Array.of(1) }] },
   { type: 'read', number: 1, operation: Uint8Array.of(1) },
@@ -26,10 +44,10 @@ const messages: readonly PbftMessage[] = [
   { type: 'viewChange', viewChange: asked },
   {
     type: 'newView',
-    newView: signed('r0', 'new-view', {
+    newView: makeSignedStatement('r0', 'new-view', {
       view: 4,
-      viewChanges: [['r2', viewChangeDigest(asked)] as const],
-      prePrepares: [signed('r0', 'pre-prepare', { ...body, view: 4 })],
+      viewChanges: [['r2', computeViewChangeDigest(asked)] as const],
+      prePrepares: [makeSignedStatement('r0', 'pre-prepare', { ...body, view: 4 })],
     }),
   },
   { type: 'batch', batch },
@@ -55,29 +73,32 @@ const messages: readonly PbftMessage[] = [
     },
   },
 ];
-/** So many operations of the largest size. */
+/** Builds a request with `count` operations of the maximum size. */
 function large(client: string, number: number, count: number): Request {
   const operations = Array.from({ length: count }, () => new Uint8Array(257 * 1024));
-  return { ...request(client, number), body: { number, operations } };
+  return { ...makeRequest(client, number), body: { number, operations } };
 }
 const instanceOf = ({ type }: PbftMessage): string =>
-  type === 'reply' || type === 'readReply' ? clientInstance : serverInstance;
+  type === 'reply' || type === 'readReply' ? clientInstanceName : serverInstanceName;
 
-describe('messages', () => {
+describe('PBFT messages', () => {
   it.each(messages.map((message) => [message.type, message] as const))(
-    '%s is read as it is written, for its instance alone',
+    'a valid %s message is parsed unchanged, and invalid variants of it are rejected',
     (_type, message) => {
       expect(parseMessage(structuredClone(message), instanceOf(message))).toEqual(message);
-      const other = instanceOf(message) === clientInstance ? serverInstance : clientInstance;
-      expect(() => parseMessage(message, other)).toThrow(MessageError);
-      expect(() => parseMessage({ ...message, more: 1 }, instanceOf(message))).toThrow(MessageError);
+      const other = instanceOf(message) === clientInstanceName ? serverInstanceName : clientInstanceName;
+      expect(() => parseMessage(message, other)).toThrow(InvalidMessageError);
+      expect(() => parseMessage({ ...message, more: 1 }, instanceOf(message))).toThrow(InvalidMessageError);
       expect(describeMessage(message).kind.toLowerCase()).toBe(message.type.toLowerCase());
     },
   );
 
-  it('carry their statements, outermost first', () => {
+  it('`getSignedStatements` lists the signed parts of each message type, outermost first', () => {
     const counts = Object.fromEntries(
-      messages.map((message) => [message.type, signedParts(message).map(({ statement }) => statement)]),
+      messages.map((message) => [
+        message.type,
+        getSignedStatements(message).map(({ statement }) => statement),
+      ]),
     );
     expect(counts).toEqual({
       request: ['request'],
@@ -98,59 +119,68 @@ describe('messages', () => {
   });
 
   it.each([
-    ['a statement of another type', { type: 'prepare', prepare: signed('r1', 'pre-prepare', body) }],
     [
-      'a request that a server made',
-      { type: 'request', request: { ...request('a', 1), instance: serverInstance } },
+      'a statement of the wrong type',
+      { type: 'prepare', prepare: makeSignedStatement('r1', 'pre-prepare', body) },
     ],
-    ['no digest', { type: 'commit', ...body, digest: 'x' }],
-    ['more than a digest', { type: 'commit', ...body, digest: `${digest}d` }],
-    ['a view that is no number', { type: 'commit', ...body, view: -1 }],
+    [
+      'a request signed by a server instance',
+      { type: 'request', request: { ...makeRequest('a', 1), instance: serverInstanceName } },
+    ],
+    ['an invalid digest', { type: 'commit', ...body, digest: 'x' }],
+    ['a digest that is too long', { type: 'commit', ...body, digest: `${digest}d` }],
+    ['a negative view', { type: 'commit', ...body, view: -1 }],
     ['sequence 0', { type: 'commit', ...body, sequence: 0 }],
     [
       'no operation',
-      { type: 'request', request: { ...request('a', 1), body: { number: 1, operations: [] } } },
+      { type: 'request', request: { ...makeRequest('a', 1), body: { number: 1, operations: [] } } },
     ],
     [
       'too many operations',
       {
         type: 'request',
-        request: { ...request('a', 1), body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) } },
+        request: {
+          ...makeRequest('a', 1),
+          body: { number: 1, operations: Array(257).fill(Uint8Array.of(1)) },
+        },
       },
     ],
-    ['a request that no pre-prepare could carry', { type: 'request', request: large('a', 1, 3) }],
+    ['a request that is too large', { type: 'request', request: large('a', 1, 3) }],
     [
-      'a batch that no frame could carry',
-      { ...prePrepare('r3', 3, 7, batch), batch: Array.from({ length: 5 }, (_, i) => large('a', i, 1)) },
+      'a batch that is too large',
+      { ...makePrePrepare('r3', 3, 7, batch), batch: Array.from({ length: 5 }, (_, i) => large('a', i, 1)) },
     ],
-    ['too many requests', { ...prePrepare('r3', 3, 7, batch), batch: Array(257).fill(request('a', 1)) }],
+    [
+      'too many requests',
+      { ...makePrePrepare('r3', 3, 7, batch), batch: Array(257).fill(makeRequest('a', 1)) },
+    ],
     [
       'a signature that is too long',
-      { type: 'prepare', prepare: { ...prepare('r1', body), signature: new Uint8Array(200) } },
+      { type: 'prepare', prepare: { ...makePrepare('r1', body), signature: new Uint8Array(200) } },
     ],
     ['an unknown type', { type: 'prePrepared' }],
-    ['nothing', null],
-  ])('with %s are refused', (_what, message) => {
-    expect(() => parseMessage(message, serverInstance)).toThrow(MessageError);
+    ['a null body', null],
+  ])('rejects a message with %s', (_what, message) => {
+    expect(() => parseMessage(message, serverInstanceName)).toThrow(InvalidMessageError);
   });
 
-  it('are taken up to their bounds', () => {
+  it('signatures, requests and batches are accepted exactly up to their size limits', () => {
     const sized = (...sizes: readonly number[]): Request => ({
-      ...request('a', 1),
+      ...makeRequest('a', 1),
       body: { number: 1, operations: sizes.map((size) => new Uint8Array(size)) },
     });
     const isTaken = (message: unknown): boolean => {
       try {
-        parseMessage(message, serverInstance);
+        parseMessage(message, serverInstanceName);
         return true;
       } catch (error) {
-        if (error instanceof MessageError) return false;
+        if (error instanceof InvalidMessageError) return false;
         throw error;
       }
     };
     const signedBy = (length: number): unknown => ({
       type: 'prepare',
-      prepare: { ...prepare('r1', body), signature: new Uint8Array(length) },
+      prepare: { ...makePrepare('r1', body), signature: new Uint8Array(length) },
     });
     expect([128, 129].map((length) => isTaken(signedBy(length)))).toEqual([true, false]);
     const [quarter, largest] = [256 * 1024, 257 * 1024];
@@ -166,25 +196,27 @@ describe('messages', () => {
     expect(batches.map((each) => isTaken({ type: 'batch', batch: each }))).toEqual([true, false]);
   });
 
-  it('fit into a frame, the largest view change of sixteen replicas too', () => {
+  it('the largest possible VIEW-CHANGE with sixteen replicas fits into one network frame', () => {
     const long = 'x'.repeat(26);
     const seal = <Body>(statement: string, what: Body) => ({
-      ...signed(long, statement, what),
+      ...makeSignedStatement(long, statement, what),
       signature: new Uint8Array(64),
     });
     const full = { view: 2 ** 40, sequence: 2 ** 40, digest };
-    const prepared = Array.from({ length: windowMax }, () => ({
+    const prepared = Array.from({ length: maxWatermarkWindow }, () => ({
       prePrepare: seal('pre-prepare', full),
       prepares: Array.from({ length: 10 }, () => seal('prepare', full)),
     }));
-    const largest = seal('view-change', { view: 2 ** 40, stable: nothingStable, prepared });
+    const largest = seal('view-change', { view: 2 ** 40, stable: initialCheckpoint, prepared });
     const message: PbftMessage = { type: 'viewChange', viewChange: largest };
-    expect(encodeValue(message).length).toBeLessThan(frameBytesMax);
-    // With the statements of its checkpoint, which none of these is, it holds as many as any may.
-    expect(signedParts(message).length + 11).toBe(signaturesMax(16, { window: windowMax }));
+    expect(encodeValue(message).length).toBeLessThan(maxFrameBytes);
+    // With the 11 statements of a checkpoint proof, which this message omits, it reaches the signature limit.
+    expect(getSignedStatements(message).length + 11).toBe(
+      computeMaxSignaturesPerMessage(16, { window: maxWatermarkWindow }),
+    );
   });
 
-  it('of equal view changes have equal digests, whoever’s signatures are in them', () => {
+  it('equal VIEW-CHANGE messages have the same digest regardless of their signatures', () => {
     const [certified] = asked.body.prepared;
     const sealed = {
       ...asked,
@@ -202,42 +234,42 @@ describe('messages', () => {
               ],
       },
     };
-    expect(viewChangeDigest(sealed)).toBe(viewChangeDigest(asked));
+    expect(computeViewChangeDigest(sealed)).toBe(computeViewChangeDigest(asked));
   });
 
-  it('of view changes that differ in anything else have digests of their own, by which a NEW-VIEW names them', () => {
+  it('VIEW-CHANGE messages have different digests if they differ in anything but signatures', () => {
     const other = 'e'.repeat(64);
     const proofOf = (signer: string, stated: string) => [
-      signed(signer, 'checkpoint', { sequence: 4, digest: stated }),
+      makeSignedStatement(signer, 'checkpoint', { sequence: 4, digest: stated }),
     ];
     const differing = [
       asked,
       { ...asked, signer: 'r1' },
-      viewChange('r2', 5, asked.body.prepared, stable),
+      makeViewChange('r2', 5, asked.body.prepared, stable),
       ...[
         { ...stable, sequence: 8 },
         { ...stable, digest: other },
         { ...stable, proof: proofOf('r0', digest) },
         { ...stable, proof: proofOf('r1', other) },
-      ].map((begun) => viewChange('r2', 4, asked.body.prepared, begun)),
+      ].map((checkpoint) => makeViewChange('r2', 4, asked.body.prepared, checkpoint)),
       ...[
         [],
-        [certificate('r0', ['r1', 'r2'], body)],
-        [certificate('r3', ['r1', 'r0'], body)],
+        [makeCertificate('r0', ['r1', 'r2'], body)],
+        [makeCertificate('r3', ['r1', 'r0'], body)],
         [
           {
-            ...certificate('r3', ['r1', 'r2'], body),
-            prePrepare: signed('r3', 'pre-prepare', { ...body, view: 2 }),
+            ...makeCertificate('r3', ['r1', 'r2'], body),
+            prePrepare: makeSignedStatement('r3', 'pre-prepare', { ...body, view: 2 }),
           },
         ],
         [
           {
-            ...certificate('r3', [], body),
-            prepares: ['r1', 'r2'].map((id) => prepare(id, { ...body, digest })),
+            ...makeCertificate('r3', [], body),
+            prepares: ['r1', 'r2'].map((id) => makePrepare(id, { ...body, digest })),
           },
         ],
-      ].map((prepared) => viewChange('r2', 4, prepared, stable)),
+      ].map((prepared) => makeViewChange('r2', 4, prepared, stable)),
     ];
-    expect(new Set(differing.map(viewChangeDigest)).size).toBe(differing.length);
+    expect(new Set(differing.map(computeViewChangeDigest)).size).toBe(differing.length);
   });
 });

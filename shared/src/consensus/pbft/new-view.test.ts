@@ -1,67 +1,78 @@
 import { describe, expect, it } from 'vitest';
-import { nullDigest } from './digests.js';
+import { nullRequestDigest } from './digests.js';
 import type { Batch, PbftMessage, SignedViewChange } from './messages.js';
-import { demandedBy } from './new-view.js';
+import { computeNewViewContents } from './new-view.js';
 import {
-  certificate,
-  type Flight,
-  newView,
-  proposal,
-  request,
-  TestGroup,
-  viewChange,
+  type InFlightMessage,
+  makeCertificate,
+  makeNewView,
+  makeProposal,
+  makeRequest,
+  makeViewChange,
+  TestReplicaGroup,
 } from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const isOf =
   (...types: readonly PbftMessage['type'][]) =>
-  ({ message }: Flight): boolean =>
+  ({ message }: InFlightMessage): boolean =>
     types.includes(message.type);
 
-describe('a new view', () => {
-  const [a, b]: Batch[] = [[request('a', 1)], [request('b', 1)]];
-  const prepared = certificate('r0', ['r2', 'r3'], proposal(0, 1, a ?? []));
+describe('a replica that sends or receives a NEW-VIEW', () => {
+  const [a, b]: Batch[] = [[makeRequest('a', 1)], [makeRequest('b', 1)]];
+  const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, a ?? []));
 
-  it('proposes again what prepared in the latest view, and the null request where nothing did', () => {
-    const later = certificate('r1', ['r2', 'r3'], proposal(1, 3, b ?? []));
-    const earlier = certificate('r0', ['r2', 'r3'], proposal(0, 3, a ?? []));
+  it('re-proposes the batch that prepared in the highest view, and the null request for gaps', () => {
+    const later = makeCertificate('r1', ['r2', 'r3'], makeProposal(1, 3, b ?? []));
+    const earlier = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 3, a ?? []));
     const viewChanges = [
-      viewChange('r0', 2, [earlier]),
-      viewChange('r1', 2, [prepared]),
-      viewChange('r3', 2, [later]),
+      makeViewChange('r0', 2, [earlier]),
+      makeViewChange('r1', 2, [prepared]),
+      makeViewChange('r3', 2, [later]),
     ];
-    // In whichever order they are told.
-    for (const told of [viewChanges, viewChanges.toReversed()])
-      expect(demandedBy(2, told).proposals).toEqual([
-        proposal(2, 1, a ?? []),
-        { view: 2, sequence: 2, digest: nullDigest },
-        proposal(2, 3, b ?? []),
+    // The order of the view changes does not matter.
+    for (const ordering of [viewChanges, viewChanges.toReversed()])
+      expect(computeNewViewContents(2, ordering).proposals).toEqual([
+        makeProposal(2, 1, a ?? []),
+        { view: 2, sequence: 2, digest: nullRequestDigest },
+        makeProposal(2, 3, b ?? []),
       ]);
   });
 
-  /** r1, the primary of view 1, lies to the others, who have all asked for its view. */
-  const withLiar = (): { group: TestGroup; viewChanges: readonly SignedViewChange[] } => {
-    const group = new TestGroup();
-    group.lie('r1');
-    const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [prepared])];
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r2');
+  /**
+   * Creates a group in which r1, the primary of view 1, is Byzantine, and r2 has received a quorum of view
+   * changes.
+   */
+  const withByzantinePrimary = (): { group: TestReplicaGroup; viewChanges: readonly SignedViewChange[] } => {
+    const group = new TestReplicaGroup();
+    group.markByzantine('r1');
+    const viewChanges = [
+      makeViewChange('r0', 1),
+      makeViewChange('r1', 1),
+      makeViewChange('r3', 1, [prepared]),
+    ];
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
     return { group, viewChanges };
   };
 
-  it('is entered as it is demanded', () => {
-    const { group, viewChanges } = withLiar();
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
+  it('enters the new view when the NEW-VIEW is consistent with the VIEW-CHANGE messages that it references', () => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     expect([group.state('r2').view, group.state('r2').isActive]).toEqual([1, true]);
   });
 
-  it('makes a replica write again what it had accepted before, and count its own word then', () => {
-    const group = new TestGroup();
-    group.lie('r1');
+  it('persists a previously accepted batch again in the new view before counting its own vote', () => {
+    const group = new TestReplicaGroup();
+    group.markByzantine('r1');
     const { prePrepare } = prepared;
-    group.say('r0', { type: 'prePrepare', prePrepare, batch: a ?? [] }, 'r2');
-    const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [prepared])];
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r2');
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
+    group.sendFrom('r0', { type: 'prePrepare', prePrepare, batch: a ?? [] }, 'r2');
+    const viewChanges = [
+      makeViewChange('r0', 1),
+      makeViewChange('r1', 1),
+      makeViewChange('r3', 1, [prepared]),
+    ];
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     const isDurable = (): unknown => group.state('r2').slots[1]?.isAcceptedDurable;
     expect(group.state('r2').slots[1]?.batch).toEqual(a);
     group.step('r2', { type: 'persisted', write: 1 });
@@ -72,14 +83,17 @@ describe('a new view', () => {
 
   it.each([
     ['drops a prepared request', []],
-    ['has another batch in its place', [proposal(1, 1, b ?? [])]],
-    ['has the null request in its place', [{ view: 1, sequence: 1, digest: nullDigest }]],
-    ['has one more', [proposal(1, 1, a ?? []), proposal(1, 2, b ?? [])]],
-    ['is about another view', [proposal(2, 1, a ?? [])]],
-    ['has it in another place', [proposal(1, 2, a ?? [])]],
-  ])('that %s is refused, and the next view asked for', (_what, proposals) => {
-    const { group, viewChanges } = withLiar();
-    group.say('r1', newView('r1', 1, viewChanges, proposals), 'r2');
+    ['replaces the prepared batch with another', [makeProposal(1, 1, b ?? [])]],
+    [
+      'replaces the prepared batch with the null request',
+      [{ view: 1, sequence: 1, digest: nullRequestDigest }],
+    ],
+    ['has an extra pre-prepare', [makeProposal(1, 1, a ?? []), makeProposal(1, 2, b ?? [])]],
+    ['has a pre-prepare for another view', [makeProposal(2, 1, a ?? [])]],
+    ['moves the prepared batch to another sequence number', [makeProposal(1, 2, a ?? [])]],
+  ])('rejects a NEW-VIEW that %s, and moves to the next view', (_what, proposals) => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges, proposals), 'r2');
     expect(group.notes).toContainEqual({
       node: 'r2',
       code: 'new-view-refused',
@@ -88,14 +102,14 @@ describe('a new view', () => {
     expect([group.state('r2').view, group.state('r2').isActive]).toEqual([2, false]);
   });
 
-  it('needs the view changes of a quorum, each once, and of what this replica has seen itself', () => {
-    const { group, viewChanges } = withLiar();
-    group.say('r1', newView('r1', 1, viewChanges.slice(0, 2)), 'r2');
-    expect(group.noted('new-view-refused')).toEqual(['r2']);
-    const other = withLiar();
-    other.group.say(
+  it('accepts a NEW-VIEW only after receiving the whole quorum of VIEW-CHANGE messages that it references', () => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges.slice(0, 2)), 'r2');
+    expect(group.nodesThatNoted('new-view-refused')).toEqual(['r2']);
+    const other = withByzantinePrimary();
+    other.group.sendFrom(
       'r1',
-      newView('r1', 1, [...other.viewChanges.slice(0, 2), viewChange('r2', 1, [prepared])]),
+      makeNewView('r1', 1, [...other.viewChanges.slice(0, 2), makeViewChange('r2', 1, [prepared])]),
       'r2',
     );
     expect(other.group.notes).toContainEqual({
@@ -106,149 +120,162 @@ describe('a new view', () => {
     expect(other.group.state('r2').isActive).toBe(false);
   });
 
-  it('of somebody who is not its primary is nobody’s', () => {
-    const { group, viewChanges } = withLiar();
-    group.say('r3', newView('r3', 1, viewChanges), 'r2');
+  it('ignores a NEW-VIEW that is not signed by the view’s primary', () => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r3', makeNewView('r3', 1, viewChanges), 'r2');
     expect(group.state('r2').isActive).toBe(false);
   });
 
-  it('is on its primary’s disk before it is said: after a restart it begins the same', () => {
-    const group = new TestGroup();
+  it('persists the NEW-VIEW before sending it, and keeps the same one after a restart', () => {
+    const group = new TestReplicaGroup();
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     for (let i = 0; i < 10 && !group.state('r1').isActive; i++) {
       for (const id of ['r2', 'r3']) group.flush(id);
       for (const flight of group.flights.splice(0)) if (flight.to === 'r1') group.deliver(flight);
     }
     expect(group.state('r1').isActive).toBe(true);
-    expect(group.underWay('newView')).toEqual([]);
+    expect(group.inFlightOfType('newView')).toEqual([]);
     group.flush('r1');
-    const [said] = group.underWay('newView');
-    expect(said?.to).toBe('r0');
+    const [sent] = group.inFlightOfType('newView');
+    expect(sent?.to).toBe('r0');
     group.crash('r1');
     group.flights.length = 0;
     group.restart('r1');
-    expect(group.state('r1').begun?.newView).toEqual(
-      said?.message.type === 'newView' ? said.message.newView : null,
+    expect(group.state('r1').newViewRecord?.newView).toEqual(
+      sent?.message.type === 'newView' ? sent.message.newView : null,
     );
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect(backups.map((id) => group.state(id).isActive)).toEqual([true, true, true]);
   });
 
-  it('is believed about batches that a replica has never had only once they come, by their digests', () => {
-    const { group, viewChanges } = withLiar();
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
+  it('sends PREPARE for an unknown batch only after a batch with the right digest arrives', () => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     group.flush('r2');
-    expect(group.underWay('prepare')).toEqual([]);
-    group.say('r3', { type: 'batch', batch: b ?? [] }, 'r2');
+    expect(group.inFlightOfType('prepare')).toEqual([]);
+    group.sendFrom('r3', { type: 'batch', batch: b ?? [] }, 'r2');
     group.flush('r2');
-    expect(group.underWay('prepare')).toEqual([]);
-    group.say('r3', { type: 'batch', batch: a ?? [] }, 'r2');
+    expect(group.inFlightOfType('prepare')).toEqual([]);
+    group.sendFrom('r3', { type: 'batch', batch: a ?? [] }, 'r2');
     group.flush('r2');
     expect(group.flights.filter(isOf('prepare')).map(({ from }) => from)).toEqual(['r2', 'r2', 'r2']);
   });
 
-  it('counts a view change once, whoever names it twice, and no pre-prepare of others', () => {
-    const { group, viewChanges } = withLiar();
-    group.say('r1', newView('r1', 1, [...viewChanges, ...viewChanges.slice(0, 1)]), 'r2');
-    expect(group.noted('new-view-refused')).toEqual(['r2']);
-    const other = withLiar();
-    const said = newView('r1', 1, other.viewChanges);
-    if (said.type !== 'newView') throw new Error('it is a new view');
-    const prePrepares = said.newView.body.prePrepares.map((each) => ({ ...each, signer: 'r3' }));
-    const changed = { ...said.newView, body: { ...said.newView.body, prePrepares } };
-    other.group.say('r1', { type: 'newView', newView: changed }, 'r2');
-    expect(other.group.noted('new-view-refused')).toEqual(['r2']);
+  it('rejects a NEW-VIEW with a duplicate view change or with pre-prepares signed by another replica', () => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r1', makeNewView('r1', 1, [...viewChanges, ...viewChanges.slice(0, 1)]), 'r2');
+    expect(group.nodesThatNoted('new-view-refused')).toEqual(['r2']);
+    const other = withByzantinePrimary();
+    const sent = makeNewView('r1', 1, other.viewChanges);
+    if (sent.type !== 'newView') throw new Error('expected a newView message');
+    const prePrepares = sent.newView.body.prePrepares.map((each) => ({ ...each, signer: 'r3' }));
+    const changed = { ...sent.newView, body: { ...sent.newView.body, prePrepares } };
+    other.group.sendFrom('r1', { type: 'newView', newView: changed }, 'r2');
+    expect(other.group.nodesThatNoted('new-view-refused')).toEqual(['r2']);
   });
 
-  it('that is refused makes nobody leave another view than the one that it was to begin', () => {
-    const group = new TestGroup();
-    group.lie('r2');
-    const viewChanges = ['r0', 'r2', 'r1'].map((signer) => viewChange(signer, 2));
-    group.state('r3').viewChanges['r0'] = { latest: viewChange('r0', 2), earlier: null };
-    group.state('r3').viewChanges['r1'] = { latest: viewChange('r1', 3), earlier: viewChange('r1', 2) };
-    group.state('r3').viewChanges['r2'] = { latest: viewChange('r2', 2), earlier: null };
-    group.say('r2', newView('r2', 2, viewChanges, [proposal(2, 1, a ?? [])]), 'r3');
-    expect(group.noted('new-view-refused')).toEqual(['r3']);
+  it('stays in the current view after rejecting a NEW-VIEW for a later view', () => {
+    const group = new TestReplicaGroup();
+    group.markByzantine('r2');
+    const viewChanges = ['r0', 'r2', 'r1'].map((signer) => makeViewChange(signer, 2));
+    group.state('r3').viewChanges['r0'] = { latest: makeViewChange('r0', 2), earlier: null };
+    group.state('r3').viewChanges['r1'] = {
+      latest: makeViewChange('r1', 3),
+      earlier: makeViewChange('r1', 2),
+    };
+    group.state('r3').viewChanges['r2'] = { latest: makeViewChange('r2', 2), earlier: null };
+    group.sendFrom('r2', makeNewView('r2', 2, viewChanges, [makeProposal(2, 1, a ?? [])]), 'r3');
+    expect(group.nodesThatNoted('new-view-refused')).toEqual(['r3']);
     expect(group.state('r3')).toMatchObject({ view: 0, isActive: true });
-    group.say('r2', newView('r2', 2, viewChanges), 'r3');
+    group.sendFrom('r2', makeNewView('r2', 2, viewChanges), 'r3');
     expect(group.state('r3')).toMatchObject({ view: 2, isActive: true });
   });
 
-  it('is left alone by who is in that view, or in a later one', () => {
-    const { group, viewChanges } = withLiar();
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
+  it('ignores a NEW-VIEW for the active view or an earlier one', () => {
+    const { group, viewChanges } = withByzantinePrimary();
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     group.flush('r2');
     for (const proposals of [undefined, []]) {
-      const again = newView('r1', 1, viewChanges, proposals);
+      const again = makeNewView('r1', 1, viewChanges, proposals);
       expect(group.step('r2', { type: 'deliver', from: 'r1', message: again })).toEqual([]);
     }
-    const first = newView('r0', 0, viewChanges);
+    const first = makeNewView('r0', 0, viewChanges);
     expect(group.step('r2', { type: 'deliver', from: 'r0', message: first })).toEqual([]);
   });
 
-  it('begins with a quorum’s view changes, the primary’s own first, however many have come', () => {
-    const group = new TestGroup(6);
+  it('includes exactly a quorum of VIEW-CHANGE messages in a NEW-VIEW, starting with its own', () => {
+    const group = new TestReplicaGroup(6);
     const others = ['r2', 'r3', 'r4', 'r5'];
-    group.ask('client', ...group.ids);
+    group.sendRequest('client', ...group.ids);
     for (const id of others) group.fire(id, 'view');
     group.flush();
-    const toPrimary = group.underWay('viewChange').filter(({ to }) => to === 'r1');
+    const toPrimary = group.inFlightOfType('viewChange').filter(({ to }) => to === 'r1');
     group.flights.length = 0;
-    // It joins by the second, and begins the view once a quorum of four is together.
-    const begun = toPrimary.map((flight) => {
+    // The primary joins at the second VIEW-CHANGE, and starts the view once it has a quorum of four.
+    const signersOfNewView = toPrimary.map((flight) => {
       group.deliver(flight);
-      return group.state('r1').begun?.viewChanges.map(({ signer }) => signer) ?? [];
+      return group.state('r1').newViewRecord?.viewChanges.map(({ signer }) => signer) ?? [];
     });
-    expect(begun).toEqual([[], [], ['r1', 'r2', 'r3', 'r4'], ['r1', 'r2', 'r3', 'r4']]);
+    expect(signersOfNewView).toEqual([[], [], ['r1', 'r2', 'r3', 'r4'], ['r1', 'r2', 'r3', 'r4']]);
   });
 
-  it('begins with what a replica has said before it went on to a later view, too', () => {
-    const group = new TestGroup();
+  it('uses a replica’s earlier VIEW-CHANGE even if that replica has since moved to a later view', () => {
+    const group = new TestReplicaGroup();
     for (const [signer, view] of [
       ['r3', 1],
       ['r3', 5],
       ['r2', 1],
     ] as const)
-      group.say(signer, { type: 'viewChange', viewChange: viewChange(signer, view) }, 'r1');
+      group.sendFrom(signer, { type: 'viewChange', viewChange: makeViewChange(signer, view) }, 'r1');
     expect(group.state('r1')).toMatchObject({ view: 1, isActive: true });
-    expect(group.state('r1').begun?.viewChanges.map(({ signer }) => signer)).toEqual(['r1', 'r2', 'r3']);
-    // It has joined and begun it in one step, which writes each value once.
+    expect(group.state('r1').newViewRecord?.viewChanges.map(({ signer }) => signer)).toEqual([
+      'r1',
+      'r2',
+      'r3',
+    ]);
+    // The primary joined and started the view in one step, which writes each value once.
     group.flush('r1');
     expect(group.written('r1')).toEqual(['newView', 'view']);
   });
 
-  it('is none any more for who waits for a later one', () => {
-    const { group, viewChanges } = withLiar();
+  it('ignores a NEW-VIEW while waiting for a later view', () => {
+    const { group, viewChanges } = withByzantinePrimary();
     for (const signer of ['r0', 'r3'])
-      group.say(signer, { type: 'viewChange', viewChange: viewChange(signer, 3) }, 'r2');
+      group.sendFrom(signer, { type: 'viewChange', viewChange: makeViewChange(signer, 3) }, 'r2');
     group.flush('r2');
     expect(group.state('r2')).toMatchObject({ view: 3, isActive: false });
-    const late = newView('r1', 1, viewChanges);
+    const late = makeNewView('r1', 1, viewChanges);
     expect(group.step('r2', { type: 'deliver', from: 'r1', message: late })).toEqual([]);
   });
 
-  it('begins nothing below the checkpoint of a replica that is further than V', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0');
-    for (const id of ['r0', 'r1', 'r3']) group.lie(id);
-    const first = certificate('r0', ['r2', 'r3'], proposal(0, 1, [request('client', 1)]));
-    const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [first])];
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r2');
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
+  it('ignores a NEW-VIEW’s pre-prepares below the replica’s own stable checkpoint', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0');
+    for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
+    const first = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [makeRequest('client', 1)]));
+    const viewChanges = [makeViewChange('r0', 1), makeViewChange('r1', 1), makeViewChange('r3', 1, [first])];
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true, slots: {}, nextSequence: 5 });
   });
 
-  it('is told of 64 requests that wait, and orders them behind what it begins with', () => {
-    const group = new TestGroup(4, { pipelineMax: 1 });
-    for (let i = 0; i < 70; i++) group.ask(`c${i}`, 'r2');
+  it('forwards at most 64 pending requests to the new primary', () => {
+    const group = new TestReplicaGroup(4, { pipelineMax: 1 });
+    for (let i = 0; i < 70; i++) group.sendRequest(`c${i}`, 'r2');
     group.flights.length = 0;
-    group.lie('r1');
-    const viewChanges = [viewChange('r0', 1), viewChange('r1', 1), viewChange('r3', 1, [prepared])];
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r2');
-    group.say('r1', newView('r1', 1, viewChanges), 'r2');
-    expect(group.underWay('request').map(({ from, to }) => `${from} ${to}`)).toEqual(Array(64).fill('r2 r1'));
+    group.markByzantine('r1');
+    const viewChanges = [
+      makeViewChange('r0', 1),
+      makeViewChange('r1', 1),
+      makeViewChange('r3', 1, [prepared]),
+    ];
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r2');
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r2');
+    expect(group.inFlightOfType('request').map(({ from, to }) => `${from} ${to}`)).toEqual(
+      Array(64).fill('r2 r1'),
+    );
     expect(group.state('r2').nextSequence).toBe(2);
   });
 });

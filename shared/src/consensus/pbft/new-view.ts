@@ -1,35 +1,54 @@
-import { type NodeId, note, type Reign } from '../../core/index.js';
-import { type Group, primaryOf } from './certificates.js';
-import { makeStable } from './checkpoints.js';
-import { nullDigest, viewChangeDigest } from './digests.js';
-import { rollBack } from './execution.js';
+import { addTraceNote, type Epoch, type NodeId } from '../../core/index.js';
+import { getPrimaryForView, type ReplicaGroup } from './certificates.js';
+import { markCheckpointStable } from './checkpoints.js';
+import { computeViewChangeDigest, nullRequestDigest } from './digests.js';
+import { rollBackTentativeExecution } from './execution.js';
 import {
   type Batch,
   type Digest,
-  nullBatch,
+  nullRequestBatch,
   type PreparedCertificate,
   type ProposalBody,
   type SignedNewView,
   type SignedViewChange,
   type StableCheckpoint,
 } from './messages.js';
-import { accept, takeEarly } from './normal.js';
-import { renewWaiting } from './requests.js';
-import { batchIn, isInWindow, slotAt, slotsOf } from './slots.js';
-import { type BegunView, nothingStable, type PbftState, type Slot } from './state.js';
-import { broadcast, isPrimary, recordView, type Step, statementOf, viewTimer } from './step.js';
+import { acceptPrePrepare, processEarlyPrePrepares } from './normal-case.js';
+import { resubmitPendingRequests } from './requests.js';
+import { findStoredBatch, getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
+import { initialCheckpoint, type NewViewRecord, type PbftState, type SequenceSlot } from './state.js';
+import {
+  broadcast,
+  createUnsignedStatement,
+  isPrimary,
+  type PbftStepContext,
+  persistView,
+  viewTimerName,
+} from './step.js';
 
-/** The content that a NEW-VIEW must have (4.4). Its primary is not believed: every replica derives it from V. */
-export type Demanded = {
-  /** The latest stable checkpoint in V: min-s. */
+/**
+ * The contents that a valid NEW-VIEW must have (section 4.4). Every replica computes them from the
+ * VIEW-CHANGE messages instead of trusting the primary.
+ */
+export type NewViewContents = {
+  /** The latest stable checkpoint in any of the VIEW-CHANGE messages (min-s in the PBFT paper). */
   readonly stable: StableCheckpoint;
-  /** For each sequence number up to max-s: what prepared in the latest view, or the null request. */
+  /**
+   * The proposals that the new view starts with. For each sequence number up to the highest prepared one,
+   * this is the batch that prepared in the highest view, or a no-op if none did.
+   */
   readonly proposals: readonly ProposalBody[];
 };
 
-/** 4.4, O: computed from V by the new primary, and again by each backup. */
-export function demandedBy(view: Reign, viewChanges: readonly SignedViewChange[]): Demanded {
-  let stable = nothingStable;
+/**
+ * Computes the pre-prepares of a new view (the paper's O) from its VIEW-CHANGE messages (section 4.4). The
+ * new primary and every backup run the same computation.
+ */
+export function computeNewViewContents(
+  view: Epoch,
+  viewChanges: readonly SignedViewChange[],
+): NewViewContents {
+  let stable = initialCheckpoint;
   const newest = new Map<number, PreparedCertificate>();
   let last = 0;
   for (const { body } of viewChanges) {
@@ -43,14 +62,17 @@ export function demandedBy(view: Reign, viewChanges: readonly SignedViewChange[]
   }
   const proposals: ProposalBody[] = [];
   for (let sequence = stable.sequence + 1; sequence <= last; sequence++) {
-    const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullDigest;
+    const digest = newest.get(sequence)?.prePrepare.body.digest ?? nullRequestDigest;
     proposals.push({ view, sequence, digest });
   }
   return { stable, proposals };
 }
 
-/** The primary of the view that this replica waits for begins it once a quorum has come to it. */
-export function beginViewIfAgreed(step: Step): void {
+/**
+ * Enters the pending view and broadcasts NEW-VIEW, if this replica is its primary and has a quorum of
+ * VIEW-CHANGE messages.
+ */
+export function sendNewViewIfReady(step: PbftStepContext): void {
   const { state } = step;
   const { view, group, self } = state;
   if (state.isActive || !isPrimary(state)) return;
@@ -58,57 +80,67 @@ export function beginViewIfAgreed(step: Step): void {
   const all = [self, ...others].flatMap((replica) => viewChangeFor(state, replica, view) ?? []);
   if (all.length < group.quorum || all[0]?.signer !== self) return;
   const viewChanges = all.slice(0, group.quorum);
-  const newView = statementOf(state, 'new-view', {
+  const newView = createUnsignedStatement(state, 'new-view', {
     view,
-    viewChanges: viewChanges.map((each) => [each.signer, viewChangeDigest(each)] as const),
-    prePrepares: demandedBy(view, viewChanges).proposals.map((body) =>
-      statementOf(state, 'pre-prepare', body),
+    viewChanges: viewChanges.map((each) => [each.signer, computeViewChangeDigest(each)] as const),
+    prePrepares: computeNewViewContents(view, viewChanges).proposals.map((body) =>
+      createUnsignedStatement(state, 'pre-prepare', body),
     ),
   });
-  enter(step, { newView, viewChanges });
-  // The new view is durable before it is sent: after a restart another V would make another view of the same number.
+  enterView(step, { newView, viewChanges });
+  // Persist the NEW-VIEW before sending it. Otherwise a restarted primary could start the same view again
+  // from a different V.
   const after = state.durability.lastWrite;
   for (const viewChange of viewChanges) broadcast(step, { type: 'viewChange', viewChange }, after);
   broadcast(step, { type: 'newView', newView }, after);
 }
 
-/** The view change of a replica for exactly this view. */
-function viewChangeFor(state: PbftState, replica: NodeId, view: Reign): SignedViewChange | null {
+/** Returns a replica's VIEW-CHANGE for exactly this view, or null if there is none. */
+function viewChangeFor(state: PbftState, replica: NodeId, view: Epoch): SignedViewChange | null {
   const known = state.viewChanges[replica];
   if (known?.latest.body.view === view) return known.latest;
   return known?.earlier?.body.view === view ? known.earlier : null;
 }
 
-/** What came of a NEW-VIEW: `refused` is its primary's fault, which its signature proves. */
-export type NewViewVerdict = 'entered' | 'ignored' | 'incomplete' | 'refused';
+/**
+ * The result of processing a NEW-VIEW. `refused` means that the message is invalid, and its signature proves
+ * that the primary is faulty.
+ */
+export type NewViewOutcome = 'entered' | 'ignored' | 'incomplete' | 'refused';
 
-/** 4.4: a backup enters the view once it has found the NEW-VIEW to hold what V demands, all of it and nothing else. */
-export function onNewView(step: Step, newView: SignedNewView): NewViewVerdict {
+/**
+ * Validates a NEW-VIEW at a backup, and enters the view if its pre-prepares are exactly those that follow
+ * from its view changes (section 4.4).
+ */
+export function onNewView(step: PbftStepContext, newView: SignedNewView): NewViewOutcome {
   const { state } = step;
   const { view } = newView.body;
   const isAwaited = view > state.view || (view === state.view && !state.isActive);
-  if (!isAwaited || view === 0 || newView.signer !== primaryOf(state.group, view)) return 'ignored';
+  if (!isAwaited || view === 0 || newView.signer !== getPrimaryForView(state.group, view)) return 'ignored';
   if (newView.signer === state.self) return 'ignored';
-  const viewChanges = viewChangesNamedBy(state, newView);
+  const viewChanges = resolveViewChanges(state, newView);
   if (viewChanges === null) {
-    note(step, 'new-view-incomplete', { view, from: newView.signer });
+    addTraceNote(step, 'new-view-incomplete', { view, from: newView.signer });
     return 'incomplete';
   }
-  if (!isAsDemanded(state.group, newView, viewChanges)) {
-    note(step, 'new-view-refused', { view, from: newView.signer });
+  if (!isValidNewView(state.group, newView, viewChanges)) {
+    addTraceNote(step, 'new-view-refused', { view, from: newView.signer });
     return 'refused';
   }
-  enter(step, { newView, viewChanges });
+  enterView(step, { newView, viewChanges });
   return 'entered';
 }
 
-/** V, as far as it is known here: null while one is missing. */
-function viewChangesNamedBy(state: PbftState, { body }: SignedNewView): readonly SignedViewChange[] | null {
+/**
+ * Looks up the VIEW-CHANGE messages that a NEW-VIEW references. Returns null if any of them has not been
+ * received.
+ */
+function resolveViewChanges(state: PbftState, { body }: SignedNewView): readonly SignedViewChange[] | null {
   const named: SignedViewChange[] = [];
   for (const [signer, digest] of body.viewChanges) {
     const { latest = null, earlier = null } = state.viewChanges[signer] ?? {};
     const viewChange = [latest, earlier].find(
-      (each) => each?.body.view === body.view && viewChangeDigest(each) === digest,
+      (each) => each?.body.view === body.view && computeViewChangeDigest(each) === digest,
     );
     if (!viewChange) return null;
     named.push(viewChange);
@@ -116,69 +148,75 @@ function viewChangesNamedBy(state: PbftState, { body }: SignedNewView): readonly
   return named;
 }
 
-function isAsDemanded(
-  group: Group,
+function isValidNewView(
+  group: ReplicaGroup,
   { signer, body }: SignedNewView,
   viewChanges: readonly SignedViewChange[],
 ): boolean {
   const from = new Set(viewChanges.map((viewChange) => viewChange.signer));
   if (from.size !== viewChanges.length || from.size < group.quorum) return false;
-  const { proposals } = demandedBy(body.view, viewChanges);
+  const { proposals } = computeNewViewContents(body.view, viewChanges);
   if (proposals.length !== body.prePrepares.length) return false;
-  return proposals.every((demanded, i) => {
+  return proposals.every((expected, i) => {
     const given = body.prePrepares[i];
     if (given === undefined || given.signer !== signer) return false;
     const { view, sequence, digest } = given.body;
-    return view === demanded.view && sequence === demanded.sequence && digest === demanded.digest;
+    return view === expected.view && sequence === expected.sequence && digest === expected.digest;
   });
 }
 
-/** The view begins here: its pre-prepares are taken in the place of whatever earlier views had left open. */
-function enter(step: Step, begun: BegunView): void {
+/** Enters a new view. The NEW-VIEW's pre-prepares replace the uncommitted proposals of earlier views. */
+function enterView(step: PbftStepContext, newViewRecord: NewViewRecord): void {
   const { state } = step;
-  const { body } = begun.newView;
+  const { body } = newViewRecord.newView;
   state.view = body.view;
   state.isActive = true;
-  rollBack(step);
-  state.begun = begun;
+  rollBackTentativeExecution(step);
+  state.newViewRecord = newViewRecord;
   state.timer = 'none';
-  state.timed = null;
-  step.effects.push({ type: 'cancelTimer', timer: viewTimer });
-  recordView(step);
-  const { stable } = demandedBy(body.view, begun.viewChanges);
-  if (stable.sequence > state.stable.sequence) makeStable(step, stable);
-  const proposed = takePrePrepares(step, begun.newView);
-  renewWaiting(step, proposed);
-  takeEarly(step);
-  note(step, 'view-entered', { view: state.view, prePrepares: body.prePrepares.length });
+  state.timedRequest = null;
+  step.effects.push({ type: 'cancelTimer', timer: viewTimerName });
+  persistView(step);
+  const { stable } = computeNewViewContents(body.view, newViewRecord.viewChanges);
+  if (stable.sequence > state.stable.sequence) markCheckpointStable(step, stable);
+  const proposed = acceptNewViewPrePrepares(step, newViewRecord.newView);
+  resubmitPendingRequests(step, proposed);
+  processEarlyPrePrepares(step);
+  addTraceNote(step, 'view-entered', { view: state.view, prePrepares: body.prePrepares.length });
 }
 
-/** Takes O as far as it lies above the low watermark. Answers with the requests in it, as far as they are known. */
-function takePrePrepares(step: Step, { body }: SignedNewView): Batch {
+/**
+ * Accepts the NEW-VIEW's pre-prepares that lie between the watermarks. Returns the requests that they
+ * propose, except for those in batches that this replica does not have.
+ */
+function acceptNewViewPrePrepares(step: PbftStepContext, { body }: SignedNewView): Batch {
   const { state } = step;
   const requests: Batch[number][] = [];
   let last = state.stable.sequence;
   for (const prePrepare of body.prePrepares) {
     const { sequence, digest } = prePrepare.body;
     last = Math.max(last, sequence);
-    if (!isInWindow(state, sequence)) continue;
-    const slot = slotAt(state, sequence);
-    const batch = knownBatch(slot, digest);
-    accept(step, slot, prePrepare, batch);
+    if (!isBetweenWatermarks(state, sequence)) continue;
+    const slot = getOrCreateSlot(state, sequence);
+    const batch = findBatchInSlot(slot, digest);
+    acceptPrePrepare(step, slot, prePrepare, batch);
     if (batch !== null) requests.push(...batch);
   }
   state.nextSequence = last + 1;
   return requests;
 }
 
-/** The batch of this digest, where it is at hand: a certificate's batch was here when it prepared. */
-export function knownBatch(slot: Slot, digest: Digest): Batch | null {
-  return digest === nullDigest ? nullBatch : batchIn(slot, digest);
+/**
+ * Returns the batch with this digest from the state kept for one sequence number (`slot`), or null if it is
+ * not there.
+ */
+export function findBatchInSlot(slot: SequenceSlot, digest: Digest): Batch | null {
+  return digest === nullRequestDigest ? nullRequestBatch : findStoredBatch(slot, digest);
 }
 
-/** Digests of batches that this replica needs before it can say anything of them. */
-export function missingBatches(state: PbftState): readonly Digest[] {
-  return slotsOf(state).flatMap(({ accepted, batch }) =>
+/** Returns the digests of the batches that this replica must fetch before it can send a PREPARE for them. */
+export function getMissingBatchDigests(state: PbftState): readonly Digest[] {
+  return getSortedSlots(state).flatMap(({ accepted, batch }) =>
     accepted !== null && batch === null && accepted.body.view === state.view ? [accepted.body.digest] : [],
   );
 }

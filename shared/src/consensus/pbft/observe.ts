@@ -1,81 +1,84 @@
 import {
   assert,
+  type LeadershipStatus,
+  maxShownSequenceNumbers,
   type NodeId,
   type Observation,
-  type SlotPhase,
-  type SlotShown,
-  type SlotsShown,
-  type Standing,
-  slotsShownMax,
+  type SequenceNumberPhase,
+  type SequenceNumberProgress,
+  type SequenceWindowProgress,
 } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
+import { getPrimaryForView } from './certificates.js';
 import type { ProposalBody } from './messages.js';
-import { phaseOf, slotsOf } from './slots.js';
-import type { PbftState, Slot } from './state.js';
+import { getSlotPhase, getSortedSlots } from './slots.js';
+import type { PbftState, SequenceSlot } from './state.js';
 import { isPrimary } from './step.js';
 
-/** Of the sequence numbers that are shown so many, at most, have been executed. */
-const executedShownMax = 6;
-/** Digits of a digest that a person compares. */
-export const shownDigits = 8;
+/** Maximum number of executed sequence numbers that the UI displays. */
+const maxExecutedSlotsShown = 6;
+/** Number of hex digits of a digest that the UI displays. */
+export const shortDigestLength = 8;
 
-/** While a replica waits for a view it knows no primary. */
-export function standing(state: PbftState): Standing {
+/** Returns the replica's role, view and primary. The primary is null during a view change. */
+export function getLeadershipStatus(state: PbftState): LeadershipStatus {
   const { view, isActive, group } = state;
   return {
     role: isActive ? (isPrimary(state) ? 'primary' : 'backup') : 'view-change',
-    reign: view,
-    leader: isActive ? primaryOf(group, view) : null,
+    epoch: view,
+    leader: isActive ? getPrimaryForView(group, view) : null,
   };
 }
 
-/** What the screen shows of a replica. */
-export function observe(state: PbftState): Observation {
+/** Returns the summary of a replica's state that the UI displays. */
+export function summarizePbftState(state: PbftState): Observation {
   const { isActive, stable, executed, group, waiting } = state;
   return {
-    ...standing(state),
-    // What the view of which is known; all of it has gone into the store.
-    firstIndex: state.reigns[0]?.[0] ?? state.handedIndex + 1,
-    lastIndex: state.handedIndex,
-    commitIndex: state.handedIndex,
+    ...getLeadershipStatus(state),
+    // The displayed log covers the entries whose view is known. All of them have been passed to the store.
+    firstIndex: state.epochs[0]?.[0] ?? state.submittedIndex + 1,
+    lastIndex: state.submittedIndex,
+    commitIndex: state.submittedIndex,
     appliedIndex: state.appliedIndex,
-    logReigns: state.reigns.map(([index, reign]) => [index, reign] as const),
-    ...(isActive ? {} : { votesNeeded: group.quorum, votes: votesShown(state) }),
+    logEpochs: state.epochs.map(([index, epoch]) => [index, epoch] as const),
+    ...(isActive ? {} : { votesNeeded: group.quorum, votes: describeVotes(state) }),
     voters: group.replicas,
-    slots: slotsShown(state),
+    slots: describeSlots(state),
     detail: {
-      f: group.faults,
+      f: group.maxFaulty,
       quorum: group.quorum,
       lowWatermark: stable.sequence,
       highWatermark: stable.sequence + state.options.window,
-      stableDigest: stable.sequence === 0 ? null : stable.digest.slice(0, shownDigits),
+      stableDigest: stable.sequence === 0 ? null : stable.digest.slice(0, shortDigestLength),
       executed,
-      committed: state.handed,
+      committed: state.lastSubmitted,
       tentative: state.tentative?.sequence ?? null,
       waiting: waiting.length,
-      // What it waits for: the view timer runs for this.
+      // Whether the view timer is running for a request or for a NEW-VIEW.
       viewTimer: state.timer,
       fetching: state.fetch?.sequence ?? null,
     },
   };
 }
 
-function votesShown({ viewChanges, view, group }: PbftState): { readonly [node: NodeId]: 'yes' } {
+function describeVotes({ viewChanges, view, group }: PbftState): { readonly [node: NodeId]: 'yes' } {
   const asked = group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view);
   return Object.fromEntries(asked.map((replica) => [replica, 'yes'] as const));
 }
 
-/** The last that were executed and the first that were not: where the agreement is under way. */
-function slotsShown(state: PbftState): SlotsShown {
+/**
+ * Describes the most recent sequence numbers for the UI: the last few executed ones and the first few
+ * unexecuted ones.
+ */
+function describeSlots(state: PbftState): SequenceWindowProgress {
   const { stable, options, executed, group } = state;
-  const shown: SlotShown[] = [];
+  const shown: SequenceNumberProgress[] = [];
   let last = executed;
-  for (const slot of slotsOf(state)) {
-    if (slot.sequence <= executed - executedShownMax) continue;
-    const phase = phaseShown(state, slot);
+  for (const slot of getSortedSlots(state)) {
+    if (slot.sequence <= executed - maxExecutedSlotsShown) continue;
+    const phase = displayPhase(state, slot);
     if (phase === null) continue;
     last = Math.max(last, slot.sequence);
-    if (shown.length < slotsShownMax) shown.push(slotShown(state, slot, phase));
+    if (shown.length < maxShownSequenceNumbers) shown.push(describeSlot(state, slot, phase));
   }
   return {
     low: stable.sequence,
@@ -88,10 +91,14 @@ function slotsShown(state: PbftState): SlotsShown {
 }
 
 /**
- * How far a sequence number is: counted is what agrees with its newest pre-prepare, in the view of that. A replica that has
- * left its view goes on to show what it takes along.
+ * Describes the progress of one sequence number for the UI, including its vote counts. During a view change,
+ * it describes the prepared certificate instead.
  */
-function slotShown(state: PbftState, slot: Slot, phase: SlotPhase): SlotShown {
+function describeSlot(
+  state: PbftState,
+  slot: SequenceSlot,
+  phase: SequenceNumberPhase,
+): SequenceNumberProgress {
   const { accepted, prepared, sequence } = slot;
   const { view, digest } = proposalOf(state, slot);
   const isOfAccepted = accepted?.body.view === view;
@@ -99,19 +106,23 @@ function slotShown(state: PbftState, slot: Slot, phase: SlotPhase): SlotShown {
   return {
     sequence,
     phase,
-    reign: view,
+    epoch: view,
     prepares:
       1 + (isOfAccepted ? countPrepares(state, slot, accepted.body) : (prepared?.prepares.length ?? 0)),
     commits:
       prepared?.prePrepare.body.view === view ? countCommits(state, slot, prepared.prePrepare.body) : 0,
-    digest: digest.slice(0, shownDigits),
+    digest: digest.slice(0, shortDigestLength),
     isNull: batch?.length === 0,
   };
 }
 
-/** As many as `matchingPrepares` names, without the list. */
-function countPrepares({ group }: PbftState, { prepares }: Slot, { view, digest }: ProposalBody): number {
-  const primary = primaryOf(group, view);
+/** Counts the slot's PREPARE messages that match the given view and digest, without allocating a list. */
+function countPrepares(
+  { group }: PbftState,
+  { prepares }: SequenceSlot,
+  { view, digest }: ProposalBody,
+): number {
+  const primary = getPrimaryForView(group, view);
   let count = 0;
   for (const replica of group.replicas) {
     const body = prepares[replica]?.body;
@@ -120,8 +131,12 @@ function countPrepares({ group }: PbftState, { prepares }: Slot, { view, digest 
   return count;
 }
 
-/** As many as `matchingCommits` names. */
-function countCommits({ group }: PbftState, { commits }: Slot, { view, digest }: ProposalBody): number {
+/** Counts the slot's COMMIT messages that match the given view and digest, without allocating a list. */
+function countCommits(
+  { group }: PbftState,
+  { commits }: SequenceSlot,
+  { view, digest }: ProposalBody,
+): number {
   let count = 0;
   for (const replica of group.replicas) {
     const commit = commits[replica];
@@ -130,23 +145,26 @@ function countCommits({ group }: PbftState, { commits }: Slot, { view, digest }:
   return count;
 }
 
-/** What was accepted in the view in force, or else the newest certificate: a view change takes that along, and nothing else. */
-function proposalOf(state: PbftState, { accepted, prepared }: Slot): ProposalBody {
+/**
+ * Returns the proposal to display for a sequence number: the one accepted in the current view, or else the
+ * one that prepared most recently.
+ */
+function proposalOf(state: PbftState, { accepted, prepared }: SequenceSlot): ProposalBody {
   const isOfView = accepted?.body.view === state.view;
   const proposal = isOfView || prepared === null ? accepted : prepared.prePrepare;
-  assert(proposal !== null, 'what is in a phase was proposed');
+  assert(proposal !== null, 'a slot with a phase must have a proposal');
   return proposal.body;
 }
 
-function phaseShown(state: PbftState, slot: Slot): SlotPhase | null {
+function displayPhase(state: PbftState, slot: SequenceSlot): SequenceNumberPhase | null {
   const { sequence } = slot;
   if (slot.accepted === null && slot.prepared === null) return null;
   if (sequence <= state.executed) return 'executed';
-  if (sequence <= state.handed) return 'committed';
+  if (sequence <= state.lastSubmitted) return 'committed';
   if (state.tentative?.sequence === sequence) return 'tentative';
   const isOfView = state.isActive && slot.accepted?.body.view === state.view;
   if (isOfView && slot.batch === null) return 'batch-missing';
-  const phase = phaseOf(state, slot);
+  const phase = getSlotPhase(state, slot);
   if (phase > 0) return (['pre-prepared', 'prepared', 'committed'] as const)[phase - 1] ?? null;
   if (slot.prepared !== null) return 'prepared';
   return slot.accepted !== null && !state.isActive ? 'pre-prepared' : null;

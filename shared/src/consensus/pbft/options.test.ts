@@ -1,14 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { OptionsError, seedRandom } from '../../core/index.js';
-import { optionRows } from '../../testing/index.js';
-import { drawOptions } from './draw-options.js';
+import { parseOptionsTable } from '../../testing/index.js';
 import { defaultOptions, type PbftOptions, parseOptions } from './options.js';
+import { samplePbftOptions } from './sample-options.js';
 
-const rows = optionRows(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
+const rows = parseOptionsTable(readFileSync(new URL('README.md', import.meta.url), 'utf8'));
 
 test('the README lists each option with its default and its range', () => {
-  const listed = Object.fromEntries(rows.map(({ name, byDefault }) => [name, byDefault]));
+  const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
   expect(listed).toEqual(
     Object.fromEntries(Object.entries(defaultOptions).map(([name, value]) => [name, String(value)])),
   );
@@ -21,19 +21,19 @@ test('the README lists each option with its default and its range', () => {
 });
 
 test.each<[string, Partial<PbftOptions>]>([
-  ['a window that holds no second checkpoint', { checkpointInterval: 16, window: 16 }],
-  ['a window that ends between two checkpoints', { checkpointInterval: 16, window: 40 }],
-  ['a longest wait below the first', { viewTimeoutMs: 1_001, viewTimeoutMaxMs: 1_000 }],
+  ['a window smaller than two checkpoint intervals', { checkpointInterval: 16, window: 16 }],
+  ['a window that is not a multiple of the checkpoint interval', { checkpointInterval: 16, window: 40 }],
+  ['a maximum view timeout below the initial one', { viewTimeoutMs: 1_001, viewTimeoutMaxMs: 1_000 }],
   [
-    'views that end before lost messages come again',
+    'a maximum view timeout below four status intervals',
     { viewTimeoutMs: 100, viewTimeoutMaxMs: 399, statusMs: 100 },
   ],
-  ['retries that begin with more than they end with', { retryMinMs: 1_001, retryMaxMs: 1_000 }],
-])('%s is refused', (_what, given) => {
+  ['a minimum retry delay above the maximum', { retryMinMs: 1_001, retryMaxMs: 1_000 }],
+])('option validation rejects %s', (_what, given) => {
   expect(() => parseOptions(given)).toThrow(OptionsError);
 });
 
-test('what is just allowed is taken', () => {
+test('option validation accepts values exactly at their limits', () => {
   const given = {
     checkpointInterval: 16,
     window: 32,
@@ -46,12 +46,12 @@ test('what is just allowed is taken', () => {
   expect(parseOptions(given)).toEqual({ ...defaultOptions, ...given });
 });
 
-test('the simulator draws what is allowed, waits between messages at both ends of it', () => {
+test('randomly sampled options are valid and vary widely in `statusMs`', () => {
   const random = seedRandom(1, 'options');
-  const drawn = Array.from({ length: 300 }, () => drawOptions(random));
-  for (const options of drawn) expect(parseOptions(options)).toEqual(options);
-  const ratios = drawn.map(({ statusMs, viewTimeoutMaxMs }) => viewTimeoutMaxMs / statusMs);
+  const sampled = Array.from({ length: 300 }, () => samplePbftOptions(random));
+  for (const options of sampled) expect(parseOptions(options)).toEqual(options);
+  const ratios = sampled.map(({ statusMs, viewTimeoutMaxMs }) => viewTimeoutMaxMs / statusMs);
   expect(Math.min(...ratios)).toBeLessThan(4.1);
   expect(Math.max(...ratios)).toBeGreaterThan(50);
-  expect(new Set(drawn.map(({ checkpointInterval }) => checkpointInterval)).size).toBe(7);
+  expect(new Set(sampled.map(({ checkpointInterval }) => checkpointInterval)).size).toBe(7);
 });

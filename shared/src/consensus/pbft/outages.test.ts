@@ -1,38 +1,45 @@
 import { describe, expect, it } from 'vitest';
-import { batchDigest } from './digests.js';
-import { type Flight, prePrepare, prepare, proposal, request, TestGroup } from './testing/index.js';
+import { computeBatchDigest } from './digests.js';
+import {
+  type InFlightMessage,
+  makePrePrepare,
+  makePrepare,
+  makeProposal,
+  makeRequest,
+  TestReplicaGroup,
+} from './testing/index.js';
 
 const backups = ['r1', 'r2', 'r3'];
-const views = (group: TestGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
+const views = (group: TestReplicaGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
   ids.map((id) => [group.state(id).view, group.state(id).isActive]);
 const without =
   (...ids: readonly string[]) =>
-  ({ from, to }: Flight): boolean =>
+  ({ from, to }: InFlightMessage): boolean =>
     !ids.includes(from) && !ids.includes(to);
 
-describe('a group that loses replicas, links or messages', () => {
-  it('changes no view while two of four are left, and does once a third is back', () => {
-    const group = new TestGroup();
-    group.order(1, 'r0');
+describe('recovery from crashes and message loss', () => {
+  it('a view change stalls with two of four replicas running, and completes once a third restarts', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(1, 'r0');
     group.crash('r0');
     group.crash('r1');
-    group.ask('client', 'r2', 'r3');
-    group.pass(20_000);
-    // Both have asked for the next view, and neither runs ahead alone.
+    group.sendRequest('client', 'r2', 'r3');
+    group.advanceTime(20_000);
+    // Both replicas have sent VIEW-CHANGE for view 1, and neither moves further on its own.
     expect(views(group, ['r2', 'r3'])).toEqual([
       [1, false],
       [1, false],
     ]);
     group.restart('r1');
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).executed)).toEqual([2, 2, 2]);
   });
 
-  it('is told a NEW-VIEW again that was lost for everybody', () => {
-    const group = new TestGroup(4, { viewTimeoutMs: 5_000 });
+  it('the primary retransmits a NEW-VIEW that no backup received', () => {
+    const group = new TestReplicaGroup(4, { viewTimeoutMs: 5_000 });
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle(({ message }) => message.type !== 'newView');
     expect(views(group, backups)).toEqual([
@@ -40,107 +47,108 @@ describe('a group that loses replicas, links or messages', () => {
       [1, false],
       [1, false],
     ]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).executed)).toEqual([1, 1, 1]);
   });
 
-  it('goes on under a primary that lacks the checkpoint which its own view begins at', () => {
-    const group = new TestGroup();
-    group.order(5, 'r0', without('r1'));
+  it('the group makes progress under a new primary that lacks the checkpoint from which its view starts', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(5, 'r0', without('r1'));
     expect(group.state('r1').executed).toBe(0);
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).waiting)).toEqual([[], [], []]);
     expect(new Set(backups.map((id) => group.store(id).digest())).size).toBe(1);
   });
 
-  it('is led by who has yet to get the state, as far as its pipeline goes from there', () => {
-    const group = new TestGroup(4, { pipelineMax: 2 });
-    group.order(5, 'r0', without('r1'));
+  it('a new primary can propose batches before its own state transfer completes', () => {
+    const group = new TestReplicaGroup(4, { pipelineMax: 2 });
+    group.orderRequests(5, 'r0', without('r1'));
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle(({ message }) => message.type !== 'fetch');
-    // The view begins with 5.
+    // The new view starts at sequence number 5.
     expect(group.state('r1')).toMatchObject({ view: 1, isActive: true, executed: 0, nextSequence: 7 });
     expect(group.state('r2').executed).toBe(6);
   });
 
-  it('takes back a replica that has missed two view changes', () => {
-    const group = new TestGroup(7);
+  it('a replica that missed two view changes joins the current view', () => {
+    const group = new TestReplicaGroup(7);
     const others = group.ids.slice(0, 6);
     for (const view of [1, 2]) {
-      group.ask('client', ...others);
+      group.sendRequest('client', ...others);
       for (const id of others) group.fire(id, 'view');
       group.settle(without('r6'));
       expect(views(group, others)).toEqual(others.map(() => [view, true]));
     }
     expect(views(group, ['r6'])).toEqual([[0, true]]);
-    group.pass(3_000);
+    group.advanceTime(3_000);
     expect(views(group)).toEqual(group.ids.map(() => [2, true]));
     expect(group.executed()).toEqual(group.ids.map(() => 2));
   });
 
-  it('makes checkpoints stable on both sides of a view change', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0');
+  it('checkpoints become stable both before and after a view change', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0');
     group.crash('r0');
-    group.ask('client', ...backups);
+    group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.settle();
-    group.order(3, 'r1');
+    group.orderRequests(3, 'r1');
     expect(backups.map((id) => [group.state(id).view, group.state(id).stable.sequence])).toEqual(
       backups.map(() => [1, 8]),
     );
   });
 
-  it('takes what lay above the high watermark once that has risen', () => {
-    const group = new TestGroup(4, { pipelineMax: 16 });
-    // r3 lacks the others' checkpoints, so that its window ends at 8 when theirs ends at 12.
-    const toAll = ({ to, message }: Flight): boolean => to !== 'r3' || message.type !== 'checkpoint';
-    group.order(9, 'r0', toAll);
+  it('a replica recovers batches that were above its high watermark once the watermark advances', () => {
+    const group = new TestReplicaGroup(4, { pipelineMax: 16 });
+    // r3 misses the other replicas' checkpoints, so its window ends at 8 while theirs ends at 12.
+    const toAll = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'checkpoint';
+    group.orderRequests(9, 'r0', toAll);
     expect([group.state('r3').stable.sequence, group.state('r3').slots[9]]).toEqual([0, undefined]);
-    group.pass(1_000);
+    group.advanceTime(1_000);
     expect(group.executed()).toEqual([9, 9, 9, 9]);
-    expect(group.noted('state-sent')).toEqual([]);
+    expect(group.nodesThatNoted('state-sent')).toEqual([]);
   });
 
-  it('brings a replica all of a window that it lacks at once, since no view may last long enough for more', () => {
-    const group = new TestGroup(4, { checkpointInterval: 64, window: 128 });
-    group.order(50, 'r0', without('r3'));
+  it('a replica recovers all the messages it missed by reporting its progress once', () => {
+    const group = new TestReplicaGroup(4, { checkpointInterval: 64, window: 128 });
+    group.orderRequests(50, 'r0', without('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);
-    // The others turn to a status every eighth tick where nothing waits.
-    group.pass(9 * group.options.statusMs);
+    // An idle replica sends its status only every eighth tick.
+    group.advanceTime(9 * group.options.statusMs);
     expect(group.executed()).toEqual([50, 50, 50, 50]);
   });
 
-  it('orders a request that one backup alone knows, though its client is gone', () => {
-    const group = new TestGroup();
-    group.ask('client', 'r2');
+  it('a request that only one backup received is ordered, even if the client never retransmits', () => {
+    const group = new TestReplicaGroup();
+    group.sendRequest('client', 'r2');
     group.settle(({ message }) => message.type !== 'request');
     expect(group.executed()).toEqual([0, 0, 0, 0]);
-    group.pass(2_000);
+    group.advanceTime(2_000);
     expect(group.executed()).toEqual([1, 1, 1, 1]);
     expect(views(group)).toEqual(group.ids.map(() => [0, true]));
   });
 });
 
-it('prepares make no certificate without their pre-prepare, however many there are', () => {
-  const group = new TestGroup();
-  group.lie('r0');
-  group.lie('r2');
-  group.lie('r3');
-  const batch = [request('a', 1)];
-  const body = proposal(0, 1, batch);
-  for (const from of ['r2', 'r3']) group.say(from, { type: 'prepare', prepare: prepare(from, body) }, 'r1');
+it('a replica builds no prepared certificate from prepares without a pre-prepare', () => {
+  const group = new TestReplicaGroup();
+  group.markByzantine('r0');
+  group.markByzantine('r2');
+  group.markByzantine('r3');
+  const batch = [makeRequest('a', 1)];
+  const body = makeProposal(0, 1, batch);
+  for (const from of ['r2', 'r3'])
+    group.sendFrom(from, { type: 'prepare', prepare: makePrepare(from, body) }, 'r1');
   group.settle();
   expect(group.state('r1').slots[1]).toMatchObject({ prepared: null, accepted: null });
-  expect(group.underWay('commit')).toEqual([]);
-  group.say('r0', prePrepare('r0', 0, 1, batch), 'r1');
+  expect(group.inFlightOfType('commit')).toEqual([]);
+  group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r1');
   group.flush('r1');
-  expect(group.state('r1').slots[1]?.prepared?.prePrepare.body.digest).toBe(batchDigest(batch));
+  expect(group.state('r1').slots[1]?.prepared?.prePrepare.body.digest).toBe(computeBatchDigest(batch));
 });

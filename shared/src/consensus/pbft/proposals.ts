@@ -1,10 +1,13 @@
-import type { DiskOp, Proposal } from '../../core/index.js';
-import { nullDigest } from './digests.js';
+import type { AcceptedCommandBatch, DiskOp } from '../../core/index.js';
+import { nullRequestDigest } from './digests.js';
 import type { Batch, SignedPrePrepare } from './messages.js';
-import { shownDigits } from './observe.js';
+import { shortDigestLength } from './observe.js';
 
-/** The pre-prepares that a replica writes, with their batches. One whose batch stands on its disk already was told of in an earlier view. */
-export function proposalsIn(writes: readonly DiskOp[]): readonly Proposal[] {
+/**
+ * Returns the batches that a replica has newly accepted, by inspecting its disk writes. A batch that is
+ * accepted again in a later view is not returned a second time.
+ */
+export function extractProposalsFromDiskWrites(writes: readonly DiskOp[]): readonly AcceptedCommandBatch[] {
   const values = writes.flatMap((write) => (write.kind === 'set' ? [write] : []));
   const batches = new Map<number, Batch>();
   for (const { key, value } of values) {
@@ -14,10 +17,10 @@ export function proposalsIn(writes: readonly DiskOp[]): readonly Proposal[] {
   }
   return values.flatMap(({ key, value }) => {
     if (!key.startsWith('accepted/')) return [];
-    const { view: reign, sequence, digest } = (value as SignedPrePrepare).body;
-    const batch = digest === nullDigest ? [] : batches.get(sequence);
+    const { view: epoch, sequence, digest } = (value as SignedPrePrepare).body;
+    const batch = digest === nullRequestDigest ? [] : batches.get(sequence);
     if (batch === undefined) return [];
     const commands = batch.flatMap(({ body }) => body.operations);
-    return [{ sequence, reign, digest: digest.slice(0, shownDigits), commands }];
+    return [{ sequence, epoch, digest: digest.slice(0, shortDigestLength), commands }];
   });
 }

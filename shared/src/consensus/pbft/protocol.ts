@@ -1,19 +1,19 @@
-import type { Protocol, Senders } from '../../core/index.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import { pbftClient } from './client.js';
 import type { ClientState } from './client-state.js';
-import { describe } from './describe.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
-import { PbftChecker } from './invariants.js';
-import { type PbftMessage, signaturesMax, signedParts } from './messages.js';
+import { describePbftMessage } from './describe.js';
+import { PbftInvariantChecker } from './invariants.js';
+import { manifest } from './manifest.js';
+import { computeMaxSignaturesPerMessage, getSignedStatements, type PbftMessage } from './messages.js';
+import { pbftMutator } from './mutator.js';
 import type { PbftOptions } from './options.js';
-import { proposalsIn } from './proposals.js';
+import { extractProposalsFromDiskWrites } from './proposals.js';
 import { pbftReplica } from './replica.js';
+import { samplePbftOptions } from './sample-options.js';
 import { parseMessage } from './schemas.js';
 import type { PbftState } from './state.js';
 
-const senders: Senders<PbftMessage> = {
+const senders: PermittedSenderTable<PbftMessage> = {
   request: 'participant',
   read: 'participant',
   prePrepare: 'server',
@@ -30,31 +30,36 @@ const senders: Senders<PbftMessage> = {
   state: 'server',
 };
 
-/** PBFT, as host and simulator know it. */
+/** The PBFT protocol definition that the runtime and the simulator use. */
 export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: pbftReplica },
-    client: { ...facts.instances.client, process: pbftClient },
+    server: { ...manifest.instances.server, process: pbftReplica },
+    client: { ...manifest.instances.client, process: pbftClient },
   },
-  forgery,
+  mutator: pbftMutator,
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  signed: { ...facts.signed, partsOf: signedParts, partsMax: signaturesMax, provesSnapshots: true },
-  describe,
-  proposalsIn,
-  bears: {
-    ...facts.bears,
-    // A request takes three round trips within the time that a primary has for it (4.4).
+  signed: {
+    ...manifest.signed,
+    statementsIn: getSignedStatements,
+    maxStatements: computeMaxSignaturesPerMessage,
+    provesSnapshots: true,
+  },
+  describe: describePbftMessage,
+  proposalsIn: extractProposalsFromDiskWrites,
+  faultModel: {
+    ...manifest.faultModel,
+    // A request needs three round trips, which must fit within the view timeout (section 4.4).
     links: ({ viewTimeoutMs, statusMs }) => ({
       roundTripMs: viewTimeoutMs / 6,
       heartbeatMs: statusMs,
-      halfLinks: true,
+      toleratesPartialConnectivity: true,
     }),
-    drawOptions,
+    sampleOptions: samplePbftOptions,
   },
-  rules: {
-    ...facts.rules,
-    createChecker: (voters, options) => new PbftChecker(voters, options),
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters, options) => new PbftInvariantChecker(voters, options),
   },
 };

@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import { encodeEnvelope, encodeOperation } from '../../store/index.js';
 import { parseOptions } from './options.js';
 import { pbftReplica } from './replica.js';
-import { TestGroup } from './testing/index.js';
+import { TestReplicaGroup } from './testing/index.js';
 
 const read = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) } as const;
-const readers = (group: TestGroup): readonly string[] => group.reads.map(({ from }) => from);
+const readers = (group: TestReplicaGroup): readonly string[] => group.reads.map(({ from }) => from);
 
-describe('reads of the stores (5.1.3)', () => {
-  it('are answered by every replica from what it has executed', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.order(2, 'r0');
-    group.say('client', read, ...group.ids);
+describe('read-only requests (section 5.1.3)', () => {
+  it('every replica answers a read from its own store', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    group.orderRequests(2, 'r0');
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
-  it('are not answered in the session of another client', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('a replica ignores a read that uses another client’s session', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     const envelope = {
       client: 'other',
       session: 1,
@@ -24,39 +24,39 @@ describe('reads of the stores (5.1.3)', () => {
       firstUnanswered: 1,
       operation: read.operation,
     };
-    group.say('client', { ...read, operation: encodeEnvelope(envelope) }, ...group.ids);
+    group.sendFrom('client', { ...read, operation: encodeEnvelope(envelope) }, ...group.ids);
     expect(readers(group)).toEqual([]);
   });
 
-  it('are not answered by a restarted replica whose store stands behind what it may have executed', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.order(2, 'r0');
+  it('a restarted replica ignores reads until its store has caught up', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    group.orderRequests(2, 'r0');
     group.crash('r1');
     group.restart('r1');
-    group.say('client', read, 'r1');
+    group.sendFrom('client', read, 'r1');
     expect(readers(group)).toEqual([]);
-    group.pass(1_000);
-    group.say('client', read, 'r1');
+    group.advanceTime(1_000);
+    group.sendFrom('client', read, 'r1');
     expect(readers(group)).toEqual(['r1']);
   });
 
-  it('are not answered by a replica that a view change has made undo what it had answered', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
-    const asked = group.ask('client', ...group.ids);
+  it('a replica ignores reads after a view change rolls back a write that it had already answered', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
+    const asked = group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');
     expect(group.replies.map(({ message }) => message.tentative)).toEqual([true, true, true, true]);
     for (const id of group.ids.slice(1)) group.fire(id, 'view');
     group.settle(({ message }) => message.type === 'viewChange' || message.type === 'newView');
     expect(group.ids.map((id) => group.state(id).view)).toEqual([1, 1, 1, 1]);
-    group.say('client', read, ...group.ids);
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual([]);
-    group.say('client', { type: 'request', request: asked }, ...group.ids);
-    group.pass(1_000);
-    group.say('client', read, ...group.ids);
+    group.sendFrom('client', { type: 'request', request: asked }, ...group.ids);
+    group.advanceTime(1_000);
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
-  it('of one client leave room for others’, however many wait for a store that is behind', () => {
+  it('a replica limits pending reads per client, so that one client cannot block others', () => {
     const options = parseOptions({ readOnlyOptimisation: true });
     const replica = pbftReplica.create({
       self: 'r0',
@@ -74,40 +74,40 @@ describe('reads of the stores (5.1.3)', () => {
     expect(asks('client', 1)).toEqual(['query']);
     pbftReplica.step(replica, { type: 'queried', now: 1, query: 1, index: 0, result: new Uint8Array() });
     expect(asks('flooder', 66)).toEqual(['query']);
-    // What nobody has asked, or has been told already, is nobody's.
+    // A result for an unknown or already answered query is ignored.
     expect(
       pbftReplica.step(replica, { type: 'queried', now: 1, query: 1, index: 0, result: new Uint8Array() }),
     ).toEqual([]);
   });
 
-  it('are 1,024 at once, and who is refused orders its read', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
+  it('a replica drops reads when 1,024 are already pending', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
     const { reads } = group.state('r1');
     for (let query = -1_023; query < 0; query++) reads.push({ query, client: `c${query}`, number: 1 });
-    group.say('a', read, 'r1');
+    group.sendFrom('a', read, 'r1');
     expect(readers(group)).toEqual(['r1']);
     reads.push({ query: 0, client: 'c0', number: 1 });
-    group.say('a', read, 'r1');
+    group.sendFrom('a', read, 'r1');
     expect(readers(group)).toEqual(['r1']);
     expect(group.notes).toEqual([{ node: 'r1', code: 'read-refused', data: { client: 'a', number: 1 } }]);
   });
 
-  it('are not answered while another state is being installed', () => {
-    const group = new TestGroup(4, { readOnlyOptimisation: true });
-    group.order(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
-    group.say('r3', { type: 'fetch', sequence: 4 }, 'r0');
-    for (const flight of group.underWay('state')) group.deliver(flight);
-    group.say('client', read, 'r3');
+  it('a replica ignores reads while a snapshot is being installed', () => {
+    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
+    group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
+    for (const flight of group.inFlightOfType('state')) group.deliver(flight);
+    group.sendFrom('client', read, 'r3');
     expect(readers(group)).toEqual([]);
     group.flush('r3');
-    group.say('client', read, 'r3');
+    group.sendFrom('client', read, 'r3');
     expect(readers(group)).toEqual(['r3']);
   });
 
-  it('are nobody’s to ask where the option is off', () => {
-    const group = new TestGroup();
-    group.order(1, 'r0');
-    group.say('client', read, ...group.ids);
+  it('a replica ignores read-only requests when the read-only optimisation is off', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(1, 'r0');
+    group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual([]);
   });
 });

@@ -1,108 +1,119 @@
 import * as v from 'valibot';
-import { assert, type DiskImage } from '../../core/index.js';
-import { ownCheckpoint } from './checkpoints.js';
-import { batchDigest, stateDigest } from './digests.js';
+import { assert, type DiskContents } from '../../core/index.js';
+import { recordOwnCheckpoint } from './checkpoints.js';
+import { computeBatchDigest, computeStateDigest } from './digests.js';
 import type { SignedPrePrepare } from './messages.js';
-import { knownBatch } from './new-view.js';
-import { batchesKeptMax } from './normal.js';
+import { findBatchInSlot } from './new-view.js';
+import { maxBatchesPerSlot } from './normal-case.js';
 import {
   batchSchema,
   certificateSchema,
   newViewSchema,
   prePrepareSchema,
-  stableSchema,
+  stableCheckpointSchema,
   stateMetaSchema,
   viewChangeSchema,
 } from './schemas.js';
-import { isInWindow, slotAt, slotsOf } from './slots.js';
-import type { KeptBatch, PbftState, Slot } from './state.js';
-import { newViewKey, type SlotKey, slotKey, stableKey, statementOf, viewKey } from './step.js';
+import { getOrCreateSlot, getSortedSlots, isBetweenWatermarks } from './slots.js';
+import type { PbftState, SequenceSlot, StoredBatch } from './state.js';
+import {
+  createUnsignedStatement,
+  getSlotStorageKey,
+  newViewStorageKey,
+  type SlotStorageKeyPrefix,
+  stableCheckpointStorageKey,
+  viewStorageKey,
+} from './step.js';
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const viewSchema = v.strictObject({ view: whole, isActive: v.boolean() });
-const begunSchema = v.nullable(
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const viewSchema = v.strictObject({ view: nonNegativeInteger, isActive: v.boolean() });
+const newViewRecordSchema = v.nullable(
   v.strictObject({ newView: newViewSchema, viewChanges: v.array(viewChangeSchema) }),
 );
-const keptSchema = v.strictObject({ sequence: whole, batch: batchSchema });
+const storedBatchSchema = v.strictObject({ sequence: nonNegativeInteger, batch: batchSchema });
 
-const neverKept = { sequence: 0, batch: [] };
+const noStoredBatch = { sequence: 0, batch: [] };
 
 /**
- * A restarted replica is in the view that its disk says, waits for it if it had left the one before, and has accepted and
- * prepared what it had. What was committed is volatile: it starts at the snapshot, where the store starts too, and the
- * others tell it again. Throws when the disk holds what PBFT never wrote.
+ * Restores a restarted replica's view and its accepted and prepared batches from disk. Throws if the disk
+ * contents are invalid. Commits are not persisted, so execution resumes from the last snapshot.
  */
-export function recover(state: PbftState, disk: DiskImage): void {
+export function recoverFromDisk(state: PbftState, disk: DiskContents): void {
   const { values } = disk;
-  const held = values[viewKey];
-  if (held !== undefined) Object.assign(state, v.parse(viewSchema, held));
-  if (values[stableKey] !== undefined) state.stable = v.parse(stableSchema, values[stableKey]);
-  if (values[newViewKey] !== undefined) state.begun = v.parse(begunSchema, values[newViewKey]);
+  const stored = values[viewStorageKey];
+  if (stored !== undefined) Object.assign(state, v.parse(viewSchema, stored));
+  if (values[stableCheckpointStorageKey] !== undefined)
+    state.stable = v.parse(stableCheckpointSchema, values[stableCheckpointStorageKey]);
+  if (values[newViewStorageKey] !== undefined)
+    state.newViewRecord = v.parse(newViewRecordSchema, values[newViewStorageKey]);
   recoverSnapshot(state, disk);
   const { low, high } = { low: state.stable.sequence, high: state.stable.sequence + state.options.window };
   for (let sequence = low + 1; sequence <= high; sequence++) recoverSlot(state, values, sequence);
-  const prepared = slotsOf(state).filter((slot) => slot.prepared !== null);
+  const prepared = getSortedSlots(state).filter((slot) => slot.prepared !== null);
   state.readsFrom = prepared.at(-1)?.sequence ?? low;
   if (state.isActive) recoverView(state);
-  const taken = slotsOf(state).filter(({ accepted }) => accepted?.body.view === state.view);
+  const taken = getSortedSlots(state).filter(({ accepted }) => accepted?.body.view === state.view);
   state.nextSequence = (taken.at(-1)?.sequence ?? low) + 1;
 }
 
-function recoverSnapshot(state: PbftState, { snapshot }: DiskImage): void {
+function recoverSnapshot(state: PbftState, { snapshot }: DiskContents): void {
   if (snapshot === null) return;
   const meta = v.parse(stateMetaSchema, snapshot.meta);
-  assert(snapshot.digest !== undefined, 'the host tells what a snapshot on disk holds');
-  const digest = stateDigest(snapshot.digest, meta);
+  assert(snapshot.digest !== undefined, 'the runtime must supply the digest of a snapshot on disk');
+  const digest = computeStateDigest(snapshot.digest, meta);
   state.snapshot = { meta, digest };
-  state.handed = meta.sequence;
+  state.lastSubmitted = meta.sequence;
   state.executed = meta.sequence;
-  state.handedIndex = meta.index;
+  state.submittedIndex = meta.index;
   state.appliedIndex = meta.index;
   state.newest = [...meta.newest];
-  ownCheckpoint(state, { sequence: meta.sequence, digest });
+  recordOwnCheckpoint(state, { sequence: meta.sequence, digest });
 }
 
-function recoverSlot(state: PbftState, values: DiskImage['values'], sequence: number): void {
-  const read = (what: SlotKey): unknown => values[slotKey(state, what, sequence)];
-  const kept: KeptBatch[] = [];
-  for (let place = 0; place < batchesKeptMax; place++) {
-    const held = read(`batch-${place}`);
-    const { sequence: of, batch } = held === undefined ? neverKept : v.parse(keptSchema, held);
-    if (of === sequence) kept.push({ digest: batchDigest(batch), batch, place });
+function recoverSlot(state: PbftState, values: DiskContents['values'], sequence: number): void {
+  const read = (what: SlotStorageKeyPrefix): unknown => values[getSlotStorageKey(state, what, sequence)];
+  const kept: StoredBatch[] = [];
+  for (let place = 0; place < maxBatchesPerSlot; place++) {
+    const stored = read(`batch-${place}`);
+    const { sequence: of, batch } = stored === undefined ? noStoredBatch : v.parse(storedBatchSchema, stored);
+    if (of === sequence) kept.push({ digest: computeBatchDigest(batch), batch, place });
   }
-  if (kept.length > 0) slotAt(state, sequence).kept = kept;
+  if (kept.length > 0) getOrCreateSlot(state, sequence).storedBatches = kept;
   const accepted = read('accepted') === undefined ? null : v.parse(prePrepareSchema, read('accepted'));
   if (accepted !== null && accepted.body.sequence === sequence) {
-    recoverAccepted(state, slotAt(state, sequence), accepted);
+    recoverAccepted(state, getOrCreateSlot(state, sequence), accepted);
   }
   const certificate = read('prepared') === undefined ? null : v.parse(certificateSchema, read('prepared'));
   if (certificate?.prePrepare.body.sequence !== sequence) return;
-  const slot = slotAt(state, sequence);
+  const slot = getOrCreateSlot(state, sequence);
   const { view, digest } = certificate.prePrepare.body;
   slot.prepared = certificate;
   slot.isPreparedDurable = true;
   slot.commits[state.self] = { view, digest };
-  slot.preparedBatch = knownBatch(slot, digest);
-  assert(slot.preparedBatch !== null, 'a certificate on disk has its batch beside it');
+  slot.preparedBatch = findBatchInSlot(slot, digest);
+  assert(slot.preparedBatch !== null, 'the batch of a persisted certificate is missing from disk');
 }
 
-function recoverAccepted(state: PbftState, slot: Slot, prePrepare: SignedPrePrepare): void {
-  const batch = knownBatch(slot, prePrepare.body.digest);
-  assert(batch !== null, 'what was accepted on disk has its batch beside it');
+function recoverAccepted(state: PbftState, slot: SequenceSlot, prePrepare: SignedPrePrepare): void {
+  const batch = findBatchInSlot(slot, prePrepare.body.digest);
+  assert(batch !== null, 'the batch of a persisted pre-prepare is missing from disk');
   slot.accepted = prePrepare;
   slot.batch = batch;
   slot.isAcceptedDurable = true;
   if (prePrepare.signer === state.self) return;
-  slot.ownPrepare = statementOf(state, 'prepare', prePrepare.body);
+  slot.ownPrepare = createUnsignedStatement(state, 'prepare', prePrepare.body);
   slot.prepares[state.self] = slot.ownPrepare;
 }
 
-/** Proposals of the NEW-VIEW whose batches were missing are not on disk: they are accepted without their batches again. */
+/**
+ * Restores pre-prepares from the NEW-VIEW message on disk. A pre-prepare whose batch had not arrived before
+ * the restart is stored nowhere else.
+ */
 function recoverView(state: PbftState): void {
-  for (const prePrepare of state.begun?.newView.body.prePrepares ?? []) {
+  for (const prePrepare of state.newViewRecord?.newView.body.prePrepares ?? []) {
     const { sequence, view } = prePrepare.body;
-    if (!isInWindow(state, sequence)) continue;
-    const slot = slotAt(state, sequence);
+    if (!isBetweenWatermarks(state, sequence)) continue;
+    const slot = getOrCreateSlot(state, sequence);
     if (slot.accepted?.body.view === view) continue;
     slot.accepted = prePrepare;
     slot.batch = null;

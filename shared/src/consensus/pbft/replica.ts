@@ -1,61 +1,80 @@
 import { assert, type Effect, type NodeId, type Process, type ProcessEvent } from '../../core/index.js';
 import { onCheckpoint, onSnapshotTaken } from './checkpoints.js';
-import { executeCommitted, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
-import { onSnapshotInstalled, onSnapshotRejected, onState } from './install.js';
+import { executeCommittedBatches, executeTentatively, onExecuted, takeCheckpointIfDue } from './execution.js';
+import { onSnapshotInstalled, onSnapshotRejected, onStateTransfer } from './install.js';
 import type { PbftMessage } from './messages.js';
 import {
+  markPreparedIfQuorum,
   onBatch,
   onCommit,
   onPersisted,
   onPrePrepare,
   onPrepare,
-  prepareIfAgreed,
-  propose,
-} from './normal.js';
-import { observe, standing } from './observe.js';
+  proposeBatches,
+} from './normal-case.js';
+import { getLeadershipStatus, summarizePbftState } from './observe.js';
 import type { PbftOptions } from './options.js';
-import { onQueried, onRead } from './reads.js';
-import { recover } from './recovery.js';
+import { onReadOnlyRequest, onStoreQueryResult } from './reads.js';
+import { recoverFromDisk } from './recovery.js';
 import { onRequest } from './requests.js';
-import { slotsOf } from './slots.js';
+import { getSortedSlots } from './slots.js';
 import { createState, type PbftState } from './state.js';
-import { askForBatches, onStatus, onStatusTimeout, startStatusTimer, statusOf } from './status.js';
-import { broadcast, fetchTimer, isReplica, type Step, send, statusTimer, viewTimer } from './step.js';
-import { onFetch, onFetchTimeout, onSnapshotSent, startFetch } from './transfer.js';
 import {
-  followWhoLeftAlone,
+  createStatusMessage,
+  onStatus,
+  onStatusTimeout,
+  requestMissingBatches,
+  startStatusTimer,
+} from './status.js';
+import {
+  broadcast,
+  isReplica,
+  type PbftStepContext,
+  sendToReplica,
+  stateTransferTimerName,
+  statusTimerName,
+  viewTimerName,
+} from './step.js';
+import {
+  onSnapshotSent,
+  onStateTransferRequest,
+  onStateTransferTimeout,
+  startStateTransfer,
+} from './transfer.js';
+import {
+  createOwnViewChange,
+  joinSingleReplicaViewChange,
   onNewView,
   onViewChange,
   onViewTimeout,
-  ownViewChange,
-  watchRequests,
+  updateRequestTimer,
 } from './view-change.js';
 
-/** A replica of PBFT: runs on each voter. */
+/** The state machine of a PBFT replica. It handles events and returns the I/O to perform. */
 export const pbftReplica: Process<PbftState, PbftMessage, PbftOptions> = {
   create: createState,
   step,
-  observe,
-  standing,
+  observe: summarizePbftState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: PbftState, event: ProcessEvent<PbftMessage>): Effect<PbftMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: PbftStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
-  executeCommitted(current);
+  executeCommittedBatches(current);
   takeCheckpointIfDue(current);
   executeTentatively(current);
-  propose(current);
-  watchRequests(current);
-  askForBatches(current);
+  proposeBatches(current);
+  updateRequestTimer(current);
+  requestMissingBatches(current);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
+function handle(step: PbftStepContext, event: ProcessEvent<PbftMessage>): void {
   const { state } = step;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
+      recoverFromDisk(state, event.disk);
       return afterStart(step);
     case 'deliver':
       return onDeliver(step, event.from, event.message, event.snapshot?.digest);
@@ -66,12 +85,12 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes, event.isTentative ?? false);
     case 'queried':
-      return onQueried(step, event.query, event.result);
+      return onStoreQueryResult(step, event.query, event.result);
     case 'peerUp':
-      if (isReplica(state, event.peer)) send(step, event.peer, statusOf(state));
+      if (isReplica(state, event.peer)) sendToReplica(step, event.peer, createStatusMessage(state));
       return;
     case 'snapshotTaken':
-      assert(event.digest !== undefined, 'the host tells what a snapshot holds');
+      assert(event.digest !== undefined, 'the runtime must supply the digest of a snapshot');
       return onSnapshotTaken(step, event.digest);
     case 'snapshotInstalled':
       return onSnapshotInstalled(step);
@@ -79,7 +98,8 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
       return onSnapshotRejected(step);
     case 'snapshotSent':
       return onSnapshotSent(step, event.to);
-    // Requests come through the client Process. No rule rests on clocks, and no link on being up: timers and status see to that.
+    // Requests arrive through the client process. Safety does not depend on clocks or links, and timers and
+    // status messages ensure progress.
     case 'propose':
     case 'read':
     case 'control':
@@ -94,16 +114,24 @@ function handle(step: Step, event: ProcessEvent<PbftMessage>): void {
   }
 }
 
-/** Goes on where the disk says that it was: what it had accepted may have prepared, and who waits for a view says so again. */
-function afterStart(step: Step): void {
+/**
+ * Resumes work after the state is loaded from disk. If a view change was in progress, it resends VIEW-CHANGE.
+ * Otherwise it checks whether any accepted batch has prepared.
+ */
+function afterStart(step: PbftStepContext): void {
   const { state } = step;
   startStatusTimer(step);
-  if (state.isActive) for (const slot of slotsOf(state)) prepareIfAgreed(step, slot);
-  else broadcast(step, { type: 'viewChange', viewChange: ownViewChange(state) });
-  if (state.executed < state.stable.sequence) startFetch(step);
+  if (state.isActive) for (const slot of getSortedSlots(state)) markPreparedIfQuorum(step, slot);
+  else broadcast(step, { type: 'viewChange', viewChange: createOwnViewChange(state) });
+  if (state.executed < state.stable.sequence) startStateTransfer(step);
 }
 
-function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDigest: string | undefined): void {
+function onDeliver(
+  step: PbftStepContext,
+  from: NodeId,
+  message: PbftMessage,
+  snapshotDigest: string | undefined,
+): void {
   switch (message.type) {
     case 'request':
       return onRequest(step, from, message.request);
@@ -114,7 +142,7 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
     case 'commit':
       return onCommit(step, from, message);
     case 'read':
-      return onRead(step, from, message);
+      return onReadOnlyRequest(step, from, message);
     case 'checkpoint':
       return onCheckpoint(step, message);
     case 'viewChange':
@@ -126,10 +154,10 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
     case 'status':
       return onStatus(step, from, message);
     case 'fetch':
-      return onFetch(step, from, message);
+      return onStateTransferRequest(step, from, message);
     case 'state':
-      // Without its snapshot it says nothing.
-      if (snapshotDigest !== undefined) onState(step, from, message, snapshotDigest);
+      // A state message is useless without its snapshot.
+      if (snapshotDigest !== undefined) onStateTransfer(step, from, message, snapshotDigest);
       return;
     case 'reply':
     case 'readReply':
@@ -137,12 +165,12 @@ function onDeliver(step: Step, from: NodeId, message: PbftMessage, snapshotDiges
   }
 }
 
-function onTimeout(step: Step, timer: string): void {
-  if (timer === viewTimer) return onViewTimeout(step);
-  if (timer === statusTimer) {
+function onTimeout(step: PbftStepContext, timer: string): void {
+  if (timer === viewTimerName) return onViewTimeout(step);
+  if (timer === statusTimerName) {
     onStatusTimeout(step);
-    return followWhoLeftAlone(step);
+    return joinSingleReplicaViewChange(step);
   }
-  assert(timer === fetchTimer, `a timer that was set: ${timer}`);
-  return onFetchTimeout(step);
+  assert(timer === stateTransferTimerName, `unknown timer: ${timer}`);
+  return onStateTransferTimeout(step);
 }

@@ -1,62 +1,70 @@
-import { type NodeId, note } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
+import { getPrimaryForView } from './certificates.js';
 import {
   type Batch,
-  clientsMax,
+  maxReplyBytes,
+  maxRequestsPerClient,
+  maxTrackedClients,
   type ReplyMessage,
   type Request,
-  type RequestName,
-  replyBytesMax,
-  requestsPerClientMax,
+  type RequestKey,
 } from './messages.js';
-import type { KeptReply, PbftState, Waiting } from './state.js';
-import { isPrimary, isReplica, type Step, send, sendToClient } from './step.js';
+import type { CachedReply, PbftState, PendingRequest } from './state.js';
+import { isPrimary, isReplica, type PbftStepContext, sendToClient, sendToReplica } from './step.js';
 
-/** Bytes of answers that are kept; the client that has been silent longest is forgotten first. */
-const replyBytesKeptMax = 8 * 1024 * 1024;
-/** Requests that a backup hands to a new primary at once. */
-const handedOnMax = 64;
+/** Maximum total size of cached replies. The least recently active client is evicted first. */
+const maxCachedReplyBytes = 8 * 1024 * 1024;
+/** Maximum number of pending requests that a backup forwards to a new primary at once. */
+const maxForwardedRequests = 64;
 
-/** 4.1, 4.4: a request from its client, or one that a backup passes on to its primary. */
-export function onRequest(step: Step, from: NodeId, request: Request): void {
+/**
+ * Handles a request from its client, or one that a backup has forwarded to the primary (sections 4.1 and
+ * 4.4).
+ */
+export function onRequest(step: PbftStepContext, from: NodeId, request: Request): void {
   const { state } = step;
   const { signer: client, body } = request;
   const isFromClient = from === client;
   if (!isFromClient && !isReplica(state, from)) return;
-  // Its client waits for its newest request alone, so somebody else repeats this one.
+  // A client only waits for its latest request, so this older one is a replay.
   if (body.number < newestOf(state, client)) return;
-  const kept = state.replies[client];
-  if (kept?.number === body.number && !isWorthOrderingAgain(state, kept, isFromClient)) {
-    if (isFromClient) sendReply(step, client, kept.number, kept.results);
+  const cached = state.replies[client];
+  if (cached?.number === body.number && !shouldOrderAgain(state, cached, isFromClient)) {
+    if (isFromClient) sendReply(step, client, cached.number, cached.results);
     return;
   }
-  const isKnown = state.waiting.some((waiting) => isNamed(waiting, { client, number: body.number }));
-  if (!isKnown && !keepRequest(step, request)) return;
+  const isKnown = state.waiting.some((waiting) => matchesRequest(waiting, { client, number: body.number }));
+  if (!isKnown && !enqueueRequest(step, request)) return;
   if (isFromClient && !isPrimary(state) && state.isActive) {
-    send(step, primaryOf(state.group, state.view), { type: 'request', request });
+    sendToReplica(step, getPrimaryForView(state.group, state.view), { type: 'request', request });
   }
 }
 
-/** The number of the client's newest request that was executed; 0 before the first. */
+/** Returns the number of the client's latest executed request, or 0 if there is none. */
 function newestOf({ newest }: PbftState, client: NodeId): number {
   return newest.find((each) => each.client === client)?.number ?? 0;
 }
 
 /**
- * A backup that asks for what was executed here has lost its answer: it was restarted, or got the state without its
- * history. Ordered once more, the store answers as the first time. Once in a view, or it could be asked for for ever.
+ * Returns whether the primary should order an already executed request again. This lets a backup that has
+ * lost its cached reply regain it; the command itself is deduplicated. It is allowed once per view, and this
+ * function records the use.
  */
-function isWorthOrderingAgain(state: PbftState, kept: KeptReply, isFromClient: boolean): boolean {
-  if (isFromClient || !isPrimary(state) || !state.isActive || kept.orderedAgainIn >= state.view) return false;
-  kept.orderedAgainIn = state.view;
+function shouldOrderAgain(state: PbftState, cached: CachedReply, isFromClient: boolean): boolean {
+  if (isFromClient || !isPrimary(state) || !state.isActive || cached.orderedAgainIn >= state.view)
+    return false;
+  cached.orderedAgainIn = state.view;
   return true;
 }
 
-function keepRequest(step: Step, request: Request): boolean {
-  const { waiting, options, timed } = step.state;
+function enqueueRequest(step: PbftStepContext, request: Request): boolean {
+  const { waiting, options, timedRequest } = step.state;
   const { signer: client, body } = request;
-  if (!makeRoom(waiting, timed, client, body.number) || waiting.length >= options.pendingRequestsMax) {
-    note(step, 'request-refused', { client, number: body.number, waiting: waiting.length });
+  if (
+    !evictForRequest(waiting, timedRequest, client, body.number) ||
+    waiting.length >= options.pendingRequestsMax
+  ) {
+    addTraceNote(step, 'request-refused', { client, number: body.number, waiting: waiting.length });
     return false;
   }
   const bytes = body.operations.reduce((sum, { length }) => sum + length, 0);
@@ -65,26 +73,41 @@ function keepRequest(step: Step, request: Request): boolean {
 }
 
 /**
- * Within a client's share its newest requests wait: an honest one has given up the others. Were the newest refused, a client could fill its
- * share at the primary alone, and tell the backups of one more, which they would leave the primary for. The request that the view timer runs for
- * stays: a client that gives up soon, and asks anew, would else start the timer anew each time, and a silent primary would stay for ever.
+ * Makes room for a new request by evicting the same client's oldest pending request. Returns false if the new
+ * request is itself the oldest.
+ *
+ * If new requests were rejected instead, a client could force a view change by sending one that only the
+ * backups have room for. The request that the view-change timer is waiting for is never evicted, so a client
+ * cannot keep resetting that timer.
  */
-function makeRoom(waiting: Waiting[], timed: RequestName | null, client: NodeId, number: number): boolean {
+function evictForRequest(
+  waiting: PendingRequest[],
+  timed: RequestKey | null,
+  client: NodeId,
+  number: number,
+): boolean {
   const ofClient = waiting.filter((other) => other.request.signer === client);
-  if (ofClient.length < requestsPerClientMax) return true;
-  const others = ofClient.filter((other) => timed === null || !isNamed(other, timed));
+  if (ofClient.length < maxRequestsPerClient) return true;
+  const others = ofClient.filter((other) => timed === null || !matchesRequest(other, timed));
   const oldest = others.reduce((a, b) => (b.request.body.number < a.request.body.number ? b : a));
   if (oldest.request.body.number > number) return false;
   waiting.splice(waiting.indexOf(oldest), 1);
   return true;
 }
 
-export function isNamed({ request }: Waiting, { client, number }: RequestName): boolean {
+export function matchesRequest({ request }: PendingRequest, { client, number }: RequestKey): boolean {
   return request.signer === client && request.body.number === number;
 }
 
-/** The requests of a batch have been executed for the time being: they are answered, and wait on. */
-export function answerTentatively(step: Step, requests: Batch, results: readonly Uint8Array[]): void {
+/**
+ * Replies to the clients of a batch that was executed before committing (tentative execution). Its requests
+ * stay pending until it commits.
+ */
+export function sendTentativeReplies(
+  step: PbftStepContext,
+  requests: Batch,
+  results: readonly Uint8Array[],
+): void {
   let place = 0;
   for (const { signer: client, body } of requests) {
     const own = results.slice(place, place + body.operations.length);
@@ -93,9 +116,12 @@ export function answerTentatively(step: Step, requests: Batch, results: readonly
   }
 }
 
-/** The requests of a batch have been executed: they wait no more, and are answered, unless they were already. */
-export function answer(
-  step: Step,
+/**
+ * Removes an executed batch's requests from the pending list and caches their results. Replies to the clients
+ * unless tentative replies were already sent.
+ */
+export function completeRequests(
+  step: PbftStepContext,
   requests: Batch,
   results: readonly Uint8Array[],
   isAnswered: boolean,
@@ -105,18 +131,21 @@ export function answer(
   for (const { signer: client, body } of requests) {
     const own = results.slice(place, place + body.operations.length);
     place += body.operations.length;
-    const at = state.waiting.findIndex((waiting) => isNamed(waiting, { client, number: body.number }));
+    const at = state.waiting.findIndex((waiting) => matchesRequest(waiting, { client, number: body.number }));
     if (at >= 0) state.waiting.splice(at, 1);
-    // Nobody waits for this answer, which need not even be the one that its client was given.
+    // The request is stale: its client no longer waits, and this result may differ from the original one.
     if (body.number < newestOf(state, client)) continue;
-    keepReply(state, client, body.number, own);
-    forgetPast(state, client);
+    cacheReply(state, client, body.number, own);
+    dropStaleRequests(state, client);
     if (!isAnswered) sendReply(step, client, body.number, own);
   }
 }
 
-/** No replica may wait for a primary to order what is past: with an old request its client, or a replica that kept it, could depose any primary. */
-function forgetPast(state: PbftState, client: NodeId): void {
+/**
+ * Drops a client's stale requests from the pending list. Otherwise a client or a replica could replay an old
+ * request to make the view timer expire and depose any primary.
+ */
+function dropStaleRequests(state: PbftState, client: NodeId): void {
   const newest = newestOf(state, client);
   for (let at = state.waiting.length - 1; at >= 0; at--) {
     const request = state.waiting[at]?.request;
@@ -124,28 +153,31 @@ function forgetPast(state: PbftState, client: NodeId): void {
   }
 }
 
-function keepReply(state: PbftState, client: NodeId, number: number, results: readonly Uint8Array[]): void {
+function cacheReply(state: PbftState, client: NodeId, number: number, results: readonly Uint8Array[]): void {
   const before = state.replies[client];
   if (before !== undefined && before.number > number) return;
   const bytes = results.reduce((sum, { length }) => sum + length, 0);
   const orderedAgainIn = before?.number === number ? before.orderedAgainIn : -1;
   state.replyBytes += bytes - (before?.bytes ?? 0);
-  // The newest last, so that who has been silent longest is first.
+  // Reinsert the key, so that the least recently active client comes first.
   delete state.replies[client];
   state.replies[client] = { number, results, bytes, orderedAgainIn };
   const clients = Object.keys(state.replies);
-  let tooMany = clients.length - clientsMax;
+  let tooMany = clients.length - maxTrackedClients;
   for (const oldest of clients) {
-    if ((tooMany <= 0 && state.replyBytes <= replyBytesKeptMax) || oldest === client) return;
+    if ((tooMany <= 0 && state.replyBytes <= maxCachedReplyBytes) || oldest === client) return;
     state.replyBytes -= state.replies[oldest]?.bytes ?? 0;
     delete state.replies[oldest];
     tooMany -= 1;
   }
 }
 
-/** In as many messages as the results need: one that a frame can't carry would never arrive, and be asked for for ever. */
+/**
+ * Sends results to a client. Large results are split over several messages to stay within the network's
+ * message size limit.
+ */
 function sendReply(
-  step: Step,
+  step: PbftStepContext,
   client: NodeId,
   number: number,
   results: readonly Uint8Array[],
@@ -161,15 +193,19 @@ function sendReply(
     bytes = 0;
   };
   results.forEach((result, at) => {
-    if (bytes + result.length > replyBytesMax) flush();
+    if (bytes + result.length > maxReplyBytes) flush();
     part.push({ at, result });
     bytes += result.length;
   });
   flush();
 }
 
-/** A new view has begun: nothing has been proposed in it but what its NEW-VIEW demands, and its primary may not know of the rest. */
-export function renewWaiting(step: Step, proposed: Batch): void {
+/**
+ * Resets the pending requests on entering a view: those in the NEW-VIEW count as proposed, and all others
+ * must be proposed again. A backup also forwards its pending requests, because the new primary may not have
+ * them.
+ */
+export function resubmitPendingRequests(step: PbftStepContext, proposed: Batch): void {
   const { state } = step;
   for (const waiting of state.waiting) {
     const { signer: client, body } = waiting.request;
@@ -178,7 +214,7 @@ export function renewWaiting(step: Step, proposed: Batch): void {
     );
   }
   if (isPrimary(state)) return;
-  const primary = primaryOf(state.group, state.view);
-  for (const { request } of state.waiting.slice(0, handedOnMax))
-    send(step, primary, { type: 'request', request });
+  const primary = getPrimaryForView(state.group, state.view);
+  for (const { request } of state.waiting.slice(0, maxForwardedRequests))
+    sendToReplica(step, primary, { type: 'request', request });
 }

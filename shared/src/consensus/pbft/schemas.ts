@@ -1,45 +1,48 @@
 import * as v from 'valibot';
 import {
-  clientInstance,
-  counterMax,
+  clientInstanceName,
+  createMessageParser,
   type InstanceName,
-  MessageError,
-  messageParser,
-  NodeNameSchema,
-  serverInstance,
+  InvalidMessageError,
+  maxCounter,
+  ReceivedNodeIdSchema,
+  serverInstanceName,
 } from '../../core/index.js';
 import {
-  batchRequestsMax,
-  clientsMax,
-  operationBytesOfBatchMax,
-  operationBytesOfRequestMax,
-  operationsPerRequestMax,
+  maxBatchBytes,
+  maxBatchRequests,
+  maxOperationsPerRequest,
+  maxReplicas,
+  maxRequestBytes,
+  maxTrackedClients,
+  maxWatermarkWindow,
   type PbftMessage,
   type RequestBody,
-  votersMax,
-  windowMax,
 } from './messages.js';
 
-/** The largest command that options allow, in the store's envelope. */
-const operationBytesMax = 257 * 1024;
-/** Of a signature; the live host's take 64. */
-const signatureBytesMax = 128;
+/** Maximum size of an operation: the largest allowed command plus room for its headers. */
+const maxOperationBytes = 257 * 1024;
+/** Maximum size of a signature. Real signatures have 64 bytes. */
+const maxSignatureBytes = 128;
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(counterMax));
-/** A request's number has the client's life in its upper bits. */
+const nonNegativeInteger = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxCounter));
+/**
+ * Schema of a client's request number. It allows any non-negative safe integer, because the upper bits hold
+ * the client's restart count.
+ */
 const requestNumber = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const nodeId = NodeNameSchema;
-const positive = v.pipe(whole, v.minValue(1));
+const nodeId = ReceivedNodeIdSchema;
+const positive = v.pipe(nonNegativeInteger, v.minValue(1));
 const bytes = v.instance(Uint8Array);
 const digest = v.pipe(v.string(), v.regex(/^[0-9a-f]{64}$/, 'a digest has 64 hexadecimal digits'));
 const operation = v.pipe(
   bytes,
-  v.check((value) => value.length <= operationBytesMax, 'an operation is too large'),
+  v.check((value) => value.length <= maxOperationBytes, 'an operation is too large'),
 );
 const signature = v.nullable(
   v.pipe(
     bytes,
-    v.check((value) => value.length <= signatureBytesMax, 'a signature is too long'),
+    v.check((value) => value.length <= maxSignatureBytes, 'a signature is too long'),
   ),
 );
 
@@ -63,64 +66,72 @@ function bytesIn({ operations }: RequestBody): number {
 
 const request = signed(
   'request',
-  clientInstance,
+  clientInstanceName,
   v.pipe(
     v.strictObject({
       number: requestNumber,
-      operations: v.pipe(v.array(operation), v.minLength(1), v.maxLength(operationsPerRequestMax)),
+      operations: v.pipe(v.array(operation), v.minLength(1), v.maxLength(maxOperationsPerRequest)),
     }),
-    v.check((body) => bytesIn(body) <= operationBytesOfRequestMax, 'a request is too large'),
+    v.check((body) => bytesIn(body) <= maxRequestBytes, 'a request is too large'),
   ),
 );
 export const batchSchema = v.pipe(
   v.array(request),
-  v.maxLength(batchRequestsMax),
+  v.maxLength(maxBatchRequests),
   v.check(
-    (batch) => batch.reduce((sum, { body }) => sum + bytesIn(body), 0) <= operationBytesOfBatchMax,
+    (batch) => batch.reduce((sum, { body }) => sum + bytesIn(body), 0) <= maxBatchBytes,
     'a batch is too large',
   ),
 );
-const proposal = { view: whole, sequence: positive, digest };
+const proposal = { view: nonNegativeInteger, sequence: positive, digest };
 export const proposalBodySchema = v.strictObject(proposal);
 export const checkpointBodySchema = v.strictObject({ sequence: positive, digest });
-export const prePrepareSchema = signed('pre-prepare', serverInstance, proposalBodySchema);
-const prepareSchema = signed('prepare', serverInstance, proposalBodySchema);
-const checkpointSchema = signed('checkpoint', serverInstance, checkpointBodySchema);
-const proof = v.pipe(v.array(checkpointSchema), v.maxLength(votersMax));
+export const prePrepareSchema = signed('pre-prepare', serverInstanceName, proposalBodySchema);
+const prepareSchema = signed('prepare', serverInstanceName, proposalBodySchema);
+const checkpointSchema = signed('checkpoint', serverInstanceName, checkpointBodySchema);
+const proof = v.pipe(v.array(checkpointSchema), v.maxLength(maxReplicas));
 export const certificateSchema = v.strictObject({
   prePrepare: prePrepareSchema,
-  prepares: v.pipe(v.array(prepareSchema), v.maxLength(votersMax)),
+  prepares: v.pipe(v.array(prepareSchema), v.maxLength(maxReplicas)),
 });
-/** Sequence 0 has no state to digest. */
-export const stableSchema = v.strictObject({
-  sequence: whole,
+/** Schema of a stable checkpoint. The digest is empty at sequence number 0, where there is no state yet. */
+export const stableCheckpointSchema = v.strictObject({
+  sequence: nonNegativeInteger,
   digest: v.union([digest, v.literal('')]),
   proof,
 });
 export const viewChangeSchema = signed(
   'view-change',
-  serverInstance,
+  serverInstanceName,
   v.strictObject({
     view: positive,
-    stable: stableSchema,
-    prepared: v.pipe(v.array(certificateSchema), v.maxLength(windowMax)),
+    stable: stableCheckpointSchema,
+    prepared: v.pipe(v.array(certificateSchema), v.maxLength(maxWatermarkWindow)),
   }),
 );
 export const newViewBodySchema = v.strictObject({
   view: positive,
-  viewChanges: v.pipe(v.array(v.tuple([nodeId, digest])), v.maxLength(votersMax)),
-  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(windowMax)),
+  viewChanges: v.pipe(v.array(v.tuple([nodeId, digest])), v.maxLength(maxReplicas)),
+  prePrepares: v.pipe(v.array(prePrepareSchema), v.maxLength(maxWatermarkWindow)),
 });
-export const newViewSchema = signed('new-view', serverInstance, newViewBodySchema);
+export const newViewSchema = signed('new-view', serverInstanceName, newViewBodySchema);
 export const stateMetaSchema = v.strictObject({
-  sequence: whole,
-  index: whole,
-  newest: v.pipe(v.array(v.strictObject({ client: nodeId, number: requestNumber })), v.maxLength(clientsMax)),
+  sequence: nonNegativeInteger,
+  index: nonNegativeInteger,
+  newest: v.pipe(
+    v.array(v.strictObject({ client: nodeId, number: requestNumber })),
+    v.maxLength(maxTrackedClients),
+  ),
 });
 
 const results = v.pipe(
-  v.array(v.strictObject({ at: v.pipe(whole, v.maxValue(operationsPerRequestMax - 1)), result: bytes })),
-  v.maxLength(operationsPerRequestMax),
+  v.array(
+    v.strictObject({
+      at: v.pipe(nonNegativeInteger, v.maxValue(maxOperationsPerRequest - 1)),
+      result: bytes,
+    }),
+  ),
+  v.maxLength(maxOperationsPerRequest),
 );
 
 const schemas = {
@@ -134,7 +145,7 @@ const schemas = {
   commit: v.strictObject({ type: v.literal('commit'), ...proposal }),
   reply: v.strictObject({
     type: v.literal('reply'),
-    view: whole,
+    view: nonNegativeInteger,
     number: requestNumber,
     tentative: v.boolean(),
     results,
@@ -142,7 +153,7 @@ const schemas = {
   read: v.strictObject({ type: v.literal('read'), number: requestNumber, operation }),
   readReply: v.strictObject({
     type: v.literal('readReply'),
-    view: whole,
+    view: nonNegativeInteger,
     number: requestNumber,
     result: bytes,
   }),
@@ -155,27 +166,34 @@ const schemas = {
   batch: v.strictObject({ type: v.literal('batch'), batch: batchSchema }),
   status: v.strictObject({
     type: v.literal('status'),
-    view: whole,
+    view: nonNegativeInteger,
     isActive: v.boolean(),
-    stable: whole,
-    executed: whole,
+    stable: nonNegativeInteger,
+    executed: nonNegativeInteger,
     open: positive,
-    phases: v.pipe(v.array(v.pipe(whole, v.maxValue(3))), v.maxLength(windowMax)),
-    missing: v.pipe(v.array(digest), v.maxLength(windowMax)),
-    viewChanges: v.pipe(v.array(nodeId), v.maxLength(votersMax)),
+    phases: v.pipe(v.array(v.pipe(nonNegativeInteger, v.maxValue(3))), v.maxLength(maxWatermarkWindow)),
+    missing: v.pipe(v.array(digest), v.maxLength(maxWatermarkWindow)),
+    viewChanges: v.pipe(v.array(nodeId), v.maxLength(maxReplicas)),
   }),
   fetch: v.strictObject({ type: v.literal('fetch'), sequence: positive }),
-  state: v.strictObject({ type: v.literal('state'), checkpoint: stableSchema, meta: stateMetaSchema }),
+  state: v.strictObject({
+    type: v.literal('state'),
+    checkpoint: stableCheckpointSchema,
+    meta: stateMetaSchema,
+  }),
 };
 
-/** What clients are sent; all else is for servers. */
-const forClients: readonly PbftMessage['type'][] = ['reply', 'readReply'];
+/** The message types that are sent to clients. All others are sent to replicas. */
+const clientMessageTypes: readonly PbftMessage['type'][] = ['reply', 'readReply'];
 
-const parse = messageParser<PbftMessage>('PBFT', schemas);
+const parse = createMessageParser<PbftMessage>('PBFT', schemas);
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of PBFT's for that instance. */
+/**
+ * Validates a decoded PBFT message. Throws `InvalidMessageError` if it is malformed or not meant for this
+ * kind of receiver (`to`: client or replica).
+ */
 export function parseMessage(given: unknown, to: InstanceName): PbftMessage {
   const message = parse(given);
-  if (forClients.includes(message.type) === (to === clientInstance)) return message;
-  throw new MessageError(`${message.type} is not for an instance ${to}`);
+  if (clientMessageTypes.includes(message.type) === (to === clientInstanceName)) return message;
+  throw new InvalidMessageError(`${message.type} is not for an instance ${to}`);
 }

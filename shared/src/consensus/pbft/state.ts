@@ -1,226 +1,269 @@
 import {
   assert,
+  type CounterJumpGuard,
+  type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
-  type Reign,
   type WriteId,
 } from '../../core/index.js';
-import { type Group, groupOf } from './certificates.js';
+import { createReplicaGroup, type ReplicaGroup } from './certificates.js';
 import type {
   Batch,
+  CheckpointStateMetadata,
   Digest,
-  NewestRequest,
+  LatestExecutedRequest,
   PrePrepareMessage,
   PreparedCertificate,
   Request,
-  Sequence,
+  SequenceNumber,
   SignedCheckpoint,
   SignedNewView,
   SignedPrePrepare,
   SignedPrepare,
   SignedViewChange,
   StableCheckpoint,
-  StateMeta,
 } from './messages.js';
 import type { PbftOptions } from './options.js';
 
-/** A batch, the digest that names it, and its place on disk among those of its slot. */
-export type KeptBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
+/**
+ * A batch of requests stored on disk, with its digest. One sequence number can have several stored batches,
+ * and `place` is the number that keeps their disk keys distinct.
+ */
+export type StoredBatch = { readonly digest: Digest; readonly batch: Batch; readonly place: number };
 
-/** What is known of one sequence number between the watermarks (4.2). */
-export type Slot = {
-  readonly sequence: Sequence;
-  /** The pre-prepare of the newest view that was accepted here, and its batch; null while only its digest is known. */
+/** A replica's state for one sequence number between the watermarks (section 4.2). */
+export type SequenceSlot = {
+  readonly sequence: SequenceNumber;
+  /** The most recently accepted pre-prepare. `batch` is its batch, or null while only the digest is known. */
   accepted: SignedPrePrepare | null;
   batch: Batch | null;
-  /** The own word for `accepted`: the pre-prepare itself at the primary, a prepare elsewhere. */
+  /**
+   * This replica's PREPARE for `accepted`. It is null at the primary, whose pre-prepare counts as its vote.
+   */
   ownPrepare: SignedPrepare | null;
-  /** The disk holds `accepted` with its batch: the own word has been given, or may be. */
+  /** True once `accepted` and its batch are on disk, so that this replica's vote may be sent. */
   isAcceptedDurable: boolean;
-  /** The newest of each backup, whatever it is for. The own one is here once it is durable. */
+  /** The latest PREPARE from each backup, for any digest. This replica's own is added once it is durable. */
   prepares: { [replica: NodeId]: SignedPrepare };
-  /** The same of commits. */
-  commits: { [replica: NodeId]: { readonly view: Reign; readonly digest: Digest } };
-  /** The newest certificate, with its batch: it outlives views in which something else is accepted. */
+  /**
+   * The latest COMMIT from each replica, for any digest. This replica's own is added once its certificate is
+   * durable.
+   */
+  commits: { [replica: NodeId]: { readonly view: Epoch; readonly digest: Digest } };
+  /**
+   * The latest prepared certificate and its batch. They are kept even if a later view accepts a different
+   * batch.
+   */
   prepared: PreparedCertificate | null;
   preparedBatch: Batch | null;
   isPreparedDurable: boolean;
   /**
-   * Batches that were accepted here, in whichever view, the newest last. A certificate that only a liar has may bring one back, and who
-   * gave their word for it then must still have it (4.3: the log goes at a checkpoint, not before).
+   * The batches accepted for this sequence number in any view, newest last. Old ones are kept because a later
+   * view change may propose one of them again (section 4.3).
    */
-  kept: readonly KeptBatch[];
+  storedBatches: readonly StoredBatch[];
 };
 
-/** A request that has not been executed here. */
-export type Waiting = {
+/** A request that this replica has received but not yet executed. */
+export type PendingRequest = {
   readonly request: Request;
   readonly bytes: number;
-  /** This primary has put it into a batch of its view. */
+  /** True if the request is already in a batch proposed in the current view. */
   isProposed: boolean;
 };
 
-/** What a client was answered, to be answered again. */
-export type KeptReply = {
+/** The last reply sent to a client, cached for retransmission. */
+export type CachedReply = {
   readonly number: number;
   readonly results: readonly Uint8Array[];
   readonly bytes: number;
-  /** The last view in which a primary ordered it once more, for others that have lost it; -1 for none. */
-  orderedAgainIn: Reign;
+  /**
+   * The last view in which the primary ordered this request a second time, or -1 if it never did. It does so
+   * for replicas that have lost their cached reply.
+   */
+  orderedAgainIn: Epoch;
 };
 
-/** A batch in the hands of the store, with where its entries begin, and how many operations each request has. */
-export type Executing = {
-  readonly sequence: Sequence;
+/** A committed batch that the store is executing, with its number of log entries and the results so far. */
+export type ExecutingBatch = {
+  readonly sequence: SequenceNumber;
   readonly requests: Batch;
   readonly results: Uint8Array[];
   readonly entries: number;
-  /** Tentatively, before. */
+  /** True if tentative replies have already been sent. */
   readonly isAnswered: boolean;
 };
 
-/** A batch that has prepared and not committed, in the hands of the store for the time being. */
-export type Tentative = Omit<Executing, 'isAnswered'> & {
-  readonly view: Reign;
+/** A batch that has prepared but not committed, and that the store is executing tentatively. */
+export type TentativelyExecutedBatch = Omit<ExecutingBatch, 'isAnswered'> & {
+  readonly view: Epoch;
   readonly digest: Digest;
   isAnswered: boolean;
 };
 
-/** A durable snapshot of the store, and the checkpoint that it is. */
-export type OwnSnapshot = { readonly meta: StateMeta; readonly digest: Digest };
+/** The metadata and checkpoint digest of this replica's durable snapshot. */
+export type LocalSnapshot = { readonly meta: CheckpointStateMetadata; readonly digest: Digest };
 
-/** The own word on a slot, which counts once its write is durable. */
-export type DurableMark = {
+/** This replica's own vote for a slot, which counts only once the given write is durable. */
+export type VoteAwaitingDiskWrite = {
   readonly write: WriteId;
-  readonly sequence: Sequence;
-  readonly view: Reign;
+  readonly sequence: SequenceNumber;
+  readonly view: Epoch;
   readonly what: 'accepted' | 'prepared';
 };
 
-/** A view that was begun by its NEW-VIEW, kept with V for those who missed it. */
-export type BegunView = {
+/**
+ * The NEW-VIEW that started the current view and its VIEW-CHANGE messages, kept for retransmission to
+ * replicas that missed them.
+ */
+export type NewViewRecord = {
   readonly newView: SignedNewView;
   readonly viewChanges: readonly SignedViewChange[];
 };
 
-export type PbftState = JumpGuard & {
+export type PbftState = CounterJumpGuard & {
   readonly self: NodeId;
   readonly options: PbftOptions;
-  readonly group: Group;
-  view: Reign;
-  /** False from the own VIEW-CHANGE until the NEW-VIEW: nothing of a view is accepted meanwhile. */
+  readonly group: ReplicaGroup;
+  view: Epoch;
+  /**
+   * False during a view change, from sending VIEW-CHANGE until accepting NEW-VIEW. No pre-prepares are
+   * accepted meanwhile.
+   */
   isActive: boolean;
-  begun: BegunView | null;
-  /** Pre-prepares that have come before the NEW-VIEW of their view. */
+  newViewRecord: NewViewRecord | null;
+  /** Pre-prepares that arrived before the NEW-VIEW of their view. */
   early: readonly PrePrepareMessage[];
-  /** The low watermark is its sequence number. */
+  /** The latest stable checkpoint. Its sequence number is the low watermark. */
   stable: StableCheckpoint;
-  /** A checkpoint that a quorum has, and this replica has not come to; it may yet, by the messages under way. */
+  /**
+   * A checkpoint that a quorum has reached but this replica has not. Messages in flight may still let it
+   * catch up.
+   */
   ahead: StableCheckpoint | null;
-  /** The last two ticks of the status timer both found it ahead. */
+  /** Number of consecutive timer ticks for which this replica has been behind a stable checkpoint. */
   aheadTicks: number;
-  readonly slots: { [sequence: Sequence]: Slot };
-  /** The next that this primary proposes. */
-  nextSequence: Sequence;
-  /** Given to the store up to here, and executed by it. */
-  handed: Sequence;
-  executed: Sequence;
-  handedIndex: Index;
+  readonly slots: { [sequence: SequenceNumber]: SequenceSlot };
+  /** The next sequence number that this replica assigns as primary. */
+  nextSequence: SequenceNumber;
+  /**
+   * The last sequence number whose batch was handed to the key-value store for execution. Execution may not
+   * have finished yet.
+   */
+  lastSubmitted: SequenceNumber;
+  executed: SequenceNumber;
+  submittedIndex: Index;
   appliedIndex: Index;
-  /** Of each run of entries that were executed in one view: the first index and the view. */
-  readonly reigns: [Index, Reign][];
-  readonly executing: Executing[];
-  /** At most the one after `handed`. */
-  tentative: Tentative | null;
-  /** The client that was heard last is last. */
-  newest: NewestRequest[];
-  readonly waiting: Waiting[];
-  /** Of each client's newest request; the client that was answered last is last. */
-  readonly replies: { [client: NodeId]: KeptReply };
+  /**
+   * The views in which the log's entries were executed, as `[first log index, view]` pairs with one pair per
+   * view.
+   */
+  readonly epochs: [Index, Epoch][];
+  readonly executing: ExecutingBatch[];
+  /** The tentatively executed batch, if any. It is always the one after `lastSubmitted`. */
+  tentative: TentativelyExecutedBatch | null;
+  /** Each client's latest executed request, with the most recently active client last. */
+  newest: LatestExecutedRequest[];
+  readonly waiting: PendingRequest[];
+  /** The cached reply to each client's latest request, with the most recently answered client last. */
+  readonly replies: { [client: NodeId]: CachedReply };
   replyBytes: number;
-  /** The request that the view timer runs for, by client and number; null when it does not run, or for a new view. */
-  timed: { readonly client: NodeId; readonly number: number; readonly remindAt: number } | null;
-  /** Views in a row that came to nothing: the timeout doubles with each. */
+  /**
+   * The request that the view-change timer is waiting for. It is null if the timer is stopped or is waiting
+   * for a NEW-VIEW instead.
+   */
+  timedRequest: { readonly client: NodeId; readonly number: number; readonly remindAt: number } | null;
+  /** Number of consecutive views that executed nothing. The view timeout doubles with each. */
   failedViews: number;
-  /** Since when another replica waits for a later view than this one is in, where that matters. */
-  leftAloneSince: number | null;
+  /**
+   * The time at which this replica first saw another replica request a later view, or null. With the
+   * read-only optimisation on, it joins that view change after a delay.
+   */
+  laterViewSeenAt: number | null;
   timer: 'none' | 'request' | 'new-view';
-  /** The newest statement of each replica, and one from before it, which a NEW-VIEW may name. */
+  /** The latest VIEW-CHANGE from each replica, and one earlier one that a NEW-VIEW may still reference. */
   readonly viewChanges: {
     [replica: NodeId]: { latest: SignedViewChange; earlier: SignedViewChange | null };
   };
-  /** The newest checkpoints of each replica, by rising sequence number. */
+  /** The latest CHECKPOINT statements from each replica, in sequence number order. */
   readonly checkpoints: { [replica: NodeId]: SignedCheckpoint[] };
-  snapshot: OwnSnapshot | null;
-  taking: StateMeta | null;
-  installing: { readonly checkpoint: StableCheckpoint; readonly meta: StateMeta } | null;
-  /** The state at a stable checkpoint is asked for, of one replica after the other. */
-  fetch: { readonly sequence: Sequence; attempts: number } | null;
-  /** Replicas that the host is sending a snapshot to, and those that wait until the newest one is proven. */
+  snapshot: LocalSnapshot | null;
+  pendingSnapshot: CheckpointStateMetadata | null;
+  installing: { readonly checkpoint: StableCheckpoint; readonly meta: CheckpointStateMetadata } | null;
+  /** The state transfer in progress, if any. Replicas are asked for the state one after another. */
+  fetch: { readonly sequence: SequenceNumber; attempts: number } | null;
+  /** The replicas to which this replica is currently sending a snapshot. */
   readonly sending: NodeId[];
-  readonly fetchers: { readonly node: NodeId; readonly sequence: Sequence }[];
+  readonly fetchers: { readonly node: NodeId; readonly sequence: SequenceNumber }[];
   /**
-   * No read is answered before this sequence number is executed again: before a restart, or before a tentative execution was undone, clients
-   * may have been answered from it.
+   * Read-only requests are ignored until this sequence number has been executed. After a restart or rollback,
+   * an earlier read could miss a write that a client has already seen succeed.
    */
-  readsFrom: Sequence;
+  readsFrom: SequenceNumber;
   readonly reads: { readonly query: number; readonly client: NodeId; readonly number: number }[];
   nextQuery: number;
   readonly durability: {
     lastWrite: WriteId;
     durableWrite: WriteId;
-    /** The newest write of the view. */
+    /** The most recent write that persisted the view. */
     viewWrite: WriteId;
-    readonly marks: DurableMark[];
+    readonly marks: VoteAwaitingDiskWrite[];
   };
   statusTicks: number;
-  /** A batch is known by its digest alone since this step. */
+  /**
+   * True if, while handling the current event, the replica accepted a pre-prepare whose batch it does not
+   * have.
+   */
   lacksBatch: boolean;
-  /** How far this replica was at the last tick of its status timer. */
+  /**
+   * A summary of this replica's progress at the previous timer tick. If it is unchanged at the next tick, the
+   * replica has stalled.
+   */
   lastProgress: string;
-  /** The status of each replica that was answered last, as text, and when, by this node's clock. */
-  readonly answered: { [replica: NodeId]: { readonly status: string; readonly at: number } };
+  /**
+   * For each replica, the last status message that was answered (as JSON) and the local time of the answer.
+   */
+  readonly lastStatusAnswered: { [replica: NodeId]: { readonly status: string; readonly at: number } };
 };
 
-export const nothingStable: StableCheckpoint = { sequence: 0, digest: '', proof: [] };
+export const initialCheckpoint: StableCheckpoint = { sequence: 0, digest: '', proof: [] };
 
 export function createState(init: ProcessInit<PbftOptions>): PbftState {
-  assert(init.voters.length > 0, 'a group has a replica');
+  assert(init.voters.length > 0, 'a group needs at least one replica');
   return {
     self: init.self,
     rejectedJumps: 0,
     options: init.options,
-    group: groupOf(init.voters),
+    group: createReplicaGroup(init.voters),
     view: 0,
     isActive: true,
-    begun: null,
+    newViewRecord: null,
     early: [],
-    stable: nothingStable,
+    stable: initialCheckpoint,
     ahead: null,
     aheadTicks: 0,
     slots: {},
     nextSequence: 1,
-    handed: 0,
+    lastSubmitted: 0,
     executed: 0,
-    handedIndex: 0,
+    submittedIndex: 0,
     appliedIndex: 0,
-    reigns: [],
+    epochs: [],
     executing: [],
     tentative: null,
     newest: [],
     waiting: [],
     replies: {},
     replyBytes: 0,
-    timed: null,
+    timedRequest: null,
     failedViews: 0,
-    leftAloneSince: null,
+    laterViewSeenAt: null,
     timer: 'none',
     viewChanges: {},
     checkpoints: {},
     snapshot: null,
-    taking: null,
+    pendingSnapshot: null,
     installing: null,
     fetch: null,
     sending: [],
@@ -232,6 +275,6 @@ export function createState(init: ProcessInit<PbftOptions>): PbftState {
     statusTicks: 0,
     lacksBatch: false,
     lastProgress: '',
-    answered: {},
+    lastStatusAnswered: {},
   };
 }

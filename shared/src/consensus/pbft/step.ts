@@ -1,73 +1,94 @@
 import {
-  clientInstance,
+  addDiskOp,
+  clientInstanceName,
   type DiskOp,
+  type DiskWritingStepContext,
   type NodeId,
-  record,
   type Signed,
-  serverInstance,
+  serverInstanceName,
   type WriteId,
-  type WritingStepOf,
 } from '../../core/index.js';
-import { primaryOf } from './certificates.js';
+import { getPrimaryForView } from './certificates.js';
 import type { PbftMessage, ReadReplyMessage, ReplyMessage } from './messages.js';
 import type { PbftState } from './state.js';
 
-export type Step = WritingStepOf<PbftState, PbftMessage>;
+export type PbftStepContext = DiskWritingStepContext<PbftState, PbftMessage>;
 
-/** Runs for a request, or for a new view. */
-export const viewTimer = 'view';
-export const statusTimer = 'status';
-export const fetchTimer = 'fetch';
+/** Name of the timer that runs while the replica waits for a request to be executed or for a NEW-VIEW. */
+export const viewTimerName = 'view';
+export const statusTimerName = 'status';
+export const stateTransferTimerName = 'fetch';
 
-/** Keys on disk. Those of slots are used again once the low watermark has passed. */
-export const viewKey = 'view';
-export const newViewKey = 'newView';
-export const stableKey = 'stable';
-export type SlotKey = 'accepted' | 'prepared' | `batch-${number}`;
-export function slotKey(state: PbftState, what: SlotKey, sequence: number): string {
+/** The disk key under which a replica persists its view. */
+export const viewStorageKey = 'view';
+export const newViewStorageKey = 'newView';
+export const stableCheckpointStorageKey = 'stable';
+export type SlotStorageKeyPrefix = 'accepted' | 'prepared' | `batch-${number}`;
+export function getSlotStorageKey(state: PbftState, what: SlotStorageKeyPrefix, sequence: number): string {
   return `${what}/${sequence % state.options.window}`;
 }
 
-/** A statement of this replica; its host signs it on the way out. */
-export function statementOf<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
-  return { signer: state.self, instance: serverInstance, statement, body, signature: null };
+/**
+ * Wraps a message body with this replica as its signer. The signature itself is added later, when the message
+ * is sent.
+ */
+export function createUnsignedStatement<Body>(state: PbftState, statement: string, body: Body): Signed<Body> {
+  return { signer: state.self, instance: serverInstanceName, statement, body, signature: null };
 }
 
-/** Sends; once `after` is durable, where the message promises it. */
-export function send(step: Step, to: NodeId, message: PbftMessage, after: WriteId = 0): void {
+/** Sends a message to a replica. If `after` is given, the message is held until that write is durable. */
+export function sendToReplica(
+  step: PbftStepContext,
+  to: NodeId,
+  message: PbftMessage,
+  after: WriteId = 0,
+): void {
   const waits = after > step.state.durability.durableWrite;
   step.effects.push(waits ? { type: 'send', to, message, after } : { type: 'send', to, message });
 }
 
-export function sendToClient(step: Step, to: NodeId, message: ReplyMessage | ReadReplyMessage): void {
-  step.effects.push({ type: 'send', to, instance: clientInstance, message });
+export function sendToClient(
+  step: PbftStepContext,
+  to: NodeId,
+  message: ReplyMessage | ReadReplyMessage,
+): void {
+  step.effects.push({ type: 'send', to, instance: clientInstanceName, message });
 }
 
-/** To all other replicas; once `after` is durable, where the message promises it. */
-export function broadcast(step: Step, message: PbftMessage, after: WriteId = 0): void {
+/**
+ * Sends a message to all other replicas. If `after` is given, the messages are held until that write is
+ * durable.
+ */
+export function broadcast(step: PbftStepContext, message: PbftMessage, after: WriteId = 0): void {
   const { self, group } = step.state;
-  for (const to of group.replicas) if (to !== self) send(step, to, message, after);
+  for (const to of group.replicas) if (to !== self) sendToReplica(step, to, message, after);
 }
 
-/** Writes which view this replica is in, or waits for: what it says of it waits for that. Answers with the write's id. */
-export function recordView(step: Step): WriteId {
-  const { view, isActive, begun, durability } = step.state;
-  recordValue(step, newViewKey, begun);
-  durability.viewWrite = recordValue(step, viewKey, { view, isActive });
+/**
+ * Writes the view number and its NEW-VIEW message to disk. Returns the id of the write, so that messages can
+ * be held until it completes.
+ */
+export function persistView(step: PbftStepContext): WriteId {
+  const { view, isActive, newViewRecord, durability } = step.state;
+  persistValue(step, newViewStorageKey, newViewRecord);
+  durability.viewWrite = persistValue(step, viewStorageKey, { view, isActive });
   return durability.viewWrite;
 }
 
-/** Writes a named value with this step's write: the latest, where it has one already. Answers with the write's id. */
-export function recordValue(step: Step, key: string, value: unknown): WriteId {
+/**
+ * Adds a key and value to the disk write for the current event, replacing any earlier value for the key.
+ * Returns the id of the write.
+ */
+export function persistValue(step: PbftStepContext, key: string, value: unknown): WriteId {
   const op: DiskOp = { kind: 'set', key, value };
   const earlier = step.ops?.findIndex((other) => other.kind === 'set' && other.key === key) ?? -1;
-  if (step.ops === null || earlier < 0) return record(step, op);
+  if (step.ops === null || earlier < 0) return addDiskOp(step, op);
   step.ops[earlier] = op;
   return step.state.durability.lastWrite;
 }
 
 export function isPrimary(state: PbftState): boolean {
-  return primaryOf(state.group, state.view) === state.self;
+  return getPrimaryForView(state.group, state.view) === state.self;
 }
 
 export function isReplica(state: PbftState, node: NodeId): boolean {

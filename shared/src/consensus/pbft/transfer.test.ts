@@ -1,83 +1,96 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { describe, expect, it } from 'vitest';
-import { stateDigest } from './digests.js';
-import type { StateMessage } from './messages.js';
-import { type Flight, newView, signed, TestGroup, transcribe, viewChange } from './testing/index.js';
+import { computeStateDigest } from './digests.js';
+import type { StateTransferMessage } from './messages.js';
+import {
+  type InFlightMessage,
+  makeNewView,
+  makeSignedStatement,
+  makeViewChange,
+  recordTranscript,
+  TestReplicaGroup,
+} from './testing/index.js';
 
 const without =
   (id: string) =>
-  ({ from, to }: Flight): boolean =>
+  ({ from, to }: InFlightMessage): boolean =>
     from !== id && to !== id;
 
-describe('state transfer (4.6.2)', () => {
-  /** r3 has heard nothing of what made the checkpoint at 4 stable. */
-  const behind = (): TestGroup => {
-    const group = new TestGroup();
-    group.order(5, 'r0', without('r3'));
+describe('state transfer (section 4.6.2)', () => {
+  /**
+   * Creates a test group in which replica r3 has missed all messages, while the others have passed a stable
+   * checkpoint at sequence number 4.
+   */
+  const behind = (): TestReplicaGroup => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(5, 'r0', without('r3'));
     return group;
   };
 
-  it('brings a replica that missed a checkpoint to it, and it goes on from there', () => {
+  it('brings a lagging replica to the stable checkpoint, after which it takes part normally', () => {
     const group = behind();
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(group.executed()).toEqual([5, 5, 5, 5]);
-    expect(group.noted('state-sent')).toHaveLength(1);
+    expect(group.nodesThatNoted('state-sent')).toHaveLength(1);
     expect(group.store('r3').digest()).toBe(group.store('r0').digest());
     group.crash('r0');
-    group.ask('client', 'r1', 'r2', 'r3');
-    group.pass(5_000);
+    group.sendRequest('client', 'r1', 'r2', 'r3');
+    group.advanceTime(5_000);
     expect(group.state('r3').executed).toBe(6);
   });
 
-  it('finds who is behind by the proof that others pass on, though a liar had stated something else to it alone', () => {
-    const group = new TestGroup();
-    const lie = signed('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    group.say('r2', { type: 'checkpoint', checkpoints: [lie] }, 'r3');
-    group.order(5, 'r0', without('r3'));
-    // To the others r2 keeps to the protocol: its word is in their proof.
-    const isLied = ({ from, to, message }: Flight): boolean =>
+  it('accepts a forwarded checkpoint proof even if one signer sent this replica a different digest', () => {
+    const group = new TestReplicaGroup();
+    const falseData = makeSignedStatement('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    group.sendFrom('r2', { type: 'checkpoint', checkpoints: [falseData] }, 'r3');
+    group.orderRequests(5, 'r0', without('r3'));
+    // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
+    const isWithheld = ({ from, to, message }: InFlightMessage): boolean =>
       from === 'r2' && to === 'r3' && message.type === 'checkpoint' && message.checkpoints.length === 1;
-    group.pass(10_000, (flight) => !isLied(flight));
+    group.advanceTime(10_000, (flight) => !isWithheld(flight));
     expect(group.state('r3').executed).toBe(5);
   });
 
-  it('keeps no more of a proof than a quorum, whatever a liar has padded it with: the own view changes carry it', () => {
-    const group = new TestGroup();
-    const isCheckpoint = ({ message }: Flight): boolean => message.type === 'checkpoint';
-    group.order(4, 'r0', (flight) => !isCheckpoint(flight));
-    // r3 has stated something else to r1, which can't count its word, and finds the proof as it is.
-    const lie = signed('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
-    group.say('r3', { type: 'checkpoint', checkpoints: [lie] }, 'r1');
+  it('trims a checkpoint proof with surplus signatures to exactly one quorum', () => {
+    const group = new TestReplicaGroup();
+    const isCheckpoint = ({ message }: InFlightMessage): boolean => message.type === 'checkpoint';
+    group.orderRequests(4, 'r0', (flight) => !isCheckpoint(flight));
+    // r3 has sent r1 a different digest, so r1 cannot count r3's statement and must use the forwarded proof.
+    const falseData = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
+    group.sendFrom('r3', { type: 'checkpoint', checkpoints: [falseData] }, 'r1');
     const proof = ['r0', 'r1', 'r3'].flatMap((id) => group.state(id).checkpoints[id] ?? []);
     expect(proof).toHaveLength(3);
-    group.say('r3', { type: 'checkpoint', checkpoints: [...proof, ...proof, ...proof] }, 'r1');
+    group.sendFrom('r3', { type: 'checkpoint', checkpoints: [...proof, ...proof, ...proof] }, 'r1');
     expect(group.state('r1').stable.sequence).toBe(4);
     expect(group.state('r1').stable.proof).toEqual(proof);
   });
 
-  it('goes on after a restart in the middle of it', () => {
+  it('resumes after a restart', () => {
     const group = behind();
-    group.pass(2_000, ({ snapshot }) => snapshot === undefined);
+    group.advanceTime(2_000, ({ snapshot }) => snapshot === undefined);
     expect(group.state('r3').fetch).not.toBeNull();
     group.crash('r3');
     group.restart('r3');
     expect(group.state('r3').fetch).not.toBeNull();
-    group.pass(5_000);
+    group.advanceTime(5_000);
     expect(group.state('r3').executed).toBe(5);
   });
 
-  it('asks the next replica where one does not answer', () => {
+  it('asks the next replica when one does not respond', () => {
     const group = behind();
-    group.pass(20_000, ({ from, snapshot }) => snapshot === undefined || from === 'r2');
+    group.advanceTime(20_000, ({ from, snapshot }) => snapshot === undefined || from === 'r2');
     expect(group.state('r3').executed).toBe(5);
   });
 
-  const forged = (group: TestGroup, change: (message: StateMessage, data: Uint8Array) => Flight): void => {
-    group.pass(4_000, ({ snapshot }) => snapshot === undefined);
+  const expectStateRejected = (
+    group: TestReplicaGroup,
+    change: (message: StateTransferMessage, data: Uint8Array) => InFlightMessage,
+  ): void => {
+    group.advanceTime(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
     const { stable } = group.state('r0');
-    if (snapshot === null) throw new Error('r0 has taken a snapshot');
+    if (snapshot === null) throw new Error('r0 has no snapshot');
     group.deliver(
       change({ type: 'state', checkpoint: stable, meta: snapshot.meta }, group.store('r0').snapshot()),
     );
@@ -92,13 +105,18 @@ describe('state transfer (4.6.2)', () => {
     ]);
   };
 
-  it('refuses bytes that the proof is not about', () => {
-    forged(behind(), (message) => ({ from: 'r1', to: 'r3', message, snapshot: Uint8Array.of(1, 2, 3) }));
+  it('rejects a snapshot that does not match the proof', () => {
+    expectStateRejected(behind(), (message) => ({
+      from: 'r1',
+      to: 'r3',
+      message,
+      snapshot: Uint8Array.of(1, 2, 3),
+    }));
   });
 
-  it('refuses other sessions than the proof is about', () => {
-    const owner = { session: 1, client: 'liar', number: 1, at: 0, usedAt: 1 };
-    forged(behind(), (message, snapshot) => ({
+  it('rejects metadata that does not match the proof', () => {
+    const owner = { session: 1, client: 'byzantine', number: 1, at: 0, usedAt: 1 };
+    expectStateRejected(behind(), (message, snapshot) => ({
       from: 'r1',
       to: 'r3',
       message: { ...message, meta: { ...message.meta, sessions: [owner] } },
@@ -106,60 +124,67 @@ describe('state transfer (4.6.2)', () => {
     }));
   });
 
-  it('refuses the word of f, though it is about the very bytes that come', () => {
-    const lie = Uint8Array.of(1, 2, 3);
-    forged(behind(), ({ meta }) => {
-      const body = { sequence: 4, digest: stateDigest(bytesToHex(sha256(lie)), meta) };
-      const proof = [signed('r1', 'checkpoint', body), signed('r1', 'checkpoint', body)];
+  it('rejects a matching snapshot whose proof has only f signers', () => {
+    const falseData = Uint8Array.of(1, 2, 3);
+    expectStateRejected(behind(), ({ meta }) => {
+      const body = { sequence: 4, digest: computeStateDigest(bytesToHex(sha256(falseData)), meta) };
+      const proof = [
+        makeSignedStatement('r1', 'checkpoint', body),
+        makeSignedStatement('r1', 'checkpoint', body),
+      ];
       return {
         from: 'r1',
         to: 'r3',
         message: { type: 'state', checkpoint: { ...body, proof }, meta },
-        snapshot: lie,
+        snapshot: falseData,
       };
     });
   });
 
-  it('takes the word of f + 1 for a checkpoint that is not stable yet, which it may be needed for', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+  it('accepts a snapshot whose checkpoint f + 1 replicas have signed but that is not stable yet', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', without('r3'));
     group.crash('r2');
-    const noProof = ({ message }: Flight): boolean =>
+    const noProof = ({ message }: InFlightMessage): boolean =>
       message.type !== 'checkpoint' || message.checkpoints.length < 3;
-    // 5 to 8 commit with r3, which has yet to execute 1 to 4; nobody can make 8 stable without it.
-    for (let i = 0; i < 4; i++) group.ask('client', 'r0');
-    group.pass(10_000, noProof);
-    group.pass(10_000);
+    // Batches 5 to 8 commit with r3's votes, although r3 has not executed 1 to 4. Checkpoint 8 cannot become
+    // stable without r3.
+    for (let i = 0; i < 4; i++) group.sendRequest('client', 'r0');
+    group.advanceTime(10_000, noProof);
+    group.advanceTime(10_000);
     expect([group.state('r3').executed, group.state('r3').stable.sequence]).toEqual([8, 8]);
     expect(group.ids.filter((id) => group.state(id).stable.sequence === 8)).toHaveLength(3);
   });
 });
 
-/** The newest state of a replica, as it goes to `r3`. */
-function stateOf(group: TestGroup, from = 'r0'): Flight {
-  group.say('r3', { type: 'fetch', sequence: 1 }, from);
-  const [flight] = group.underWay('state');
-  if (flight === undefined) throw new Error(`${from} has no state that is proven`);
+/**
+ * Returns the state transfer message that carries replica `from`'s latest snapshot to `r3`, without
+ * delivering it.
+ */
+function stateOf(group: TestReplicaGroup, from = 'r0'): InFlightMessage {
+  group.sendFrom('r3', { type: 'fetch', sequence: 1 }, from);
+  const [flight] = group.inFlightOfType('state');
+  if (flight === undefined) throw new Error(`${from} has no proven state`);
   group.flights.splice(group.flights.indexOf(flight), 1);
   return flight;
 }
 
-/** `r3` learns what is stable, and finds that it will not come there by itself. */
-function overtake(group: TestGroup): void {
-  group.say('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
+/** Sends `r3` the stable checkpoint's proof and fires its status timer until it starts a state transfer. */
+function overtake(group: TestReplicaGroup): void {
+  group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
   for (let i = 0; i < 3; i++) group.fire('r3', 'status');
 }
 
-describe('the state is asked for', () => {
-  it('of one replica after the other, each of which has its time, until it is here', () => {
-    const group = new TestGroup(4, { fetchMs: 500 });
-    group.order(5, 'r0', without('r3'));
+describe('a replica that requests a state transfer', () => {
+  it('asks each replica in turn, with a timeout, until the state arrives', () => {
+    const group = new TestReplicaGroup(4, { fetchMs: 500 });
+    group.orderRequests(5, 'r0', without('r3'));
     overtake(group);
     const asked = (): readonly object[] =>
-      group.notes.flatMap(({ code, data }) => (code === 'state-asked' ? [data] : []));
+      group.notes.flatMap(({ code, data }) => (code === 'state-requested' ? [data] : []));
     expect(asked()).toEqual([{ from: 'r0', sequence: 4 }]);
     for (let i = 0; i < 3; i++) {
-      expect(group.runsMs('r3', 'fetch')).toBe(500);
+      expect(group.timerRemainingMs('r3', 'fetch')).toBe(500);
       group.fire('r3', 'fetch');
     }
     expect(asked().slice(1)).toEqual(['r1', 'r2', 'r0'].map((from) => ({ from, sequence: 4 })));
@@ -171,51 +196,55 @@ describe('the state is asked for', () => {
   });
 });
 
-describe('the state is sent', () => {
-  const sentTo = (group: TestGroup): readonly string[] => group.underWay('state').map(({ to }) => to);
+describe('a replica that serves a state transfer', () => {
+  const sentTo = (group: TestReplicaGroup): readonly string[] =>
+    group.inFlightOfType('state').map(({ to }) => to);
 
-  it('to a replica that asks, once at a time', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0');
-    for (const from of ['r3', 'r3', 'r2', 'x', 'r0']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
+  it('sends the state only to replicas, with one transfer per replica at a time', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0');
+    for (const from of ['r3', 'r3', 'r2', 'x', 'r0'])
+      group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual(['r3', 'r2']);
     group.step('r0', { type: 'snapshotSent', to: 'r2', ok: true });
     group.step('r0', { type: 'snapshotSent', to: 'x', ok: true });
-    for (const from of ['r3', 'r2']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
+    for (const from of ['r3', 'r2']) group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual(['r3', 'r2', 'r2']);
   });
 
-  it('by who has it at that place or a later one', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0');
-    group.say('r3', { type: 'fetch', sequence: 8 }, 'r0');
-    group.order(4, 'r0');
+  it('sends the state only if its snapshot is at the requested checkpoint or later', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0');
+    group.sendFrom('r3', { type: 'fetch', sequence: 8 }, 'r0');
+    group.orderRequests(4, 'r0');
     expect(sentTo(group)).toEqual([]);
-    group.say('r3', { type: 'fetch', sequence: 4 }, 'r0');
-    expect(group.underWay('state').map(({ message }) => message)).toMatchObject([{ meta: { sequence: 8 } }]);
+    group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
+    expect(group.inFlightOfType('state').map(({ message }) => message)).toMatchObject([
+      { meta: { sequence: 8 } },
+    ]);
   });
 
-  it('once f + 1 have stated it, of whom one is honest', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', ({ message }) => message.type !== 'checkpoint');
-    // What is asked of who has not got it is kept in mind by nobody.
-    group.say('r1', { type: 'fetch', sequence: 8 }, 'r0');
-    for (const from of ['r3', 'r2', 'r3']) group.say(from, { type: 'fetch', sequence: 4 }, 'r0');
+  it('defers sending the state until f + 1 replicas have signed its checkpoint', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', ({ message }) => message.type !== 'checkpoint');
+    // A request for a checkpoint that this replica has not reached is not queued.
+    group.sendFrom('r1', { type: 'fetch', sequence: 8 }, 'r0');
+    for (const from of ['r3', 'r2', 'r3']) group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
     expect(sentTo(group)).toEqual([]);
     expect(group.state('r0').fetchers.map(({ node }) => node)).toEqual(['r2', 'r3']);
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
-    if (own === undefined) throw new Error('r1 has stated its checkpoint');
-    group.say('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
+    if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
+    group.sendFrom('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
     expect(sentTo(group)).toEqual(['r2', 'r3']);
   });
 });
 
-describe('a state that has come', () => {
-  it('takes the place of all that was known, and is stable by a quorum’s word', () => {
-    const group = new TestGroup();
-    group.order(5, 'r0', without('r3'));
-    group.ask('client', 'r3');
-    const lines = transcribe(group, 'r3');
+describe('a replica that installs a transferred state', () => {
+  it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(5, 'r0', without('r3'));
+    group.sendRequest('client', 'r3');
+    const lines = recordTranscript(group, 'r3');
     group.deliver(stateOf(group));
     group.flush('r3');
     const meta = '{sequence 4, index 4, newest [{client client, number 4}]}';
@@ -231,8 +260,8 @@ describe('a state that has come', () => {
     ]);
     expect(group.state('r3')).toMatchObject({
       executed: 4,
-      handed: 4,
-      handedIndex: 4,
+      lastSubmitted: 4,
+      submittedIndex: 4,
       appliedIndex: 4,
       newest: [{ client: 'client', number: 4 }],
       waiting: [],
@@ -241,9 +270,9 @@ describe('a state that has come', () => {
     });
   });
 
-  it('is not stable yet where f + 1 state it, and no later one is asked for', () => {
-    const group = new TestGroup();
-    group.order(
+  it('does not mark the checkpoint stable if only f + 1 replicas have signed it', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(
       4,
       'r0',
       (flight) => without('r3')(flight) && (flight.from !== 'r2' || flight.message.type !== 'checkpoint'),
@@ -253,47 +282,47 @@ describe('a state that has come', () => {
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 0 }, fetch: null });
   });
 
-  it('that is not stable makes an earlier checkpoint stable, which its own way has gone through', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+  it('can still mark an older checkpoint stable after installing a newer, unstable one', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', without('r3'));
     const { proof } = group.state('r0').stable;
-    group.order(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
+    group.orderRequests(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
     const [own] = group.state('r1').checkpoints['r1'] ?? [];
-    if (own === undefined) throw new Error('r1 has stated its checkpoint');
-    group.say('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
+    if (own === undefined) throw new Error('r1 has no CHECKPOINT statement');
+    group.sendFrom('r1', { type: 'checkpoint', checkpoints: [own] }, 'r0');
     group.deliver(stateOf(group));
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ executed: 8, stable: { sequence: 0 } });
-    group.say('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
+    group.sendFrom('r0', { type: 'checkpoint', checkpoints: proof }, 'r3');
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 4 }, ahead: null, fetch: null });
   });
 
-  it('is followed by the next, where more is stable by now', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+  it('starts another transfer if a later checkpoint became stable during installation', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     group.deliver(early);
     overtake(group);
-    // What is being installed may be all that is needed.
+    // No new transfer starts yet, because the state being installed may be sufficient.
     expect(group.state('r3')).toMatchObject({ stable: { sequence: 0 }, ahead: { sequence: 8 }, fetch: null });
     group.flush('r3');
     group.fire('r3', 'status');
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
-  it('is left alone by who is there already, or stands at a later checkpoint', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0');
+  it('ignores a snapshot that it has already executed past, or that arrives during another installation', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0');
     const early = stateOf(group);
     group.deliver(early);
     expect(group.state('r3').installing).toBeNull();
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     overtake(group);
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 } });
     group.deliver(early);
     expect(group.state('r3').installing).toBeNull();
-    expect(group.noted('state-refused')).toEqual([]);
+    expect(group.nodesThatNoted('state-refused')).toEqual([]);
     group.deliver(stateOf(group));
     const { installing } = group.state('r3');
     expect(installing).not.toBeNull();
@@ -301,36 +330,36 @@ describe('a state that has come', () => {
     expect(group.state('r3').installing).toBe(installing);
   });
 
-  it('is left alone by who knows that others have forgotten what follows it', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+  it('ignores a state older than the stable checkpoint', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     overtake(group);
     group.deliver(early);
     expect(group.state('r3')).toMatchObject({ executed: 0, installing: null, stable: { sequence: 8 } });
   });
 
-  it('is followed by the one that a new view begins at, which has come meanwhile', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+  it('starts another transfer if a NEW-VIEW with a later checkpoint arrives during installation', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
-    group.order(4, 'r0', without('r3'));
+    group.orderRequests(4, 'r0', without('r3'));
     group.deliver(early);
     const { stable } = group.state('r0');
-    const viewChanges = ['r0', 'r1', 'r2'].map((signer) => viewChange(signer, 1, [], stable));
-    for (const each of viewChanges) group.say('r1', { type: 'viewChange', viewChange: each }, 'r3');
-    group.say('r1', newView('r1', 1, viewChanges), 'r3');
+    const viewChanges = ['r0', 'r1', 'r2'].map((signer) => makeViewChange(signer, 1, [], stable));
+    for (const each of viewChanges) group.sendFrom('r1', { type: 'viewChange', viewChange: each }, 'r3');
+    group.sendFrom('r1', makeNewView('r1', 1, viewChanges), 'r3');
     group.flush('r3');
     expect(group.state('r3')).toMatchObject({ executed: 4, stable: { sequence: 8 }, fetch: { sequence: 8 } });
   });
 
-  it('waits until the store has done what it was given', () => {
-    const group = new TestGroup();
-    const isFourth = ({ to, message }: Flight): boolean =>
+  it('does not install a state while the store is executing or taking a snapshot', () => {
+    const group = new TestReplicaGroup();
+    const isFourth = ({ to, message }: InFlightMessage): boolean =>
       to === 'r3' && message.type === 'commit' && message.sequence === 4;
-    const late: Flight[] = [];
-    group.order(8, 'r0', (flight) => {
+    const late: InFlightMessage[] = [];
+    group.orderRequests(8, 'r0', (flight) => {
       if (isFourth(flight)) late.push(flight);
       return !isFourth(flight);
     });
@@ -350,11 +379,11 @@ describe('a state that has come', () => {
   });
 
   it.each([false, true])(
-    'is not overtaken by what commits while it is installed (tentatively: %s)',
+    'executes no batches while a state is being installed (tentative execution: %s)',
     (tentative) => {
-      const group = new TestGroup(4, { tentativeExecution: tentative });
-      const late: Flight[] = [];
-      group.order(5, 'r0', (flight) => {
+      const group = new TestReplicaGroup(4, { tentativeExecution: tentative });
+      const late: InFlightMessage[] = [];
+      group.orderRequests(5, 'r0', (flight) => {
         const isLate = flight.to === 'r3' && flight.message.type === 'commit';
         if (isLate) late.push(flight);
         return !isLate;
@@ -367,7 +396,7 @@ describe('a state that has come', () => {
       group.deliver(state);
       const { installing } = group.state('r3');
       for (const flight of late) group.deliver(flight);
-      // Its certificates become durable, and the state after them.
+      // The certificates become durable before the snapshot does.
       for (let write = 1; write <= group.state('r3').durability.lastWrite; write++)
         group.step('r3', { type: 'persisted', write });
       expect([group.state('r3').installing, given]).toEqual([installing, []]);
@@ -376,9 +405,9 @@ describe('a state that has come', () => {
     },
   );
 
-  it('that the host finds damaged changes nothing, and another one is taken', () => {
-    const group = new TestGroup();
-    group.order(4, 'r0', without('r3'));
+  it('keeps its own state when the snapshot is missing or corrupt', () => {
+    const group = new TestReplicaGroup();
+    group.orderRequests(4, 'r0', without('r3'));
     const whole = stateOf(group);
     const effects = group.step('r3', {
       type: 'deliver',

@@ -1,55 +1,66 @@
-import { type NodeId, note } from '../../core/index.js';
-import { provenAmong } from './certificates.js';
-import type { FetchMessage, StableCheckpoint } from './messages.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
+import { findCheckpointProof } from './certificates.js';
+import type { StableCheckpoint, StateTransferRequest } from './messages.js';
 import type { PbftState } from './state.js';
-import { fetchTimer, isReplica, type Step, send } from './step.js';
+import { isReplica, type PbftStepContext, sendToReplica, stateTransferTimerName } from './step.js';
 
-/** 4.6.2: the state at the low watermark, or at a later stable checkpoint, is asked of one replica after the other. */
-export function startFetch(step: Step): void {
+/**
+ * Starts a state transfer for the stable checkpoint or a later one, asking one replica at a time (section
+ * 4.6.2).
+ */
+export function startStateTransfer(step: PbftStepContext): void {
   const { state } = step;
   state.fetch = { sequence: state.stable.sequence, attempts: state.fetch?.attempts ?? 0 };
   sendFetch(step);
 }
 
-/** Nothing came of it: another one is asked. */
-export function onFetchTimeout(step: Step): void {
+/** Asks the next replica for the state, because the previous one did not deliver it in time. */
+export function onStateTransferTimeout(step: PbftStepContext): void {
   const { fetch } = step.state;
   if (fetch === null) return;
   fetch.attempts += 1;
   sendFetch(step);
 }
 
-function sendFetch(step: Step): void {
+function sendFetch(step: PbftStepContext): void {
   const { fetch, self, group, options } = step.state;
   const others = group.replicas.filter((replica) => replica !== self);
   const from = others[(group.replicas.indexOf(self) + (fetch?.attempts ?? 0)) % others.length];
   if (fetch === null || from === undefined) return;
-  send(step, from, { type: 'fetch', sequence: fetch.sequence });
-  step.effects.push({ type: 'setTimer', timer: fetchTimer, afterMs: options.fetchMs });
-  note(step, 'state-asked', { from, sequence: fetch.sequence });
+  sendToReplica(step, from, { type: 'fetch', sequence: fetch.sequence });
+  step.effects.push({ type: 'setTimer', timer: stateTransferTimerName, afterMs: options.fetchMs });
+  addTraceNote(step, 'state-requested', { from, sequence: fetch.sequence });
 }
 
-export function endFetch(step: Step): void {
+export function endStateTransfer(step: PbftStepContext): void {
   step.state.fetch = null;
-  step.effects.push({ type: 'cancelTimer', timer: fetchTimer });
+  step.effects.push({ type: 'cancelTimer', timer: stateTransferTimerName });
 }
 
-/** Somebody lacks the state. The newest snapshot is sent once enough statements prove it. */
-export function onFetch(step: Step, from: NodeId, { sequence }: FetchMessage): void {
+/**
+ * Handles a state transfer request. The latest snapshot is sent once f + 1 replicas have signed its
+ * checkpoint.
+ */
+export function onStateTransferRequest(
+  step: PbftStepContext,
+  from: NodeId,
+  { sequence }: StateTransferRequest,
+): void {
   const { state } = step;
   if (!isReplica(state, from) || from === state.self) return;
   if ((state.snapshot?.meta.sequence ?? 0) < sequence) return;
   const known = state.fetchers.findIndex(({ node }) => node === from);
   if (known >= 0) state.fetchers.splice(known, 1);
   state.fetchers.push({ node: from, sequence });
-  serveFetchers(step);
+  serveStateTransferRequests(step);
 }
 
 /**
- * The host has the newest snapshot alone, and it need not be stable yet: f + 1 statements prove it, too. Were a quorum waited for,
- * and this one needed to make it, both would wait for ever.
+ * Sends the latest snapshot to the replicas that requested it, once f + 1 replicas have signed its
+ * checkpoint. Waiting for a full quorum could deadlock, because the quorum may need the lagging replica's
+ * signature.
  */
-export function serveFetchers(step: Step): void {
+export function serveStateTransferRequests(step: PbftStepContext): void {
   const { state } = step;
   const { snapshot, fetchers, sending } = state;
   if (fetchers.length === 0 || snapshot === null) return;
@@ -60,18 +71,21 @@ export function serveFetchers(step: Step): void {
     sending.push(node);
     const message = { type: 'state', checkpoint, meta: snapshot.meta } as const;
     step.effects.push({ type: 'sendSnapshot', to: node, message });
-    note(step, 'state-sent', { to: node, sequence: checkpoint.sequence });
+    addTraceNote(step, 'state-sent', { to: node, sequence: checkpoint.sequence });
   }
 }
 
-/** The newest snapshot's checkpoint with its proof; null while too few state it. */
+/**
+ * Returns the latest snapshot's checkpoint with its proof, or null while fewer than f + 1 replicas have
+ * signed it.
+ */
 function provenSnapshot({ snapshot, stable, group, checkpoints }: PbftState): StableCheckpoint | null {
   const sequence = snapshot?.meta.sequence ?? 0;
   if (stable.sequence === sequence) return stable;
-  return provenAmong(group.faults + 1, Object.values(checkpoints).flat(), sequence);
+  return findCheckpointProof(group.maxFaulty + 1, Object.values(checkpoints).flat(), sequence);
 }
 
-export function onSnapshotSent(step: Step, to: NodeId): void {
+export function onSnapshotSent(step: PbftStepContext, to: NodeId): void {
   const { sending } = step.state;
   const at = sending.indexOf(to);
   if (at >= 0) sending.splice(at, 1);

@@ -1,63 +1,85 @@
-import { admitJump, note, type Reign } from '../../core/index.js';
-import { viewChangeFault } from './certificates.js';
-import { noteStable } from './checkpoints.js';
-import { viewChangeDigest } from './digests.js';
-import { rollBack } from './execution.js';
+import { addTraceNote, type Epoch, mayAdoptPeerCounter } from '../../core/index.js';
+import { validateViewChange } from './certificates.js';
+import { onCheckpointProven } from './checkpoints.js';
+import { computeViewChangeDigest } from './digests.js';
+import { rollBackTentativeExecution } from './execution.js';
 import type { PreparedCertificate, SignedNewView, SignedViewChange } from './messages.js';
-import { beginViewIfAgreed, onNewView as judgeNewView } from './new-view.js';
-import { isNamed } from './requests.js';
-import { slotsOf } from './slots.js';
+import { onNewView as judgeNewView, sendNewViewIfReady } from './new-view.js';
+import { matchesRequest } from './requests.js';
+import { getSortedSlots } from './slots.js';
 import type { PbftState } from './state.js';
-import { broadcast, isPrimary, recordView, type Step, statementOf, viewTimer } from './step.js';
+import {
+  broadcast,
+  createUnsignedStatement,
+  isPrimary,
+  type PbftStepContext,
+  persistView,
+  viewTimerName,
+} from './step.js';
 
-/** Why a replica leaves a view. */
-type Reason = 'request-not-executed' | 'no-new-view' | 'others-left' | 'one-left-alone' | 'new-view-refused';
+/** The reason why a replica starts a view change. */
+type ViewChangeReason =
+  | 'request-not-executed'
+  | 'no-new-view'
+  | 'others-left'
+  | 'lone-view-change'
+  | 'new-view-refused';
 
-/** 4.4: asks for a view. From now on nothing of an earlier one is accepted, after a restart neither. */
-export function startViewChange(step: Step, view: Reign, reason: Reason): void {
+/**
+ * Leaves the current view and broadcasts VIEW-CHANGE for `view` (section 4.4). From then on the replica
+ * accepts no messages of earlier views, even after a restart.
+ */
+export function startViewChange(step: PbftStepContext, view: Epoch, reason: ViewChangeReason): void {
   const { state } = step;
   state.view = view;
   state.isActive = false;
-  rollBack(step);
-  state.begun = null;
+  rollBackTentativeExecution(step);
+  state.newViewRecord = null;
   state.failedViews += 1;
   stopTimer(step);
-  const write = recordView(step);
-  const viewChange = ownViewChange(state);
+  const write = persistView(step);
+  const viewChange = createOwnViewChange(state);
   broadcast(step, { type: 'viewChange', viewChange }, write);
-  note(step, 'view-change', { view, reason });
+  addTraceNote(step, 'view-change', { view, reason });
   afterViewChanges(step);
 }
 
-/** The own VIEW-CHANGE for the view that is waited for: everything that prepared here above the stable checkpoint. */
-export function ownViewChange(state: PbftState): SignedViewChange {
+/**
+ * Creates and stores this replica's VIEW-CHANGE for the pending view, with all prepared certificates above
+ * the stable checkpoint.
+ */
+export function createOwnViewChange(state: PbftState): SignedViewChange {
   const { view, stable, self } = state;
   const prepared: PreparedCertificate[] = [];
-  for (const slot of slotsOf(state)) {
+  for (const slot of getSortedSlots(state)) {
     if (slot.prepared !== null && slot.prepared.prePrepare.body.view < view) prepared.push(slot.prepared);
   }
-  const viewChange = statementOf(state, 'view-change', { view, stable, prepared });
+  const viewChange = createUnsignedStatement(state, 'view-change', { view, stable, prepared });
   state.viewChanges[self] = { latest: viewChange, earlier: null };
   return viewChange;
 }
 
-/** Somebody asks for a view, or somebody passes on that it did; it counts when its certificates hold. */
-export function onViewChange(step: Step, viewChange: SignedViewChange): void {
+/** Handles a VIEW-CHANGE, received directly or forwarded. It counts only if its certificates are valid. */
+export function onViewChange(step: PbftStepContext, viewChange: SignedViewChange): void {
   const { state } = step;
   const { signer, body } = viewChange;
   if (body.view < state.view || (body.view === state.view && state.isActive)) return;
   if (signer === state.self && body.view !== state.view) return;
-  if (!admitJump(state, body.view, state.view)) return;
+  if (!mayAdoptPeerCounter(state, body.view, state.view)) return;
   const { checkpointInterval: interval, window } = state.options;
-  const fault = viewChangeFault(state.group, viewChange, { interval, window });
-  if (fault !== null) return note(step, 'view-change-refused', { from: signer, view: body.view, fault });
-  keepViewChange(state, viewChange);
-  noteStable(step, body.stable);
+  const fault = validateViewChange(state.group, viewChange, { interval, window });
+  if (fault !== null)
+    return addTraceNote(step, 'view-change-refused', { from: signer, view: body.view, fault });
+  storeViewChange(state, viewChange);
+  onCheckpointProven(step, body.stable);
   afterViewChanges(step);
 }
 
-/** Of each replica the newest, and one that came before it, by which a view may still begin here. */
-function keepViewChange(state: PbftState, viewChange: SignedViewChange): void {
+/**
+ * Stores a VIEW-CHANGE. For each replica, the latest is kept along with one earlier one, which a NEW-VIEW may
+ * still reference.
+ */
+function storeViewChange(state: PbftState, viewChange: SignedViewChange): void {
   const { signer, body } = viewChange;
   const known = state.viewChanges[signer];
   if (known === undefined) {
@@ -65,33 +87,39 @@ function keepViewChange(state: PbftState, viewChange: SignedViewChange): void {
     return;
   }
   const { latest } = known;
-  // A restarted replica has asked anew, and the view may begin with what it had said before.
-  const isOwnOfBefore = signer === state.self && viewChangeDigest(latest) !== viewChangeDigest(viewChange);
-  if (body.view < latest.body.view || isOwnOfBefore) known.earlier = viewChange;
+  // After a restart this replica creates a new VIEW-CHANGE, but the NEW-VIEW may reference the one from
+  // before the restart.
+  const isOwnFromBeforeRestart =
+    signer === state.self && computeViewChangeDigest(latest) !== computeViewChangeDigest(viewChange);
+  if (body.view < latest.body.view || isOwnFromBeforeRestart) known.earlier = viewChange;
   else if (body.view === latest.body.view) known.latest = viewChange;
   else state.viewChanges[signer] = { latest: viewChange, earlier: latest };
 }
 
-function afterViewChanges(step: Step): void {
-  if (join(step)) return;
-  beginViewIfAgreed(step);
+function afterViewChanges(step: PbftStepContext): void {
+  if (joinViewChange(step)) return;
+  sendNewViewIfReady(step);
   const { state } = step;
   if (state.isActive || state.timer === 'new-view') return;
-  // 4.5.2: not before a quorum has come to it, or this replica would run ahead of all others.
-  if (countFrom(state, state.view) >= state.group.quorum) startTimer(step, 'new-view');
+  // Section 4.5.2: start the timer only once a quorum has reached this view. Otherwise this replica would run
+  // ahead of the others.
+  if (countViewChanges(state, state.view) >= state.group.quorum) startTimer(step, 'new-view');
 }
 
-/** 4.5.2: an honest replica is among f + 1 that have gone on, so there is a reason to: to the least of their views. */
-function join(step: Step): boolean {
+/**
+ * Joins a view change once f + 1 replicas have moved to later views, because at least one of them is correct
+ * (section 4.5.2). Moves to the lowest of their views, and returns whether it did.
+ */
+function joinViewChange(step: PbftStepContext): boolean {
   const { state } = step;
   const later = laterViews(state);
-  if (later.length < state.group.faults + 1) return false;
+  if (later.length < state.group.maxFaulty + 1) return false;
   startViewChange(step, Math.min(...later), 'others-left');
   return true;
 }
 
-/** The views that others have asked for beyond this one. */
-function laterViews({ viewChanges, view, group, self }: PbftState): readonly Reign[] {
+/** Returns the views later than the current one for which other replicas have sent VIEW-CHANGE. */
+function laterViews({ viewChanges, view, group, self }: PbftState): readonly Epoch[] {
   return group.replicas.flatMap((replica) => {
     const asked = viewChanges[replica]?.latest.body.view ?? 0;
     return replica !== self && asked > view ? [asked] : [];
@@ -99,78 +127,86 @@ function laterViews({ viewChanges, view, group, self }: PbftState): readonly Rei
 }
 
 /**
- * Where every answer takes a quorum (5.1.3) a client may need the word of one that has left the view alone, and executes nothing in it. So the
- * others follow, after the longest wait for a view: a liar can't make them change views any faster.
+ * Joins, after a long delay, a view change that fewer than f + 1 replicas have requested. This applies only
+ * with the read-only optimisation (section 5.1.3), where clients need a quorum of replies and a replica that
+ * has left the view sends none. The delay limits how often a Byzantine replica can force a view change.
  */
-export function followWhoLeftAlone(step: Step): void {
+export function joinSingleReplicaViewChange(step: PbftStepContext): void {
   const { state, now } = step;
   const { options, isActive } = state;
   const later = options.readOnlyOptimisation && isActive ? laterViews(state) : [];
-  if (later.length === 0) state.leftAloneSince = null;
-  else state.leftAloneSince ??= now;
-  if (state.leftAloneSince === null || now - state.leftAloneSince < options.viewTimeoutMaxMs) return;
-  state.leftAloneSince = null;
-  startViewChange(step, Math.min(...later), 'one-left-alone');
+  if (later.length === 0) state.laterViewSeenAt = null;
+  else state.laterViewSeenAt ??= now;
+  if (state.laterViewSeenAt === null || now - state.laterViewSeenAt < options.viewTimeoutMaxMs) return;
+  state.laterViewSeenAt = null;
+  startViewChange(step, Math.min(...later), 'lone-view-change');
 }
 
-/** Replicas that have asked for this view or a later one. */
-function countFrom({ viewChanges, group }: PbftState, view: Reign): number {
+/** Counts the replicas that have sent VIEW-CHANGE for this view or a later one. */
+function countViewChanges({ viewChanges, group }: PbftState, view: Epoch): number {
   return group.replicas.filter((replica) => (viewChanges[replica]?.latest.body.view ?? -1) >= view).length;
 }
 
-export function onNewView(step: Step, newView: SignedNewView): void {
+export function onNewView(step: PbftStepContext, newView: SignedNewView): void {
   const { state } = step;
-  const verdict = judgeNewView(step, newView);
-  if (verdict !== 'refused' || newView.body.view !== state.view) return;
-  // Its primary has signed what V does not demand: nothing better is to be expected of it.
+  const outcome = judgeNewView(step, newView);
+  if (outcome !== 'refused' || newView.body.view !== state.view) return;
+  // The primary has signed an invalid NEW-VIEW, so it is faulty. Move to the next view immediately.
   startViewChange(step, state.view + 1, 'new-view-refused');
 }
 
-/** 4.4, 4.5.2: a request was not executed in time, or the new view has not begun in time. */
-export function onViewTimeout(step: Step): void {
+/**
+ * Starts a view change because a request was not executed in time or a NEW-VIEW did not arrive in time
+ * (sections 4.4 and 4.5.2).
+ */
+export function onViewTimeout(step: PbftStepContext): void {
   const { state } = step;
   const { timer } = state;
   state.timer = 'none';
-  state.timed = null;
-  if (timer === 'request' && state.isActive && mayLeave(state))
+  state.timedRequest = null;
+  if (timer === 'request' && state.isActive && mayStartViewChange(state))
     startViewChange(step, state.view + 1, 'request-not-executed');
   else if (timer === 'new-view' && !state.isActive) startViewChange(step, state.view + 1, 'no-new-view');
 }
 
 /**
- * A backup leaves its primary. A primary leaves its own view where a backup has left it before, though f + 1 have not: without that one
- * no quorum may be left to execute what it waits for, and who has executed it already has no reason to leave.
+ * Returns whether this replica may start a view change when a request times out. A backup always may. The
+ * primary may only if a backup has already left the view, because the remaining replicas may then lack a
+ * quorum.
  */
-function mayLeave(state: PbftState): boolean {
+function mayStartViewChange(state: PbftState): boolean {
   return !isPrimary(state) || laterViews(state).length > 0;
 }
 
-/** 4.4: a replica waits for one request at a time; when that one is executed, for the next. The primary too: see `mayLeave`. */
-export function watchRequests(step: Step): void {
+/**
+ * Keeps the view timer running for one pending request at a time (section 4.4). The primary runs the timer
+ * too; see `mayStartViewChange`.
+ */
+export function updateRequestTimer(step: PbftStepContext): void {
   const { state } = step;
   if (!state.isActive) return;
-  const { timed, waiting } = state;
-  if (timed !== null && waiting.some((each) => isNamed(each, timed))) return;
+  const { timedRequest, waiting } = state;
+  if (timedRequest !== null && waiting.some((each) => matchesRequest(each, timedRequest))) return;
   if (state.timer !== 'none') stopTimer(step);
   const [next] = waiting;
   if (next === undefined) return;
   const afterMs = startTimer(step, 'request');
   const { signer: client, body } = next.request;
-  state.timed = { client, number: body.number, remindAt: step.now + afterMs / 2 };
+  state.timedRequest = { client, number: body.number, remindAt: step.now + afterMs / 2 };
 }
 
-/** Answers with how long it waits, in ms. */
-function startTimer(step: Step, timer: 'request' | 'new-view'): number {
+/** Starts the view timer with exponential backoff, and returns the timeout in milliseconds. */
+function startTimer(step: PbftStepContext, timer: 'request' | 'new-view'): number {
   const { state } = step;
   const { viewTimeoutMs, viewTimeoutMaxMs } = state.options;
   state.timer = timer;
   const afterMs = Math.min(viewTimeoutMaxMs, viewTimeoutMs * 2 ** Math.min(state.failedViews, 32));
-  step.effects.push({ type: 'setTimer', timer: viewTimer, afterMs });
+  step.effects.push({ type: 'setTimer', timer: viewTimerName, afterMs });
   return afterMs;
 }
 
-function stopTimer(step: Step): void {
+function stopTimer(step: PbftStepContext): void {
   step.state.timer = 'none';
-  step.state.timed = null;
-  step.effects.push({ type: 'cancelTimer', timer: viewTimer });
+  step.state.timedRequest = null;
+  step.effects.push({ type: 'cancelTimer', timer: viewTimerName });
 }

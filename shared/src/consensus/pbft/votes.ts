@@ -1,28 +1,36 @@
-import { equalBytes, type NodeId, type Reign } from '../../core/index.js';
-import type { Group } from './certificates.js';
-import type { Sent } from './client-state.js';
+import { type Epoch, equalBytes, type NodeId } from '../../core/index.js';
+import type { ReplicaGroup } from './certificates.js';
+import type { InFlightRequest } from './client-state.js';
 
-type Votes = Sent['votes'][number];
+type Votes = InFlightRequest['votes'][number];
 
 /**
- * The result that is certain, or null. f + 1 equal answers hold an honest one (4.1). What is tentative, or read from a
- * store without being ordered, takes a quorum of equal ones (5.1.2, 5.1.3), the tentative of one view: only there has it prepared at a quorum.
- * So does every answer where reads are not ordered: else a read could miss a write that only f + 1 have carried out.
+ * Returns the result that enough replicas agree on, or null. Normally f + 1 matching replies suffice (section
+ * 4.1).
+ *
+ * A full quorum is needed in two cases: for replies sent before the commit (section 5.1.2), which must also
+ * share a view, and for all replies when the read-only optimisation is on (section 5.1.3).
  */
-export function agreedOn(group: Group, votes: Votes, needsQuorum: boolean): Uint8Array | null {
+export function findAgreedResult(group: ReplicaGroup, votes: Votes, needsQuorum: boolean): Uint8Array | null {
   const all = Object.values(votes);
   for (const { result, tentativeIn } of all) {
     const equal = all.filter((vote) => equalBytes(vote.result, result));
-    const firm = equal.filter((vote) => vote.tentativeIn === null);
-    if (!needsQuorum && firm.length > group.faults) return result;
+    const finalVotes = equal.filter((vote) => vote.tentativeIn === null);
+    if (!needsQuorum && finalVotes.length > group.maxFaulty) return result;
     const ofView = equal.filter((vote) => vote.tentativeIn === null || vote.tentativeIn === tentativeIn);
     if (ofView.length >= group.quorum) return result;
   }
   return null;
 }
 
-/** The newest view that f + 1 replicas have reached: no liar alone makes a client turn to it. */
-export function viewOf(group: Group, views: { readonly [replica: NodeId]: Reign }): Reign {
+/**
+ * Returns the highest view that at least f + 1 replicas have reported, so that Byzantine replicas alone
+ * cannot redirect the client.
+ */
+export function findHighestConfirmedView(
+  group: ReplicaGroup,
+  views: { readonly [replica: NodeId]: Epoch },
+): Epoch {
   const known = Object.values(views).sort((a, b) => b - a);
-  return known[group.faults] ?? 0;
+  return known[group.maxFaulty] ?? 0;
 }

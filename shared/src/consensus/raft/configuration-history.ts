@@ -1,26 +1,29 @@
-import { assert, type Index, type NodeId, type Reign } from '../../core/index.js';
-import type { ConfigurationId } from '../client/index.js';
-import { type Configuration, type ConfigurationAt, isVoter, votersOf } from './configuration.js';
+import { assert, type Epoch, type Index, type NodeId } from '../../core/index.js';
+import type { ClusterConfigurationId } from '../client/index.js';
+import { type Configuration, type ConfigurationEntry, getAllVoters, isVoter } from './configuration.js';
 import type { RaftState } from './state.js';
 
 /**
- * Section 6: "a server always uses the latest configuration in its log, regardless of whether the entry is committed".
- * `configurations` are those of the log, oldest first, behind the one that a snapshot or the run's start gave: an entry that
- * is cut off takes its configuration with it.
+ * Adds a configuration from the log and makes it current. Section 6: "a server always uses the latest
+ * configuration in its log, regardless of whether the entry is committed". Earlier ones stay in
+ * `configurations`, so that truncating the log can restore them.
  */
-export function enterConfiguration(
+export function addConfiguration(
   state: RaftState,
-  term: Reign,
+  term: Epoch,
   index: Index,
   configuration: Configuration,
 ): void {
-  forgetBefore(state, state.appliedIndex);
+  pruneBefore(state, state.appliedIndex);
   state.configurations.push({ term, index, configuration });
   state.configuration = configuration;
 }
 
-/** The entries from `index` on are gone. Answers true when another configuration is in force by that. */
-export function rollBackTo(state: RaftState, index: Index): boolean {
+/**
+ * Drops the configurations at or after `index` when the log is truncated. Returns true if the current
+ * configuration changed.
+ */
+export function rollBackConfigurations(state: RaftState, index: Index): boolean {
   const { configurations } = state;
   const before = configurations.length;
   while (latestOf(configurations).index >= index) configurations.pop();
@@ -28,53 +31,65 @@ export function rollBackTo(state: RaftState, index: Index): boolean {
   return configurations.length < before;
 }
 
-/** A snapshot takes the place of the log up to `index`; configurations behind it stay where the log behind it does. */
-export function startFrom(state: RaftState, base: ConfigurationAt, index: Index, keepSuffix: boolean): void {
+/**
+ * Replaces the known cluster configurations with the one from a snapshot at `index`. Configurations after
+ * that index are kept if `keepSuffix` is true.
+ */
+export function restoreConfigurations(
+  state: RaftState,
+  base: ConfigurationEntry,
+  index: Index,
+  keepSuffix: boolean,
+): void {
   const later = keepSuffix ? state.configurations.filter((entered) => entered.index > index) : [];
   state.configurations.splice(0, Number.POSITIVE_INFINITY, base, ...later);
   state.configuration = latestOf(state.configurations).configuration;
 }
 
-/** The configuration that the log has at `index`: what a snapshot of that index must carry. */
-export function inForceAt({ configurations }: RaftState, index: Index): ConfigurationAt {
+/** Returns the configuration in effect at `index`, which a snapshot at that index must include. */
+export function getConfigurationAtIndex({ configurations }: RaftState, index: Index): ConfigurationEntry {
   const found = configurations.findLast((entered) => entered.index <= index);
-  assert(found !== undefined, 'the configuration of what is committed is known');
+  assert(found !== undefined, 'the configuration at a committed index is known');
   return found;
 }
 
-export function latestConfiguration({ configurations }: RaftState): ConfigurationAt {
+export function getLatestConfiguration({ configurations }: RaftState): ConfigurationEntry {
   return latestOf(configurations);
 }
 
 /**
- * Whether this node may have to lead: it votes in a configuration that is not known to be superseded. One whose log ends in
- * a C_new without it must still stand (dissertation 4.2.2), for it may be the only one that has that entry.
+ * Returns whether this node may start an election. It must be a voter in the last committed configuration or
+ * a later one. A node whose removal is not yet committed therefore still may (Raft dissertation, section
+ * 4.2.2).
  */
 export function mayBeCandidate(state: RaftState): boolean {
-  const committed = inForceAt(state, state.commitIndex).index;
+  const committed = getConfigurationAtIndex(state, state.commitIndex).index;
   return state.configurations.some(
     ({ index, configuration }) => index >= committed && isVoter(configuration, state.self),
   );
 }
 
-/** The servers that clients may turn to, committed or not: one of them knows more. */
-export function serversOf(state: RaftState): {
-  readonly configuration: ConfigurationId;
+/**
+ * Returns the servers that clients should contact: the voters of the latest configuration, committed or not.
+ * The result includes that configuration's id.
+ */
+export function getServersForClients(state: RaftState): {
+  readonly configuration: ClusterConfigurationId;
   readonly servers: readonly NodeId[];
 } {
-  const { term, index, configuration } = latestConfiguration(state);
-  return { configuration: { term, index }, servers: votersOf(configuration) };
+  const { term, index, configuration } = getLatestConfiguration(state);
+  return { configuration: { term, index }, servers: getAllVoters(configuration) };
 }
 
-function forgetBefore({ configurations }: RaftState, index: Index): void {
+function pruneBefore({ configurations }: RaftState, index: Index): void {
   configurations.splice(
     0,
     configurations.findLastIndex((entered) => entered.index <= index),
   );
 }
 
-function latestOf(configurations: readonly ConfigurationAt[]): ConfigurationAt {
+function latestOf(configurations: readonly ConfigurationEntry[]): ConfigurationEntry {
   const latest = configurations.at(-1);
-  assert(latest !== undefined, 'there is always a configuration');
+  assert(latest !== undefined, 'the configuration history is not empty');
   return latest;
 }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { isQuorum, othersOf, reachedByQuorum } from './configuration.js';
+import { computeQuorumValue, getReplicationTargets, isQuorum } from './configuration.js';
 
 const nodes = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7'];
 const some = fc.subarray(nodes, { minLength: 1 });
@@ -11,13 +11,13 @@ const configurations = fc.record({
 });
 const valuesOf = fc.array(fc.nat(6), { minLength: nodes.length, maxLength: nodes.length });
 
-it('who votes in both of two configurations that overlap is one server', () => {
+it('a joint configuration lists a server only once if it is both an old and a new voter', () => {
   const configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
-  expect(othersOf(configuration, 'b')).toEqual(['a', 'c', 'd']);
+  expect(getReplicationTargets(configuration, 'b')).toEqual(['a', 'c', 'd']);
 });
 
-describe('quorums of a configuration', () => {
-  it('any two have a voter in common, on each side of a joint one', () => {
+describe('configuration quorums', () => {
+  it('any two quorums of a joint configuration share one of the old voters and one of the new voters', () => {
     fc.assert(
       fc.property(configurations, fc.subarray(nodes), fc.subarray(nodes), (configuration, a, b) => {
         const isOne = (set: readonly string[]): boolean =>
@@ -30,11 +30,11 @@ describe('quorums of a configuration', () => {
     );
   });
 
-  it('what one has reached is the largest value that a quorum is at or above, learners aside', () => {
+  it('`computeQuorumValue` returns the highest index that a quorum of voters has reached', () => {
     fc.assert(
       fc.property(configurations, valuesOf, (configuration, values) => {
         const valueAt = (node: string): number => values[nodes.indexOf(node)] ?? 0;
-        const reached = reachedByQuorum(configuration, valueAt);
+        const reached = computeQuorumValue(configuration, valueAt);
         expect(isQuorum(configuration, (node) => valueAt(node) >= reached)).toBe(true);
         expect(isQuorum(configuration, (node) => valueAt(node) > reached)).toBe(false);
       }),

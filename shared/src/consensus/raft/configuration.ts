@@ -1,22 +1,22 @@
-import { majority, type NodeId, reachedBy } from '../../core/index.js';
-import type { ConfigurationId } from '../client/index.js';
+import { kthLargest, majority, type NodeId } from '../../core/index.js';
+import type { ClusterConfigurationId } from '../client/index.js';
 
 /**
- * The servers that take part. Every count of votes and of copies goes through this file, so that it alone knows what a quorum is:
- * a majority of `voters` and, while two configurations overlap (section 6: C_old,new), one of `incoming` as well.
+ * A Raft cluster configuration. A quorum is a majority of `voters` and, in a joint configuration (C_old,new
+ * in section 6), also a majority of `incoming`. All quorum calculations are in this file.
  */
 export type Configuration = {
-  /** C_old while `incoming` is set. */
+  /** The voting members. During a membership change (joint consensus), these are the old voters. */
   readonly voters: readonly NodeId[];
-  /** C_new of a joint configuration; null outside of one. */
+  /** The new voters during a membership change (C_new of a joint configuration), otherwise null. */
   readonly incoming: readonly NodeId[] | null;
-  /** They receive the log, and neither vote nor count (dissertation 4.2.1). */
+  /** Non-voting members, which receive the log but do not count towards a quorum (dissertation 4.2.1). */
   readonly learners: readonly NodeId[];
 };
 
-export type ConfigurationAt = ConfigurationId & { readonly configuration: Configuration };
+export type ConfigurationEntry = ClusterConfigurationId & { readonly configuration: Configuration };
 
-export function configurationOf(voters: readonly NodeId[]): Configuration {
+export function createConfiguration(voters: readonly NodeId[]): Configuration {
   return { voters, incoming: null, learners: [] };
 }
 
@@ -24,47 +24,50 @@ export function isVoter({ voters, incoming }: Configuration, node: NodeId): bool
   return voters.includes(node) || (incoming?.includes(node) ?? false);
 }
 
-/** All servers whose votes and copies may count, each once. */
-export function votersOf({ voters, incoming }: Configuration): readonly NodeId[] {
+/**
+ * Returns all voters of a configuration without duplicates, including both the old and the new voters of a
+ * joint configuration.
+ */
+export function getAllVoters({ voters, incoming }: Configuration): readonly NodeId[] {
   if (incoming === null) return voters;
   return [...voters, ...incoming.filter((node) => !voters.includes(node))];
 }
 
-/** The servers that a candidate asks for votes. */
-export function otherVoters(configuration: Configuration, self: NodeId): readonly NodeId[] {
-  return votersOf(configuration).filter((voter) => voter !== self);
+/** Returns the servers from which a candidate requests votes. */
+export function getOtherVoters(configuration: Configuration, self: NodeId): readonly NodeId[] {
+  return getAllVoters(configuration).filter((voter) => voter !== self);
 }
 
-/** The servers that a leader sends its log to: the other voters, and the learners. */
-export function othersOf(configuration: Configuration, self: NodeId): readonly NodeId[] {
-  return [...votersOf(configuration), ...configuration.learners].filter((node) => node !== self);
+/** Returns the servers to which a leader replicates its log: the other voters and the learners. */
+export function getReplicationTargets(configuration: Configuration, self: NodeId): readonly NodeId[] {
+  return [...getAllVoters(configuration), ...configuration.learners].filter((node) => node !== self);
 }
 
-/** True when those for whom `holds` is true are a quorum. */
-export function isQuorum({ voters, incoming }: Configuration, holds: (node: NodeId) => boolean): boolean {
-  return isMajority(voters, holds) && (incoming === null || isMajority(incoming, holds));
+/** Returns whether the nodes that satisfy `predicate` form a quorum. */
+export function isQuorum({ voters, incoming }: Configuration, predicate: (node: NodeId) => boolean): boolean {
+  return isMajority(voters, predicate) && (incoming === null || isMajority(incoming, predicate));
 }
 
-/** The largest value that a quorum has reached. */
-export function reachedByQuorum(
+/** Returns the largest value, such as a match index, that a quorum of nodes has reached. */
+export function computeQuorumValue(
   { voters, incoming }: Configuration,
   value: (node: NodeId) => number,
 ): number {
-  const reached = reachedByMajority(voters, value);
-  return incoming === null ? reached : Math.min(reached, reachedByMajority(incoming, value));
+  const reached = majorityValue(voters, value);
+  return incoming === null ? reached : Math.min(reached, majorityValue(incoming, value));
 }
 
-/** The order of voters says nothing. */
+/** Returns whether two lists contain the same nodes, in any order. */
 export function areSameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   return a.length === b.length && a.every((node) => b.includes(node));
 }
 
-function isMajority(nodes: readonly NodeId[], holds: (node: NodeId) => boolean): boolean {
+function isMajority(nodes: readonly NodeId[], predicate: (node: NodeId) => boolean): boolean {
   let count = 0;
-  for (const node of nodes) if (holds(node)) count += 1;
+  for (const node of nodes) if (predicate(node)) count += 1;
   return count >= majority(nodes.length);
 }
 
-function reachedByMajority(nodes: readonly NodeId[], value: (node: NodeId) => number): number {
-  return reachedBy(nodes.map(value), majority(nodes.length));
+function majorityValue(nodes: readonly NodeId[], value: (node: NodeId) => number): number {
+  return kthLargest(nodes.map(value), majority(nodes.length));
 }

@@ -1,44 +1,62 @@
-import { clientInstance, type NodeId } from '../../core/index.js';
-import { type ConfigurationId, type ControlRequest, hopsMax, isNewer } from '../client/index.js';
+import { clientInstanceName, type NodeId } from '../../core/index.js';
+import {
+  type AdminRequestMessage,
+  type ClusterConfigurationId,
+  isNewerConfiguration,
+  maxForwardingHops,
+} from '../client/index.js';
 import { isVoter } from './configuration.js';
-import { latestConfiguration, serversOf } from './configuration-history.js';
+import { getLatestConfiguration, getServersForClients } from './configuration-history.js';
 import { onReconfigure } from './membership.js';
-import { answerControl } from './requests.js';
+import { respondToAdminRequest } from './requests.js';
 import type { LeaderRole, RaftState } from './state.js';
-import { type Step, send } from './step.js';
+import { type RaftStepContext, send } from './step.js';
 import { onTransferLeadership } from './transfer.js';
 
-/** An administrator's request: passed on to who leads, like a client's. */
-export function onControlRequest(step: Step, message: ControlRequest): void {
+/**
+ * Handles a request to change the cluster's voters or its leader. A server that is not the leader forwards
+ * the request to the leader.
+ */
+export function onControlRequest(step: RaftStepContext, message: AdminRequestMessage): void {
   const { role } = step.state;
   const { client, hops, request, configuration } = message;
-  tellServers(step, client, configuration);
+  sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onControl(step, role, message);
-  const leader = passesOnTo(step.state, hops);
-  if (leader === null) return answerControl(step, [{ client, request }], 'retry');
+  const leader = getForwardingTarget(step.state, hops);
+  if (leader === null) return respondToAdminRequest(step, [{ client, request }], 'retry');
   send(step, leader, { ...message, hops: hops + 1 });
 }
 
-/** The leader takes requests of others from voters alone: beside any other server a client is told who leads, and asks itself. */
-export function passesOnTo({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
-  return hops < hopsMax && isVoter(configuration, self) ? leader : null;
+/**
+ * Returns the leader to forward a request to, or null if the client must retry by itself. Only voters
+ * forward, because the leader accepts forwarded requests only from voters.
+ */
+export function getForwardingTarget({ configuration, self, leader }: RaftState, hops: number): NodeId | null {
+  return hops < maxForwardingHops && isVoter(configuration, self) ? leader : null;
 }
 
-function onControl(step: Step, leader: LeaderRole, message: ControlRequest): void {
+function onControl(step: RaftStepContext, leader: LeaderRole, message: AdminRequestMessage): void {
   const { client, request, action, configuration } = message;
-  const asker = { client, request };
+  const requester = { client, request };
   switch (action.kind) {
     case 'reconfigure':
-      return onReconfigure(step, leader, asker, action.voters, configuration);
+      return onReconfigure(step, leader, requester, action.voters, configuration);
     case 'transferLeadership':
-      return onTransferLeadership(step, leader, asker, action.to);
+      return onTransferLeadership(step, leader, requester, action.to);
   }
 }
 
-/** Dissertation 6.1: a client that knows an older configuration learns who serves now, and so whose answers to believe. */
-export function tellServers(step: Step, client: NodeId, known: ConfigurationId): void {
+/**
+ * Sends the current list of servers to a client whose list is out of date (Raft dissertation, section 6.1).
+ * The client accepts responses only from servers on its list.
+ */
+export function sendClusterServers(
+  step: RaftStepContext,
+  client: NodeId,
+  known: ClusterConfigurationId,
+): void {
   const { state } = step;
-  if (!isNewer(latestConfiguration(state), known)) return;
-  const message = { type: 'clusterServers', ...serversOf(state) } as const;
-  step.effects.push({ type: 'send', to: client, instance: clientInstance, message });
+  if (!isNewerConfiguration(getLatestConfiguration(state), known)) return;
+  const message = { type: 'clusterServers', ...getServersForClients(state) } as const;
+  step.effects.push({ type: 'send', to: client, instance: clientInstanceName, message });
 }

@@ -1,6 +1,11 @@
-import { type NodeId, note, type WriteId } from '../../core/index.js';
-import { isGuardedFrom, noGuard, promise, waitOutLease } from '../log/index.js';
-import { isQuorum, isVoter, otherVoters } from './configuration.js';
+import { addTraceNote, type NodeId, type WriteId } from '../../core/index.js';
+import {
+  blockElectionsForLeaseDuration,
+  isCandidateBlockedByLease,
+  noLeaseGrant,
+  sendWhenDurable,
+} from '../log/index.js';
+import { getOtherVoters, isQuorum, isVoter } from './configuration.js';
 import { mayBeCandidate } from './configuration-history.js';
 import { becomeFollower } from './follower.js';
 import { becomeLeader } from './leader.js';
@@ -12,61 +17,66 @@ import type {
   RequestVoteResponse,
   ServerMessage,
 } from './messages.js';
-import type { CandidateRole, Role, Votes } from './state.js';
-import { persistHardState, resetElectionTimer, type Step, send } from './step.js';
+import type { CandidateRole, RaftRole, VoteResponses } from './state.js';
+import { persistHardState, type RaftStepContext, resetElectionTimer, send } from './step.js';
 
-/** Section 5.2: no word of a leader for a whole election timeout. */
-export function onElectionTimeout(step: Step): void {
+/**
+ * Starts a PreVote or an election after a whole election timeout without a message from the leader (section
+ * 5.2).
+ */
+export function onElectionTimeout(step: RaftStepContext): void {
   const { state } = step;
   if (state.role.name === 'leader') return;
   // The log is about to be replaced. The timer keeps running even on a non-voter, which the snapshot may make a voter.
   if (state.installing !== null) return resetElectionTimer(step);
   if (!mayBeCandidate(state)) return;
-  if (refusesItself(step)) return resetElectionTimer(step);
-  noteFailed(step, state.role);
+  if (isOwnElectionBlocked(step)) return resetElectionTimer(step);
+  noteFailedElection(step, state.role);
   state.leader = null;
   if (state.options.preVote) startPreVote(step);
   else startElection(step);
 }
 
-function noteFailed(step: Step, role: Role): void {
+function noteFailedElection(step: RaftStepContext, role: RaftRole): void {
   if (role.name !== 'candidate' && role.name !== 'pre-candidate') return;
   const answers = Object.values(role.votes);
   const yes = answers.filter((answer) => answer === 'yes').length;
   const data = { term: step.state.currentTerm, yes, no: answers.length - yes };
-  note(step, role.name === 'candidate' ? 'election-not-won' : 'pre-vote-not-won', data);
-}
-
-/** Dissertation 9.6: asks whether an election could be won, and disturbs nobody by it. */
-function startPreVote(step: Step): void {
-  const { state } = step;
-  resetElectionTimer(step);
-  const votes: Votes = { [state.self]: 'yes' };
-  state.role = { name: 'pre-candidate', votes };
-  const { currentTerm: term, log } = state;
-  for (const node of otherVoters(state.configuration, state.self)) {
-    send(step, node, { type: 'requestPreVote', term, ...lastLogOf(log) });
-  }
-  if (wins(step, votes)) startElection(step);
+  addTraceNote(step, role.name === 'candidate' ? 'election-not-won' : 'pre-vote-not-won', data);
 }
 
 /**
- * Section 5.2: raises the term, votes for itself, resets its election timer and asks the others; all durable before anybody
- * hears of it. Behind the last exact number there is no term, and nobody would read one: no honest server comes there, but
- * one that lies can take all others along.
+ * Starts a PreVote, which checks whether this node could win an election without increasing any term
+ * (dissertation 9.6).
  */
-function startElection(step: Step, leadershipTransfer = false): void {
+function startPreVote(step: RaftStepContext): void {
   const { state } = step;
   resetElectionTimer(step);
-  if (state.currentTerm >= Number.MAX_SAFE_INTEGER) return note(step, 'no-term-left', {});
+  const votes: VoteResponses = { [state.self]: 'yes' };
+  state.role = { name: 'pre-candidate', votes };
+  const { currentTerm: term, log } = state;
+  for (const node of getOtherVoters(state.configuration, state.self)) {
+    send(step, node, { type: 'requestPreVote', term, ...lastLogOf(log) });
+  }
+  if (hasVoteQuorum(step, votes)) startElection(step);
+}
+
+/**
+ * Starts an election (section 5.2): increments the term, votes for this node and resets the election timer.
+ * Votes are requested once the new term is on disk. Does nothing if incrementing the term would overflow.
+ */
+function startElection(step: RaftStepContext, leadershipTransfer = false): void {
+  const { state } = step;
+  resetElectionTimer(step);
+  if (state.currentTerm >= Number.MAX_SAFE_INTEGER) return addTraceNote(step, 'no-term-left', {});
   state.currentTerm += 1;
   state.votedFor = state.self;
   state.leader = null;
   const ownVote = persistHardState(step);
   state.role = { name: 'candidate', votes: {}, ownVote };
   const { currentTerm: term, log } = state;
-  for (const node of otherVoters(state.configuration, state.self)) {
-    promise(step, node, { type: 'requestVote', term, ...lastLogOf(log), leadershipTransfer });
+  for (const node of getOtherVoters(state.configuration, state.self)) {
+    sendWhenDurable(step, node, { type: 'requestVote', term, ...lastLogOf(log), leadershipTransfer });
   }
 }
 
@@ -75,50 +85,63 @@ function lastLogOf(log: logs.Log): Pick<RequestVote, 'lastLogIndex' | 'lastLogTe
 }
 
 /**
- * Dissertation 3.10: the leader has brought this server up to date and wants it to lead. No pre-vote: others hear the leader
- * still, and would refuse.
+ * Starts an election immediately because the leader is transferring leadership to this node (dissertation
+ * 3.10). It skips PreVote, which the other servers would reject while the leader is active.
  */
-export function onTimeoutNow(step: Step, from: NodeId): void {
+export function onTimeoutNow(step: RaftStepContext, from: NodeId): void {
   const { state } = step;
   if (state.role.name === 'leader' || state.installing !== null || !mayBeCandidate(state)) return;
-  note(step, 'timeout-now', { from, term: state.currentTerm });
+  addTraceNote(step, 'timeout-now', { from, term: state.currentTerm });
   startElection(step, true);
 }
 
-/** The candidate's own vote counts when it is durable, like everybody's. */
-export function onOwnVote(step: Step, { votes, ownVote }: CandidateRole, write: WriteId): void {
+/** Counts the candidate's own vote once that vote is durable. */
+export function onOwnVotePersisted(
+  step: RaftStepContext,
+  { votes, ownVote }: CandidateRole,
+  write: WriteId,
+): void {
   if (write < ownVote) return;
   votes[step.state.self] = 'yes';
-  if (wins(step, votes)) becomeLeader(step);
+  if (hasVoteQuorum(step, votes)) becomeLeader(step);
 }
 
-function wins(step: Step, votes: Votes): boolean {
+function hasVoteQuorum(step: RaftStepContext, votes: VoteResponses): boolean {
   return isQuorum(step.state.configuration, (node) => votes[node] === 'yes');
 }
 
-/** Answers whatever its sender's term: this node's own term and vote are not touched. */
-export function onRequestPreVote(step: Step, from: NodeId, message: RequestPreVote): void {
+/** Handles a PreVote request of any term. It does not change this node's term or vote. */
+export function onRequestPreVote(step: RaftStepContext, from: NodeId, message: RequestPreVote): void {
   const { state } = step;
-  const refusal = refusalOf(step, from, message);
+  const refusal = voteRejectionReason(step, from, message);
   noteVote(step, 'pre-vote', from, message.term + 1, refusal);
   const { currentTerm: term } = state;
   const voteGranted = refusal === null;
-  promise(step, from, { type: 'requestPreVoteResponse', term, requestTerm: message.term, voteGranted });
+  sendWhenDurable(step, from, {
+    type: 'requestPreVoteResponse',
+    term,
+    requestTerm: message.term,
+    voteGranted,
+  });
 }
 
-export function onRequestPreVoteResponse(step: Step, from: NodeId, message: RequestPreVoteResponse): void {
+export function onRequestPreVoteResponse(
+  step: RaftStepContext,
+  from: NodeId,
+  message: RequestPreVoteResponse,
+): void {
   const { role, currentTerm } = step.state;
   if (role.name !== 'pre-candidate' || message.requestTerm !== currentTerm) return;
   if (!isVoter(step.state.configuration, from)) return;
   role.votes[from] = message.voteGranted ? 'yes' : 'no';
-  if (wins(step, role.votes)) startElection(step);
+  if (hasVoteQuorum(step, role.votes)) startElection(step);
 }
 
-/** RequestVote, receiver's side (Figure 2); its term is this node's by now. */
-export function onRequestVote(step: Step, from: NodeId, message: RequestVote): void {
+/** Handles a RequestVote RPC (Figure 2). The caller has already brought this node's term up to date. */
+export function onRequestVote(step: RaftStepContext, from: NodeId, message: RequestVote): void {
   const { state } = step;
   const { votedFor, currentTerm: term } = state;
-  const refusal = refusalOf(step, from, message);
+  const refusal = voteRejectionReason(step, from, message);
   noteVote(step, 'vote', from, term, refusal);
   if (refusal === null) {
     if (votedFor === null) {
@@ -127,81 +150,97 @@ export function onRequestVote(step: Step, from: NodeId, message: RequestVote): v
     }
     resetElectionTimer(step);
   }
-  promise(step, from, { type: 'requestVoteResponse', term, voteGranted: refusal === null });
+  sendWhenDurable(step, from, { type: 'requestVoteResponse', term, voteGranted: refusal === null });
 }
 
-export function onRequestVoteResponse(step: Step, from: NodeId, message: RequestVoteResponse): void {
+export function onRequestVoteResponse(
+  step: RaftStepContext,
+  from: NodeId,
+  message: RequestVoteResponse,
+): void {
   const { role } = step.state;
   if (role.name !== 'candidate' || !isVoter(step.state.configuration, from)) return;
   role.votes[from] = message.voteGranted ? 'yes' : 'no';
-  if (wins(step, role.votes)) becomeLeader(step);
+  if (hasVoteQuorum(step, role.votes)) becomeLeader(step);
 }
 
-type Refusal = 'older-term' | 'already-voted' | 'leader-heard' | 'log-older' | 'log-shorter';
+type VoteRejection = 'older-term' | 'already-voted' | 'leader-active' | 'log-older' | 'log-shorter';
 
 /**
- * Why this server may not help `candidate` to lead now, or null when it may: the one place that says so, for pre-votes, for
- * votes and for its own elections. A leader that was heard comes first, whatever the terms are (dissertation 4.2.3): its
- * lease rests on that. Only an election that the leader itself asked for is free of it.
+ * Returns the reason to refuse `candidate` a vote or pre-vote, or null to grant it. While a leader is active,
+ * even a candidate with a higher term is refused, except in a leadership transfer (Raft dissertation, section
+ * 4.2.3).
  */
-function refusalOf(step: Step, candidate: NodeId, request: RequestPreVote | RequestVote): Refusal | null {
+function voteRejectionReason(
+  step: RaftStepContext,
+  candidate: NodeId,
+  request: RequestPreVote | RequestVote,
+): VoteRejection | null {
   const { currentTerm, votedFor, log } = step.state;
   const { term, lastLogTerm, lastLogIndex } = request;
   if (term < currentTerm) return 'older-term';
   const isVote = request.type === 'requestVote';
-  if (hearsLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-heard';
-  // 5.2: one vote in a term, first come, first served.
+  if (hasActiveLeader(step, candidate) && !(isVote && request.leadershipTransfer)) return 'leader-active';
+  // Section 5.2: one vote per term, first come, first served.
   if (isVote && votedFor !== null && votedFor !== candidate) return 'already-voted';
-  // 5.4.1: whoever is up to date with a quorum has everything that was committed.
-  if (logs.isUpToDate(log, lastLogTerm, lastLogIndex)) return null;
+  // Section 5.4.1: a log that is as up to date as a quorum's contains every committed entry.
+  if (logs.isOtherLogUpToDate(log, lastLogTerm, lastLogIndex)) return null;
   return lastLogTerm < logs.lastTerm(log) ? 'log-older' : 'log-shorter';
 }
 
-function hearsLeader({ state, now }: Step, candidate: NodeId): boolean {
+function hasActiveLeader({ state, now }: RaftStepContext, candidate: NodeId): boolean {
   return (
-    state.options.checkQuorum && (state.role.name === 'leader' || isGuardedFrom(candidate, state.guard, now))
+    state.options.checkQuorum &&
+    (state.role.name === 'leader' || isCandidateBlockedByLease(candidate, state.grant, now))
   );
 }
 
 /**
- * With leases, a promise to the leader binds this server's own election as well. Its timer never runs out before the promise
- * does, but somebody can fire it by hand in a paused lab. Without leases that only shows how the others refuse.
+ * Returns whether this node must not start an election because the leader may still hold a read lease. This
+ * matters when a user fires the election timer early by hand.
  */
-function refusesItself(step: Step): boolean {
+function isOwnElectionBlocked(step: RaftStepContext): boolean {
   const { options, self, currentTerm: term, log } = step.state;
   if (!options.leaseReads) return false;
-  const refusal = refusalOf(step, self, { type: 'requestPreVote', term, ...lastLogOf(log) });
+  const refusal = voteRejectionReason(step, self, { type: 'requestPreVote', term, ...lastLogOf(log) });
   if (refusal !== null) noteVote(step, 'pre-vote', self, term + 1, refusal);
   return refusal !== null;
 }
 
 /**
- * Dissertation 4.2.3: the term of a candidate that is refused because a leader is heard is not taken over either, for it
- * would depose that leader. Such a request is not answered.
+ * Returns whether a higher-term RequestVote must be ignored because a leader is active (dissertation 4.2.3).
+ * Adopting its term would depose that leader, so the request gets no response.
  */
-export function isDisruptive(step: Step, from: NodeId, message: ServerMessage): boolean {
+export function isDisruptiveVoteRequest(
+  step: RaftStepContext,
+  from: NodeId,
+  message: ServerMessage,
+): boolean {
   if (message.type !== 'requestVote' || message.term <= step.state.currentTerm) return false;
-  const isRefused = refusalOf(step, from, message) === 'leader-heard';
-  if (isRefused) noteVote(step, 'vote', from, message.term, 'leader-heard');
+  const isRefused = voteRejectionReason(step, from, message) === 'leader-active';
+  if (isRefused) noteVote(step, 'vote', from, message.term, 'leader-active');
   return isRefused;
 }
 
 function noteVote(
-  step: Step,
+  step: RaftStepContext,
   kind: 'vote' | 'pre-vote',
   to: NodeId,
   term: number,
-  refusal: Refusal | null,
+  refusal: VoteRejection | null,
 ): void {
-  if (refusal === null) note(step, `${kind}-granted`, { to, term });
-  else note(step, `${kind}-refused`, { to, term, reason: refusal });
+  if (refusal === null) addTraceNote(step, `${kind}-granted`, { to, term });
+  else addTraceNote(step, `${kind}-refused`, { to, term, reason: refusal });
 }
 
-/** The node slept: the leader that it had heard may have been replaced. Only a lease is waited out. */
-export function forgetLeader(step: Step): void {
+/**
+ * Forgets the leader and becomes a follower after the device has slept, because the leader may have changed
+ * meanwhile. With lease reads on, the node also stays out of elections until any lease has expired.
+ */
+export function forgetLeader(step: RaftStepContext): void {
   const { state, now } = step;
-  state.guard = noGuard;
-  waitOutLease(state, now, null);
+  state.grant = noLeaseGrant;
+  blockElectionsForLeaseDuration(state, now, null);
   if (state.role.name !== 'follower') becomeFollower(step, null);
   else resetElectionTimer(step);
 }

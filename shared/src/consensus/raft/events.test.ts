@@ -1,35 +1,35 @@
 import { describe, expect, it } from 'vitest';
 import type { ProcessEvent } from '../../core/index.js';
-import { hopsMax } from '../client/index.js';
+import { maxForwardingHops } from '../client/index.js';
 import type { RaftMessage } from './messages.js';
 import {
-  accepted,
-  append,
+  completeWrite,
+  createServer,
   deliver,
-  lead,
-  nowMs,
-  persisted,
-  sent,
-  server,
-  step,
-  timeout,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  handleRaftEvent,
+  makeAppendEntries,
+  makeAppendSuccess,
+  testNowMs,
 } from './testing/index.js';
 
 type Event = ProcessEvent<RaftMessage>;
 const voters = ['a', 'b', 'c'];
 const follower = () => {
-  const state = server({ currentTerm: 1, voters });
-  deliver(state, 'b', append([]));
+  const state = createServer({ currentTerm: 1, voters });
+  deliver(state, 'b', makeAppendEntries([]));
   return state;
 };
 const leader = () => {
-  const state = lead(server({ voters }));
-  deliver(state, 'b', accepted(1, 1));
+  const state = electAsLeader(createServer({ voters }));
+  deliver(state, 'b', makeAppendSuccess(1, 1));
   return state;
 };
 const from = (node: string, message: RaftMessage): Event => ({
   type: 'deliver',
-  now: nowMs,
+  now: testNowMs,
   from: node,
   message,
 });
@@ -37,23 +37,29 @@ const operation = new Uint8Array();
 const configuration = { term: 0, index: 0 };
 const installed: RaftMessage = { type: 'installSnapshotResponse', term: 1, matchIndex: 1 };
 
-const forNobody: readonly [string, Event][] = [
-  ['a timer that it does not know', { type: 'timeout', now: nowMs, timer: 'retry' }],
-  ['a user’s proposal, which its client takes', { type: 'propose', now: nowMs, request: 1, operation }],
-  ['a user’s read, which its client takes', { type: 'read', now: nowMs, request: 1, operation }],
-  ['a suspicion: its own timers tell enough', { type: 'suspect', now: nowMs, node: 'b' }],
-  ['a failed connection', { type: 'connectFailed', now: nowMs, peer: 'b' }],
-  ['a link to a server that is no member', { type: 'peerUp', now: nowMs, peer: 'stranger' }],
+const ignoredByAll: readonly [string, Event][] = [
+  ['an unknown timer', { type: 'timeout', now: testNowMs, timer: 'retry' }],
+  ['a proposal meant for the client Process', { type: 'propose', now: testNowMs, request: 1, operation }],
+  ['a read meant for the client Process', { type: 'read', now: testNowMs, request: 1, operation }],
+  ['a failure detector’s suspicion', { type: 'suspect', now: testNowMs, node: 'b' }],
+  ['a failed connection', { type: 'connectFailed', now: testNowMs, peer: 'b' }],
+  ['a new link to a non-member', { type: 'peerUp', now: testNowMs, peer: 'stranger' }],
   [
-    'the end of a transfer to a server that is no member any more',
-    { type: 'snapshotSent', now: nowMs, to: 'stranger', ok: false },
+    'the end of a snapshot transfer to a non-member',
+    { type: 'snapshotSent', now: testNowMs, to: 'stranger', ok: false },
   ],
-  ['answers for its client', from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] })],
-  ['news of servers for its client', from('b', { type: 'clusterServers', configuration, servers: voters })],
-  ['an acknowledgement of a server that is no member', from('stranger', accepted(1, 1))],
-  ['the same of a snapshot', from('stranger', installed)],
   [
-    'a snapshot’s announcement without the snapshot',
+    'responses meant for the client Process',
+    from('b', { type: 'clientResponses', applied: 0, leader: 'b', responses: [] }),
+  ],
+  [
+    'a server list meant for the client Process',
+    from('b', { type: 'clusterServers', configuration, servers: voters }),
+  ],
+  ['an AppendEntries response from a non-member', from('stranger', makeAppendSuccess(1, 1))],
+  ['an InstallSnapshot response from a non-member', from('stranger', installed)],
+  [
+    'InstallSnapshot without snapshot data',
     from('b', {
       type: 'installSnapshot',
       term: 9,
@@ -63,46 +69,49 @@ const forNobody: readonly [string, Event][] = [
     }),
   ],
 ];
-const forLeaders: readonly [string, Event][] = [
-  ['a leader’s heartbeat timer', { type: 'timeout', now: nowMs, timer: 'heartbeat' }],
-  ['a leader’s commit timer', { type: 'timeout', now: nowMs, timer: 'commit' }],
-  ['the store’s answer to a read', { type: 'queried', now: nowMs, query: 1, index: 0, result: operation }],
-  ['the end of a snapshot’s transfer', { type: 'snapshotSent', now: nowMs, to: 'b', ok: false }],
-  ['an acknowledgement', from('b', accepted(0, 1))],
-  ['the same of a snapshot', from('b', installed)],
+const leaderOnlyEvents: readonly [string, Event][] = [
+  ['a leader’s heartbeat timer', { type: 'timeout', now: testNowMs, timer: 'heartbeat' }],
+  ['a leader’s commit timer', { type: 'timeout', now: testNowMs, timer: 'commit' }],
+  [
+    'a query result from the store',
+    { type: 'queried', now: testNowMs, query: 1, index: 0, result: operation },
+  ],
+  ['the end of a snapshot transfer', { type: 'snapshotSent', now: testNowMs, to: 'b', ok: false }],
+  ['an acknowledgement', from('b', makeAppendSuccess(0, 1))],
+  ['an InstallSnapshot response', from('b', installed)],
 ];
 
-describe('events that say nothing to a server', () => {
-  it.each(forNobody)('%s', (_what, event) => {
+describe('events that a Raft server ignores', () => {
+  it.each(ignoredByAll)('leaders and followers ignore %s', (_what, event) => {
     for (const state of [follower(), leader()]) {
-      expect(step(state, event)).toEqual([]);
+      expect(handleRaftEvent(state, event)).toEqual([]);
       expect(state.currentTerm).toBe(1);
     }
   });
 
-  it.each(forLeaders)('%s, at one that leads no more', (_what, event) => {
-    expect(step(follower(), event)).toEqual([]);
+  it.each(leaderOnlyEvents)('a follower ignores %s', (_what, event) => {
+    expect(handleRaftEvent(follower(), event)).toEqual([]);
   });
 });
 
-describe('a follower and its links', () => {
-  it('knows no leader once the link to it is lost, until it is heard again', () => {
+describe('a follower whose link to the leader goes down', () => {
+  it('forgets the leader until the next AppendEntries arrives', () => {
     const state = follower();
     for (const [type, peer] of [
       ['peerUp', 'b'],
       ['peerDown', 'c'],
     ] as const) {
-      step(state, { type, now: nowMs, peer });
+      handleRaftEvent(state, { type, now: testNowMs, peer });
       expect(state.leader).toBe('b');
     }
-    step(state, { type: 'peerDown', now: nowMs, peer: 'b' });
+    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
     expect(state.leader).toBeNull();
-    deliver(state, 'b', append([]));
+    deliver(state, 'b', makeAppendEntries([]));
     expect(state.leader).toBe('b');
   });
 });
 
-describe('requests that reach a follower (6.2)', () => {
+describe('request forwarding (dissertation 6.2)', () => {
   const about = { client: 'z', configuration };
   const requests = [{ request: 1, mode: 'write' as const, body: operation }];
   it.each<[string, (hops: number) => RaftMessage]>([
@@ -117,26 +126,31 @@ describe('requests that reach a follower (6.2)', () => {
         action: { kind: 'transferLeadership', to: 'c' },
       }),
     ],
-  ])('%s goes on to the leader, a few times at most, and comes again when nobody leads', (_whose, ask) => {
-    expect(sent(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
-    const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
-    expect(sent(deliver(follower(), 'c', ask(hopsMax)))).toMatchObject(retry);
-    expect(sent(deliver(server({ voters }), 'z', ask(0)))).toMatchObject(retry);
-    // The leader would not take it from a server without a vote: the client is told who leads.
-    const removed = server({ voters: ['b', 'c', 'd'] });
-    deliver(removed, 'b', append([]));
-    expect(sent(deliver(removed, 'z', ask(0)))).toMatchObject([{ to: 'z', message: { leader: 'b' } }]);
-  });
+  ])(
+    'a follower forwards %s request to the leader if it can, and otherwise asks for a retry',
+    (_whose, ask) => {
+      expect(getSentMessages(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
+      const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
+      expect(getSentMessages(deliver(follower(), 'c', ask(maxForwardingHops)))).toMatchObject(retry);
+      expect(getSentMessages(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
+      // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
+      const removed = createServer({ voters: ['b', 'c', 'd'] });
+      deliver(removed, 'b', makeAppendEntries([]));
+      expect(getSentMessages(deliver(removed, 'z', ask(0)))).toMatchObject([
+        { to: 'z', message: { leader: 'b' } },
+      ]);
+    },
+  );
 });
 
-describe('requests in another’s name', () => {
+describe('requests that impersonate another client', () => {
   const about = { client: 'z', configuration };
   const requests = [{ request: 1, mode: 'write' as const, body: operation }];
   it.each<[string, string, number]>([
-    ['a tab asks for another tab', 'y', 0],
-    ['a server asks for another tab as if it were that tab', 'b', 0],
-    ['a tab passes on what it says another has asked', 'y', 1],
-  ])('%s: the leader takes nothing, and answers nobody', (_what, sender, hops) => {
+    ['a tab sends a request as another tab', 'y', 0],
+    ['a server sends an unforwarded request as another tab', 'b', 0],
+    ['a non-voter claims to forward another tab’s request', 'y', 1],
+  ])('the leader silently drops the request when %s', (_what, sender, hops) => {
     const state = leader();
     expect(deliver(state, sender, { type: 'clientRequests', ...about, hops, requests })).toEqual([]);
     const action = { kind: 'transferLeadership', to: 'c' } as const;
@@ -147,20 +161,20 @@ describe('requests in another’s name', () => {
   });
 });
 
-it('a follower that has slept leads nothing that it could step down from', () => {
-  expect(step(follower(), { type: 'clockJumped', now: nowMs, byMs: 60_000 })).toEqual([
+it('a follower reacts to a clock jump only by resetting its election timer', () => {
+  expect(handleRaftEvent(follower(), { type: 'clockJumped', now: testNowMs, byMs: 60_000 })).toEqual([
     { type: 'setTimer', timer: 'election', afterMs: 150 },
   ]);
 });
 
-describe('a change of pace', () => {
-  it('makes no leader step down, and moves a follower’s timer only where leases rest on it', () => {
-    const paced = { type: 'clockJumped', now: nowMs, byMs: 0 } as const;
+describe('a change of a node’s clock speed', () => {
+  it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
+    const speedChange = { type: 'clockJumped', now: testNowMs, byMs: 0 } as const;
     const state = leader();
-    expect(step(state, paced)).toEqual([]);
+    expect(handleRaftEvent(state, speedChange)).toEqual([]);
     expect(state.role.name).toBe('leader');
-    expect(step(follower(), paced)).toEqual([]);
-    persisted(state, state.durability.lastWrite);
-    expect(timeout(state, 'heartbeat')).not.toEqual([]);
+    expect(handleRaftEvent(follower(), speedChange)).toEqual([]);
+    completeWrite(state, state.durability.lastWrite);
+    expect(fireTimer(state, 'heartbeat')).not.toEqual([]);
   });
 });

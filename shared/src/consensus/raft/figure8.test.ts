@@ -1,26 +1,29 @@
 import { describe, expect, it } from 'vitest';
-import { type Flight, TestCluster } from './testing/index.js';
+import { type InFlightMessage, TestCluster } from './testing/index.js';
 
 const only =
   (...ids: readonly string[]) =>
-  ({ from, to }: Flight) =>
+  ({ from, to }: InFlightMessage) =>
     ids.includes(from) && ids.includes(to);
 
-const isAppend = ({ message }: Flight) =>
+const isAppend = ({ message }: InFlightMessage) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
-/** Votes reach everybody in `voters`, entries only those in `copies`: elections succeed, replication stops half way. */
+/**
+ * Returns a message filter that makes replication stop part-way. It delivers vote messages only among the
+ * nodes in `voters`, and log entries only among the nodes in `copies`.
+ */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
-  (flight: Flight): boolean =>
+  (flight: InFlightMessage): boolean =>
     only(...(isAppend(flight) ? copies : voters))(flight);
 
-/** The figure's terms are fixed: attempts in terms where votes have been given already fail first. */
+/** Makes server `id` run elections until it wins exactly `term`, to match Figure 8 of the Raft paper. */
 const electIn = (
   cluster: TestCluster,
   term: number,
   id: string,
-  reaches: (flight: Flight) => boolean,
+  reaches: (flight: InFlightMessage) => boolean,
 ): void => {
   while (cluster.state(id).currentTerm < term - 1) {
     cluster.fire(id, 'election');
@@ -34,10 +37,11 @@ const termsOf = (cluster: TestCluster, id: string) => cluster.state(id).log.entr
 
 describe('Figure 8: "a leader cannot determine commitment using log entries from older terms"', () => {
   /**
-   * (a) S1 leads term 2 and replicates index 2 to S2 alone; (b) S5 is elected in term 3 by S3, S4 and itself, and accepts
-   * another entry there; (c) S1 restarts, is elected in term 4, and continues replication: `copies` are reached by it.
+   * Plays Figure 8 up to (c). (a) S1 leads term 2 and replicates index 2 only to S2. (b) S5 wins term 3 with
+   * S3 and S4, and appends a different entry at index 2. (c) S1 restarts, wins term 4 and resumes
+   * replication, subject to the filter `copies`.
    */
-  const upToC = (copies: (flight: Flight) => boolean) => {
+  const upToC = (copies: (flight: InFlightMessage) => boolean) => {
     const cluster = new TestCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
     electIn(cluster, 1, 's1', () => true);
     cluster.crash('s1');
@@ -48,19 +52,19 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.crash('s5');
     expect(cluster.ids.map((id) => termsOf(cluster, id))).toEqual([[1, 2], [1, 2], [1], [1], [1, 3]]);
     cluster.restart('s1');
-    const reaches = (flight: Flight) =>
+    const reaches = (flight: InFlightMessage) =>
       only('s1', 's2', 's3', 's4')(flight) && (!isAppend(flight) || copies(flight));
     electIn(cluster, 4, 's1', reaches);
-    // What was lost with the first messages is found missing by a heartbeat.
+    // A heartbeat detects the entries that were dropped earlier.
     cluster.fire('s1', 'heartbeat');
     cluster.settle(reaches);
     return cluster;
   };
-  const old = (flight: Flight) =>
+  const old = (flight: InFlightMessage) =>
     only('s1', 's2', 's3')(flight) &&
     (flight.message.type !== 'appendEntries' || flight.message.entries.every(({ term }) => term < 4));
 
-  it('(c) the entry of term 2 is on a majority of the servers, and not committed by that', () => {
+  it('(c) does not commit the term 2 entry although a majority has it', () => {
     const cluster = upToC(old);
     expect(cluster.ids.map((id) => termsOf(cluster, id))).toEqual([[1, 2, 4], [1, 2], [1, 2], [1], [1, 3]]);
     const { role, commitIndex } = cluster.state('s1');
@@ -68,17 +72,17 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     expect(commitIndex).toBeLessThan(2);
   });
 
-  it('(d) S5 can be elected in term 5, and overwrites it everywhere', () => {
+  it('(d) S5 can win term 5 and overwrite the term 2 entry on every server', () => {
     const cluster = upToC(old);
     cluster.crash('s1');
     cluster.restart('s5');
     electIn(cluster, 5, 's5', () => true);
     cluster.restart('s1');
-    cluster.pass(200);
+    cluster.advance(200);
     for (const id of cluster.ids) expect(termsOf(cluster, id)).toEqual([1, 3, 5]);
   });
 
-  it('(e) once an entry of term 4 is on a majority, S5 cannot win, and all before it is committed too', () => {
+  it('(e) a term 4 entry on a majority commits all earlier entries and prevents S5 from winning', () => {
     const cluster = upToC(only('s1', 's2', 's3'));
     expect(cluster.state('s1').commitIndex).toBe(3);
     cluster.crash('s1');
@@ -86,13 +90,13 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     for (let attempts = 0; attempts < 5; attempts++) {
       expect(() => cluster.elect('s5')).toThrow('s5 was not elected');
     }
-    cluster.pass(3_000);
+    cluster.advance(3_000);
     expect(termsOf(cluster, 's5').slice(0, 3)).toEqual([1, 2, 4]);
   });
 });
 
-describe('Figure 8, unreliable: elections and crashes at random, messages lost, late and out of order', () => {
-  it.each([1, 2, 3])('1,000 rounds keep every rule and end in agreement (seed %i)', (seed) => {
+describe('Figure 8 with random crashes and lost, delayed and reordered messages', () => {
+  it.each([1, 2, 3])('keeps all invariants for 1,000 rounds and ends in agreement (seed %i)', (seed) => {
     const cluster = new TestCluster(
       5,
       {
@@ -106,8 +110,8 @@ describe('Figure 8, unreliable: elections and crashes at random, messages lost, 
     for (let round = 0; round < 1_000; round++) {
       const leaders = cluster.ids.filter((id) => cluster.state(id).role.name === 'leader');
       for (const id of leaders) if (cluster.isUp(id)) cluster.propose(id, `${round}`);
-      cluster.disorder(10);
-      cluster.pass(cluster.random(0, 60), () => cluster.random(1, 10) > 2);
+      cluster.deliverOutOfOrder(10);
+      cluster.advance(cluster.random(0, 60), () => cluster.random(1, 10) > 2);
       const [victim] = leaders;
       if (victim !== undefined && cluster.isUp(victim) && cluster.random(1, 10) <= 2) cluster.crash(victim);
       const down = cluster.ids.filter((id) => !cluster.isUp(id));
@@ -115,12 +119,12 @@ describe('Figure 8, unreliable: elections and crashes at random, messages lost, 
       if (first !== undefined && (down.length > 2 || cluster.random(1, 10) <= 3)) cluster.restart(first);
     }
     for (const id of cluster.ids) if (!cluster.isUp(id)) cluster.restart(id);
-    cluster.pass(3_000);
+    cluster.advance(3_000);
     const leader = cluster.ids.find((id) => cluster.state(id).role.name === 'leader');
     if (leader === undefined) throw new Error('a healed cluster has a leader');
     const [request] = cluster.propose(leader, 'last');
-    cluster.pass(500);
-    expect(cluster.answers).toContainEqual(expect.objectContaining({ request, status: 'ok' }));
+    cluster.advance(500);
+    expect(cluster.responses).toContainEqual(expect.objectContaining({ request, status: 'ok' }));
     for (const id of cluster.ids)
       expect(cluster.state(id).commitIndex).toBe(cluster.state(leader).commitIndex);
     expect(cluster.state(leader).commitIndex).toBeGreaterThan(100);

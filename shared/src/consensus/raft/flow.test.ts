@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
 import type { RaftMessage } from './messages.js';
 import {
-  accepted,
+  completeWrite,
+  createFilterExcludingNodes,
+  createServer,
   deliver,
-  lead,
-  nowMs,
-  persisted,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  handleRaftEvent,
+  makeAppendSuccess,
   SlowLinks,
-  sent,
-  server,
-  step,
   TestCluster,
-  timeout,
-  without,
+  testNowMs,
 } from './testing/index.js';
 
 const write = (request: number, bytes = 1): RaftMessage => ({
@@ -24,22 +24,22 @@ const write = (request: number, bytes = 1): RaftMessage => ({
   requests: [{ request, mode: 'write', body: new Uint8Array(bytes) }],
 });
 const isBusy = (effects: ReturnType<typeof deliver>) =>
-  sent(effects).some(
+  getSentMessages(effects).some(
     ({ message }) =>
       message.type === 'clientResponses' && message.responses.some(({ status }) => status === 'busy'),
   );
 
-describe('a leader holds as much as its options allow', () => {
-  it('a window whose messages were all lost opens again', () => {
+describe('leader flow control', () => {
+  it('resumes sending to a follower after all in-flight messages to it are lost', () => {
     const cluster = new TestCluster(3, { inflightMessagesMax: 2 });
     cluster.elect('s1');
     const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
-    cluster.settle(without('s1'));
-    cluster.pass(250);
-    expect(requests.map((request) => cluster.answered(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
+    cluster.settle(createFilterExcludingNodes('s1'));
+    cluster.advance(250);
+    expect(requests.map((request) => cluster.statusesOf(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
   });
 
-  it('a follower that is too slow for the log gets a snapshot when the log is compacted past it', () => {
+  it('sends a snapshot to a slow follower once the entries it needs are compacted', () => {
     const cluster = new TestCluster(3, {
       inflightMessagesMax: 1,
       entriesPerMessageMax: 1,
@@ -50,15 +50,15 @@ describe('a leader holds as much as its options allow', () => {
     const links = new SlowLinks(cluster, ({ to }) => (to === 's3' ? 40 : 1));
     for (let i = 0; i < 30; i++) {
       cluster.propose('s1', `${i}`);
-      links.pass(4);
+      links.advance(4);
     }
-    expect(links.pass(500, () => cluster.state('s3').commitIndex === 31)).toBe(true);
+    expect(links.advance(500, () => cluster.state('s3').commitIndex === 31)).toBe(true);
     expect(cluster.notes).toContainEqual({ node: 's1', code: 'snapshot-sent' });
   });
 
-  it('so many bytes may wait, of one message and of several, and there is room again once they are answered', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
-    deliver(state, 'b', accepted(1, 1));
+  it('responds `busy` to writes until a commit brings the log below the uncommitted byte limit', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
     const ask = (...numbers: readonly number[]) => {
       const requests = numbers.map((request) => ({
         request,
@@ -71,7 +71,7 @@ describe('a leader holds as much as its options allow', () => {
         hops: 0,
         configuration: { term: 0, index: 0 },
       } as const;
-      return sent(deliver(state, 'z', { ...message, requests })).flatMap(({ message: answer }) =>
+      return getSentMessages(deliver(state, 'z', { ...message, requests })).flatMap(({ message: answer }) =>
         answer.type === 'clientResponses'
           ? answer.responses.map(({ request, status }) => [request, status])
           : [],
@@ -82,52 +82,52 @@ describe('a leader holds as much as its options allow', () => {
       [4, 'busy'],
     ]);
     expect(ask(5)).toEqual([[5, 'busy']]);
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(3, 1));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(3, 1));
     const outcomes = [2, 3].map((index) => ({ index, result: new Uint8Array() }));
-    step(state, { type: 'executed', now: nowMs, outcomes, digest: '' });
+    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
     expect(ask(6)).toEqual([]);
     expect(ask(7, 8)).toEqual([[8, 'busy']]);
   });
 
-  it('the commit index is told once for all that is committed meanwhile, and not to a silent follower', () => {
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
+  it('combines several commit index updates into one message', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
     const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
       effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');
-    expect(isNoticeSet(deliver(state, 'b', accepted(1, 1)))).toBe(true);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(1, 1)))).toBe(true);
     deliver(state, 'z', write(1));
-    persisted(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', accepted(2, 1)))).toBe(false);
-    expect(isNoticeSet(timeout(state, 'commit'))).toBe(true);
-    expect(sent(timeout(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
+    completeWrite(state, state.durability.lastWrite);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(2, 1)))).toBe(false);
+    expect(isNoticeSet(fireTimer(state, 'commit'))).toBe(true);
+    expect(getSentMessages(fireTimer(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
     deliver(state, 'z', write(2));
-    persisted(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', accepted(3, 1)))).toBe(true);
+    completeWrite(state, state.durability.lastWrite);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(3, 1)))).toBe(true);
   });
 
-  it('a new leader whose log ends in more than may wait takes no write before that is committed', () => {
-    const state = lead(
-      server(
+  it('a new leader with too many uncommitted entries accepts no write until they commit', () => {
+    const state = electAsLeader(
+      createServer(
         { currentTerm: 1, terms: Array.from({ length: 66 }, () => 1), voters: ['a', 'b', 'c'] },
         { uncommittedEntriesMax: 64 },
       ),
     );
     expect(isBusy(deliver(state, 'z', write(1)))).toBe(true);
-    deliver(state, 'b', accepted(67, 2));
+    deliver(state, 'b', makeAppendSuccess(67, 2));
     expect(isBusy(deliver(state, 'z', write(2)))).toBe(false);
     expect(lastIndex(state.log)).toBe(68);
   });
 
-  it('a write that is larger than every bound is taken when nothing else waits, and sent', () => {
+  it('accepts and replicates a write that exceeds all byte limits if no other write is pending', () => {
     const options = { uncommittedBytesMax: 1_024, inflightBytesMax: 1_024, bytesPerMessageMax: 1_024 };
-    const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
-    deliver(state, 'b', accepted(1, 1));
-    expect(sent(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    expect(getSentMessages(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
       { to: 'b', message: { type: 'appendEntries', prevLogIndex: 1, entries: [{ kind: 'command' }] } },
     ]);
     expect(isBusy(deliver(state, 'z', write(2)))).toBe(true);
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', accepted(2, 1));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
     expect(isBusy(deliver(state, 'z', write(3)))).toBe(false);
   });
 });

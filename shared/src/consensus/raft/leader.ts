@@ -1,229 +1,291 @@
-import { type NodeId, note } from '../../core/index.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
 import {
+  acceptClientRequests,
   type ClientRequest,
   type ClientRequests,
-  type Room,
-  takeRequests,
-  tellLeader,
-  track,
+  type LeaderCapacity,
+  notifyLocalClientOfLeader,
+  recordPendingWrites,
 } from '../client/index.js';
-import { createLease, createRequests, recordLeaderSpeed, timeRound } from '../log/index.js';
-import { isQuorum, reachedByQuorum, votersOf } from './configuration.js';
+import {
+  createLeaderPendingRequests,
+  createLease,
+  recordHeartbeatRoundStart,
+  recordLeaderClockSpeed,
+} from '../log/index.js';
+import { computeQuorumValue, getAllVoters, isQuorum } from './configuration.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
-import { advanceChange, onCatchUp, tendChange } from './membership.js';
+import {
+  advanceLearnerCatchUp,
+  advanceOrAbortReconfiguration,
+  advanceReconfiguration,
+} from './membership.js';
 import type { AppendEntriesResponse, InstallSnapshotResponse } from './messages.js';
-import { becomeProbe, isHeard, pause, progressOf } from './progress.js';
-import { addReads, confirmRound, startRound } from './reads.js';
+import { enterProbeMode, getFollowerProgress, isRecentlyActive, pauseReplication } from './progress.js';
+import { confirmReadIndexRound, serveOrQueueReads, startReadIndexRound } from './reads.js';
 import {
   appendAsLeader,
-  followConfiguration,
   needsHeartbeat,
-  noticeSilence,
-  onMatch,
-  onRejected,
-  replicate,
-  replicateTo,
+  onAppendEntriesRejected,
+  pauseReplicationIfUnresponsive,
+  recordFollowerMatchIndex,
+  replicateToAllFollowers,
+  replicateToFollower,
   sendHeartbeat,
+  syncProgressWithConfiguration,
 } from './replication.js';
-import { answerHanding } from './requests.js';
+import { respondToLeadershipTransfer } from './requests.js';
 import type { LeaderRole } from './state.js';
-import { commitTimer, commitUpTo, electionTimer, heartbeatTimer, type Step } from './step.js';
-import { pursueTransfer, tendTransfer } from './transfer.js';
+import {
+  commitTimerName,
+  commitUpTo,
+  electionTimerName,
+  heartbeatTimerName,
+  type RaftStepContext,
+} from './step.js';
+import { advanceLeadershipTransfer, retryOrAbortTransfer } from './transfer.js';
 
-/** Section 5.2, and section 8: a new leader commits an entry of its own term, since only that tells it what is committed. */
-export function becomeLeader(step: Step): void {
+/**
+ * Converts to leader (section 5.2) and appends a no-op. A new leader knows the commit index only after
+ * committing an entry of its own term (section 8).
+ */
+export function becomeLeader(step: RaftStepContext): void {
   const { state } = step;
   const { self, log, commitIndex, currentTerm: term } = state;
   const leader: LeaderRole = {
     name: 'leader',
     others: [],
     progress: {},
-    ...createRequests(),
+    ...createLeaderPendingRequests(),
     lease: createLease(),
     noticeIndex: null,
-    uncommittedBytes: logs.bytesBetween(log, commitIndex, logs.lastIndex(log)),
+    uncommittedBytes: logs.sumEntryBytesInRange(log, commitIndex, logs.lastIndex(log)),
     change: null,
     transfer: null,
     handedOver: false,
   };
   state.role = leader;
   state.leader = self;
-  recordLeaderSpeed(step, term);
-  tellLeader(step);
-  answerHanding(step);
-  step.effects.push({ type: 'cancelTimer', timer: electionTimer });
-  step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: state.options.heartbeatMs });
-  followConfiguration(step, leader);
+  recordLeaderClockSpeed(step, term);
+  notifyLocalClientOfLeader(step);
+  respondToLeadershipTransfer(step);
+  step.effects.push({ type: 'cancelTimer', timer: electionTimerName });
+  step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: state.options.heartbeatMs });
+  syncProgressWithConfiguration(step, leader);
   appendAsLeader(step, leader, [{ term, kind: 'noop' }]);
-  replicate(step, leader);
+  replicateToAllFollowers(step, leader);
 }
 
-/** Each heartbeat also looks whether a quorum still answers (dissertation 6.2), and after what is under way. */
-export function onHeartbeatTimeout(step: Step, leader: LeaderRole): void {
+/**
+ * Sends heartbeats, steps down if no quorum has responded recently (dissertation 6.2), and checks on any
+ * transfer or reconfiguration in progress.
+ */
+export function onHeartbeatTimeout(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration, options } = step.state;
-  if (options.checkQuorum && !isQuorum(configuration, (node) => isHeard(step, leader, node))) {
+  if (options.checkQuorum && !isQuorum(configuration, (node) => isRecentlyActive(step, leader, node))) {
     return stepDown(step, 'no-quorum');
   }
-  step.effects.push({ type: 'setTimer', timer: heartbeatTimer, afterMs: options.heartbeatMs });
+  step.effects.push({ type: 'setTimer', timer: heartbeatTimerName, afterMs: options.heartbeatMs });
   if (options.leaseReads) {
     leader.round += 1;
-    timeRound(leader.lease, leader.round, step.now);
+    recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
   }
   for (const node of leader.others) {
-    noticeSilence(step, progressOf(leader, node));
+    pauseReplicationIfUnresponsive(step, getFollowerProgress(leader, node));
     if (needsHeartbeat(step, leader, node)) sendHeartbeat(step, leader, node);
   }
-  tendTransfer(step, leader);
-  tendChange(step, leader);
+  retryOrAbortTransfer(step, leader);
+  advanceOrAbortReconfiguration(step, leader);
 }
 
-/** All writes of a message go into the log together, and to disk and followers at the same time (dissertation 10.2.1). */
-export function onClientRequests(step: Step, leader: LeaderRole, message: ClientRequests): void {
+/**
+ * Handles a batch of client requests. Its writes are appended together, then persisted and replicated in
+ * parallel (dissertation 10.2.1).
+ */
+export function onClientRequests(step: RaftStepContext, leader: LeaderRole, message: ClientRequests): void {
   const { client, requests } = message;
-  const { writes, reads } = takeRequests(step, leader, client, requests, roomIn(step, leader));
+  const { writes, reads } = acceptClientRequests(
+    step,
+    leader,
+    client,
+    requests,
+    remainingCapacity(step, leader),
+  );
   propose(step, leader, client, writes);
-  addReads(step, leader, reads);
+  serveOrQueueReads(step, leader, reads);
 }
 
-/** Beside what waits already; while leadership is on its way to another, no write is taken. */
-function roomIn({ state }: Step, { uncommittedBytes, transfer }: LeaderRole): Room {
+/**
+ * Returns how many more requests the leader can accept. It accepts no writes during a leadership transfer.
+ */
+function remainingCapacity(
+  { state }: RaftStepContext,
+  { uncommittedBytes, transfer }: LeaderRole,
+): LeaderCapacity {
   const { log, commitIndex, options } = state;
-  const { pendingRequestsMax: pendingMax, uncommittedEntriesMax, uncommittedBytesMax } = options;
+  const { pendingRequestsMax: maxPending, uncommittedEntriesMax, uncommittedBytesMax } = options;
   const uncommitted = logs.lastIndex(log) - commitIndex;
   return {
-    pendingMax,
+    maxPending,
     writes: transfer === null ? uncommittedEntriesMax - uncommitted : 0,
     bytes: uncommittedBytesMax - uncommittedBytes,
     commitIndex,
   };
 }
 
-function propose(step: Step, leader: LeaderRole, client: NodeId, writes: readonly ClientRequest[]): void {
+function propose(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  client: NodeId,
+  writes: readonly ClientRequest[],
+): void {
   if (writes.length === 0) return;
   const { log, currentTerm: term } = step.state;
-  track(leader, client, writes, logs.lastIndex(log) + 1);
+  recordPendingWrites(leader, client, writes, logs.lastIndex(log) + 1);
   appendAsLeader(
     step,
     leader,
     writes.map(({ body }) => ({ term, kind: 'command', command: body })),
   );
-  replicate(step, leader);
+  replicateToAllFollowers(step, leader);
 }
 
 export function onAppendEntriesResponse(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   from: NodeId,
   message: AppendEntriesResponse,
 ): void {
-  const progress = progressOf(leader, from);
-  progress.heardAt = step.now;
-  // Accepting or not, who answers in this term takes this node for its leader.
+  const progress = getFollowerProgress(leader, from);
+  progress.lastResponseAt = step.now;
+  // Even a rejection in this term confirms that the follower recognises this leader.
   progress.round = Math.max(progress.round, Math.min(message.round, leader.round));
   if (message.success) {
-    onMatch(step.state, progress, message.matchIndex);
+    recordFollowerMatchIndex(step.state, progress, message.matchIndex);
     advanceCommit(step, leader);
-  } else if (onRejected(step.state, progress, message)) {
+  } else if (onAppendEntriesRejected(step.state, progress, message)) {
     const { prevLogIndex, conflictTerm } = message;
-    note(step, 'append-rejected', { from, prevLogIndex, conflictTerm, nextIndex: progress.nextIndex });
+    addTraceNote(step, 'append-rejected', {
+      from,
+      prevLogIndex,
+      conflictTerm,
+      nextIndex: progress.nextIndex,
+    });
   }
-  replicateTo(step, leader, from);
-  confirmRound(step, leader);
-  pursue(step, leader, from);
+  replicateToFollower(step, leader, from);
+  confirmReadIndexRound(step, leader);
+  advancePendingChanges(step, leader, from);
 }
 
-/** Goes on with a transfer or a change of voters that waits for a follower to hold the log. */
-function pursue(step: Step, leader: LeaderRole, from: NodeId): void {
-  if (leader.transfer !== null) pursueTransfer(step, leader, leader.transfer);
-  onCatchUp(step, leader, from);
+/** Advances a leadership transfer or reconfiguration that is waiting for this follower to catch up. */
+function advancePendingChanges(step: RaftStepContext, leader: LeaderRole, from: NodeId): void {
+  if (leader.transfer !== null) advanceLeadershipTransfer(step, leader, leader.transfer);
+  advanceLearnerCatchUp(step, leader, from);
 }
 
 export function onInstallSnapshotResponse(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   from: NodeId,
   message: InstallSnapshotResponse,
 ): void {
-  const progress = progressOf(leader, from);
-  progress.heardAt = step.now;
-  // The wait is over, wherever the follower stands: the log may have been compacted beyond the snapshot meanwhile.
-  becomeProbe(progress);
-  onMatch(step.state, progress, message.matchIndex);
+  const progress = getFollowerProgress(leader, from);
+  progress.lastResponseAt = step.now;
+  // Always leave snapshot mode, even if the log has since been compacted beyond that snapshot.
+  enterProbeMode(progress);
+  recordFollowerMatchIndex(step.state, progress, message.matchIndex);
   advanceCommit(step, leader);
-  replicateTo(step, leader, from);
-  pursue(step, leader, from);
+  replicateToFollower(step, leader, from);
+  advancePendingChanges(step, leader, from);
 }
 
-/** The host's transfer has ended; whether the follower could use it, its answer will say. */
-export function onSnapshotSent(step: Step, leader: LeaderRole, to: NodeId, ok: boolean): void {
-  const progress = progressOf(leader, to);
+/**
+ * Handles the end of a snapshot transfer. The follower reports separately whether it has installed the
+ * snapshot.
+ */
+export function onSnapshotSent(step: RaftStepContext, leader: LeaderRole, to: NodeId, ok: boolean): void {
+  const progress = getFollowerProgress(leader, to);
   if (progress.mode !== 'snapshot') return;
-  if (ok) progress.installBy = step.now + step.state.options.snapshotInstallTimeoutMs;
-  else pause(progress);
+  if (ok) progress.installDeadline = step.now + step.state.options.snapshotInstallTimeoutMs;
+  else pauseReplication(progress);
 }
 
 /**
- * The link has ended, or is new: what was on its way is lost, and the follower may have restarted. The host goes on by
- * itself with a snapshot that it is sending.
+ * Resets replication to a follower whose link has gone up or down, because messages may have been lost. The
+ * leader then searches again for the point where their logs match. A snapshot transfer in progress continues.
  */
-export function onPeerChange(step: Step, leader: LeaderRole, peer: NodeId, isUp: boolean): void {
-  const progress = progressOf(leader, peer);
-  if (progress.mode === 'snapshot' && progress.installBy === null) return;
-  becomeProbe(progress);
-  // Where only a snapshot could help, the next heartbeat asks first: the follower may have installed the last one.
+export function onPeerConnectionChange(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  peer: NodeId,
+  isUp: boolean,
+): void {
+  const progress = getFollowerProgress(leader, peer);
+  if (progress.mode === 'snapshot' && progress.installDeadline === null) return;
+  enterProbeMode(progress);
+  // Before sending another snapshot, wait for the next heartbeat's response: the follower may have installed
+  // the last one.
   progress.isPaused = !isUp || progress.nextIndex <= step.state.log.offset;
-  replicateTo(step, leader, peer);
+  replicateToFollower(step, leader, peer);
 }
 
-/** A part of this node's own log is durable: only now it counts for its own quorum. */
-export function onOwnWrite(step: Step, leader: LeaderRole): void {
+/**
+ * Recomputes the commit index after a local write, because the leader's own entries count only once they are
+ * durable.
+ */
+export function onOwnLogWritePersisted(step: RaftStepContext, leader: LeaderRole): void {
   advanceCommit(step, leader);
 }
 
 /**
- * Sections 5.3 and 5.4.2: what a quorum holds durably is committed, if it is of this term; older entries only by an entry
- * of this term above them, or they could still be overwritten (Figure 8).
+ * Commits the highest entry that is durable on a quorum, provided that it is from the current term (sections
+ * 5.3 and 5.4.2). Older entries are committed only indirectly, because they could still be overwritten
+ * (Figure 8).
  */
-function advanceCommit(step: Step, leader: LeaderRole): void {
+function advanceCommit(step: RaftStepContext, leader: LeaderRole): void {
   const { state } = step;
   const { log, configuration, self, durability, currentTerm: term } = state;
-  const held = (node: NodeId): number =>
-    node === self ? durability.durableIndex : progressOf(leader, node).matchIndex;
-  const index = reachedByQuorum(configuration, held);
-  if (index <= state.commitIndex || logs.termAt(log, index) !== term) return;
-  const holders = votersOf(configuration)
-    .filter((node) => held(node) >= index)
+  const matchIndexOf = (node: NodeId): number =>
+    node === self ? durability.durableIndex : getFollowerProgress(leader, node).matchIndex;
+  const index = computeQuorumValue(configuration, matchIndexOf);
+  if (index <= state.commitIndex || logs.getTermAtIndex(log, index) !== term) return;
+  const holders = getAllVoters(configuration)
+    .filter((node) => matchIndexOf(node) >= index)
     .join(' ');
-  note(step, 'committed', { first: state.commitIndex + 1, last: index, term, holders });
-  leader.uncommittedBytes -= logs.bytesBetween(log, state.commitIndex, index);
+  addTraceNote(step, 'committed', { first: state.commitIndex + 1, last: index, term, holders });
+  leader.uncommittedBytes -= logs.sumEntryBytesInRange(log, state.commitIndex, index);
   commitUpTo(step, index);
-  tellCommit(step, leader);
-  startRound(step, leader);
-  advanceChange(step, leader);
+  scheduleCommitNotice(step, leader);
+  startReadIndexRound(step, leader);
+  advanceReconfiguration(step, leader);
 }
 
-/** Followers learn the commit index with the next entries, or alone when none come soon: a busy leader sends no more. */
-function tellCommit(step: Step, leader: LeaderRole): void {
+/**
+ * Schedules a message with the new commit index. It is delayed by `commitNoticeMs`, so that the next entries
+ * can carry the index instead.
+ */
+function scheduleCommitNotice(step: RaftStepContext, leader: LeaderRole): void {
   const { commitIndex, options } = step.state;
   if (options.commitNoticeMs === 0) return sendCommitIndex(step, leader);
   if (leader.noticeIndex !== null) return;
   leader.noticeIndex = commitIndex;
-  step.effects.push({ type: 'setTimer', timer: commitTimer, afterMs: options.commitNoticeMs });
+  step.effects.push({ type: 'setTimer', timer: commitTimerName, afterMs: options.commitNoticeMs });
 }
 
-export function onCommitTimeout(step: Step, leader: LeaderRole): void {
-  const hasRisen = leader.noticeIndex !== step.state.commitIndex;
+export function onCommitNotificationTimeout(step: RaftStepContext, leader: LeaderRole): void {
+  const hasAdvanced = leader.noticeIndex !== step.state.commitIndex;
   leader.noticeIndex = null;
-  // Where commit follows commit, entries carry all but the last one's index: a notice each time would double the messages.
-  if (hasRisen) tellCommit(step, leader);
+  // While commits keep advancing, new entries carry the index. A notice for each commit would double the
+  // number of messages.
+  if (hasAdvanced) scheduleCommitNotice(step, leader);
   else sendCommitIndex(step, leader);
 }
 
-function sendCommitIndex(step: Step, leader: LeaderRole): void {
+function sendCommitIndex(step: RaftStepContext, leader: LeaderRole): void {
   const { commitIndex } = step.state;
   for (const node of leader.others) {
-    const progress = progressOf(leader, node);
+    const progress = getFollowerProgress(leader, node);
     if (progress.mode === 'replicate' && progress.commitSent < commitIndex) sendHeartbeat(step, leader, node);
   }
 }

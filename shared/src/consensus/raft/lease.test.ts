@@ -1,13 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { emptyDisk, type Reign } from '../../core/index.js';
-import { leaseBound } from '../log/index.js';
+import { type Epoch, emptyDisk } from '../../core/index.js';
+import { getLeaseClockAssumptions } from '../log/index.js';
 import type { RaftMessage, RequestVote } from './messages.js';
-import { salvage } from './salvage.js';
 import type { RaftState } from './state.js';
-import { deliver, lead, notes, nowMs, persisted, sent, server, step, timeout } from './testing/index.js';
+import {
+  completeWrite,
+  createServer,
+  deliver,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  getTraceNotes,
+  handleRaftEvent,
+  testNowMs,
+} from './testing/index.js';
+import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
 const leases = { leaseReads: true, clockDriftPercent: 25 };
-/** With the election timeout of 150 ms of these tests. */
+/**
+ * The leader's lease duration in these tests: the 150 ms election timeout, shortened to allow for 25% clock
+ * drift.
+ */
 const leaseMs = 150 / 1.25;
 
 const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
@@ -16,14 +29,14 @@ const read: RaftMessage = {
   ...about,
   requests: [{ request: 1, mode: 'read', body: Uint8Array.of(1) }],
 };
-const accepted = (matchIndex: number, round: number, term: Reign = 1): RaftMessage => ({
+const accepted = (matchIndex: number, round: number, term: Epoch = 1): RaftMessage => ({
   type: 'appendEntriesResponse',
   success: true,
   term,
   matchIndex,
   round,
 });
-const vote = (term: Reign, leadershipTransfer = false): RequestVote => ({
+const vote = (term: Epoch, leadershipTransfer = false): RequestVote => ({
   type: 'requestVote',
   term,
   lastLogIndex: 9,
@@ -40,128 +53,141 @@ const heartbeat: RaftMessage = {
   round: 0,
 };
 
-/** Server `a` leads b and c; its entry is committed, and the heartbeat of `nowMs` is on its way. */
+/**
+ * Creates a leader `a` with followers `b` and `c`. It has committed the no-op of its term and sent a
+ * heartbeat at `nowMs`.
+ */
 function leading(options: object = leases): RaftState {
-  const state = lead(server({ voters: ['a', 'b', 'c'] }, options));
+  const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
   deliver(state, 'b', accepted(1, 0));
-  timeout(state, 'heartbeat', nowMs);
+  fireTimer(state, 'heartbeat', testNowMs);
   return state;
 }
 
-/** True when a read is answered without asking anybody. */
-function answersAlone(state: RaftState, now: number): boolean {
+/** Sends a read and returns whether the leader serves it without contacting its followers. */
+function servesReadLocally(state: RaftState, now: number): boolean {
   const effects = deliver(state, 'z', read, now);
-  const asks = sent(effects).some(({ message }) => message.type === 'appendEntries');
+  const asks = getSentMessages(effects).some(({ message }) => message.type === 'appendEntries');
   const answers = effects.some(({ type }) => type === 'query');
   expect(asks).toBe(!answers);
   return answers;
 }
 
-describe('lease reads (dissertation 6.4.1)', () => {
-  it('a read is answered at once while a quorum has heard this leader within an election timeout, less the drift', () => {
+describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', () => {
+  it('serves reads locally for a limited time after a quorum acknowledges a heartbeat', () => {
     const state = leading();
-    expect(answersAlone(state, nowMs + 1)).toBe(false);
+    expect(servesReadLocally(state, testNowMs + 1)).toBe(false);
     const fresh = leading();
-    deliver(fresh, 'b', accepted(1, 1), nowMs + 20);
-    expect(answersAlone(fresh, nowMs + leaseMs - 1)).toBe(true);
-    expect(answersAlone(fresh, nowMs + leaseMs)).toBe(false);
+    deliver(fresh, 'b', accepted(1, 1), testNowMs + 20);
+    expect(servesReadLocally(fresh, testNowMs + leaseMs - 1)).toBe(true);
+    expect(servesReadLocally(fresh, testNowMs + leaseMs)).toBe(false);
   });
 
-  it('the lease counts from when the round was sent, not from when it was answered', () => {
+  it('measures the lease from when the heartbeat was sent, not from its acknowledgement', () => {
     const state = leading();
-    deliver(state, 'b', accepted(1, 1), nowMs + leaseMs - 10);
-    expect(answersAlone(state, nowMs + leaseMs + 5)).toBe(false);
+    deliver(state, 'b', accepted(1, 1), testNowMs + leaseMs - 10);
+    expect(servesReadLocally(state, testNowMs + leaseMs + 5)).toBe(false);
   });
 
-  it('an answer to an earlier round is worth no more than that round', () => {
+  it('extends the lease from the heartbeat that was acknowledged, not from a later one', () => {
     const state = leading();
-    timeout(state, 'heartbeat', nowMs + 100);
-    deliver(state, 'b', accepted(1, 1), nowMs + 110);
-    expect(answersAlone(state, nowMs + leaseMs)).toBe(false);
+    fireTimer(state, 'heartbeat', testNowMs + 100);
+    deliver(state, 'b', accepted(1, 1), testNowMs + 110);
+    expect(servesReadLocally(state, testNowMs + leaseMs)).toBe(false);
     const other = leading();
-    timeout(other, 'heartbeat', nowMs + 100);
-    deliver(other, 'b', accepted(1, 2), nowMs + 110);
-    expect(answersAlone(other, nowMs + leaseMs)).toBe(true);
+    fireTimer(other, 'heartbeat', testNowMs + 100);
+    deliver(other, 'b', accepted(1, 2), testNowMs + 110);
+    expect(servesReadLocally(other, testNowMs + leaseMs)).toBe(true);
   });
 
-  it('remembers as many rounds as it can still use, and forgets those that a quorum has echoed', () => {
+  it('tracks at most 64 heartbeat rounds that a quorum has not acknowledged', () => {
     const state = leading();
     const rounds = () =>
       state.role.name === 'leader' ? state.role.lease.rounds.map(({ round }) => round) : [];
-    for (let i = 0; i < 70; i++) timeout(state, 'heartbeat', nowMs + 1 + i);
+    for (let i = 0; i < 70; i++) fireTimer(state, 'heartbeat', testNowMs + 1 + i);
     expect(rounds()).toEqual(Array.from({ length: 64 }, (_, i) => 8 + i));
-    deliver(state, 'b', accepted(1, 70), nowMs + 80);
+    deliver(state, 'b', accepted(1, 70), testNowMs + 80);
     expect(rounds()).toEqual([71]);
   });
 
-  it('rests on clocks that keep to the drift that is assumed, and never jump; without leases on none', () => {
-    expect(leaseBound(server({}, leases).options)).toEqual({ driftPercent: 25, jumps: false });
-    expect(leaseBound(server().options)).toBeNull();
+  it('declares assumptions about clock drift only when lease reads are on', () => {
+    expect(getLeaseClockAssumptions(createServer({}, leases).options)).toEqual({
+      driftPercent: 25,
+      jumps: false,
+    });
+    expect(getLeaseClockAssumptions(createServer().options)).toBeNull();
   });
 
-  it('is off unless it is asked for', () => {
+  it('does not serve lease reads by default', () => {
     const state = leading({});
-    deliver(state, 'b', accepted(1, 1), nowMs + 1);
-    expect(answersAlone(state, nowMs + 2)).toBe(false);
+    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
+    expect(servesReadLocally(state, testNowMs + 2)).toBe(false);
   });
 
-  it('a leader without a committed entry of its term refuses reads, lease or not', () => {
-    const state = lead(server({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases));
-    timeout(state, 'heartbeat', nowMs);
-    deliver(state, 'b', { ...accepted(1, 1), term: 2 } as RaftMessage, nowMs + 1);
-    expect(state.role).toMatchObject({ lease: { until: nowMs + leaseMs } });
-    expect(deliver(state, 'z', read, nowMs + 2)).toEqual([]);
+  it('holds reads until the leader has committed an entry of its term, even with a lease', () => {
+    const state = electAsLeader(
+      createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases),
+    );
+    fireTimer(state, 'heartbeat', testNowMs);
+    deliver(state, 'b', { ...accepted(1, 1), term: 2 } as RaftMessage, testNowMs + 1);
+    expect(state.role).toMatchObject({ lease: { until: testNowMs + leaseMs } });
+    expect(deliver(state, 'z', read, testNowMs + 2)).toEqual([]);
   });
 
-  it('a lease is given up before TimeoutNow is sent, and for the rest of the term', () => {
+  it('stops using the lease for the rest of the term once it starts handing over leadership', () => {
     const state = leading();
-    deliver(state, 'b', accepted(1, 1), nowMs + 1);
+    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'transferLeadership' as const, to: 'b' };
-    const effects = deliver(state, 'z', { type: 'controlRequest', ...about, request: 5, action }, nowMs + 2);
-    expect(sent(effects)).toContainEqual({ to: 'b', message: { type: 'timeoutNow', term: 1 } });
-    expect(answersAlone(state, nowMs + 3)).toBe(false);
-    deliver(state, 'c', accepted(1, 2), nowMs + 100);
-    timeout(state, 'heartbeat', nowMs + 160);
-    expect(state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isForgone: true } });
-    deliver(state, 'b', accepted(1, 3), nowMs + 161);
-    expect(answersAlone(state, nowMs + 162)).toBe(false);
+    const effects = deliver(
+      state,
+      'z',
+      { type: 'controlRequest', ...about, request: 5, action },
+      testNowMs + 2,
+    );
+    expect(getSentMessages(effects)).toContainEqual({ to: 'b', message: { type: 'timeoutNow', term: 1 } });
+    expect(servesReadLocally(state, testNowMs + 3)).toBe(false);
+    deliver(state, 'c', accepted(1, 2), testNowMs + 100);
+    fireTimer(state, 'heartbeat', testNowMs + 160);
+    expect(state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isDisabled: true } });
+    deliver(state, 'b', accepted(1, 3), testNowMs + 161);
+    expect(servesReadLocally(state, testNowMs + 162)).toBe(false);
   });
 
-  it('a change of pace ends it, rounds on their way included; a later round earns it again', () => {
+  it('ends the lease when the speed of its clock changes', () => {
     const state = leading();
-    deliver(state, 'b', accepted(1, 1), nowMs + 1);
-    timeout(state, 'heartbeat', nowMs + 50);
-    step(state, { type: 'clockJumped', now: nowMs + 60, byMs: 0 });
-    deliver(state, 'b', accepted(1, 2), nowMs + 61);
+    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
+    fireTimer(state, 'heartbeat', testNowMs + 50);
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 60, byMs: 0 });
+    deliver(state, 'b', accepted(1, 2), testNowMs + 61);
     expect(state.role).toMatchObject({ name: 'leader', lease: { until: 0 } });
-    timeout(state, 'heartbeat', nowMs + 100);
-    deliver(state, 'b', accepted(1, 3), nowMs + 101);
-    expect(answersAlone(state, nowMs + 102)).toBe(true);
+    fireTimer(state, 'heartbeat', testNowMs + 100);
+    deliver(state, 'b', accepted(1, 3), testNowMs + 101);
+    expect(servesReadLocally(state, testNowMs + 102)).toBe(true);
   });
 
-  it('a new configuration ends it: another quorum has to confirm', () => {
+  it('ends the lease when a new configuration is appended', () => {
     const state = leading();
-    deliver(state, 'b', accepted(1, 1), nowMs + 1);
+    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'reconfigure' as const, voters: ['a', 'b'] };
-    deliver(state, 'z', { type: 'controlRequest', ...about, request: 5, action }, nowMs + 2);
+    deliver(state, 'z', { type: 'controlRequest', ...about, request: 5, action }, testNowMs + 2);
     expect(state.role).toMatchObject({ lease: { until: 0 } });
   });
 
-  it('needs followers that help no other leader: without checkQuorum it cannot be had', () => {
-    expect(() => server({}, { leaseReads: true, checkQuorum: false })).toThrow(
+  it('cannot be configured with the `leaseReads` option unless `checkQuorum` is on', () => {
+    expect(() => createServer({}, { leaseReads: true, checkQuorum: false })).toThrow(
       'leaseReads needs checkQuorum',
     );
   });
 });
 
-describe('a voter that has heard a leader helps nobody within the minimum election timeout (4.2.3)', () => {
+describe('a follower with an active leader (dissertation 4.2.3)', () => {
   const voter = (options: object = leases): RaftState => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     deliver(state, 'b', heartbeat);
     return state;
   };
 
-  it('nor in a later term that it has taken over meanwhile, in which nobody leads yet', () => {
+  it('rejects candidates for a minimum election timeout, even after adopting a higher term', () => {
     const state = voter();
     const late: RaftMessage = {
       type: 'requestPreVoteResponse',
@@ -169,113 +195,118 @@ describe('a voter that has heard a leader helps nobody within the minimum electi
       requestTerm: 1,
       voteGranted: false,
     };
-    deliver(state, 'c', late, nowMs + 1);
+    deliver(state, 'c', late, testNowMs + 1);
     expect(state.currentTerm).toBe(2);
-    const answer = (now: number) => sent(deliver(state, 'c', vote(2), now)).map(({ message }) => message);
-    expect(answer(nowMs + 149)).toMatchObject([{ voteGranted: false }]);
-    expect(answer(nowMs + 150)).toMatchObject([{ voteGranted: true }]);
+    const answer = (now: number) =>
+      getSentMessages(deliver(state, 'c', vote(2), now)).map(({ message }) => message);
+    expect(answer(testNowMs + 149)).toMatchObject([{ voteGranted: false }]);
+    expect(answer(testNowMs + 150)).toMatchObject([{ voteGranted: true }]);
   });
 
-  it('nor itself, when somebody fires its timer by hand in a lab that stands still', () => {
+  it('starts no election when its timer is fired by hand while the leader’s lease is valid', () => {
     const state = voter();
-    const effects = timeout(state, 'election', nowMs + 149);
-    expect(sent(effects)).toEqual([]);
+    const effects = fireTimer(state, 'election', testNowMs + 149);
+    expect(getSentMessages(effects)).toEqual([]);
     expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
-    expect(notes(effects)).toEqual([
-      { code: 'pre-vote-refused', data: { to: 'a', term: 2, reason: 'leader-heard' } },
+    expect(getTraceNotes(effects)).toEqual([
+      { code: 'pre-vote-refused', data: { to: 'a', term: 2, reason: 'leader-active' } },
     ]);
-    expect(notes(timeout(state, 'election', nowMs + 150))).toEqual([]);
+    expect(getTraceNotes(fireTimer(state, 'election', testNowMs + 150))).toEqual([]);
     expect(state.role.name).toBe('pre-candidate');
   });
 
-  it('without leases nothing rests on its own timer: fired by hand, it shows how the others refuse', () => {
+  it('starts a PreVote when its timer is fired by hand and lease reads are off', () => {
     const state = voter({});
-    expect(sent(timeout(state, 'election', nowMs + 1))).toHaveLength(2);
+    expect(getSentMessages(fireTimer(state, 'election', testNowMs + 1))).toHaveLength(2);
   });
 });
 
-it('does not echo the round of a stale term, which a re-elected leader would count as a grant in its new term', () => {
-  const state = server({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
-  expect(sent(deliver(state, 'b', { ...heartbeat, round: 50 }))).toMatchObject([
+it('does not acknowledge a heartbeat from an old term, which could wrongly renew a lease', () => {
+  const state = createServer({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
+  expect(getSentMessages(deliver(state, 'b', { ...heartbeat, round: 50 }))).toMatchObject([
     { to: 'b', message: { type: 'appendEntriesResponse', term: 3, round: 0 } },
   ]);
 });
 
-describe('a machine that slept while its clock stood still', () => {
-  it('holds no lease any more: its reads are sent to whoever leads by now', () => {
+describe('a node that sleeps while its clock is stopped', () => {
+  it('loses its lease and asks clients to retry their reads', () => {
     const state = leading();
-    deliver(state, 'b', accepted(1, 1), nowMs + 1);
-    expect(answersAlone(state, nowMs + 2)).toBe(true);
-    step(state, { type: 'clockJumped', now: nowMs + 2, byMs: 60_000 });
-    expect(sent(deliver(state, 'z', read, nowMs + 2))).toMatchObject([
+    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
+    expect(servesReadLocally(state, testNowMs + 2)).toBe(true);
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 2, byMs: 60_000 });
+    expect(getSentMessages(deliver(state, 'z', read, testNowMs + 2))).toMatchObject([
       { to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } },
     ]);
   });
 
-  it('helps nobody within a minimum election timeout: it may have promised that to a leader just before', () => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
+  it('neither votes nor starts an election for a minimum election timeout', () => {
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
     deliver(state, 'b', heartbeat);
-    step(state, { type: 'clockJumped', now: nowMs, byMs: 60_000 });
-    deliver(state, 'c', vote(5), nowMs + 149);
-    timeout(state, 'election', nowMs + 149);
+    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
+    deliver(state, 'c', vote(5), testNowMs + 149);
+    fireTimer(state, 'election', testNowMs + 149);
     expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
-    deliver(state, 'c', vote(5), nowMs + 150);
+    deliver(state, 'c', vote(5), testNowMs + 150);
     expect(state.votedFor).toBe('c');
   });
 });
 
-describe('a lease is waited out', () => {
+describe('elections while an earlier leader’s read lease may still be valid', () => {
   const voter = (options: object = leases): RaftState => {
-    const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     const values = { hardState: { currentTerm: 1, votedFor: null } };
-    step(state, { type: 'start', now: nowMs, disk: { ...emptyDisk, values } });
+    handleRaftEvent(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, values } });
     return state;
   };
 
-  it('by restarted voters: they help nobody within a minimum election timeout of their start', () => {
+  it('a restarted voter rejects candidates for a minimum election timeout', () => {
     const state = voter();
-    expect(sent(deliver(state, 'b', vote(5), nowMs + 149))).toEqual([]);
+    expect(getSentMessages(deliver(state, 'b', vote(5), testNowMs + 149))).toEqual([]);
     expect(state.currentTerm).toBe(1);
     const ask: RaftMessage = { type: 'requestPreVote', term: 5, lastLogIndex: 9, lastLogTerm: 9 };
-    expect(notes(deliver(state, 'b', ask, nowMs + 149))).toMatchObject([
-      { code: 'pre-vote-refused', data: { reason: 'leader-heard' } },
+    expect(getTraceNotes(deliver(state, 'b', ask, testNowMs + 149))).toMatchObject([
+      { code: 'pre-vote-refused', data: { reason: 'leader-active' } },
     ]);
-    deliver(state, 'b', vote(5), nowMs + 150);
+    deliver(state, 'b', vote(5), testNowMs + 150);
     expect(state.votedFor).toBe('b');
   });
 
-  it("at the old leader's speed after unsafe recovery", () => {
+  it('a server recovered after quorum loss waits longer if the old leader’s clock was slowed down', () => {
     const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
-    const state = server({ voters: ['a'] }, leases);
-    step(state, { type: 'start', now: nowMs, disk: salvage({ ...emptyDisk, values }, 'a').image });
-    timeout(state, 'election', nowMs + 2_999);
+    const state = createServer({ voters: ['a'] }, leases);
+    handleRaftEvent(state, {
+      type: 'start',
+      now: testNowMs,
+      disk: convertDiskForUnsafeRecovery({ ...emptyDisk, values }, 'a').disk,
+    });
+    fireTimer(state, 'election', testNowMs + 2_999);
     expect(state.role.name).toBe('follower');
-    timeout(state, 'election', nowMs + 3_000);
+    fireTimer(state, 'election', testNowMs + 3_000);
     expect(state.role.name).toBe('candidate');
   });
 
-  it('by nobody where there are no leases', () => {
+  it('a restarted voter votes immediately when lease reads are off', () => {
     const state = voter({});
-    deliver(state, 'b', vote(5), nowMs + 1);
+    deliver(state, 'b', vote(5), testNowMs + 1);
     expect(state.votedFor).toBe('b');
   });
 
-  it('not when its holder has given it up by asking for the election', () => {
+  it('a restarted voter votes immediately in a leadership transfer', () => {
     const state = voter();
-    deliver(state, 'b', vote(5, true), nowMs + 1);
+    deliver(state, 'b', vote(5, true), testNowMs + 1);
     expect(state.votedFor).toBe('b');
   });
 
-  it('after a sleep, from then on, and its own election waits too', () => {
+  it('a voter waits a full election timeout again after its device has slept', () => {
     const byMs = 60_000;
     const state = voter();
-    deliver(state, 'b', heartbeat, nowMs + 100);
-    const effects = step(state, { type: 'clockJumped', now: nowMs + 200, byMs });
+    deliver(state, 'b', heartbeat, testNowMs + 100);
+    const effects = handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 200, byMs });
     expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
-    deliver(state, 'c', vote(5), nowMs + 349);
+    deliver(state, 'c', vote(5), testNowMs + 349);
     expect(state.currentTerm).toBe(1);
-    deliver(state, 'c', vote(5), nowMs + 350);
-    persisted(state, state.durability.lastWrite);
+    deliver(state, 'c', vote(5), testNowMs + 350);
+    completeWrite(state, state.durability.lastWrite);
     expect(state.votedFor).toBe('c');
   });
 });

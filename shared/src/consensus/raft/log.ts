@@ -1,68 +1,80 @@
-import { assert, type Index, type Reign } from '../../core/index.js';
-import { appendEntry, type Log as LogOf, lastIndex, lastPosition, positionAt } from '../log/index.js';
+import { assert, type Epoch, type Index } from '../../core/index.js';
+import {
+  appendEntry,
+  getLastLogPosition,
+  getLogPosition,
+  type Log as LogOf,
+  lastIndex,
+} from '../log/index.js';
 import type { Configuration } from './configuration.js';
 
 export {
-  bytesBetween,
-  compactTo,
+  compactLog,
   createLog,
-  entryAt,
+  findCompactionIndex,
+  getEntryBatch,
+  getLogEntry,
   lastIndex,
-  resetTo,
-  sliceFrom,
-  trailingFrom,
-  truncateFrom,
+  resetLog,
+  sumEntryBytesInRange,
+  truncateLogFrom,
 } from '../log/index.js';
 
-/** An entry of the log. Raft never looks inside a command. */
+/** A Raft log entry. Commands are opaque to Raft. */
 export type LogEntry =
-  | { readonly term: Reign; readonly kind: 'command'; readonly command: Uint8Array }
-  /** A new leader appends one, so that an entry of its own term can be committed (section 8). */
-  | { readonly term: Reign; readonly kind: 'noop' }
-  /** In force as soon as it is in a log (section 6). */
-  | { readonly term: Reign; readonly kind: 'configuration'; readonly configuration: Configuration };
+  | { readonly term: Epoch; readonly kind: 'command'; readonly command: Uint8Array }
+  /** A no-op, which a new leader appends in order to commit an entry of its own term (section 8). */
+  | { readonly term: Epoch; readonly kind: 'noop' }
+  /** A configuration, which takes effect as soon as it is appended (section 6). */
+  | { readonly term: Epoch; readonly kind: 'configuration'; readonly configuration: Configuration };
 
-export type Log = LogOf<{ readonly term: Reign }, LogEntry>;
+export type Log = LogOf<{ readonly term: Epoch }, LogEntry>;
 
-export function lastTerm(log: Log): Reign {
-  return lastPosition(log).term;
+export function lastTerm(log: Log): Epoch {
+  return getLastLogPosition(log).term;
 }
 
-/** The term at `index`, or null where the log knows none: before its offset or after its end. */
-export function termAt(log: Log, index: Index): Reign | null {
-  return positionAt(log, index)?.term ?? null;
+/** Returns the term at `index`, or null if `index` is before the log's offset or beyond its end. */
+export function getTermAtIndex(log: Log, index: Index): Epoch | null {
+  return getLogPosition(log, index)?.term ?? null;
 }
 
-export function append(log: Log, entry: LogEntry): Index {
-  assert(entry.term >= lastTerm(log), 'terms never fall along a log');
-  return appendEntry(log, entry, entry.term, entryBytes(entry));
+export function appendRaftEntry(log: Log, entry: LogEntry): Index {
+  assert(entry.term >= lastTerm(log), 'terms in a log never decrease');
+  return appendEntry(log, entry, entry.term, estimateEntryBytes(entry));
 }
 
-/** The first index, after `offset`, of the run of equal terms that `index` lies in. */
-export function firstIndexOfTermAt(log: Log, index: Index): Index {
-  return log.runs.findLast(([first]) => first <= index)?.[0] ?? index;
+/** Returns the first uncompacted index that has the same term as the entry at `index`. */
+export function findFirstIndexWithSameTerm(log: Log, index: Index): Index {
+  return log.epochRuns.findLast(([first]) => first <= index)?.[0] ?? index;
 }
 
-/** The last index, up to `limit`, whose entry is of `term`; null when there is none. */
-export function lastIndexOfTerm(log: Log, term: Reign, limit: Index): Index | null {
-  const at = log.runs.findLastIndex(([first, held]) => held === term && first <= limit);
+/** Returns the last index up to `limit` whose entry has `term`, or null if there is none. */
+export function findLastIndexOfTerm(log: Log, term: Epoch, limit: Index): Index | null {
+  const at = log.epochRuns.findLastIndex(([first, held]) => held === term && first <= limit);
   if (at < 0) return null;
-  const next = log.runs[at + 1]?.[0] ?? lastIndex(log) + 1;
+  const next = log.epochRuns[at + 1]?.[0] ?? lastIndex(log) + 1;
   return Math.min(next - 1, limit);
 }
 
-/** The up-to-date rule of 5.4.1: the later last term wins, then the longer log. */
-export function isUpToDate(log: Log, otherLastTerm: Reign, otherLastIndex: Index): boolean {
+/**
+ * Returns whether the other log is at least as up to date as `log` (section 5.4.1). The later last term wins,
+ * and then the longer log.
+ */
+export function isOtherLogUpToDate(log: Log, otherLastTerm: Epoch, otherLastIndex: Index): boolean {
   const ownTerm = lastTerm(log);
   return otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log));
 }
 
-/** Three lists of nine ids, each of up to 64 characters. */
-const configurationBytesMax = 2_048;
+/**
+ * Upper bound on the size of a configuration entry in bytes. It allows for three lists (old voters, new
+ * voters and learners) of nine 64-character ids.
+ */
+const maxConfigurationBytes = 2_048;
 
-/** A close upper bound of an entry's size in a message: its bytes, and what names the fields takes. */
-export function entryBytes(entry: LogEntry): number {
+/** Returns a close upper bound on an entry's encoded size in bytes, including field names. */
+export function estimateEntryBytes(entry: LogEntry): number {
   const fieldsBytes = 40;
   if (entry.kind === 'command') return fieldsBytes + entry.command.length;
-  return entry.kind === 'configuration' ? configurationBytesMax : fieldsBytes;
+  return entry.kind === 'configuration' ? maxConfigurationBytes : fieldsBytes;
 }

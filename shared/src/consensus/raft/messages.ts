@@ -1,96 +1,120 @@
 import * as v from 'valibot';
-import { type Index, messageParser, type Reign } from '../../core/index.js';
+import { createMessageParser, type Epoch, type Index } from '../../core/index.js';
 import {
   type ClientMessage,
-  clientSchemas,
+  clientMessageSchemas,
   commandSchema,
   configurationIdSchema,
-  nodesSchema,
+  nodeIdListSchema,
   votersSchema,
 } from '../client/index.js';
-import { type Speed, speedSchema } from '../log/index.js';
-import type { ConfigurationAt } from './configuration.js';
+import { type ClockSpeed, clockSpeedSchema } from '../log/index.js';
+import type { ConfigurationEntry } from './configuration.js';
 import type { LogEntry } from './log.js';
 
-/** The sender's name comes with every message, authenticated by the host: candidateId and leaderId need no field. */
+/*
+ * The messages omit the paper's `candidateId` and `leaderId`, because the runtime supplies the authenticated
+ * sender.
+ */
 
-/** "Could I win an election in term + 1?" Changes nothing at the receiver (dissertation 9.6). */
+/**
+ * Asks whether the sender could win an election in `term + 1`. It changes no state at the receiver
+ * (dissertation 9.6).
+ */
 export type RequestPreVote = {
   readonly type: 'requestPreVote';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly lastLogIndex: Index;
-  readonly lastLogTerm: Reign;
+  readonly lastLogTerm: Epoch;
 };
-/** `requestTerm` is the asker's term, which tells late answers from new ones; `term` is the answerer's. */
+/**
+ * The response to a PreVote request. `term` is the responder's term. `requestTerm` echoes the request's term,
+ * so that stale responses can be ignored.
+ */
 export type RequestPreVoteResponse = {
   readonly type: 'requestPreVoteResponse';
-  readonly term: Reign;
-  readonly requestTerm: Reign;
+  readonly term: Epoch;
+  readonly requestTerm: Epoch;
   readonly voteGranted: boolean;
 };
-/** `leadershipTransfer`: the leader itself asked for this election, so having heard it is no reason to refuse (4.2.3). */
+/**
+ * The RequestVote RPC. `leadershipTransfer` means that the leader asked for this election, so voters do not
+ * reject it for having an active leader (dissertation 4.2.3).
+ */
 export type RequestVote = {
   readonly type: 'requestVote';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly lastLogIndex: Index;
-  readonly lastLogTerm: Reign;
+  readonly lastLogTerm: Epoch;
   readonly leadershipTransfer: boolean;
 };
 export type RequestVoteResponse = {
   readonly type: 'requestVoteResponse';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly voteGranted: boolean;
 };
-/** The leader wants its receiver to lead, and to start an election at once (dissertation 3.10). */
-export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Reign };
-/** `round` counts the leader's ReadIndex rounds; its echo proves that the sender still led when the round began. */
+/** Instructs the target of a leadership transfer to start an election immediately (dissertation 3.10). */
+export type TimeoutNow = { readonly type: 'timeoutNow'; readonly term: Epoch };
+/**
+ * The AppendEntries RPC. `round` is a heartbeat counter that followers echo in their responses. The leader
+ * uses the echoes to confirm that it is still the leader before it serves reads.
+ */
 export type AppendEntries = {
   readonly type: 'appendEntries';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly prevLogIndex: Index;
-  readonly prevLogTerm: Reign;
+  readonly prevLogTerm: Epoch;
   readonly entries: readonly LogEntry[];
   readonly leaderCommit: Index;
   readonly round: number;
-  /** The speed of the leader's clock, which decides how long the receiver's lease grant lasts. Absent means real time. */
-  readonly speed?: Speed;
+  /**
+   * The speed of the leader's clock relative to real time, or absent for normal speed. Users can slow clocks
+   * down, and a slow leader's lease lasts longer.
+   */
+  readonly speed?: ClockSpeed;
 };
 export type AppendEntriesAccepted = {
   readonly type: 'appendEntriesResponse';
   readonly success: true;
-  readonly term: Reign;
-  /** The follower holds the leader's log up to here, durably. */
+  readonly term: Epoch;
+  /** The highest index up to which the follower's durable log matches the leader's. */
   readonly matchIndex: Index;
   readonly round: number;
 };
 export type AppendEntriesRejected = {
   readonly type: 'appendEntriesResponse';
   readonly success: false;
-  readonly term: Reign;
-  /** Of the message it answers. */
+  readonly term: Epoch;
+  /** The `prevLogIndex` of the rejected request. */
   readonly prevLogIndex: Index;
-  /** The term at prevLogIndex, null where the log ends before, and where the leader should look next. */
-  readonly conflictTerm: Reign | null;
+  /**
+   * The follower's term at `prevLogIndex`, or null if its log is shorter. `conflictIndex` is where the leader
+   * should retry.
+   */
+  readonly conflictTerm: Epoch | null;
   readonly conflictIndex: Index;
   readonly round: number;
 };
 export type AppendEntriesResponse = AppendEntriesAccepted | AppendEntriesRejected;
-/** The host moves the snapshot itself; this arrives when all of it is there. */
+/**
+ * The InstallSnapshot RPC. The runtime transfers the snapshot's data, and delivers this message once all of
+ * it has arrived.
+ */
 export type InstallSnapshot = {
   readonly type: 'installSnapshot';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly lastIncludedIndex: Index;
-  readonly lastIncludedTerm: Reign;
-  /** In force at lastIncludedIndex. */
-  readonly configuration: ConfigurationAt;
+  readonly lastIncludedTerm: Epoch;
+  /** The configuration in effect at `lastIncludedIndex`. */
+  readonly configuration: ConfigurationEntry;
 };
 export type InstallSnapshotResponse = {
   readonly type: 'installSnapshotResponse';
-  readonly term: Reign;
+  readonly term: Epoch;
   readonly matchIndex: Index;
 };
 
-/** The messages between servers; all but the pre-vote fall under the rules for terms. */
+/** A message between Raft servers. The term rules of section 5.1 apply to all of them except PreVote. */
 export type ServerMessage =
   | RequestPreVote
   | RequestPreVoteResponse
@@ -103,39 +127,46 @@ export type ServerMessage =
   | InstallSnapshotResponse;
 export type RaftMessage = ServerMessage | ClientMessage;
 
-const entriesMax = 4_096;
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const maxEntries = 4_096;
+const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 export const configurationSchema = v.strictObject({
   voters: votersSchema,
   incoming: v.nullable(votersSchema),
-  learners: nodesSchema,
+  learners: nodeIdListSchema,
 });
 
-export const configurationAtSchema = v.strictObject({
+export const configurationEntrySchema = v.strictObject({
   ...configurationIdSchema.entries,
   configuration: configurationSchema,
 });
 
 export const logEntrySchema = v.variant('kind', [
-  v.strictObject({ term: whole, kind: v.literal('command'), command: commandSchema }),
-  v.strictObject({ term: whole, kind: v.literal('noop') }),
-  v.strictObject({ term: whole, kind: v.literal('configuration'), configuration: configurationSchema }),
+  v.strictObject({ term: nonNegativeInt, kind: v.literal('command'), command: commandSchema }),
+  v.strictObject({ term: nonNegativeInt, kind: v.literal('noop') }),
+  v.strictObject({
+    term: nonNegativeInt,
+    kind: v.literal('configuration'),
+    configuration: configurationSchema,
+  }),
 ]);
 
-/** Such an entry would bypass the bound on term jumps, and its log would look the most up to date in every later election. */
+/**
+ * The error text for a message that contains an entry with a higher term than its sender's. Accepting that
+ * entry would make the receiver's log look the most up to date in later elections.
+ */
 const futureTerm = 'an entry has a higher term than its leader';
 
-const lastLog = { term: whole, lastLogIndex: whole, lastLogTerm: whole };
+const lastLog = { term: nonNegativeInt, lastLogIndex: nonNegativeInt, lastLogTerm: nonNegativeInt };
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of Raft's. */
-export const parseMessage = messageParser<RaftMessage>('Raft', {
-  ...clientSchemas,
+/** Validates a decoded frame body as a Raft message. Throws `InvalidMessageError` if it is invalid. */
+export const parseMessage = createMessageParser<RaftMessage>('Raft', {
+  ...clientMessageSchemas,
   requestPreVote: v.strictObject({ type: v.literal('requestPreVote'), ...lastLog }),
   requestPreVoteResponse: v.strictObject({
     type: v.literal('requestPreVoteResponse'),
-    term: whole,
-    requestTerm: whole,
+    term: nonNegativeInt,
+    requestTerm: nonNegativeInt,
     voteGranted: v.boolean(),
   }),
   requestVote: v.strictObject({
@@ -145,20 +176,20 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
   }),
   requestVoteResponse: v.strictObject({
     type: v.literal('requestVoteResponse'),
-    term: whole,
+    term: nonNegativeInt,
     voteGranted: v.boolean(),
   }),
-  timeoutNow: v.strictObject({ type: v.literal('timeoutNow'), term: whole }),
+  timeoutNow: v.strictObject({ type: v.literal('timeoutNow'), term: nonNegativeInt }),
   appendEntries: v.pipe(
     v.strictObject({
       type: v.literal('appendEntries'),
-      term: whole,
-      prevLogIndex: whole,
-      prevLogTerm: whole,
-      entries: v.pipe(v.array(logEntrySchema), v.maxLength(entriesMax)),
-      leaderCommit: whole,
-      round: whole,
-      speed: v.exactOptional(speedSchema),
+      term: nonNegativeInt,
+      prevLogIndex: nonNegativeInt,
+      prevLogTerm: nonNegativeInt,
+      entries: v.pipe(v.array(logEntrySchema), v.maxLength(maxEntries)),
+      leaderCommit: nonNegativeInt,
+      round: nonNegativeInt,
+      speed: v.exactOptional(clockSpeedSchema),
     }),
     v.check(({ term, entries }) => entries.every((entry) => entry.term <= term), futureTerm),
   ),
@@ -166,27 +197,27 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
     v.strictObject({
       type: v.literal('appendEntriesResponse'),
       success: v.literal(true),
-      term: whole,
-      matchIndex: whole,
-      round: whole,
+      term: nonNegativeInt,
+      matchIndex: nonNegativeInt,
+      round: nonNegativeInt,
     }),
     v.strictObject({
       type: v.literal('appendEntriesResponse'),
       success: v.literal(false),
-      term: whole,
-      prevLogIndex: whole,
-      conflictTerm: v.nullable(whole),
-      conflictIndex: whole,
-      round: whole,
+      term: nonNegativeInt,
+      prevLogIndex: nonNegativeInt,
+      conflictTerm: v.nullable(nonNegativeInt),
+      conflictIndex: nonNegativeInt,
+      round: nonNegativeInt,
     }),
   ]),
   installSnapshot: v.pipe(
     v.strictObject({
       type: v.literal('installSnapshot'),
-      term: whole,
-      lastIncludedIndex: whole,
-      lastIncludedTerm: whole,
-      configuration: configurationAtSchema,
+      term: nonNegativeInt,
+      lastIncludedIndex: nonNegativeInt,
+      lastIncludedTerm: nonNegativeInt,
+      configuration: configurationEntrySchema,
     }),
     v.check(
       ({ term, lastIncludedTerm, configuration }) => Math.max(lastIncludedTerm, configuration.term) <= term,
@@ -195,7 +226,7 @@ export const parseMessage = messageParser<RaftMessage>('Raft', {
   ),
   installSnapshotResponse: v.strictObject({
     type: v.literal('installSnapshotResponse'),
-    term: whole,
-    matchIndex: whole,
+    term: nonNegativeInt,
+    matchIndex: nonNegativeInt,
   }),
 });

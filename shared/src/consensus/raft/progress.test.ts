@@ -1,30 +1,30 @@
 import { describe, expect, it } from 'vitest';
 import { lastIndex } from './log.js';
-import type { Progress } from './state.js';
-import { type Flight, SlowLinks, TestCluster, without } from './testing/index.js';
+import type { RaftFollowerProgress } from './state.js';
+import { createFilterExcludingNodes, type InFlightMessage, SlowLinks, TestCluster } from './testing/index.js';
 
-function progress(cluster: TestCluster, node: string): Progress | undefined {
+function progress(cluster: TestCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
   return role.name === 'leader' ? role.progress[node] : undefined;
 }
 
-/** Proposes one command after the other, each carried out before the next, as far as messages reach. */
-function write(cluster: TestCluster, count: number, reaches?: (flight: Flight) => boolean): void {
+/** Proposes `count` commands. After each one, it delivers the messages for which `reaches` returns true. */
+function write(cluster: TestCluster, count: number, reaches?: (flight: InFlightMessage) => boolean): void {
   for (let i = 0; i < count; i++) {
     cluster.propose(cluster.leader() ?? '', `${i}`);
     cluster.settle(reaches);
   }
 }
 
-describe('a follower that comes back', () => {
+describe('a follower that reconnects', () => {
   it.each([
-    ['whose log the leader has whole', 4_096],
-    ['whose entries the leader has compacted long ago', 10],
-  ])('is sent the one entry that it lacks: one %s', (_what, snapshotEveryEntries) => {
+    ['the leader has its whole log', 4_096],
+    ['the leader has compacted older entries', 10],
+  ])('receives only the one missing entry when %s', (_what, snapshotEveryEntries) => {
     const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 5 });
     cluster.elect('s1');
     write(cluster, 30);
-    // The leader goes as well, so that the next one has never heard the follower.
+    // Replace the leader too, so that the new leader has no record of this follower.
     cluster.crash('s3');
     cluster.crash('s1');
     cluster.restart('s1');
@@ -43,43 +43,40 @@ describe('a follower that comes back', () => {
   });
 
   it.each([
-    ['of whose entries it had none', 0],
-    ['of whose entries it lacked the last that are compacted', 26],
-  ])(
-    'is not sent a snapshot again that it has installed just before its link was lost: one %s',
-    (_what, held) => {
-      const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
-      cluster.elect('s1');
-      write(cluster, held);
-      write(cluster, 30 - held, without('s3'));
-      cluster.nowMs += cluster.options.heartbeatMs;
-      cluster.fire('s1', 'heartbeat');
-      cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
-      expect(progress(cluster, 's3')?.mode).toBe('snapshot');
-      for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
-      cluster.pass(100);
-      expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
-      expect(cluster.state('s3').commitIndex).toBe(31);
-    },
-  );
+    ['its log was empty', 0],
+    ['it lacked only the last compacted entries', 26],
+  ])('is not sent a snapshot that it installed just before disconnecting, when %s', (_what, held) => {
+    const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
+    cluster.elect('s1');
+    write(cluster, held);
+    write(cluster, 30 - held, createFilterExcludingNodes('s3'));
+    cluster.nowMs += cluster.options.heartbeatMs;
+    cluster.fire('s1', 'heartbeat');
+    cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
+    expect(progress(cluster, 's3')?.mode).toBe('snapshot');
+    for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
+    cluster.advance(100);
+    expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
+    expect(cluster.state('s3').commitIndex).toBe(31);
+  });
 });
 
-describe('a follower that takes what it is sent', () => {
-  it('goes on so, whatever becomes of a snapshot that it no longer needs', () => {
+describe('a follower whose log matches the leader’s', () => {
+  it('keeps receiving entries after an obsolete snapshot transfer fails', () => {
     const cluster = new TestCluster(3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'snapshotSent', to: 's3', ok: false });
     cluster.propose('s1', 'x');
-    expect(cluster.flights.map(({ to }) => to)).toEqual(['s2', 's3']);
+    expect(cluster.inFlight.map(({ to }) => to)).toEqual(['s2', 's3']);
   });
 });
 
-describe('a follower whose disk has lost entries that it had acknowledged', () => {
+describe('a follower whose disk has lost acknowledged entries', () => {
   it.each([
-    ['gets them again', 4_096, 11],
-    ['gets all again where nothing of its log is left', 4_096, 0],
-    ['gets a snapshot where the leader has compacted them', 10, 11],
-  ])('%s, and counts for the next majority', (_what, snapshotEveryEntries, kept) => {
+    ['receives the lost entries again', 4_096, 11],
+    ['receives the whole log if none of it is left', 4_096, 0],
+    ['receives a snapshot if the leader has compacted them', 10, 11],
+  ])('%s, and then counts towards commit quorums again', (_what, snapshotEveryEntries, kept) => {
     const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, 14);
@@ -88,26 +85,26 @@ describe('a follower whose disk has lost entries that it had acknowledged', () =
     disk.log = disk.log.filter(({ index }) => index <= kept);
     write(cluster, 10);
     cluster.restart('s3');
-    cluster.pass(100);
+    cluster.advance(100);
     expect(cluster.state('s3').commitIndex).toBe(25);
     cluster.crash('s2');
     const [request] = cluster.propose('s1', 'needs s3');
     cluster.settle();
-    expect(cluster.answered(request)).toEqual(['ok']);
+    expect(cluster.statusesOf(request)).toEqual(['ok']);
   });
 });
 
 describe('a follower that has installed a snapshot', () => {
-  it('gets the next one at once when the leader’s log was compacted beyond it meanwhile', () => {
+  it('immediately receives a newer snapshot if the leader has compacted further in the meantime', () => {
     const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
-    write(cluster, 30, without('s3'));
+    write(cluster, 30, createFilterExcludingNodes('s3'));
     const links = new SlowLinks(cluster, ({ message }) => (message.type === 'installSnapshot' ? 40 : 5));
-    links.pass(500, () => cluster.notes.some(({ code }) => code === 'snapshot-sent'));
+    links.advance(500, () => cluster.notes.some(({ code }) => code === 'snapshot-sent'));
     for (let i = 0; i < 20; i++) {
       cluster.propose('s1', `meanwhile ${i}`);
-      links.pass(2);
+      links.advance(2);
     }
-    expect(links.pass(200, () => cluster.state('s3').commitIndex === 51)).toBe(true);
+    expect(links.advance(200, () => cluster.state('s3').commitIndex === 51)).toBe(true);
   });
 });

@@ -1,10 +1,13 @@
 import type { NodeId } from '../../core/index.js';
 import { assert, type Index } from '../../core/index.js';
-import type { LeaderRole, Progress } from './state.js';
-import type { Step } from './step.js';
+import type { LeaderRole, RaftFollowerProgress } from './state.js';
+import type { RaftStepContext } from './step.js';
 
-/** A new leader's assumption about each follower (Figure 2: nextIndex one past its own log, matchIndex 0). */
-export function createProgress(nextIndex: Index, now: number): Progress {
+/**
+ * Creates a new leader's record for one follower (Figure 2: `nextIndex` follows the leader's last entry, and
+ * `matchIndex` is 0).
+ */
+export function createFollowerProgress(nextIndex: Index, now: number): RaftFollowerProgress {
   return {
     matchIndex: 0,
     nextIndex,
@@ -12,56 +15,66 @@ export function createProgress(nextIndex: Index, now: number): Progress {
     isPaused: false,
     inflight: [],
     inflightBytes: 0,
-    heardAt: now,
+    lastResponseAt: now,
     round: 0,
     commitSent: 0,
     sentAt: Number.NEGATIVE_INFINITY,
-    installBy: null,
+    installDeadline: null,
   };
 }
 
-export function progressOf(leader: LeaderRole, node: NodeId): Progress {
+export function getFollowerProgress(leader: LeaderRole, node: NodeId): RaftFollowerProgress {
   const progress = leader.progress[node];
-  assert(progress !== undefined, 'a leader keeps progress for every other member');
+  assert(progress !== undefined, 'a leader tracks the progress of every other member');
   return progress;
 }
 
-/** Whether `node` has answered this leader within the longest election timeout; a new leader begins with that trust in all. */
-export function isHeard({ state, now }: Step, leader: LeaderRole, node: NodeId): boolean {
-  return node === state.self || now - progressOf(leader, node).heardAt <= state.options.electionTimeoutMaxMs;
+/**
+ * Returns whether `node` has responded to the leader within the maximum election timeout. A new leader treats
+ * every follower as if it had just responded.
+ */
+export function isRecentlyActive({ state, now }: RaftStepContext, leader: LeaderRole, node: NodeId): boolean {
+  return (
+    node === state.self ||
+    now - getFollowerProgress(leader, node).lastResponseAt <= state.options.electionTimeoutMaxMs
+  );
 }
 
 /**
- * Looks for where the logs meet, one message at a time, beginning at `nextIndex`. Without it the search goes on where it
- * stood; only what had been sent ahead of the answers is sent again.
+ * Switches a follower to probe mode, in which the leader sends one message at a time to find where their logs
+ * match. `nextIndex` is where to start. By default an earlier probe continues, or a new one starts after
+ * `matchIndex`.
  */
-export function becomeProbe(progress: Progress, nextIndex?: Index): void {
+export function enterProbeMode(progress: RaftFollowerProgress, nextIndex?: Index): void {
   const from = nextIndex ?? (progress.mode === 'replicate' ? 0 : progress.nextIndex);
   progress.nextIndex = Math.max(progress.matchIndex + 1, from);
-  enter(progress, 'probe');
+  enterMode(progress, 'probe');
 }
 
-/** Sends no entries before the follower has answered a heartbeat: it is silent, or nobody knows what has reached it. */
-export function pause(progress: Progress): void {
-  becomeProbe(progress);
+/** Stops sending entries to a follower until it responds to a heartbeat. */
+export function pauseReplication(progress: RaftFollowerProgress): void {
+  enterProbeMode(progress);
   progress.isPaused = true;
 }
 
-/** The logs meet: entries are sent ahead of the answers. */
-export function becomeReplicate(progress: Progress): void {
-  if (progress.mode !== 'replicate') enter(progress, 'replicate');
+/** Switches a follower whose log matches to replicate mode, in which entries are pipelined. */
+export function enterReplicateMode(progress: RaftFollowerProgress): void {
+  if (progress.mode !== 'replicate') enterMode(progress, 'replicate');
 }
 
-/** The host sends the follower a snapshot; entries wait until it says where it stands. */
-export function becomeSnapshot(progress: Progress): void {
-  enter(progress, 'snapshot');
+/** Switches a follower to snapshot mode, in which no entries are sent until it reports its match index. */
+export function enterSnapshotMode(progress: RaftFollowerProgress): void {
+  enterMode(progress, 'snapshot');
 }
 
-/** Whatever was on its way counts as lost. */
-function enter(progress: Progress, mode: Progress['mode']): void {
+/**
+ * Sets how the leader replicates to a follower (probe, replicate or snapshot mode), and treats all in-flight
+ * messages to it as lost.
+ */
+function enterMode(progress: RaftFollowerProgress, mode: RaftFollowerProgress['mode']): void {
   progress.mode = mode;
   progress.isPaused = false;
-  progress.installBy = null;
+  progress.installDeadline = null;
   progress.inflight.length = 0;
   progress.inflightBytes = 0;
 }

@@ -1,21 +1,29 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { canReadByLease, leaseBound, readByLease } from '../log/index.js';
-import { describe } from './describe.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
-import { RaftChecker } from './invariants.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../client/index.js';
+import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../log/index.js';
+import { describeRaftMessage } from './describe.js';
+import { RaftInvariantChecker } from './invariants.js';
 import type { LogEntry } from './log.js';
+import { manifest } from './manifest.js';
 import { parseMessage, type RaftMessage } from './messages.js';
+import { raftByzantineMutator } from './mutator.js';
 import type { RaftOptions } from './options.js';
 import { raftServer } from './raft.js';
-import { salvage } from './salvage.js';
+import { sampleRaftOptions } from './sample-options.js';
 import type { RaftState } from './state.js';
+import { convertDiskForUnsafeRecovery } from './unsafe-recovery.js';
 
-/** A server need not be in the receiver's configuration: a lagging node has to follow a leader that joined later (section 6). */
-const senders: Senders<RaftMessage> = {
-  ...clientSenders,
+/**
+ * Specifies which kind of node may send each type of Raft message. Servers outside the receiver's
+ * configuration are allowed, because a lagging node may not yet know its leader as a member (Raft paper,
+ * section 6).
+ */
+const senders: PermittedSenderTable<RaftMessage> = {
+  ...permittedClientMessageSenders,
   controlRequest: 'participant',
   clusterServers: 'server',
   requestPreVote: 'server',
@@ -29,41 +37,43 @@ const senders: Senders<RaftMessage> = {
   installSnapshotResponse: 'server',
 };
 
-/** Raft, as host and simulator know it. */
+/** The Raft protocol definition, as used by the runtime and the simulator. */
 export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = {
-  ...facts,
+  ...manifest,
   instances: {
-    server: { ...facts.instances.server, process: raftServer },
-    client: { ...facts.instances.client, process: leaderClient },
+    server: { ...manifest.instances.server, process: raftServer },
+    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   senderOf: ({ type }) => senders[type],
-  forgery: { ...facts.forgery, ...forgery },
-  describe,
+  mutator: { ...manifest.mutator, ...raftByzantineMutator },
+  describe: describeRaftMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const entry = write.value as LogEntry;
     return entry.kind === 'command'
-      ? { index: write.index, reign: entry.term, command: entry.command }
+      ? { index: write.index, epoch: entry.term, command: entry.command }
       : null;
   },
-  salvage,
-  bears: {
-    clocks: leaseBound,
-    // Who hears no leader and is heard deposes each one without pre-votes, and without checkQuorum a leader that hears nobody stays (6.2, 9.6).
+  unsafeRecovery: convertDiskForUnsafeRecovery,
+  faultModel: {
+    clocks: getLeaseClockAssumptions,
+    // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
+    // leader that cannot receive never steps down (dissertation 6.2, 9.6).
     links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
-      // Timeouts that lie closer together than messages take split the votes, term after term (9.3).
+      // If the timeout range is narrower than the message delay, votes split in every term (dissertation
+      // 9.3).
       roundTripMs: Math.min(electionTimeoutMinMs, electionTimeoutMaxMs - electionTimeoutMinMs) / 2,
       heartbeatMs,
-      halfLinks: preVote && checkQuorum,
+      toleratesPartialConnectivity: preVote && checkQuorum,
     }),
-    drawOptions,
+    sampleOptions: sampleRaftOptions,
   },
-  rules: {
-    ...facts.rules,
-    createChecker: (voters) => new RaftChecker(voters),
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters) => new RaftInvariantChecker(voters),
     holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
-    // One vote a term, at most one leader in it, and nothing old.
-    provingNotes: ['vote-granted', 'second-leader', readByLease],
+    // These notes are evidence of double votes, a second leader and stale reads.
+    evidenceNotes: ['vote-granted', 'second-leader', leaseReadTraceCode],
   },
 };

@@ -1,21 +1,34 @@
 import {
-  admitJump,
+  type ApplyResult,
   type Effect,
+  mayAdoptPeerCounter,
   type NodeId,
-  type Outcome,
   type Process,
   type ProcessEvent,
   type WriteId,
 } from '../../core/index.js';
-import { answerExecuted, answerQueried, answerRetry, type ClientRequests, mayAsk } from '../client/index.js';
-import { changeSpeed, endLease, markDurable, noteApplied, promise, waitOutLease } from '../log/index.js';
-import { votersOf } from './configuration.js';
-import { onControlRequest, passesOnTo, tellServers } from './control.js';
+import {
+  type ClientRequests,
+  isAuthorizedRequest,
+  respondToAppliedWrites,
+  respondWithReadResult,
+  respondWithRetry,
+} from '../client/index.js';
+import {
+  blockElectionsForLeaseDuration,
+  changeClockSpeed,
+  endLease,
+  markWritesDurable,
+  recordAppliedEntries,
+  sendWhenDurable,
+} from '../log/index.js';
+import { getAllVoters } from './configuration.js';
+import { getForwardingTarget, onControlRequest, sendClusterServers } from './control.js';
 import {
   forgetLeader,
-  isDisruptive,
+  isDisruptiveVoteRequest,
   onElectionTimeout,
-  onOwnVote,
+  onOwnVotePersisted,
   onRequestPreVote,
   onRequestPreVoteResponse,
   onRequestVote,
@@ -26,17 +39,17 @@ import { adoptTerm, onAppendEntries, stepDown } from './follower.js';
 import {
   onAppendEntriesResponse,
   onClientRequests,
-  onCommitTimeout,
+  onCommitNotificationTimeout,
   onHeartbeatTimeout,
   onInstallSnapshotResponse,
-  onOwnWrite,
-  onPeerChange,
+  onOwnLogWritePersisted,
+  onPeerConnectionChange,
   onSnapshotSent,
 } from './leader.js';
 import type { RaftMessage, ServerMessage } from './messages.js';
-import { observe, standing } from './observe.js';
+import { getLeadershipStatus, summarizeRaftState } from './observe.js';
 import type { RaftOptions } from './options.js';
-import { recover } from './recovery.js';
+import { recoverRaftState } from './recovery.js';
 import {
   onInstallSnapshot,
   onSnapshotInstalled,
@@ -44,33 +57,39 @@ import {
   onSnapshotTaken,
   takeSnapshotIfDue,
 } from './snapshots.js';
-import { createState, type LeaderRole, type RaftState } from './state.js';
-import { electionTimer, heartbeatTimer, resetElectionTimer, type Step, send } from './step.js';
+import { createRaftState, type LeaderRole, type RaftState } from './state.js';
+import {
+  electionTimerName,
+  heartbeatTimerName,
+  type RaftStepContext,
+  resetElectionTimer,
+  send,
+} from './step.js';
 
-/** A Raft server: runs on each voter, and on each node that may be made one. */
+/** The state machine of a Raft server. It runs on every voter and on every node that may become one. */
 export const raftServer: Process<RaftState, RaftMessage, RaftOptions> = {
-  create: createState,
+  create: createRaftState,
   step,
-  observe,
-  standing,
+  observe: summarizeRaftState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: RaftState, event: ProcessEvent<RaftMessage>): Effect<RaftMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: RaftStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
+function handle(step: RaftStepContext, event: ProcessEvent<RaftMessage>): void {
   const { state } = step;
   const { role } = state;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
-      waitOutLease(state, event.now, null);
+      recoverRaftState(state, event.disk);
+      blockElectionsForLeaseDuration(state, event.now, null);
       return resetElectionTimer(step);
     case 'deliver':
-      // Without its snapshot it says nothing.
+      // Ignore an InstallSnapshot message that arrives without snapshot data.
       if (event.message.type === 'installSnapshot' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
@@ -80,12 +99,13 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      if (role.name === 'leader') answerQueried(step, role, event.query, event.result);
+      if (role.name === 'leader') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerUp':
     case 'peerDown':
       if (role.name !== 'leader') return onLinkChange(state, event.peer, event.type === 'peerUp');
-      if (follows(role, event.peer)) onPeerChange(step, role, event.peer, event.type === 'peerUp');
+      if (isTrackedFollower(role, event.peer))
+        onPeerConnectionChange(step, role, event.peer, event.type === 'peerUp');
       return;
     case 'snapshotTaken':
       return onSnapshotTaken(step);
@@ -94,13 +114,14 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
     case 'snapshotRejected':
       return onSnapshotRejected(step);
     case 'snapshotSent':
-      if (role.name === 'leader' && follows(role, event.to)) onSnapshotSent(step, role, event.to, event.ok);
+      if (role.name === 'leader' && isTrackedFollower(role, event.to))
+        onSnapshotSent(step, role, event.to, event.ok);
       return;
     case 'speedChanged':
-      return changeSpeed(state, event.now, event.speed, event.isPaused);
+      return changeClockSpeed(state, event.now, event.speed, event.isPaused);
     case 'clockJumped':
       return onClockJumped(step, event.byMs);
-    // Requests come through the client Process; suspicions and failed connections tell Raft nothing that its timers don't.
+    // Requests arrive as messages from the client Process. Raft detects failures with its own timers.
     case 'propose':
     case 'read':
     case 'control':
@@ -112,10 +133,13 @@ function handle(step: Step, event: ProcessEvent<RaftMessage>): void {
 }
 
 /**
- * 0 ms means that the node resumed or changed speed. A leader ends its lease. A follower restarts its election timer, because the leader may
- * apply the same change a little later.
+ * Handles a discontinuity in this node's clock.
+ *
+ * If `byMs` is positive, the device slept, and the node becomes a follower with no known leader. If it is 0,
+ * the clock was resumed or changed speed. That makes lease timing unreliable, so a leader ends its lease and,
+ * with lease reads on, a follower restarts its election timer.
  */
-function onClockJumped(step: Step, byMs: number): void {
+function onClockJumped(step: RaftStepContext, byMs: number): void {
   const { role, options } = step.state;
   if (byMs > 0) {
     if (role.name === 'leader') stepDown(step, 'clock-jumped');
@@ -125,67 +149,71 @@ function onClockJumped(step: Step, byMs: number): void {
   else if (options.leaseReads) resetElectionTimer(step);
 }
 
-/** Without a link to the leader, requests can't be passed on to it; its next heartbeat makes it the leader again. */
+/**
+ * Forgets the leader when its link goes down, so that requests are not forwarded to it. Its next heartbeat
+ * restores it.
+ */
 function onLinkChange(state: RaftState, peer: NodeId, isUp: boolean): void {
   if (!isUp && state.leader === peer) state.leader = null;
 }
 
-function follows(leader: LeaderRole, node: NodeId): boolean {
+function isTrackedFollower(leader: LeaderRole, node: NodeId): boolean {
   return Object.hasOwn(leader.progress, node);
 }
 
-function onTimeout(step: Step, timer: string): void {
+function onTimeout(step: RaftStepContext, timer: string): void {
   const { role } = step.state;
-  if (timer === electionTimer) return onElectionTimeout(step);
-  // A timer that was cancelled in the same moment may still fire.
+  if (timer === electionTimerName) return onElectionTimeout(step);
+  // A timer can still fire if it was cancelled just as it became due.
   if (role.name !== 'leader') return;
-  if (timer === heartbeatTimer) onHeartbeatTimeout(step, role);
-  else onCommitTimeout(step, role);
+  if (timer === heartbeatTimerName) onHeartbeatTimeout(step, role);
+  else onCommitNotificationTimeout(step, role);
 }
 
-function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
+function onExecuted(step: RaftStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  noteApplied(state, state.log, outcomes);
-  if (state.role.name === 'leader') answerExecuted(step, state.role, outcomes);
+  recordAppliedEntries(state, state.log, outcomes);
+  if (state.role.name === 'leader') respondToAppliedWrites(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
-function onPersisted(step: Step, write: WriteId): void {
+function onPersisted(step: RaftStepContext, write: WriteId): void {
   const { state } = step;
-  markDurable(state.durability, write);
+  markWritesDurable(state.durability, write);
   const { role } = state;
-  if (role.name === 'candidate') onOwnVote(step, role, write);
-  else if (role.name === 'leader') onOwnWrite(step, role);
+  if (role.name === 'candidate') onOwnVotePersisted(step, role, write);
+  else if (role.name === 'leader') onOwnLogWritePersisted(step, role);
 }
 
-function onDeliver(step: Step, from: NodeId, message: RaftMessage): void {
+function onDeliver(step: RaftStepContext, from: NodeId, message: RaftMessage): void {
   const { configuration } = step.state;
   switch (message.type) {
     case 'clientRequests':
-      if (mayAsk(from, message, votersOf(configuration))) onRequests(step, message);
+      if (isAuthorizedRequest(from, message, getAllVoters(configuration))) onRequests(step, message);
       return;
     case 'controlRequest':
-      if (mayAsk(from, message, votersOf(configuration))) onControlRequest(step, message);
+      if (isAuthorizedRequest(from, message, getAllVoters(configuration))) onControlRequest(step, message);
       return;
-    // These are for the client Process.
+    // These messages are for the client Process.
     case 'clientResponses':
     case 'clusterServers':
       return;
     default:
-      // Of any server: one that this node's configuration does not know may lead, or have to (section 6).
+      // Accept messages from any server, because the leader or a candidate may not be in this node's
+      // configuration yet (section 6).
       onServerMessage(step, from, message);
   }
 }
 
-/** The rules for terms (5.1), once for all messages; then one function for each type. */
-function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
+/** Applies the term rules of section 5.1 to a message, then dispatches it by type. */
+function onServerMessage(step: RaftStepContext, from: NodeId, message: ServerMessage): void {
   const { state } = step;
-  // Neither a pre-vote nor a disruptive candidate may raise the term.
+  // Neither a PreVote request nor a disruptive candidate may increase the term.
   if (message.type === 'requestPreVote') return onRequestPreVote(step, from, message);
-  if (!admitJump(state, message.term, state.currentTerm)) return;
-  if (isDisruptive(step, from, message)) return;
+  if (!mayAdoptPeerCounter(state, message.term, state.currentTerm)) return;
+  if (isDisruptiveVoteRequest(step, from, message)) return;
   if (message.term > state.currentTerm) adoptTerm(step, message.term, from);
-  // A pre-vote is granted by nodes of lower terms as well: its answer names the question instead.
+  // Nodes with lower terms also grant pre-votes, so the response is matched by `requestTerm` instead.
   if (message.type === 'requestPreVoteResponse') return onRequestPreVoteResponse(step, from, message);
   if (message.term < state.currentTerm) return onStaleTerm(step, from, message);
   const { role } = state;
@@ -201,20 +229,22 @@ function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void
     case 'installSnapshot':
       return onInstallSnapshot(step, from, message);
     case 'appendEntriesResponse':
-      if (role.name === 'leader' && follows(role, from)) onAppendEntriesResponse(step, role, from, message);
+      if (role.name === 'leader' && isTrackedFollower(role, from))
+        onAppendEntriesResponse(step, role, from, message);
       return;
     case 'installSnapshotResponse':
-      if (role.name === 'leader' && follows(role, from)) onInstallSnapshotResponse(step, role, from, message);
+      if (role.name === 'leader' && isTrackedFollower(role, from))
+        onInstallSnapshotResponse(step, role, from, message);
       return;
   }
 }
 
-/** Section 5.1: a request with a stale term is rejected; the answer's term makes its sender step down. */
-function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
+/** Rejects a request with a stale term (section 5.1). The term in the response makes the sender step down. */
+function onStaleTerm(step: RaftStepContext, from: NodeId, message: ServerMessage): void {
   const { currentTerm: term, log } = step.state;
   switch (message.type) {
     case 'requestVote':
-      return promise(step, from, { type: 'requestVoteResponse', term, voteGranted: false });
+      return sendWhenDurable(step, from, { type: 'requestVoteResponse', term, voteGranted: false });
     case 'appendEntries': {
       const { prevLogIndex } = message;
       const conflict = { conflictTerm: null, conflictIndex: log.offset + 1 };
@@ -226,22 +256,25 @@ function onStaleTerm(step: Step, from: NodeId, message: ServerMessage): void {
         // The sender may lead this term by now, and would count an old round as a reply to its current one.
         round: 0,
       } as const;
-      return promise(step, from, { ...rejection, term });
+      return sendWhenDurable(step, from, { ...rejection, term });
     }
     case 'installSnapshot':
-      return promise(step, from, { type: 'installSnapshotResponse', term, matchIndex: 0 });
+      return sendWhenDurable(step, from, { type: 'installSnapshotResponse', term, matchIndex: 0 });
     default:
       return;
   }
 }
 
-/** Section 6.2: a follower passes requests on to the leader, or tells the client to ask again. */
-function onRequests(step: Step, message: ClientRequests): void {
+/**
+ * Handles client requests on the leader. A follower forwards them, or asks the client to retry (dissertation
+ * 6.2).
+ */
+function onRequests(step: RaftStepContext, message: ClientRequests): void {
   const { role } = step.state;
   const { client, hops, requests, configuration } = message;
-  tellServers(step, client, configuration);
+  sendClusterServers(step, client, configuration);
   if (role.name === 'leader') return onClientRequests(step, role, message);
-  const leader = passesOnTo(step.state, hops);
-  if (leader === null) return answerRetry(step, client, requests);
+  const leader = getForwardingTarget(step.state, hops);
+  if (leader === null) return respondWithRetry(step, client, requests);
   send(step, leader, { ...message, hops: hops + 1 });
 }

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import type { RaftState } from './state.js';
 import {
+  completeWrite,
+  createServer,
+  createServerWithConfiguration,
   deliver,
-  granted,
-  holding,
-  lead,
-  nowMs,
-  persisted,
-  sent,
-  server,
-  step,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  handleRaftEvent,
   TestCluster,
-  timeout,
+  testNowMs,
+  voteGrantedResponse,
 } from './testing/index.js';
 
 const body = Uint8Array.of(1);
@@ -33,22 +33,24 @@ const echo = (state: RaftState, from: string, round: number, matchIndex = 1) =>
   });
 const queries = (effects: ReturnType<typeof deliver>) => effects.filter(({ type }) => type === 'query');
 
-/** Leads, with the entry of its own term committed. */
+/** Creates a leader that has committed an entry of its own term. */
 const established = () => {
-  const state = lead(server());
+  const state = electAsLeader(createServer());
   for (const from of ['b', 'c', 'd', 'e']) echo(state, from, 0);
   return state;
 };
 
-describe('ReadIndex (dissertation 6.4)', () => {
-  it('a leader without a committed entry of its own term refuses reads: it holds them until it has one', () => {
-    const state = lead(server({ currentTerm: 1, terms: [1] }));
+describe('a leader that serves reads with ReadIndex (Raft dissertation, section 6.4)', () => {
+  it('holds reads until the leader has committed an entry of its own term', () => {
+    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
     expect(deliver(state, 'z', reads(1))).toEqual([]);
     expect(queries(echo(state, 'b', 0, 2))).toEqual([]);
     const effects = echo(state, 'c', 0, 2);
     expect(state.commitIndex).toBe(2);
     expect(
-      sent(effects).filter(({ message }) => message.type === 'appendEntries' && message.round === 1),
+      getSentMessages(effects).filter(
+        ({ message }) => message.type === 'appendEntries' && message.round === 1,
+      ),
     ).toHaveLength(4);
     echo(state, 'b', 1, 2);
     expect(queries(echo(state, 'c', 1, 2))).toEqual([
@@ -56,15 +58,15 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  it('asks the store only after a quorum has confirmed that it still leads', () => {
+  it('queries the store only after a quorum has confirmed the leadership', () => {
     const state = established();
-    expect(sent(deliver(state, 'z', reads(1))).map(({ to, message }) => [to, message.type])).toEqual(
-      ['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']),
-    );
+    expect(
+      getSentMessages(deliver(state, 'z', reads(1))).map(({ to, message }) => [to, message.type]),
+    ).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
     expect(queries(echo(state, 'b', 1))).toEqual([]);
     expect(queries(echo(state, 'c', 1))).toHaveLength(1);
     const result = Uint8Array.of(7);
-    expect(step(state, { type: 'queried', now: nowMs, query: 1, index: 1, result })).toEqual([
+    expect(handleRaftEvent(state, { type: 'queried', now: testNowMs, query: 1, index: 1, result })).toEqual([
       {
         type: 'send',
         to: 'z',
@@ -79,42 +81,48 @@ describe('ReadIndex (dissertation 6.4)', () => {
     ]);
   });
 
-  it('echoes of an earlier round confirm nothing', () => {
+  it('does not confirm a read with responses to an earlier heartbeat round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     for (const from of ['b', 'c', 'd', 'e']) expect(queries(echo(state, from, 0))).toEqual([]);
   });
 
-  it('a learner’s echo confirms nothing', () => {
-    const state = holding(
+  it('does not count a learner’s response towards confirming a read', () => {
+    const state = createServerWithConfiguration(
       { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] },
       { preVote: false },
     );
-    timeout(state, 'election');
-    persisted(state, state.durability.lastWrite);
-    deliver(state, 'b', granted(2));
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', voteGrantedResponse(2));
     echo(state, 'b', 0, 2);
-    persisted(state, state.durability.lastWrite);
+    completeWrite(state, state.durability.lastWrite);
     deliver(state, 'z', reads(1));
     for (const from of ['d', 'e']) expect(queries(echo(state, from, 1, 2))).toEqual([]);
     expect(queries(echo(state, 'c', 1, 2))).toHaveLength(1);
   });
 
-  it('the same read asked twice is answered twice, in rounds of their own', () => {
+  it('answers a duplicate read again after a separate heartbeat round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     deliver(state, 'z', reads(1));
     for (const [i, round] of [1, 2].entries()) {
       echo(state, 'b', round);
       expect(queries(echo(state, 'c', round))).toMatchObject([{ query: i + 1 }]);
-      const result = step(state, { type: 'queried', now: nowMs, query: i + 1, index: 1, result: body });
-      expect(sent(result)).toMatchObject([
+      const result = handleRaftEvent(state, {
+        type: 'queried',
+        now: testNowMs,
+        query: i + 1,
+        index: 1,
+        result: body,
+      });
+      expect(getSentMessages(result)).toMatchObject([
         { to: 'z', message: { responses: [{ request: 1, status: 'ok' }] } },
       ]);
     }
   });
 
-  it('a rejection confirms as well: its sender takes this node for its leader', () => {
+  it('counts an AppendEntries rejection in the current term towards confirming a read', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     echo(state, 'b', 1);
@@ -130,7 +138,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(queries(effects)).toHaveLength(1);
   });
 
-  it('reads that come during a round share the next one', () => {
+  it('makes all reads that arrive during a heartbeat round wait for the next round', () => {
     const state = established();
     deliver(state, 'z', reads(1));
     expect(deliver(state, 'z', reads(2, 3))).toEqual([]);
@@ -138,64 +146,64 @@ describe('ReadIndex (dissertation 6.4)', () => {
     const effects = echo(state, 'c', 1);
     expect(queries(effects)).toHaveLength(1);
     expect(
-      sent(effects).filter(({ message }) => message.type === 'appendEntries' && message.round === 2),
+      getSentMessages(effects).filter(
+        ({ message }) => message.type === 'appendEntries' && message.round === 2,
+      ),
     ).toHaveLength(4);
     echo(state, 'b', 2);
     expect(queries(echo(state, 'd', 2))).toHaveLength(2);
   });
 
-  it('a round whose messages were lost is confirmed by the next heartbeats', () => {
+  it('confirms a read with its next regular heartbeats if the first ones are lost', () => {
     const state = established();
     deliver(state, 'z', reads(1));
-    const later = nowMs + state.options.heartbeatMs;
-    const messages = sent(timeout(state, 'heartbeat', later)).map(({ message }) => message);
+    const later = testNowMs + state.options.heartbeatMs;
+    const messages = getSentMessages(fireTimer(state, 'heartbeat', later)).map(({ message }) => message);
     expect(messages).toHaveLength(4);
     for (const message of messages) expect(message).toMatchObject({ type: 'appendEntries', round: 1 });
   });
 
-  it('a voter alone answers at once', () => {
-    const state = server({ voters: ['a'] });
-    timeout(state, 'election');
-    persisted(state, 1);
-    persisted(state, 2);
+  it('serves reads immediately in a single-voter cluster', () => {
+    const state = createServer({ voters: ['a'] });
+    fireTimer(state, 'election');
+    completeWrite(state, 1);
+    completeWrite(state, 2);
     expect(queries(deliver(state, 'z', reads(1)))).toEqual([
       { type: 'query', query: 1, operation: body, atIndex: 1 },
     ]);
   });
 
-  it.each([2, 3])(
-    'a read that waits while %s voters shrink to one is answered: the one is the quorum',
-    (count) => {
-      const cluster = new TestCluster(count);
-      cluster.elect('s1');
-      // The leader's own disk is the last to hold C_old,new, and the echoes of the read's round come when C_new is durable.
-      const change = cluster.reconfigure('s1', 's1');
-      while (cluster.flights[0] !== undefined) {
-        const { to } = cluster.flights[0];
-        cluster.deliver(cluster.flights[0]);
-        cluster.flush(to === 's1' ? 's2' : to);
-      }
-      const read = cluster.read('s1');
-      const echoes = cluster.flights.splice(0);
-      cluster.flush('s1');
-      cluster.flights.unshift(...echoes);
-      cluster.settle();
-      const later = cluster.read('s1');
-      expect([change, read, later].map((request) => cluster.answered(request))).toEqual([
-        ['ok'],
-        ['ok'],
-        ['ok'],
-      ]);
-    },
-  );
+  it.each([2, 3])('answers a pending read when the cluster shrinks from %s voters to one', (count) => {
+    const cluster = new TestCluster(count);
+    cluster.elect('s1');
+    // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
+    // durable.
+    const change = cluster.reconfigure('s1', 's1');
+    while (cluster.inFlight[0] !== undefined) {
+      const { to } = cluster.inFlight[0];
+      cluster.deliver(cluster.inFlight[0]);
+      cluster.flush(to === 's1' ? 's2' : to);
+    }
+    const read = cluster.read('s1');
+    const echoes = cluster.inFlight.splice(0);
+    cluster.flush('s1');
+    cluster.inFlight.unshift(...echoes);
+    cluster.settle();
+    const later = cluster.read('s1');
+    expect([change, read, later].map((request) => cluster.statusesOf(request))).toEqual([
+      ['ok'],
+      ['ok'],
+      ['ok'],
+    ]);
+  });
 
-  it('a deposed leader in a minority answers no read: it could be stale', () => {
+  it('a leader in a minority partition serves no reads', () => {
     const cluster = new TestCluster(5);
     cluster.elect('s1');
     const split = ({ from, to }: { from: string; to: string }) =>
       (from === 's1' || from === 's2') === (to === 's1' || to === 's2');
     const request = cluster.read('s1');
-    cluster.pass(1_000, split);
-    expect(cluster.answers).toEqual([{ request, status: 'retry' }]);
+    cluster.advance(1_000, split);
+    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
   });
 });

@@ -1,50 +1,63 @@
 import type { PendingRead } from '../client/index.js';
 import {
-  beginReads,
   canReadByLease,
-  endReads,
+  completeReadIndexRound,
+  computeLeaseDurationMs,
   extendLease,
-  leaseMs,
-  queryByLease,
-  timeRound,
+  recordHeartbeatRoundStart,
+  serveReadsUnderLease,
+  startReadRound,
 } from '../log/index.js';
-import { reachedByQuorum } from './configuration.js';
+import { computeQuorumValue } from './configuration.js';
 import * as logs from './log.js';
-import { progressOf } from './progress.js';
+import { getFollowerProgress } from './progress.js';
 import { sendHeartbeat } from './replication.js';
 import type { LeaderRole, RaftState } from './state.js';
-import type { Step } from './step.js';
+import type { RaftStepContext } from './step.js';
 
-/** Takes reads; they wait for a round of their own that begins after they came (dissertation 6.4), unless a lease holds. */
-export function addReads(step: Step, leader: LeaderRole, reads: readonly PendingRead[]): void {
-  if (canReadByLease(step.state, leader.lease, step.now) && knowsCommitted(step.state)) {
-    return queryByLease(step, leader, reads, step.state.commitIndex);
+/**
+ * Serves reads under the lease if possible, and otherwise queues them for the next ReadIndex round
+ * (dissertation 6.4).
+ */
+export function serveOrQueueReads(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  reads: readonly PendingRead[],
+): void {
+  if (canReadByLease(step.state, leader.lease, step.now) && hasCommittedInTerm(step.state)) {
+    return serveReadsUnderLease(step, leader, reads, step.state.commitIndex);
   }
   leader.waiting.push(...reads);
-  startRound(step, leader);
+  startReadIndexRound(step, leader);
 }
 
-/** ReadIndex, steps 1-3: a round is a heartbeat to everybody, counted by its echoes. */
-export function startRound(step: Step, leader: LeaderRole): void {
-  if (!knowsCommitted(step.state) || !beginReads(leader, step.state.commitIndex)) return;
-  timeRound(leader.lease, leader.round, step.now);
+/** Starts a ReadIndex round by sending a heartbeat to all followers (dissertation 6.4, steps 1–3). */
+export function startReadIndexRound(step: RaftStepContext, leader: LeaderRole): void {
+  if (!hasCommittedInTerm(step.state) || !startReadRound(leader, step.state.commitIndex)) return;
+  recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
   for (const node of leader.others) sendHeartbeat(step, leader, node);
-  confirmRound(step, leader);
+  confirmReadIndexRound(step, leader);
 }
 
-/** Steps 4-5: the newest round that a quorum has echoed. */
-export function confirmRound(step: Step, leader: LeaderRole): void {
+/**
+ * Serves the reads that were waiting for a quorum to confirm this node's leadership, and extends its lease
+ * (ReadIndex; Raft dissertation, section 6.4).
+ */
+export function confirmReadIndexRound(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration, self } = step.state;
-  const confirmed = reachedByQuorum(configuration, (node) =>
-    node === self ? leader.round : progressOf(leader, node).round,
+  const confirmed = computeQuorumValue(configuration, (node) =>
+    node === self ? leader.round : getFollowerProgress(leader, node).round,
   );
-  extendLease(leader.lease, confirmed, leaseMs(step.state.options));
+  extendLease(leader.lease, confirmed, computeLeaseDurationMs(step.state.options));
   if (confirmed < leader.readRound) return;
-  endReads(step, leader);
-  startRound(step, leader);
+  completeReadIndexRound(step, leader);
+  startReadIndexRound(step, leader);
 }
 
-/** A leader without a committed entry of its own term does not know yet what is committed, and holds its reads. */
-function knowsCommitted({ log, commitIndex, currentTerm }: RaftState): boolean {
-  return logs.termAt(log, commitIndex) === currentTerm;
+/**
+ * Returns whether the leader has committed an entry of its own term. Until then its commit index may be
+ * stale, so reads must wait.
+ */
+function hasCommittedInTerm({ log, commitIndex, currentTerm }: RaftState): boolean {
+  return logs.getTermAtIndex(log, commitIndex) === currentTerm;
 }

@@ -1,30 +1,30 @@
 import * as v from 'valibot';
-import type { DiskImage, Index, NodeId, Reign } from '../../core/index.js';
-import { recoverLeaderSpeed, restoreEntries, startAt } from '../log/index.js';
-import { enterConfiguration, startFrom } from './configuration-history.js';
+import type { DiskContents, Epoch, Index, NodeId } from '../../core/index.js';
+import { recoverLeaderClockSpeed, resetToSnapshot, restoreEntries } from '../log/index.js';
+import { addConfiguration, restoreConfigurations } from './configuration-history.js';
 import * as logs from './log.js';
-import { configurationAtSchema, logEntrySchema } from './messages.js';
+import { configurationEntrySchema, logEntrySchema } from './messages.js';
 import type { RaftState, SnapshotMeta } from './state.js';
 import { hardStateKey } from './step.js';
 
-const whole = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const hardStateSchema = v.strictObject({ currentTerm: whole, votedFor: v.nullable(v.string()) });
+const nonNegativeInt = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const hardStateSchema = v.strictObject({ currentTerm: nonNegativeInt, votedFor: v.nullable(v.string()) });
 const snapshotMetaSchema = v.strictObject({
-  lastIncludedTerm: whole,
-  configuration: configurationAtSchema,
-  compactedIndex: whole,
-  compactedTerm: whole,
+  lastIncludedTerm: nonNegativeInt,
+  configuration: configurationEntrySchema,
+  compactedIndex: nonNegativeInt,
+  compactedTerm: nonNegativeInt,
 });
 
-/** Figure 2's persistent state, and the snapshot. */
-export type Persistent = {
-  readonly hardState: { readonly currentTerm: Reign; readonly votedFor: NodeId | null };
+/** Raft's persistent state (Figure 2), together with the snapshot's metadata. */
+export type PersistentState = {
+  readonly hardState: { readonly currentTerm: Epoch; readonly votedFor: NodeId | null };
   readonly snapshot: { readonly index: Index; readonly meta: SnapshotMeta } | null;
   readonly log: logs.Log;
 };
 
-/** Reads what a server's disk holds. Throws when that is what Raft never wrote. */
-export function readDisk(disk: DiskImage): Persistent {
+/** Parses a server's disk contents. Throws if they are not valid Raft state. */
+export function parsePersistentState(disk: DiskContents): PersistentState {
   const value = disk.values[hardStateKey];
   const hardState =
     value === undefined ? { currentTerm: 0, votedFor: null } : v.parse(hardStateSchema, value);
@@ -36,28 +36,28 @@ export function readDisk(disk: DiskImage): Persistent {
     { term: snapshot?.meta.compactedTerm ?? 0 },
     snapshot?.meta.compactedIndex,
   );
-  restoreEntries(log, disk, (value) => logs.append(log, v.parse(logEntrySchema, value)));
+  restoreEntries(log, disk, (value) => logs.appendRaftEntry(log, v.parse(logEntrySchema, value)));
   return { hardState, snapshot, log };
 }
 
 /**
- * Section 5.1, Figure 2: a restarted server is a follower with the term, vote and log of its disk. What was committed is
- * volatile: it starts at the snapshot, where the store starts too. Throws when the disk holds what Raft never wrote.
+ * Restores the term, vote and log from disk after a restart (section 5.1, Figure 2). The commit index is
+ * volatile and restarts at the snapshot's index. Throws if the disk does not contain valid Raft state.
  */
-export function recover(state: RaftState, disk: DiskImage): void {
-  const { hardState, snapshot, log } = readDisk(disk);
+export function recoverRaftState(state: RaftState, disk: DiskContents): void {
+  const { hardState, snapshot, log } = parsePersistentState(disk);
   state.currentTerm = hardState.currentTerm;
   state.votedFor = hardState.votedFor;
-  recoverLeaderSpeed(state, disk);
+  recoverLeaderClockSpeed(state, disk);
   if (snapshot !== null) {
-    startAt(state, snapshot);
-    startFrom(state, snapshot.meta.configuration, snapshot.index, false);
+    resetToSnapshot(state, snapshot);
+    restoreConfigurations(state, snapshot.meta.configuration, snapshot.index, false);
   }
   state.log = log;
   state.durability.durableIndex = logs.lastIndex(log);
-  // Configurations up to the snapshot's index are in the one that it carries.
+  // The snapshot already includes any configuration up to its index.
   for (let index = state.commitIndex + 1; index <= logs.lastIndex(log); index++) {
-    const entry = logs.entryAt(log, index);
-    if (entry.kind === 'configuration') enterConfiguration(state, entry.term, index, entry.configuration);
+    const entry = logs.getLogEntry(log, index);
+    if (entry.kind === 'configuration') addConfiguration(state, entry.term, index, entry.configuration);
   }
 }

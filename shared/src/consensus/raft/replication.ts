@@ -1,33 +1,51 @@
 import { assert, type Index, type NodeId } from '../../core/index.js';
-import { announceSpeed } from '../log/index.js';
-import { othersOf } from './configuration.js';
+import { getClockSpeedAnnouncement } from '../log/index.js';
+import { getReplicationTargets } from './configuration.js';
 import * as logs from './log.js';
 import type { AppendEntriesRejected } from './messages.js';
-import { becomeProbe, becomeReplicate, createProgress, pause, progressOf } from './progress.js';
+import {
+  createFollowerProgress,
+  enterProbeMode,
+  enterReplicateMode,
+  getFollowerProgress,
+  pauseReplication,
+} from './progress.js';
 import { sendSnapshot } from './snapshots.js';
-import type { LeaderRole, Progress, RaftState } from './state.js';
-import { appendToLog, type Step, send } from './step.js';
+import type { LeaderRole, RaftFollowerProgress, RaftState } from './state.js';
+import { appendToLog, type RaftStepContext, send } from './step.js';
 
-/** Puts entries into the leader's own log; `replicate` sends them. */
-export function appendAsLeader(step: Step, leader: LeaderRole, entries: readonly logs.LogEntry[]): void {
-  for (const entry of entries) leader.uncommittedBytes += logs.entryBytes(entry);
+/** Appends entries to the leader's own log. Call `replicateToAllFollowers` to send them. */
+export function appendAsLeader(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  entries: readonly logs.LogEntry[],
+): void {
+  for (const entry of entries) leader.uncommittedBytes += logs.estimateEntryBytes(entry);
   appendToLog(step, entries);
 }
 
-/** Sends every follower the entries it may be sent now. */
-export function replicate(step: Step, leader: LeaderRole): void {
-  for (const node of leader.others) replicateTo(step, leader, node);
+/** Sends each follower as many new entries as flow control allows. */
+export function replicateToAllFollowers(step: RaftStepContext, leader: LeaderRole): void {
+  for (const node of leader.others) replicateToFollower(step, leader, node);
 }
 
-/** Sends to the members of the configuration in force, and to servers that are `leaving` until they may know that they have left. */
-export function followConfiguration(step: Step, leader: LeaderRole, leaving: readonly NodeId[] = []): void {
+/**
+ * Updates the leader's replication targets to the members of the current configuration, plus the `leaving`
+ * servers that have yet to learn of their removal.
+ */
+export function syncProgressWithConfiguration(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  leaving: readonly NodeId[] = [],
+): void {
   const { state, now } = step;
-  const members = othersOf(state.configuration, state.self);
+  const members = getReplicationTargets(state.configuration, state.self);
   leader.others = [...new Set([...members, ...leaving])];
   for (const node of leader.others) {
-    // Any tab may name a voter, `constructor` too: every object has something under that name.
+    // Use `Object.hasOwn`, because a node id could be the name of an inherited property such as
+    // `constructor`.
     if (!Object.hasOwn(leader.progress, node))
-      leader.progress[node] = createProgress(logs.lastIndex(state.log) + 1, now);
+      leader.progress[node] = createFollowerProgress(logs.lastIndex(state.log) + 1, now);
   }
   for (const node of Object.keys(leader.progress)) {
     if (!leader.others.includes(node)) delete leader.progress[node];
@@ -35,12 +53,12 @@ export function followConfiguration(step: Step, leader: LeaderRole, leaving: rea
 }
 
 /**
- * Sends a follower as many entries as its window has room for: several messages one after the other without waiting
- * (dissertation 10.2.2), or a single probe while it is not known where the logs meet.
+ * Sends entries to a follower until the limit on unacknowledged data is reached. While the leader is still
+ * searching for where their logs match, it sends only one message at a time.
  */
-export function replicateTo(step: Step, leader: LeaderRole, node: NodeId): void {
+export function replicateToFollower(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
   const { state } = step;
-  const progress = progressOf(leader, node);
+  const progress = getFollowerProgress(leader, node);
   while (progress.nextIndex <= logs.lastIndex(state.log)) {
     if (progress.mode === 'snapshot' || progress.isPaused) return;
     if (isWindowFull(state, progress)) return;
@@ -49,15 +67,23 @@ export function replicateTo(step: Step, leader: LeaderRole, node: NodeId): void 
   }
 }
 
-/** Bounded by what is on its way, not by what goes next: one message may always be. */
-function isWindowFull({ options }: RaftState, { inflight, inflightBytes }: Progress): boolean {
+/**
+ * Returns whether the in-flight limits are reached. The next message's size is ignored, so that one message
+ * can always be sent.
+ */
+function isWindowFull({ options }: RaftState, { inflight, inflightBytes }: RaftFollowerProgress): boolean {
   return inflight.length >= options.inflightMessagesMax || inflightBytes >= options.inflightBytesMax;
 }
 
-function sendEntries(step: Step, leader: LeaderRole, node: NodeId, progress: Progress): void {
+function sendEntries(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  node: NodeId,
+  progress: RaftFollowerProgress,
+): void {
   const { log, options } = step.state;
   const prevLogIndex = progress.nextIndex - 1;
-  const { entries, bytes } = logs.sliceFrom(
+  const { entries, bytes } = logs.getEntryBatch(
     log,
     progress.nextIndex,
     options.entriesPerMessageMax,
@@ -73,38 +99,44 @@ function sendEntries(step: Step, leader: LeaderRole, node: NodeId, progress: Pro
   progress.inflightBytes += bytes;
 }
 
-/** An AppendEntries without entries: keeps followers from elections, carries commit index and round, finds what was lost. */
-export function sendHeartbeat(step: Step, leader: LeaderRole, node: NodeId): void {
-  sendAppend(step, leader, node, askedIndex(step.state, progressOf(leader, node)), []);
+/**
+ * Sends an empty AppendEntries to one follower. It prevents elections and carries the commit index, and the
+ * response reveals lost entries.
+ */
+export function sendHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): void {
+  sendAppend(step, leader, node, heartbeatPrevIndex(step.state, getFollowerProgress(leader, node)), []);
 }
 
 /**
- * Section 5.2: heartbeats are for idle periods. A follower that was sent something within half an interval needs none, unless its
- * echo is to renew a lease. So two messages are never further apart than one and a half intervals.
+ * Returns whether a follower needs a heartbeat now (section 5.2). It does not if it was sent a message within
+ * half a heartbeat interval, unless the leader must renew its read lease.
  */
-export function needsHeartbeat(step: Step, leader: LeaderRole, node: NodeId): boolean {
+export function needsHeartbeat(step: RaftStepContext, leader: LeaderRole, node: NodeId): boolean {
   const { options } = step.state;
-  const { mode, sentAt } = progressOf(leader, node);
+  const { mode, sentAt } = getFollowerProgress(leader, node);
   return options.leaseReads || mode !== 'replicate' || step.now - sentAt >= options.heartbeatMs / 2;
 }
 
-/** The index that a heartbeat asks about: the log's offset at least, since no earlier entry's term is known. */
-function askedIndex({ log }: RaftState, progress: Progress): Index {
+/**
+ * Returns the `prevLogIndex` for a heartbeat to a follower. It is never below the point up to which the log
+ * is compacted, because the terms of earlier entries are unknown.
+ */
+function heartbeatPrevIndex({ log }: RaftState, progress: RaftFollowerProgress): Index {
   return Math.max(progress.nextIndex - 1, log.offset);
 }
 
 function sendAppend(
-  step: Step,
+  step: RaftStepContext,
   leader: LeaderRole,
   node: NodeId,
   prevLogIndex: Index,
   entries: readonly logs.LogEntry[],
 ): void {
   const { state } = step;
-  const prevLogTerm = logs.termAt(state.log, prevLogIndex);
-  assert(prevLogTerm !== null, 'a leader asks only about entries whose term it knows');
+  const prevLogTerm = logs.getTermAtIndex(state.log, prevLogIndex);
+  assert(prevLogTerm !== null, 'the leader knows the term at prevLogIndex');
   const { currentTerm: term, commitIndex: leaderCommit } = state;
-  const progress = progressOf(leader, node);
+  const progress = getFollowerProgress(leader, node);
   progress.commitSent = leaderCommit;
   progress.sentAt = step.now;
   send(step, node, {
@@ -115,13 +147,17 @@ function sendAppend(
     entries,
     leaderCommit,
     round: leader.round,
-    ...announceSpeed(state),
+    ...getClockSpeedAnnouncement(state),
   });
 }
 
-/** The follower's log agrees up to matchIndex, durably. */
-export function onMatch(state: RaftState, progress: Progress, matchIndex: Index): void {
-  // Only a liar matches more than the leader has; its claim must not bring down who hears it.
+/** Records that a follower's durable log matches the leader's up to `matchIndex`. */
+export function recordFollowerMatchIndex(
+  state: RaftState,
+  progress: RaftFollowerProgress,
+  matchIndex: Index,
+): void {
+  // Only a Byzantine follower can claim more entries than the leader has. Ignore it instead of crashing.
   if (matchIndex > logs.lastIndex(state.log)) return;
   progress.matchIndex = Math.max(progress.matchIndex, matchIndex);
   progress.nextIndex = Math.max(progress.nextIndex, progress.matchIndex + 1);
@@ -132,38 +168,46 @@ export function onMatch(state: RaftState, progress: Progress, matchIndex: Index)
     progress.inflightBytes -= bytes;
   }
   progress.inflight.splice(0, arrived);
-  // While a snapshot is on its way, a heartbeat's answer ends the wait only where it makes the snapshot needless.
-  if (progress.mode !== 'snapshot' || progress.nextIndex > state.log.offset) becomeReplicate(progress);
+  // Leave snapshot mode only if this response shows that the follower no longer needs the snapshot.
+  if (progress.mode !== 'snapshot' || progress.nextIndex > state.log.offset) enterReplicateMode(progress);
 }
 
 /**
- * The log differs, or ends before prevLogIndex. Answers false for late and repeated rejections, which say nothing new.
- * With the hint of section 5.3 each round trip passes over a whole term.
+ * Moves `nextIndex` back after a rejected AppendEntries, skipping a whole term per round trip (section 5.3).
+ * Returns false for a stale or duplicate rejection.
  */
-export function onRejected(state: RaftState, progress: Progress, message: AppendEntriesRejected): boolean {
+export function onAppendEntriesRejected(
+  state: RaftState,
+  progress: RaftFollowerProgress,
+  message: AppendEntriesRejected,
+): boolean {
   const { prevLogIndex, conflictTerm, conflictIndex } = message;
   if (progress.mode === 'snapshot' || prevLogIndex > logs.lastIndex(state.log)) return false;
-  // The log may have been compacted since it asked: what the follower lacked then it lacks still.
-  const isAsked = prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= askedIndex(state, progress);
-  if (!isAsked && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
-  // The follower had acknowledged this entry, and lacks it now: its disk has broken its word, so nothing it said still counts.
+  // The log may have been compacted since the request was sent, but the rejection still applies.
+  const isCurrentProbe =
+    prevLogIndex >= progress.nextIndex - 1 && prevLogIndex <= heartbeatPrevIndex(state, progress);
+  if (!isCurrentProbe && (progress.mode === 'probe' || prevLogIndex <= progress.matchIndex)) return false;
+  // The follower has lost an entry that it had acknowledged, so discard all its earlier acknowledgements.
   if (prevLogIndex <= progress.matchIndex) progress.matchIndex = 0;
   const lastOfTerm =
-    conflictTerm === null ? null : logs.lastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
+    conflictTerm === null ? null : logs.findLastIndexOfTerm(state.log, conflictTerm, prevLogIndex);
   const hinted = lastOfTerm === null ? conflictIndex : lastOfTerm + 1;
-  becomeProbe(progress, Math.min(prevLogIndex, hinted));
+  enterProbeMode(progress, Math.min(prevLogIndex, hinted));
   return true;
 }
 
 /**
- * Before a heartbeat: a follower that has answered nothing for a while may have lost what is on its way. Entries go again
- * only after its next answer, so that a dead one is sent no more than heartbeats.
+ * Pauses replication to a follower that has stopped responding and may have lost the in-flight entries. It
+ * receives only heartbeats until it responds again.
  */
-export function noticeSilence({ now, state }: Step, progress: Progress): void {
-  const { mode, installBy, heardAt } = progress;
+export function pauseReplicationIfUnresponsive(
+  { now, state }: RaftStepContext,
+  progress: RaftFollowerProgress,
+): void {
+  const { mode, installDeadline, lastResponseAt } = progress;
   const isLost =
     mode === 'snapshot'
-      ? installBy !== null && now >= installBy
-      : now - heardAt >= state.options.electionTimeoutMinMs;
-  if (isLost) pause(progress);
+      ? installDeadline !== null && now >= installDeadline
+      : now - lastResponseAt >= state.options.electionTimeoutMinMs;
+  if (isLost) pauseReplication(progress);
 }

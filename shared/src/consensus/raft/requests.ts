@@ -1,38 +1,63 @@
-import { answerAllRetry, type ClientResponse, type ControlRefusal, respond } from '../client/index.js';
-import type { ControlAsker, LeaderRole } from './state.js';
-import type { Step } from './step.js';
+import {
+  type AdminRefusalReason,
+  type ClientResponse,
+  respondWithRetryToAllPending,
+  sendClientResponses,
+} from '../client/index.js';
+import type { AdminRequestId, LeaderRole } from './state.js';
+import type { RaftStepContext } from './step.js';
 
-/** A deposed leader sends all clients that wait to the next one, administrators too; who wanted another leader may have it now. */
-export function dismissAll(step: Step, leader: LeaderRole): void {
-  step.state.handing = leader.transfer;
-  answerAllRetry(step, leader, leader.change?.askers);
+/**
+ * Asks all waiting clients to retry, because the leader is stepping down. Clients that requested a leadership
+ * transfer are answered later, once the new leader is known.
+ */
+export function rejectPendingRequests(step: RaftStepContext, leader: LeaderRole): void {
+  step.state.pendingTransfer = leader.transfer;
+  respondWithRetryToAllPending(step, leader, leader.change?.requesters);
 }
 
-/** It is known who leads after a transfer. Who is told only to ask again, and finds that somebody else wants another leader, could go on for ever. */
-export function answerHanding(step: Step): void {
-  const { handing, leader } = step.state;
-  step.state.handing = null;
-  if (handing !== null) answerControl(step, handing.askers, handing.to === leader ? 'done' : 'retry');
+/**
+ * Answers the requesters of a leadership transfer once the new leader is known. Success is reported
+ * explicitly, because two clients that kept retrying with different targets would move the leadership back
+ * and forth for ever.
+ */
+export function respondToLeadershipTransfer(step: RaftStepContext): void {
+  const { pendingTransfer, leader } = step.state;
+  step.state.pendingTransfer = null;
+  if (pendingTransfer !== null)
+    respondToAdminRequest(step, pendingTransfer.requesters, pendingTransfer.to === leader ? 'done' : 'retry');
 }
 
-/** Administrators who wait for one change at a time; more are told to come again. */
-const askersMax = 64;
+/**
+ * Maximum number of requests that may wait for the same membership change or leadership transfer. Further
+ * requests get a `busy` response.
+ */
+const maxRequesters = 64;
 
-/** Adds an administrator who asks for a change that is under way already. Answers false when there are too many. */
-export function addAsker(askers: ControlAsker[], asker: ControlAsker): boolean {
-  if (askers.some(({ client, request }) => client === asker.client && request === asker.request)) return true;
-  if (askers.length >= askersMax) return false;
-  askers.push(asker);
+/**
+ * Adds a client to those waiting for a membership change or leadership transfer that is already in progress.
+ * Returns false if too many are waiting.
+ */
+export function addAdminRequester(requesters: AdminRequestId[], requester: AdminRequestId): boolean {
+  if (requesters.some(({ client, request }) => client === requester.client && request === requester.request))
+    return true;
+  if (requesters.length >= maxRequesters) return false;
+  requesters.push(requester);
   return true;
 }
 
-export type ControlAnswer = 'done' | 'retry' | 'busy' | ControlRefusal;
+export type AdminRequestOutcome = 'done' | 'retry' | 'busy' | AdminRefusalReason;
 
-export function answerControl(step: Step, askers: readonly ControlAsker[], answer: ControlAnswer): void {
-  for (const { client, request } of askers) respond(step, client, [controlResponse(request, answer)]);
+export function respondToAdminRequest(
+  step: RaftStepContext,
+  requesters: readonly AdminRequestId[],
+  answer: AdminRequestOutcome,
+): void {
+  for (const { client, request } of requesters)
+    sendClientResponses(step, client, [controlResponse(request, answer)]);
 }
 
-function controlResponse(request: number, answer: ControlAnswer): ClientResponse {
+function controlResponse(request: number, answer: AdminRequestOutcome): ClientResponse {
   switch (answer) {
     case 'done':
       return { request, status: 'ok', result: new Uint8Array() };

@@ -1,37 +1,45 @@
-import { assert, type DiskOp, type Index, type NodeId, note, type Reign } from '../../core/index.js';
-import { promise, settleSnapshot, snapshotIfDue, startAt } from '../log/index.js';
-import { inForceAt, startFrom } from './configuration-history.js';
-import { hearLeader } from './follower.js';
+import { addTraceNote, assert, type DiskOp, type Epoch, type Index, type NodeId } from '../../core/index.js';
+import { completeSnapshot, requestSnapshotIfDue, resetToSnapshot, sendWhenDurable } from '../log/index.js';
+import { getConfigurationAtIndex, restoreConfigurations } from './configuration-history.js';
+import { acceptLeader } from './follower.js';
 import * as logs from './log.js';
 import type { InstallSnapshot } from './messages.js';
-import { becomeSnapshot } from './progress.js';
-import type { Progress } from './state.js';
-import type { Step } from './step.js';
+import { enterSnapshotMode } from './progress.js';
+import type { RaftFollowerProgress } from './state.js';
+import type { RaftStepContext } from './step.js';
 
-/** Section 7: each server compacts its log by itself, and keeps the last term and the configuration beside the snapshot. */
-export function takeSnapshotIfDue(step: Step): void {
+/**
+ * Takes a snapshot if one is due, and stores the last included term and configuration with it (section 7).
+ */
+export function takeSnapshotIfDue(step: RaftStepContext): void {
   const { state } = step;
   const { snapshotEveryEntries: every, snapshotTrailingEntries: trailing } = state.options;
-  snapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
-    const lastIncludedTerm = logs.termAt(state.log, index);
-    const compactedTerm = logs.termAt(state.log, compactedIndex);
-    assert(lastIncludedTerm !== null && compactedTerm !== null, 'the log reaches back to what is compacted');
-    const configuration = inForceAt(state, index);
+  requestSnapshotIfDue(step, state.log, every, trailing, (index, compactedIndex) => {
+    const lastIncludedTerm = logs.getTermAtIndex(state.log, index);
+    const compactedTerm = logs.getTermAtIndex(state.log, compactedIndex);
+    assert(
+      lastIncludedTerm !== null && compactedTerm !== null,
+      'the terms at the snapshot and compaction indexes are known',
+    );
+    const configuration = getConfigurationAtIndex(state, index);
     return { lastIncludedTerm, configuration, compactedIndex, compactedTerm };
   });
 }
 
-export function onSnapshotTaken({ state }: Step): void {
-  const { compactedIndex, compactedTerm: term } = settleSnapshot(state);
-  logs.compactTo(state.log, compactedIndex, { term });
+export function onSnapshotTaken({ state }: RaftStepContext): void {
+  const { compactedIndex, compactedTerm: term } = completeSnapshot(state);
+  logs.compactLog(state.log, compactedIndex, { term });
 }
 
-/** The follower needs entries that the log no longer has. The host goes on where an earlier transfer of the same snapshot ended. */
-export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void {
+/**
+ * Sends the latest snapshot to a follower that needs compacted entries. The runtime resumes an interrupted
+ * transfer of the same snapshot.
+ */
+export function sendSnapshot(step: RaftStepContext, node: NodeId, progress: RaftFollowerProgress): void {
   const { state } = step;
   const { snapshot } = state;
-  assert(snapshot !== null, 'a log is compacted only behind a snapshot');
-  becomeSnapshot(progress);
+  assert(snapshot !== null, 'a compacted log has a snapshot');
+  enterSnapshotMode(progress);
   const { lastIncludedTerm, configuration } = snapshot.meta;
   const message: InstallSnapshot = {
     type: 'installSnapshot',
@@ -41,19 +49,19 @@ export function sendSnapshot(step: Step, node: NodeId, progress: Progress): void
     configuration,
   };
   step.effects.push({ type: 'sendSnapshot', to: node, message });
-  note(step, 'snapshot-sent', { to: node, index: snapshot.index, nextIndex: progress.nextIndex });
+  addTraceNote(step, 'snapshot-sent', { to: node, index: snapshot.index, nextIndex: progress.nextIndex });
 }
 
 /**
- * InstallSnapshot, receiver's side (Figure 13). The host has all of it. One that comes while another is being installed is
- * dropped: the leader hears where this server stands once that is done.
+ * Handles an InstallSnapshot RPC whose data has fully arrived (Figure 13). It is dropped if another snapshot
+ * is being installed, since the leader gets a response when that one finishes.
  */
-export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnapshot): void {
+export function onInstallSnapshot(step: RaftStepContext, from: NodeId, message: InstallSnapshot): void {
   const { state } = step;
-  const isLed = hearLeader(step, from);
+  const isAccepted = acceptLeader(step, from);
   const index = message.lastIncludedIndex;
-  if (!isLed || state.installing !== null || index <= state.commitIndex) {
-    if (isLed && index <= state.commitIndex) refuseStale(step, from, index);
+  if (!isAccepted || state.installing !== null || index <= state.commitIndex) {
+    if (isAccepted && index <= state.commitIndex) acknowledgeStaleSnapshot(step, from, index);
     return;
   }
   const { log } = state;
@@ -71,43 +79,48 @@ export function onInstallSnapshot(step: Step, from: NodeId, message: InstallSnap
   step.effects.push({ type: 'installSnapshot', index, meta, ops });
 }
 
-/** The log holds the snapshot's last entry, and keeps what follows it. */
-function keepsSuffix(log: logs.Log, index: Index, lastIncludedTerm: Reign): boolean {
-  return logs.termAt(log, index) === lastIncludedTerm;
+/** Returns whether the log contains the snapshot's last entry, in which case later entries are retained. */
+function keepsSuffix(log: logs.Log, index: Index, lastIncludedTerm: Epoch): boolean {
+  return logs.getTermAtIndex(log, index) === lastIncludedTerm;
 }
 
-/** This server has committed all that the snapshot covers: the leader may go on with entries. */
-function refuseStale(step: Step, from: NodeId, index: Index): void {
+/**
+ * Replies to an InstallSnapshot RPC without installing it, because this server has already committed
+ * everything in the snapshot. The leader then resumes sending entries.
+ */
+function acknowledgeStaleSnapshot(step: RaftStepContext, from: NodeId, index: Index): void {
   const { commitIndex, currentTerm: term, durability } = step.state;
-  note(step, 'snapshot-stale', { from, index, commitIndex });
+  addTraceNote(step, 'snapshot-stale', { from, index, commitIndex });
   const matchIndex = Math.min(commitIndex, durability.durableIndex);
-  promise(step, from, { type: 'installSnapshotResponse', term, matchIndex });
+  sendWhenDurable(step, from, { type: 'installSnapshotResponse', term, matchIndex });
 }
 
-/** The store stands at the snapshot, and so does the disk. */
-export function onSnapshotInstalled(step: Step): void {
+/** Updates the log and notifies the leader once the snapshot is in the store and on disk. */
+export function onSnapshotInstalled(step: RaftStepContext): void {
   const { state } = step;
   const { installing, log, durability, leader, currentTerm: term } = state;
-  assert(installing !== null, 'a snapshot that was installed had been asked for');
+  assert(installing !== null, 'a snapshotInstalled event follows an installSnapshot effect');
   const { index, meta } = installing;
   const covered = { term: meta.lastIncludedTerm };
   const keepSuffix = keepsSuffix(log, index, covered.term);
-  if (keepSuffix) logs.compactTo(log, index, covered);
+  if (keepSuffix) logs.compactLog(log, index, covered);
   else {
-    logs.resetTo(log, index, covered);
+    logs.resetLog(log, index, covered);
     durability.unstable.length = 0;
     durability.durableIndex = index;
   }
   durability.durableIndex = Math.max(durability.durableIndex, index);
-  startAt(state, installing);
-  startFrom(state, meta.configuration, index, keepSuffix);
-  // A later leader than the snapshot's may hear of it as well: it has all that was committed.
-  if (leader !== null) promise(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
+  resetToSnapshot(state, installing);
+  restoreConfigurations(state, meta.configuration, index, keepSuffix);
+  // The leader may have changed since the snapshot was sent. The index is still valid, because every leader
+  // has all committed entries.
+  if (leader !== null)
+    sendWhenDurable(step, leader, { type: 'installSnapshotResponse', term, matchIndex: index });
 }
 
-/** It was damaged or not what its message said: nothing has changed, and the leader will try again. */
-export function onSnapshotRejected(step: Step): void {
+/** Abandons a snapshot that was corrupt or did not match its message. The leader will retry. */
+export function onSnapshotRejected(step: RaftStepContext): void {
   const { installing } = step.state;
-  assert(installing !== null, 'a snapshot that was rejected had been asked for');
+  assert(installing !== null, 'a snapshotRejected event follows an installSnapshot effect');
   step.state.installing = null;
 }

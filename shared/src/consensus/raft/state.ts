@@ -1,61 +1,76 @@
 import {
   assert,
+  type CounterJumpGuard,
+  type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
   seedRandom,
   type WriteId,
 } from '../../core/index.js';
-import { firstConfiguration } from '../client/index.js';
+import { initialClusterConfigurationId } from '../client/index.js';
 import {
-  type Applying,
-  createApplying,
-  createDurability,
+  createDurabilityTracker,
   createLeaseState,
-  type Durability,
+  createLogApplyProgress,
+  type DurabilityTracker,
+  type LeaderPendingRequests,
   type Lease,
   type LeaseState,
-  type Requests,
+  type LogApplyProgress,
 } from '../log/index.js';
-import { type Configuration, type ConfigurationAt, configurationOf } from './configuration.js';
+import { type Configuration, type ConfigurationEntry, createConfiguration } from './configuration.js';
 import { createLog, type Log } from './log.js';
 import type { RaftOptions } from './options.js';
 
-export type Votes = { [node: NodeId]: 'yes' | 'no' };
+export type VoteResponses = { [node: NodeId]: 'yes' | 'no' };
 
-/** A leader's knowledge of one follower. */
-export type Progress = {
-  /** The highest entry known to be durable there (Figure 2). */
+/** The leader's record of one follower's replication progress. */
+export type RaftFollowerProgress = {
+  /** The highest index known to be durable on the follower (Figure 2). */
   matchIndex: Index;
-  /** The next entry to send; in `replicate` it runs ahead of the answers. */
+  /** The index of the next entry to send. In `replicate` mode it advances without waiting for responses. */
   nextIndex: Index;
-  /** `probe`: one message at a time until the logs meet. `replicate`: pipelined. `snapshot`: the host sends one. */
+  /**
+   * The replication mode: `probe` sends one message at a time until the logs match, `replicate` pipelines
+   * entries, and `snapshot` waits for a snapshot transfer.
+   */
   mode: 'probe' | 'replicate' | 'snapshot';
-  /** In `probe`: no entries before the next answer. */
+  /** True if, in `probe` mode, no entries may be sent until the next response. */
   isPaused: boolean;
-  /** The AppendEntries with entries on their way, by rising index, and what they weigh together. */
+  /** The unacknowledged non-empty AppendEntries messages, in index order. */
   readonly inflight: { readonly lastIndex: Index; readonly bytes: number }[];
   inflightBytes: number;
-  /** When it last answered; ms. */
-  heardAt: number;
-  /** The highest round that it has echoed. */
+  /** Time of the follower's last response, in ms. */
+  lastResponseAt: number;
+  /**
+   * The highest heartbeat round that the follower has acknowledged. The leader numbers its rounds of
+   * heartbeats in order to confirm its leadership for reads.
+   */
   round: number;
-  /** The commit index last told. */
+  /** The commit index most recently sent to the follower. */
   commitSent: Index;
-  /** When it was last sent an AppendEntries. */
+  /** Time at which the last AppendEntries was sent to the follower. */
   sentAt: number;
-  /** In `snapshot`: when to probe anew should the follower not say that it has installed it; null while it is being sent. */
-  installBy: number | null;
+  /**
+   * The time by which the follower must confirm that it has installed the snapshot. It is null while the
+   * snapshot is still being sent.
+   */
+  installDeadline: number | null;
 };
 
-/** An administrator who asked for a change, to be answered when it is done. */
-export type ControlAsker = { readonly client: NodeId; readonly request: number };
+/**
+ * Identifies an administrator's request to change the voters or the leader, so that the leader can respond
+ * when the change completes.
+ */
+export type AdminRequestId = { readonly client: NodeId; readonly request: number };
 
-/** How a newcomer catches up (dissertation 4.2.1): in rounds, each over what the log had when it began. */
-export type CatchUp = {
+/**
+ * A new server's progress in catching up (dissertation 4.2.1). Each round replicates the entries that existed
+ * when the round began.
+ */
+export type CatchUpProgress = {
   readonly node: NodeId;
   round: number;
   roundStartedAt: number;
@@ -63,102 +78,122 @@ export type CatchUp = {
   isCaughtUp: boolean;
 };
 
-/** A change of voters that this leader has been asked for and has not finished. */
-export type Change = {
+/** A change of voters that the leader is carrying out. */
+export type Reconfiguration = {
   readonly target: readonly NodeId[];
-  readonly askers: ControlAsker[];
-  /** The newcomers, once they are learners; null before. */
-  newcomers: CatchUp[] | null;
-  /** When the newcomers must have caught up. */
+  readonly requesters: AdminRequestId[];
+  /** The catch-up progress of the new servers, or null until they have been added as learners. */
+  newcomers: CatchUpProgress[] | null;
+  /** The time by which the new servers must have caught up. */
   readonly deadlineAt: number;
 };
 
-/** Leadership on its way to another server (dissertation 3.10). */
-export type Transfer = {
+/** A leadership transfer in progress (dissertation 3.10). */
+export type LeadershipTransfer = {
   readonly to: NodeId;
-  readonly askers: ControlAsker[];
+  readonly requesters: AdminRequestId[];
   readonly deadlineAt: number;
   timeoutNowSent: boolean;
 };
 
-export type LeaderRole = Requests & {
+export type LeaderRole = LeaderPendingRequests & {
   readonly name: 'leader';
-  /** The servers that the log goes to: the other members, and those whose removal is not committed yet. */
+  /**
+   * The servers to which the leader replicates its log: the other members, and servers whose removal is not
+   * yet committed.
+   */
   others: readonly NodeId[];
-  readonly progress: { [node: NodeId]: Progress };
+  readonly progress: { [node: NodeId]: RaftFollowerProgress };
   readonly lease: Lease;
-  /** The commit index when the commit timer was set; null: it does not run. */
+  /**
+   * The commit index when the leader last scheduled a commit index update for its followers, or null if none
+   * is scheduled.
+   */
   noticeIndex: Index | null;
-  /** The bytes of the log's entries that are not committed. */
+  /** Total size of the uncommitted log entries, in bytes. */
   uncommittedBytes: number;
-  change: Change | null;
-  transfer: Transfer | null;
-  /** It is not in the configuration that is committed, and has tried to hand over. */
+  change: Reconfiguration | null;
+  transfer: LeadershipTransfer | null;
+  /**
+   * True if this leader has been removed from the configuration and has already tried to transfer leadership.
+   */
   handedOver: boolean;
 };
 
-/** Its own vote counts once `ownVote` is durable. */
+/**
+ * The state of a Raft candidate. `ownVote` is the id of the disk write that stores its vote for itself. That
+ * vote counts only once the write has completed.
+ */
 export type CandidateRole = {
   readonly name: 'candidate';
-  readonly votes: Votes;
+  readonly votes: VoteResponses;
   readonly ownVote: WriteId;
 };
 
-export type Role =
+export type RaftRole =
   | { readonly name: 'follower' }
-  | { readonly name: 'pre-candidate'; readonly votes: Votes }
+  | { readonly name: 'pre-candidate'; readonly votes: VoteResponses }
   | CandidateRole
   | LeaderRole;
 
-/** Stands beside a snapshot on disk. `compactedIndex` is where the log began then: some entries before the snapshot stay for slow followers. */
+/**
+ * The metadata stored with a snapshot. `compactedIndex` is the last index removed from the log. It can be
+ * lower than the snapshot's index, because some entries are kept for slow followers.
+ */
 export type SnapshotMeta = {
-  readonly lastIncludedTerm: Reign;
-  /** In force at the snapshot's index. */
-  readonly configuration: ConfigurationAt;
+  readonly lastIncludedTerm: Epoch;
+  /** The configuration in effect at the snapshot's index. */
+  readonly configuration: ConfigurationEntry;
   readonly compactedIndex: Index;
-  readonly compactedTerm: Reign;
+  readonly compactedTerm: Epoch;
 };
 
-/** Figure 2's state, and what an implementation needs beside it. Plain data. */
-export type RaftState = JumpGuard &
+/** The state of a Raft server: the variables of Figure 2 plus implementation state. It is plain data. */
+export type RaftState = CounterJumpGuard &
   LeaseState &
-  Applying<SnapshotMeta> & {
+  LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly options: RaftOptions;
     readonly random: RandomState;
-    /** The newest of the log; see `configuration-history.ts`. */
+    /**
+     * The latest cluster configuration (the voters and learners) in this server's log. See
+     * `configuration-history.ts`.
+     */
     configuration: Configuration;
-    readonly configurations: ConfigurationAt[];
-    currentTerm: Reign;
+    readonly configurations: ConfigurationEntry[];
+    currentTerm: Epoch;
     votedFor: NodeId | null;
     log: Log;
-    role: Role;
+    role: RaftRole;
     leader: NodeId | null;
-    /** The transfer that this node had begun as a leader: who asked for it is answered once it is known who leads. */
-    handing: Pick<Transfer, 'to' | 'askers'> | null;
-    readonly durability: Durability;
+    /**
+     * A leadership transfer that this node began while it was leader. The clients that requested it get their
+     * response once the new leader is known.
+     */
+    pendingTransfer: Pick<LeadershipTransfer, 'to' | 'requesters'> | null;
+    readonly durability: DurabilityTracker;
     nextQuery: number;
   };
 
-export function createState(init: ProcessInit<RaftOptions>): RaftState {
-  assert(init.voters.length > 0, 'a cluster has a voter');
-  const configuration = configurationOf(init.voters);
+export function createRaftState(init: ProcessInit<RaftOptions>): RaftState {
+  assert(init.voters.length > 0, 'a cluster has at least one voter');
+  const configuration = createConfiguration(init.voters);
   return {
     self: init.self,
     rejectedJumps: 0,
     options: init.options,
     random: seedRandom(init.seed, 'raft'),
     configuration,
-    configurations: [{ ...firstConfiguration, configuration }],
+    configurations: [{ ...initialClusterConfigurationId, configuration }],
     currentTerm: 0,
     votedFor: null,
     log: createLog({ term: 0 }),
-    ...createApplying(),
+    ...createLogApplyProgress(),
     role: { name: 'follower' },
     leader: null,
     ...createLeaseState(),
-    durability: createDurability(),
-    handing: null,
+    durability: createDurabilityTracker(),
+    pendingTransfer: null,
     nextQuery: 1,
   };
 }

@@ -1,50 +1,71 @@
-import { type NodeId, note } from '../../core/index.js';
-import { forgoLease } from '../log/index.js';
+import { addTraceNote, type NodeId } from '../../core/index.js';
+import { disableLease } from '../log/index.js';
 import { stepDown } from './follower.js';
 import * as logs from './log.js';
-import { isHeard, progressOf } from './progress.js';
-import { replicateTo } from './replication.js';
-import { addAsker, answerControl } from './requests.js';
-import type { ControlAsker, LeaderRole, Transfer } from './state.js';
-import { type Step, send } from './step.js';
+import { getFollowerProgress, isRecentlyActive } from './progress.js';
+import { replicateToFollower } from './replication.js';
+import { addAdminRequester, respondToAdminRequest } from './requests.js';
+import type { AdminRequestId, LeaderRole, LeadershipTransfer } from './state.js';
+import { type RaftStepContext, send } from './step.js';
 
-/** Dissertation 3.10: the administrator wants `to` to lead. The answer comes at once where it leads already. */
-export function onTransferLeadership(step: Step, leader: LeaderRole, asker: ControlAsker, to: NodeId): void {
+/**
+ * Handles a request to transfer leadership to `to` (dissertation 3.10). It succeeds immediately if `to` is
+ * already the leader.
+ */
+export function onTransferLeadership(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  requester: AdminRequestId,
+  to: NodeId,
+): void {
   const { configuration, self } = step.state;
   const { transfer } = leader;
   const { voters, incoming } = configuration;
-  if (!(incoming ?? voters).includes(to)) return answerControl(step, [asker], 'bad-voters');
+  if (!(incoming ?? voters).includes(to)) return respondToAdminRequest(step, [requester], 'bad-voters');
   if (transfer === null) {
-    if (to === self) answerControl(step, [asker], 'done');
-    else beginTransfer(step, leader, to, [asker]);
-  } else if (transfer.to !== to) answerControl(step, [asker], 'another-under-way');
-  else if (!addAsker(transfer.askers, asker)) answerControl(step, [asker], 'busy');
+    if (to === self) respondToAdminRequest(step, [requester], 'done');
+    else beginTransfer(step, leader, to, [requester]);
+  } else if (transfer.to !== to) respondToAdminRequest(step, [requester], 'change-in-progress');
+  else if (!addAdminRequester(transfer.requesters, requester))
+    respondToAdminRequest(step, [requester], 'busy');
 }
 
-/** From here on no proposals are taken: clients are told to come again, while the target is brought up to date. */
-function beginTransfer(step: Step, leader: LeaderRole, to: NodeId, askers: ControlAsker[]): void {
+/** Starts a leadership transfer. The leader accepts no writes while the target catches up. */
+function beginTransfer(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  to: NodeId,
+  requesters: AdminRequestId[],
+): void {
   const deadlineAt = step.now + step.state.options.electionTimeoutMaxMs;
-  leader.transfer = { to, askers, deadlineAt, timeoutNowSent: false };
-  note(step, 'transfer-began', { to });
-  pursueTransfer(step, leader, leader.transfer);
+  leader.transfer = { to, requesters, deadlineAt, timeoutNowSent: false };
+  addTraceNote(step, 'transfer-began', { to });
+  advanceLeadershipTransfer(step, leader, leader.transfer);
 }
 
-/** Once the target holds all of the log, nobody can win against it: it is told to start an election at once. */
-export function pursueTransfer(step: Step, leader: LeaderRole, transfer: Transfer): void {
+/** Replicates the log to the transfer's target, and sends it TimeoutNow once it has every entry. */
+export function advanceLeadershipTransfer(
+  step: RaftStepContext,
+  leader: LeaderRole,
+  transfer: LeadershipTransfer,
+): void {
   if (transfer.timeoutNowSent) return;
-  const { matchIndex } = progressOf(leader, transfer.to);
-  if (matchIndex < logs.lastIndex(step.state.log)) replicateTo(step, leader, transfer.to);
+  const { matchIndex } = getFollowerProgress(leader, transfer.to);
+  if (matchIndex < logs.lastIndex(step.state.log)) replicateToFollower(step, leader, transfer.to);
   else sendTimeoutNow(step, leader, transfer);
 }
 
-function sendTimeoutNow(step: Step, leader: LeaderRole, transfer: Transfer): void {
+function sendTimeoutNow(step: RaftStepContext, leader: LeaderRole, transfer: LeadershipTransfer): void {
   transfer.timeoutNowSent = true;
-  forgoLease(leader.lease);
+  disableLease(leader.lease);
   send(step, transfer.to, { type: 'timeoutNow', term: step.state.currentTerm });
 }
 
-/** With each heartbeat. A target that has not taken over within an election timeout is given up, and the cluster goes on. */
-export function tendTransfer(step: Step, leader: LeaderRole): void {
+/**
+ * Resends TimeoutNow on each heartbeat, and aborts the transfer if the target has not taken over within an
+ * election timeout.
+ */
+export function retryOrAbortTransfer(step: RaftStepContext, leader: LeaderRole): void {
   const { transfer } = leader;
   if (transfer === null) return;
   if (step.now < transfer.deadlineAt) {
@@ -52,18 +73,18 @@ export function tendTransfer(step: Step, leader: LeaderRole): void {
     return;
   }
   leader.transfer = null;
-  note(step, 'transfer-given-up', { to: transfer.to });
-  answerControl(step, transfer.askers, 'not-transferred');
+  addTraceNote(step, 'transfer-aborted', { to: transfer.to });
+  respondToAdminRequest(step, transfer.requesters, 'not-transferred');
 }
 
 /**
- * Dissertation 4.2.2: C_new is committed, and this leader is not in it. It hands over to the voter that has most of the log,
- * of those that answer, or steps down, so that the others need not wait for an election timeout.
+ * Hands leadership to the most up-to-date responsive voter, once this leader has been removed from the
+ * cluster (Raft dissertation, section 4.2.2). If it has already tried that, it steps down instead.
  */
-export function handOver(step: Step, leader: LeaderRole): void {
+export function handOverLeadership(step: RaftStepContext, leader: LeaderRole): void {
   const { configuration } = step.state;
   const match = (node: NodeId): number =>
-    isHeard(step, leader, node) ? progressOf(leader, node).matchIndex : 0;
+    isRecentlyActive(step, leader, node) ? getFollowerProgress(leader, node).matchIndex : 0;
   const [best] = [...configuration.voters].sort((a, b) => match(b) - match(a));
   if (leader.handedOver || best === undefined) return stepDown(step, 'removed');
   leader.handedOver = true;

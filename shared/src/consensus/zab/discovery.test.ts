@@ -1,84 +1,89 @@
 import { describe, expect, test } from 'vitest';
-import { counterMax, emptyDisk } from '../../core/index.js';
-import { sent } from '../../testing/index.js';
+import { emptyDisk, maxCounter } from '../../core/index.js';
+import { extractSentMessages } from '../../testing/index.js';
 import type { ZabMessage } from './messages.js';
 import {
-  accept,
-  ack,
-  ackEpoch,
-  electAgain,
-  elected,
-  established,
-  five,
-  propose,
-  reasons,
-  solo,
-  synchronize,
+  acceptEpoch,
+  createEstablishedLeader,
+  createProspectiveLeader,
+  createServer,
+  deliverWinningVotes,
+  fiveVoters,
+  getElectionReasons,
+  makeAck,
+  makeAckEpoch,
+  makePropose,
+  messageTypesSentTo,
+  synchronizeWithLeader,
   transaction,
-  typesTo,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
-describe('phase 1, a follower', () => {
-  test('promises an epoch to one leader, once that is on disk', () => {
-    const a = solo();
+describe('a follower in the discovery phase', () => {
+  test('promises an epoch to only one leader, after persisting the promise', () => {
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 0);
+    acceptEpoch(a, 'c', 0);
     const [promise] = a.deliver('c', { type: 'leaderInfo', epoch: 1 }).filter(({ type }) => type === 'send');
     expect(promise).toMatchObject({ after: a.state.durability.lastWrite, message: { isPromise: true } });
     a.flush();
-    // Its leader is gone, and another would lead the same epoch: it may, without this server's word.
+    // A second leader proposes the same epoch. The follower acknowledges it without promising.
     a.step({ type: 'peerDown', peer: 'c' });
-    expect(sent(accept(a, 'b', 1))).toContainEqual(['b', ackEpoch({ isPromise: false })]);
+    expect(extractSentMessages(acceptEpoch(a, 'b', 1))).toContainEqual([
+      'b',
+      makeAckEpoch({ isPromise: false }),
+    ]);
   });
 
-  test('follows nobody into an earlier epoch, after a restart either, and says which it has promised', () => {
-    const a = solo();
+  test('rejects an earlier epoch after a restart and reports the epoch it has promised', () => {
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 5);
+    acceptEpoch(a, 'c', 5);
     a.restart('b', 'c');
-    const effects = accept(a, 'b', 4);
-    expect(sent(effects)).toContainEqual(['b', { type: 'followerInfo', acceptedEpoch: 5 }]);
-    expect(reasons(effects)).toEqual(['epoch-refused']);
+    const effects = acceptEpoch(a, 'b', 4);
+    expect(extractSentMessages(effects)).toContainEqual(['b', { type: 'followerInfo', acceptedEpoch: 5 }]);
+    expect(getElectionReasons(effects)).toEqual(['epoch-refused']);
   });
 
-  test('still stands in the epoch before, as long as it has not taken the new one', () => {
-    const a = solo();
+  test('leaves currentEpoch unchanged when it only promises a new epoch', () => {
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 1);
+    acceptEpoch(a, 'c', 1);
     a.restart('b', 'c');
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 1, currentEpoch: 0 });
   });
 
-  test('repeats with each tick what the leader has not answered', () => {
-    const a = solo();
+  test('resends its unanswered discovery message to the leader on each timer tick', () => {
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 0);
-    expect(sent(a.fire('tick', 50))).toEqual([['c', { type: 'followerInfo', acceptedEpoch: 0 }]]);
+    acceptEpoch(a, 'c', 0);
+    expect(extractSentMessages(a.fire('tick', 50))).toEqual([
+      ['c', { type: 'followerInfo', acceptedEpoch: 0 }],
+    ]);
     a.deliver('c', { type: 'leaderInfo', epoch: 1 });
     a.flush();
-    expect(sent(a.fire('tick', 50))).toEqual([['c', ackEpoch()]]);
+    expect(extractSentMessages(a.fire('tick', 50))).toEqual([['c', makeAckEpoch()]]);
   });
 
-  test('looks for a leader again when none answers', () => {
-    const a = solo();
+  test('starts a new election if the leader does not respond', () => {
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 0);
-    expect(reasons(a.fire('tick', 400))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+    acceptEpoch(a, 'c', 0);
+    expect(getElectionReasons(a.fire('tick', 400))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 
-  test('takes nothing before it has been told what to keep: what it holds may be no part of the leader’s history', () => {
-    const a = solo();
+  test('ignores proposals, commits and pings until it has received DIFF or TRUNC', () => {
+    const a = createServer();
     a.start('b', 'c');
-    synchronize(a, 'c', 1);
-    a.deliver('c', propose(1, 1, transaction(1, 1)));
+    synchronizeWithLeader(a, 'c', 1);
+    a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
-    accept(a, 'b', 2);
+    acceptEpoch(a, 'b', 2);
     const messages: readonly ZabMessage[] = [
-      propose(2, 2, transaction(2, 1)),
+      makePropose(2, 2, transaction(2, 1)),
       { type: 'newLeader', epoch: 2, index: 1 },
       { type: 'commit', epoch: 2, index: 1 },
       { type: 'ping', epoch: 2, round: 1, committed: 1 },
@@ -86,148 +91,153 @@ describe('phase 1, a follower', () => {
     for (const message of messages) expect(a.deliver('b', message)).toEqual([]);
   });
 
-  test('hears nothing under an epoch before there is one', () => {
-    const a = solo();
+  test('ignores synchronization messages before it has accepted an epoch', () => {
+    const a = createServer();
     a.start('b', 'c');
-    accept(a, 'c', 0);
-    const message = { type: 'synchronize', epoch: 0, of: beforeAll, keep: zxid(1, 1), index: 1 } as const;
+    acceptEpoch(a, 'c', 0);
+    const message = { type: 'synchronize', epoch: 0, of: initialZxid, keep: zxid(1, 1), index: 1 } as const;
     expect(a.deliver('c', message)).toEqual([]);
   });
 });
 
-describe('phase 1, a leader', () => {
-  test('names no epoch before a majority wants to follow', () => {
-    const a = elected(five);
+describe('a leader in the discovery phase', () => {
+  test('proposes an epoch only after a majority has sent FOLLOWERINFO', () => {
+    const a = createProspectiveLeader(fiveVoters);
     expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 })).toEqual([]);
-    expect(sent(a.fire('tick', 50))).toEqual([]);
-    expect(sent(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 }))).toEqual([
+    expect(extractSentMessages(a.fire('tick', 50))).toEqual([]);
+    expect(extractSentMessages(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 0 }))).toEqual([
       ['b', { type: 'leaderInfo', epoch: 1 }],
       ['c', { type: 'leaderInfo', epoch: 1 }],
     ]);
   });
 
-  test('begins an epoch after all that its followers have promised, and says so once that is on disk', () => {
-    const a = elected();
+  test('persists and proposes an epoch above all those that its followers have promised', () => {
+    const a = createProspectiveLeader();
     const effects = a.deliver('b', { type: 'followerInfo', acceptedEpoch: 6 });
-    expect(sent(effects)).toEqual([['b', { type: 'leaderInfo', epoch: 7 }]]);
+    expect(extractSentMessages(effects)).toEqual([['b', { type: 'leaderInfo', epoch: 7 }]]);
     expect(effects.find(({ type }) => type === 'send')).toMatchObject({
       after: a.state.durability.lastWrite,
     });
   });
 
-  test('synchronizes nobody before its own promise is on disk', () => {
-    const a = elected();
+  test('does not start synchronizing followers until its own promise of the new epoch is on disk', () => {
+    const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
-    expect(a.deliver('b', ackEpoch())).toEqual([]);
-    expect(typesTo(a.flush(), 'b')).toContain('synchronize');
+    expect(a.deliver('b', makeAckEpoch())).toEqual([]);
+    expect(messageTypesSentTo(a.flush(), 'b')).toContain('synchronize');
   });
 
-  test('gives up when so many know more that no majority is left, and not before', () => {
-    const newer = ackEpoch({ last: zxid(1, 1) });
-    const a = elected(five);
+  test('steps down once followers with newer histories leave it without a majority', () => {
+    const newer = makeAckEpoch({ last: zxid(1, 1) });
+    const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
     for (const node of ['b', 'c']) expect(a.deliver(node, newer)).toEqual([]);
-    expect(reasons(a.deliver('d', newer))).toEqual(['behind-followers']);
-    // Nothing was wrong with it but that: it may stand again at once.
-    expect(a.state.inVain.times).toBe(0);
+    expect(getElectionReasons(a.deliver('d', newer))).toEqual(['behind-followers']);
+    // Being behind incurs no backoff, so the server may be a candidate again immediately.
+    expect(a.state.candidacyBackoff.times).toBe(0);
   });
 
-  test('gives up when those have gone that knew no more', () => {
-    const a = elected();
+  test('steps down when its only remaining follower has a newer history', () => {
+    const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    expect(a.deliver('b', ackEpoch({ currentEpoch: 1 }))).toEqual([]);
-    expect(reasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
+    expect(a.deliver('b', makeAckEpoch({ currentEpoch: 1 }))).toEqual([]);
+    expect(getElectionReasons(a.step({ type: 'peerDown', peer: 'c' }))).toEqual(['behind-followers']);
   });
 
-  test('goes on with a majority that knows no more, and has the others drop the rest: it was never committed', () => {
-    const a = elected(five);
+  test('proceeds despite a follower with a newer history if a majority has none', () => {
+    const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    a.deliver('d', ackEpoch({ last: zxid(1, 1) }));
-    a.deliver('b', ackEpoch());
-    expect(sent(a.deliver('c', ackEpoch()))).toContainEqual([
+    a.deliver('d', makeAckEpoch({ last: zxid(1, 1) }));
+    a.deliver('b', makeAckEpoch());
+    expect(extractSentMessages(a.deliver('c', makeAckEpoch()))).toContainEqual([
       'd',
-      expect.objectContaining({ type: 'synchronize', of: zxid(1, 1), keep: beforeAll }),
+      expect.objectContaining({ type: 'synchronize', of: zxid(1, 1), keep: initialZxid }),
     ]);
   });
 
-  test('gives up an epoch that too many have promised to another', () => {
-    const a = elected(five);
+  test('steps down if too many followers have promised its epoch to another leader', () => {
+    const a = createProspectiveLeader(fiveVoters);
     for (const node of ['b', 'c', 'd']) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    for (const node of ['b', 'c']) expect(a.deliver(node, ackEpoch({ isPromise: false }))).toEqual([]);
-    expect(reasons(a.deliver('d', ackEpoch({ isPromise: false })))).toEqual(['later-epoch']);
+    for (const node of ['b', 'c']) expect(a.deliver(node, makeAckEpoch({ isPromise: false }))).toEqual([]);
+    expect(getElectionReasons(a.deliver('d', makeAckEpoch({ isPromise: false })))).toEqual(['later-epoch']);
   });
 
-  test('makes way for a follower that has promised a later epoch: the next one begins after that', () => {
-    const a = established();
-    expect(reasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual(['later-epoch']);
+  test('steps down when a follower has promised a later epoch', () => {
+    const a = createEstablishedLeader();
+    expect(getElectionReasons(a.deliver('c', { type: 'followerInfo', acceptedEpoch: 9 }))).toEqual([
+      'later-epoch',
+    ]);
     expect(a.state.epochs).toMatchObject({ acceptedEpoch: 9, acceptedFrom: null, currentEpoch: 1 });
   });
 
-  test('gives up when nobody follows it for as long as a follower may be silent', () => {
-    const a = elected();
-    expect(reasons(a.fire('tick', 400))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+  test('steps down if no follower joins within syncLimit ticks', () => {
+    const a = createProspectiveLeader();
+    expect(getElectionReasons(a.fire('tick', 400))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('commits nothing, whatever its followers say that they hold', () => {
-    const a = solo();
+  test('commits no transaction, even if a follower acknowledges one', () => {
+    const a = createServer();
     a.start('b', 'c');
-    synchronize(a, 'c', 1);
-    a.deliver('c', propose(1, 1, transaction(1, 1)));
+    synchronizeWithLeader(a, 'c', 1);
+    a.deliver('c', makePropose(1, 1, transaction(1, 1)));
     a.flush();
     a.step({ type: 'peerDown', peer: 'c' });
-    electAgain(a, ['b']);
+    deliverWinningVotes(a, ['b']);
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 1 });
     a.flush();
-    expect(a.deliver('b', ack({ epoch: 2, index: 1, next: 2 }))).toEqual([]);
+    expect(a.deliver('b', makeAck({ epoch: 2, index: 1, next: 2 }))).toEqual([]);
   });
 
-  test('leads no epoch where no number is left: none may be led twice', () => {
-    const values = { epochs: { acceptedEpoch: counterMax, acceptedFrom: 'a', currentEpoch: counterMax } };
-    const a = solo(['a']);
+  test('proposes no epoch when the epoch counter is at its maximum', () => {
+    const values = { epochs: { acceptedEpoch: maxCounter, acceptedFrom: 'a', currentEpoch: maxCounter } };
+    const a = createServer(['a']);
     a.step({ type: 'start', disk: { ...emptyDisk, values } });
     a.flush();
     expect(a.state).toMatchObject({ role: { phase: 'discovery', epoch: 0 }, leader: null });
   });
 
-  test('waits for others to follow it, though those have gone that voted for it', () => {
-    const a = elected(five);
+  test('keeps waiting for followers after the servers that elected it disconnect', () => {
+    const a = createProspectiveLeader(fiveVoters);
     for (const peer of ['b', 'c', 'd']) expect(a.step({ type: 'peerDown', peer })).toEqual([]);
   });
 
-  test('gives up when its majority does not answer', () => {
-    const a = elected();
+  test('steps down if its followers do not answer LEADERINFO', () => {
+    const a = createProspectiveLeader();
     a.deliver('b', { type: 'followerInfo', acceptedEpoch: 0 });
     a.flush();
-    // It is asked again with each tick. Nothing else comes from there.
-    expect(typesTo(a.fire('tick', 50), 'b')).toEqual(['leaderInfo']);
-    expect(reasons(a.fire('tick', 350))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['no-quorum']);
+    // The leader repeats LEADERINFO on each tick and gets no response.
+    expect(messageTypesSentTo(a.fire('tick', 50), 'b')).toEqual(['leaderInfo']);
+    expect(getElectionReasons(a.fire('tick', 350))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['no-quorum']);
   });
 
-  test('believes no promise that leaps far ahead: from there nobody could go on', () => {
-    const a = elected();
-    expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: counterMax })).toEqual([]);
+  test('ignores a FOLLOWERINFO whose epoch is implausibly far ahead', () => {
+    const a = createProspectiveLeader();
+    expect(a.deliver('b', { type: 'followerInfo', acceptedEpoch: maxCounter })).toEqual([]);
   });
 });
 
-test('a disk that another server has written is refused', () => {
+test('throws on startup if the disk contents are invalid', () => {
   const values = { epochs: { acceptedEpoch: 'one' } };
-  expect(() => solo().step({ type: 'start', disk: { ...emptyDisk, values } })).toThrow();
+  expect(() => createServer().step({ type: 'start', disk: { ...emptyDisk, values } })).toThrow();
 });
 
-test('what a follower had on disk it tells the next leader', () => {
-  const a = solo();
+test('a restarted follower reports its persisted epoch and last zxid to the next leader', () => {
+  const a = createServer();
   a.start('b', 'c');
-  synchronize(a, 'c', 1);
+  synchronizeWithLeader(a, 'c', 1);
   a.deliver('c', { type: 'propose', epoch: 1, index: 1, transactions: [transaction(1, 1)] });
   a.deliver('c', { type: 'newLeader', epoch: 1, index: 1 });
   a.flush();
   a.restart('b', 'c');
   const last = zxid(1, 1);
-  expect(sent(accept(a, 'b', 2))).toContainEqual(['b', ackEpoch({ epoch: 2, currentEpoch: 1, last })]);
+  expect(extractSentMessages(acceptEpoch(a, 'b', 2))).toContainEqual([
+    'b',
+    makeAckEpoch({ epoch: 2, currentEpoch: 1, last }),
+  ]);
 });

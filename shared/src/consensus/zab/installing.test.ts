@@ -2,42 +2,42 @@ import { describe, expect, test } from 'vitest';
 import { lastIndex } from '../log/index.js';
 import type { Snap } from './messages.js';
 import {
-  accept,
-  ack,
-  notification,
-  propose,
-  reasons,
-  type Server,
-  sentTo,
-  solo,
-  synchronize,
+  acceptEpoch,
+  createServer,
+  getElectionReasons,
+  makeAck,
+  makeNotification,
+  makePropose,
+  messagesSentTo,
+  messageTypesSentTo,
+  synchronizeWithLeader,
+  type TestServer,
   transaction,
-  typesTo,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
-const snap = { type: 'snap', epoch: 3, of: beforeAll, index: 7, zxid: zxid(2, 4) } as const;
-const receive = (a: Server, change: Partial<Snap> = {}) =>
+const snap = { type: 'snap', epoch: 3, of: initialZxid, index: 7, zxid: zxid(2, 4) } as const;
+const receive = (a: TestServer, change: Partial<Snap> = {}) =>
   a.step({ type: 'deliver', from: 'c', message: { ...snap, ...change }, snapshot: {} });
 
-/** A follower that installs a snapshot up to 7, and holds one transaction that was never committed. */
-function installing(): Server {
-  const a = solo(undefined, { snapshotEveryTransactions: 1 });
+/** Creates a follower that has one uncommitted transaction and is installing a snapshot up to index 7. */
+function installing(): TestServer {
+  const a = createServer(undefined, { snapshotEveryTransactions: 1 });
   a.start('b', 'c');
-  synchronize(a, 'b', 1);
-  a.deliver('b', propose(1, 1, transaction(1, 1)));
+  synchronizeWithLeader(a, 'b', 1);
+  a.deliver('b', makePropose(1, 1, transaction(1, 1)));
   a.flush();
   a.step({ type: 'peerDown', peer: 'b' });
-  accept(a, 'c', 3);
+  acceptEpoch(a, 'c', 3);
   receive(a, { of: zxid(1, 1) });
   return a;
 }
 
-describe('while a follower installs a snapshot', () => {
-  test('it takes no transactions, no epoch, no commits and no other snapshot, and asks for nothing', () => {
+describe('a follower that is installing a snapshot', () => {
+  test('ignores further updates from its leader and sends no requests', () => {
     const a = installing();
-    a.deliver('c', propose(3, 2, transaction(3, 1)));
+    a.deliver('c', makePropose(3, 2, transaction(3, 1)));
     expect(lastIndex(a.state.history)).toBe(1);
     a.deliver('c', { type: 'newLeader', epoch: 3, index: 0 });
     expect(a.state.epochs.currentEpoch).toBe(0);
@@ -47,53 +47,53 @@ describe('while a follower installs a snapshot', () => {
     const of = zxid(1, 1);
     expect(receive(a, { of })).toEqual([]);
     expect(a.deliver('c', { type: 'synchronize', epoch: 3, of, keep: of, index: 1 })).toEqual([]);
-    expect(sentTo(a.fire('tick', 50), 'c')).toEqual([]);
+    expect(messagesSentTo(a.fire('tick', 50), 'c')).toEqual([]);
   });
 
-  test('it acknowledges nothing that it held before: that may be no part of the leader’s history', () => {
+  test('does not acknowledge transactions of the history that the snapshot replaces', () => {
     const a = installing();
-    expect(sentTo(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 0 }), 'c')).toEqual([
-      ack({ epoch: 3, follows: false, index: 0, next: 8, round: 1 }),
+    expect(messagesSentTo(a.deliver('c', { type: 'ping', epoch: 3, round: 1, committed: 0 }), 'c')).toEqual([
+      makeAck({ epoch: 3, follows: false, index: 0, next: 8, round: 1 }),
     ]);
   });
 
-  test('it takes no snapshot of its own, nor begins to install one while it takes its own', () => {
+  test('never takes and installs snapshots at the same time', () => {
     const executed = {
       type: 'executed',
       digest: '',
       outcomes: [{ index: 1, result: new Uint8Array() }],
     } as const;
     const a = installing();
-    a.state.handedIndex = 1;
+    a.state.dispatchedIndex = 1;
     expect(a.step(executed)).toEqual([]);
-    const b = solo(undefined, { snapshotEveryTransactions: 1 });
+    const b = createServer(undefined, { snapshotEveryTransactions: 1 });
     b.start('b', 'c');
-    synchronize(b, 'c', 3);
-    b.deliver('c', propose(3, 1, transaction(3, 1)));
+    synchronizeWithLeader(b, 'c', 3);
+    b.deliver('c', makePropose(3, 1, transaction(3, 1)));
     b.deliver('c', { type: 'commit', epoch: 3, index: 1 });
     expect(b.step(executed)).toMatchObject([{ type: 'takeSnapshot' }]);
     b.deliver('c', { type: 'leaderInfo', epoch: 3 });
     expect(receive(b, { of: zxid(3, 1) })).toEqual([]);
   });
 
-  test('it does not leave its leader: until the store stands nobody could say what it holds', () => {
+  test('keeps following its leader until the installation ends', () => {
     const a = installing();
     expect(a.fire('tick', 60_000)).toEqual([{ type: 'setTimer', timer: 'tick', afterMs: 50 }]);
-    a.deliver('c', notification({ round: 9 }));
+    a.deliver('c', makeNotification({ round: 9 }));
     a.step({ type: 'peerDown', peer: 'c' });
     expect(a.state.role.name).toBe('following');
     a.step({ type: 'snapshotInstalled', index: 7 });
-    // From then on it listens again.
-    expect(reasons(a.fire('tick', 2_000))).toEqual([]);
-    expect(reasons(a.fire('tick', 1))).toEqual(['leader-silent']);
+    // The leader timeout starts again when the installation ends.
+    expect(getElectionReasons(a.fire('tick', 2_000))).toEqual([]);
+    expect(getElectionReasons(a.fire('tick', 1))).toEqual(['leader-silent']);
   });
 });
 
-test('a follower installs no snapshot that does not fit: for another history, or of what it has committed', () => {
-  const a = solo();
+test('a follower ignores a snapshot that is outdated or was chosen for a different history', () => {
+  const a = createServer();
   a.start('b', 'c');
-  synchronize(a, 'c', 3);
-  a.deliver('c', propose(3, 1, transaction(3, 1), transaction(3, 2)));
+  synchronizeWithLeader(a, 'c', 3);
+  a.deliver('c', makePropose(3, 1, transaction(3, 1), transaction(3, 2)));
   a.deliver('c', { type: 'commit', epoch: 3, index: 2 });
   const of = zxid(3, 2);
   expect(receive(a, { of })).toEqual([]);
@@ -105,24 +105,24 @@ test('a follower installs no snapshot that does not fit: for another history, or
       type: 'installSnapshot',
       index: 3,
       meta: { zxid: zxid(2, 4), compactedIndex: 3, compactedZxid: zxid(2, 4) },
-      // All that it held gives way.
+      // The whole existing history is discarded.
       ops: [{ kind: 'truncateFrom', index: 1 }],
     },
   ]);
 });
 
-test('a snapshot without its bytes says nothing', () => {
-  const a = solo();
+test('a follower ignores a SNAP message without snapshot data', () => {
+  const a = createServer();
   a.start('b', 'c');
-  accept(a, 'c', 3);
+  acceptEpoch(a, 'c', 3);
   expect(a.deliver('c', snap)).toEqual([]);
-  expect(typesTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
+  expect(messageTypesSentTo(a.fire('tick', 50), 'c')).toEqual(['ackEpoch']);
 });
 
 test('a follower ignores a snapshot that ends in a future epoch', () => {
-  const a = solo();
+  const a = createServer();
   a.start('b', 'c');
-  accept(a, 'c', 3);
+  acceptEpoch(a, 'c', 3);
   receive(a, { zxid: zxid(4, 1) });
   expect(a.state.installing).toBeNull();
   receive(a);

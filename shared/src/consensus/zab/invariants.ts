@@ -1,72 +1,78 @@
 import {
-  beginWrites,
-  completeWrites,
-  createMirror,
+  createDiskMirror,
   type DiskMirror,
   type Effect,
+  type Epoch,
   equalBytes,
-  forgetOldest,
+  evictOldest,
+  getDurableLastIndexAfterWrite,
+  getDurableValueAfterWrite,
   type Index,
   type InvariantChecker,
-  lastIndexHeldBy,
   majority,
   type NodeId,
   type ProcessEvent,
-  type Reign,
+  recordCompletedWrites,
+  recordStartedWrites,
   type Violation,
-  valueHeldBy,
   type WrittenValue,
 } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { type Transaction, zxidAt } from './history.js';
+import { getZxidAtIndex, type Transaction } from './history.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
 import type { ZabMessage } from './messages.js';
-import { type RuleName, rules } from './rules.js';
-import type { Epochs, ZabState } from './state.js';
-import { epochsKey } from './step.js';
-import { beforeAll, compareZxids, nextZxid, type Zxid, zxidText } from './zxid.js';
+import type { PersistedEpochs, ZabState } from './state.js';
+import { epochsDiskKey } from './step.js';
+import { compareZxids, formatZxid, initialZxid, nextZxid, type Zxid } from './zxid.js';
 
-const noEpochs: Epochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
+const noEpochs: PersistedEpochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
 
-type NodeMemory = {
+type NodeHistory = {
   readonly mirror: DiskMirror;
-  epochs: Epochs;
+  epochs: PersistedEpochs;
   isLeader: boolean;
-  /** The epoch that it would lead, from its phase 2 on; 0 for none. */
-  leads: Reign;
+  /** The epoch that the node is leading, or 0 if it is not a leader or is still in the discovery phase. */
+  leadingEpoch: Epoch;
   offset: Index;
   commitIndex: Index;
   appliedIndex: Index;
-  handedIndex: Index;
+  dispatchedIndex: Index;
 };
 
-type Delivered = { readonly epoch: Reign; readonly command: Uint8Array | null };
-type Logged = { readonly transaction: Transaction; readonly before: Zxid };
-type Found = readonly [rule: RuleName, why: string];
+type Delivered = { readonly epoch: Epoch; readonly command: Uint8Array | null };
+type LoggedTransaction = { readonly transaction: Transaction; readonly before: Zxid };
+type Finding = readonly [invariant: InvariantName, reason: string];
 
-/** Costs what a step touches: transactions appended and committed, never a whole history. */
+/**
+ * Checks ZAB's safety invariants after each step. The cost depends on the transactions that the step appends
+ * or commits, not on the history's length.
+ */
 export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
-  readonly rules = rules;
+  readonly invariants = invariants;
   readonly #voters: readonly NodeId[];
-  readonly #nodes = new Map<NodeId, NodeMemory>();
-  readonly #leaders = new Map<Reign, NodeId>();
-  /** To whom each node has promised an epoch; the newest ones. */
+  readonly #nodes = new Map<NodeId, NodeHistory>();
+  readonly #leaders = new Map<Epoch, NodeId>();
+  /** The leader to which each node has promised each recent epoch. */
   readonly #promised = new Map<string, NodeId>();
-  /** What has been in any history, by place; forgotten once every node has compacted it. */
-  readonly #logged = new Map<Index, Logged[]>();
-  /** By epoch and node; of the newest epochs. */
-  readonly #held = new Map<Reign, Map<NodeId, Index>>();
+  /**
+   * Every transaction that has appeared in any history, by index. An index is pruned once all nodes have
+   * compacted it.
+   */
+  readonly #logged = new Map<Index, LoggedTransaction[]>();
+  /** The last durable index of each node in each recent epoch. */
+  readonly #durableIndexes = new Map<Epoch, Map<NodeId, Index>>();
   readonly #delivered = new Map<Index, Delivered>();
-  /** The last that a leader has counted as committed, and in which epoch. */
-  #counted: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Reign } = {
+  /** The highest transaction that any leader has committed, and the epoch in which it was committed. */
+  #highestCommit: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Epoch } = {
     index: 0,
-    zxid: beforeAll,
+    zxid: initialZxid,
     epoch: 0,
   };
-  #forgotten: Index = 0;
+  #prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[]) {
     this.#voters = voters;
-    for (const node of voters) this.#nodes.set(node, freshMemory());
+    for (const node of voters) this.#nodes.set(node, createHistory());
   }
 
   afterStep(
@@ -75,113 +81,124 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     event: ProcessEvent<ZabMessage>,
     effects: readonly Effect<ZabMessage>[],
   ): Violation | null {
-    const memory = this.#memoryOf(node);
-    const written = completeWrites(memory.mirror, event);
-    this.#rememberHeld(node, memory);
-    if (event.type === 'start') forgetVolatile(memory, state);
-    if (event.type === 'snapshotInstalled') memory.handedIndex = event.index;
-    beginWrites(memory.mirror, effects);
+    const tracked = this.#historyOf(node);
+    const written = recordCompletedWrites(tracked.mirror, event);
+    this.#recordDurableIndex(node, tracked);
+    if (event.type === 'start') resetAfterRestart(tracked, state);
+    if (event.type === 'snapshotInstalled') tracked.dispatchedIndex = event.index;
+    recordStartedWrites(tracked.mirror, effects);
     const found =
       this.#checkPromised(node, written) ??
-      checkEpochs(memory, state) ??
+      checkEpochs(tracked, state) ??
       this.#checkAppends(node, state, effects) ??
-      this.#checkQuorum(node, memory, state) ??
-      this.#checkLeader(node, memory, state) ??
-      checkWords(state, effects) ??
-      checkPromises(memory.mirror, effects) ??
-      this.#checkCommit(node, memory, state) ??
-      this.#checkDelivered(memory, effects) ??
-      checkIndexes(memory, state);
-    remember(memory, state);
-    if (memory.offset > this.#forgotten) this.#forget();
-    return found === null ? null : { rule: found[0], node, why: found[1] };
+      this.#checkQuorum(node, tracked, state) ??
+      this.#checkLeader(node, tracked, state) ??
+      checkSentEpochs(state, effects) ??
+      checkPromises(tracked.mirror, effects) ??
+      this.#checkCommit(node, tracked, state) ??
+      this.#checkDelivered(tracked, effects) ??
+      checkIndexes(tracked, state);
+    remember(tracked, state);
+    if (tracked.offset > this.#prunedIndex) this.#prune();
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const memory = this.#memoryOf(node);
-    // A write under way may reach the disk or not: the next start's image tells.
-    memory.mirror.pending.length = 0;
-    memory.isLeader = false;
+    const tracked = this.#historyOf(node);
+    // A write in progress may or may not survive. The next `start` event shows which did.
+    tracked.mirror.pending.length = 0;
+    tracked.isLeader = false;
   }
 
-  #memoryOf(node: NodeId): NodeMemory {
-    let memory = this.#nodes.get(node);
-    if (memory === undefined) {
-      memory = freshMemory();
-      this.#nodes.set(node, memory);
+  #historyOf(node: NodeId): NodeHistory {
+    let tracked = this.#nodes.get(node);
+    if (tracked === undefined) {
+      tracked = createHistory();
+      this.#nodes.set(node, tracked);
     }
-    return memory;
+    return tracked;
   }
 
-  /** A promise counts once it is on disk: nobody has heard of it before. */
-  #checkPromised(node: NodeId, written: readonly WrittenValue[]): Found | null {
+  /**
+   * Checks that each epoch is promised to only one leader. A promise counts once it is durable, because it is
+   * not sent earlier.
+   */
+  #checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
-      if (key !== epochsKey) continue;
-      const { acceptedEpoch, acceptedFrom } = value as Epochs;
+      if (key !== epochsDiskKey) continue;
+      const { acceptedEpoch, acceptedFrom } = value as PersistedEpochs;
       if (acceptedFrom === null) continue;
       const name = `${node} ${acceptedEpoch}`;
       const other = this.#promised.get(name) ?? acceptedFrom;
       this.#promised.set(name, acceptedFrom);
-      forgetOldest(this.#promised, promisesMax);
+      evictOldest(this.#promised, maxPromises);
       if (other !== acceptedFrom)
-        return ['one-promise-an-epoch', `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`];
+        return [
+          'one-promise-per-epoch',
+          `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`,
+        ];
     }
     return null;
   }
 
-  /** Phase 2 begins with the promises of a quorum. */
-  #checkQuorum(node: NodeId, memory: NodeMemory, { role }: ZabState): Found | null {
-    if (role.name !== 'leading' || role.phase === 'discovery' || memory.leads === role.epoch) return null;
+  /** Checks that a leader enters phase 2 only with the promises of a quorum. */
+  #checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
+    if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch)
+      return null;
     const { epoch } = role;
     const promised = this.#voters.filter((voter) => this.#promised.get(`${voter} ${epoch}`) === node);
     if (promised.length >= majority(this.#voters.length)) return null;
     return ['epoch-needs-quorum', `only (${promised.join(', ')}) have promised epoch ${epoch} to ${node}`];
   }
 
-  #checkLeader(node: NodeId, memory: NodeMemory, state: ZabState): Found | null {
+  #checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
     const { role, history } = state;
-    if (role.name !== 'leading' || role.phase !== 'broadcast' || memory.isLeader) return null;
+    if (role.name !== 'leading' || role.phase !== 'broadcast' || tracked.isLeader) return null;
     const { epoch, initialIndex } = role;
     const other = this.#leaders.get(epoch) ?? node;
-    if (other !== node) return ['one-leader-an-epoch', `${other} and ${node} both lead epoch ${epoch}`];
+    if (other !== node)
+      return ['one-leader-per-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
     this.#leaders.set(epoch, node);
     const holders = this.#holdersOf(epoch, initialIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
-      return ['epoch-needs-quorum', `only (${who}) have taken epoch ${epoch} with all up to ${initialIndex}`];
+      return [
+        'epoch-needs-quorum',
+        `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`,
+      ];
     }
-    const { index, zxid, epoch: counted } = this.#counted;
+    const { index, zxid, epoch: counted } = this.#highestCommit;
     if (counted >= epoch || index <= history.offset) return null;
-    const held = zxidAt(history, index);
+    const held = getZxidAtIndex(history, index);
     if (held !== null && compareZxids(held, zxid) === 0) return null;
-    const what = `${zxidText(zxid)}, which was committed in epoch ${counted}`;
+    const what = `${formatZxid(zxid)}, which was committed in epoch ${counted}`;
     return ['primary-integrity', `${node} leads epoch ${epoch} without ${what}`];
   }
 
   /**
-   * How far a node's history was on disk while it had taken an epoch. It may have gone on to a later one since, and its word of then still
-   * counts: the later leader has heard of all that it held.
+   * Records how much of a node's history is on disk in its current epoch. The record is kept after the node
+   * moves to a later epoch, because the old leader may still commit using its acknowledgement.
    */
-  #rememberHeld(node: NodeId, { mirror }: NodeMemory): void {
+  #recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
     const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
-    // What has come since it promised a later epoch is the later leader's.
+    // Transactions received after promising a later epoch belong to the later leader.
     if (currentEpoch === 0 || currentEpoch !== acceptedEpoch) return;
-    let held = this.#held.get(currentEpoch);
+    let held = this.#durableIndexes.get(currentEpoch);
     if (held === undefined) {
       held = new Map();
-      this.#held.set(currentEpoch, held);
-      forgetOldest(this.#held, epochsMax);
+      this.#durableIndexes.set(currentEpoch, held);
+      evictOldest(this.#durableIndexes, maxEpochs);
     }
-    held.set(node, Math.max(held.get(node) ?? 0, lastIndexHeldBy(mirror, 0)));
+    held.set(node, Math.max(held.get(node) ?? 0, getDurableLastIndexAfterWrite(mirror, 0)));
   }
 
-  /** Who had taken this epoch with all up to `index`. */
-  #holdersOf(epoch: Reign, index: Index): readonly NodeId[] {
-    const held = this.#held.get(epoch);
+  /** Returns the voters whose history was durable up to `index` while they were in `epoch`. */
+  #holdersOf(epoch: Epoch, index: Index): readonly NodeId[] {
+    const held = this.#durableIndexes.get(epoch);
     return this.#voters.filter((voter) => (held?.get(voter) ?? -1) >= index);
   }
 
-  #checkAppends(node: NodeId, state: ZabState, effects: readonly Effect<ZabMessage>[]): Found | null {
+  #checkAppends(node: NodeId, state: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       let before: Zxid | null = null;
@@ -193,7 +210,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
           state,
           op.index,
           transaction,
-          before ?? zxidAt(state.history, op.index - 1) ?? beforeAll,
+          before ?? getZxidAtIndex(state.history, op.index - 1) ?? initialZxid,
         );
         if (found !== null) return found;
         before = transaction.zxid;
@@ -202,18 +219,21 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return null;
   }
 
-  /** By induction: if equal zxids always have equal contents, places and predecessors, whole prefixes are equal. */
+  /**
+   * Checks prefix consistency by induction: transactions with the same zxid and index must have the same
+   * command and predecessor.
+   */
   #checkAppended(
     node: NodeId,
     { role }: ZabState,
     index: Index,
     transaction: Transaction,
     before: Zxid,
-  ): Found | null {
+  ): Finding | null {
     const { zxid, command } = transaction;
-    const name = zxidText(zxid);
+    const name = formatZxid(zxid);
     if (compareZxids(zxid, nextZxid(before, zxid.epoch)) !== 0 || zxid.epoch < before.epoch)
-      return ['primary-order', `${name} follows ${zxidText(before)}`];
+      return ['primary-order', `${name} follows ${formatZxid(before)}`];
     let logged = this.#logged.get(index);
     if (logged === undefined) {
       logged = [];
@@ -225,140 +245,160 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
         compareZxids(same.before, before) === 0 && equalBytes(same.transaction.command, command);
       return isEqual
         ? null
-        : ['prefix-consistency', `two histories hold ${name} at ${index}, and differ up to it`];
+        : ['prefix-consistency', `two histories contain ${name} at ${index}, but differ at or before it`];
     }
     logged.push({ transaction, before });
     const isProposed = role.name === 'leading' && role.phase === 'broadcast' && role.epoch === zxid.epoch;
-    return isProposed ? null : ['integrity', `${node} holds ${name}, which nobody has proposed`];
+    return isProposed ? null : ['integrity', `${node} has ${name}, which no leader has proposed`];
   }
 
-  #checkCommit(node: NodeId, memory: NodeMemory, state: ZabState): Found | null {
+  #checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
     const { commitIndex, history, role } = state;
-    if (commitIndex <= memory.commitIndex) return null;
+    if (commitIndex <= tracked.commitIndex) return null;
     if (role.name !== 'leading') {
-      if (commitIndex <= this.#counted.index) return null;
+      if (commitIndex <= this.#highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
     }
-    const zxid = zxidAt(history, commitIndex) ?? beforeAll;
+    const zxid = getZxidAtIndex(history, commitIndex) ?? initialZxid;
     const holders = this.#holdersOf(role.epoch, commitIndex);
     if (holders.length < majority(this.#voters.length)) {
       const who = holders.join(', ');
-      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which only (${who}) hold in its epoch`];
+      return [
+        'commit-needs-quorum',
+        `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`,
+      ];
     }
-    if (commitIndex > this.#counted.index) this.#counted = { index: commitIndex, zxid, epoch: role.epoch };
+    if (commitIndex > this.#highestCommit.index)
+      this.#highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
     return null;
   }
 
-  #checkDelivered(memory: NodeMemory, effects: readonly Effect<ZabMessage>[]): Found | null {
+  #checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
-      for (const { index, reign: epoch, command } of effect.entries) {
-        if (index !== memory.handedIndex + 1)
-          return ['agreement', `transaction ${index} is delivered after ${memory.handedIndex}`];
-        memory.handedIndex = index;
+      for (const { index, epoch, command } of effect.entries) {
+        if (index !== tracked.dispatchedIndex + 1)
+          return ['agreement', `transaction ${index} is delivered after ${tracked.dispatchedIndex}`];
+        tracked.dispatchedIndex = index;
         const before = this.#delivered.get(index) ?? { epoch, command };
         this.#delivered.set(index, before);
         if (before.epoch !== epoch || !equalBytes(before.command ?? none, command ?? none))
           return [
             'agreement',
-            `transaction ${index} is delivered as one of epoch ${before.epoch} and of ${epoch}`,
+            `transaction ${index} is delivered with both epoch ${before.epoch} and epoch ${epoch}`,
           ];
       }
     }
     return null;
   }
 
-  #forget(): void {
+  #prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
     for (const { offset, mirror } of this.#nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
-    for (let index = this.#forgotten + 1; index <= lowest; index++) {
+    for (let index = this.#prunedIndex + 1; index <= lowest; index++) {
       this.#logged.delete(index);
       this.#delivered.delete(index);
     }
-    this.#forgotten = Math.max(this.#forgotten, lowest);
+    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
   }
 }
 
 const none = new Uint8Array();
-/** An old leader that was away may still count what it has heard in its own. */
-const epochsMax = 256;
-/** Promises that are remembered: an epoch is over long before. */
-const promisesMax = 1_024;
+/**
+ * Number of epochs for which durable indexes are retained. A deposed leader may still commit with
+ * acknowledgements from its own epoch.
+ */
+const maxEpochs = 256;
+/** Maximum number of promises retained. An epoch ends long before its promises are evicted. */
+const maxPromises = 1_024;
 
-function epochsOn({ values }: DiskMirror): Epochs {
-  return (values.get(epochsKey) as Epochs | undefined) ?? noEpochs;
+function epochsOn({ values }: DiskMirror): PersistedEpochs {
+  return (values.get(epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
 }
 
-function freshMemory(): NodeMemory {
+function createHistory(): NodeHistory {
   return {
-    mirror: createMirror(),
+    mirror: createDiskMirror(),
     epochs: noEpochs,
     isLeader: false,
-    leads: 0,
+    leadingEpoch: 0,
     offset: 0,
     commitIndex: 0,
     appliedIndex: 0,
-    handedIndex: 0,
+    dispatchedIndex: 0,
   };
 }
 
-/** A new life: what counts for "never back" is what the last one had made durable. */
-function forgetVolatile(memory: NodeMemory, state: ZabState): void {
-  memory.epochs = epochsOn(memory.mirror);
-  memory.isLeader = false;
-  memory.commitIndex = state.commitIndex;
-  memory.appliedIndex = state.appliedIndex;
-  memory.handedIndex = state.handedIndex;
+/**
+ * Resets the checker's record of a node after the node restarts. Values that must never decrease are then
+ * compared only with what was on its disk.
+ */
+function resetAfterRestart(tracked: NodeHistory, state: ZabState): void {
+  tracked.epochs = epochsOn(tracked.mirror);
+  tracked.isLeader = false;
+  tracked.commitIndex = state.commitIndex;
+  tracked.appliedIndex = state.appliedIndex;
+  tracked.dispatchedIndex = state.dispatchedIndex;
 }
 
-function checkEpochs({ epochs: before }: NodeMemory, { epochs }: ZabState): Found | null {
+function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): Finding | null {
   const { acceptedEpoch, currentEpoch } = epochs;
-  const told = `promised ${before.acceptedEpoch} and taken ${before.currentEpoch}`;
+  const previous = `acceptedEpoch ${before.acceptedEpoch} and currentEpoch ${before.currentEpoch}`;
   if (acceptedEpoch < before.acceptedEpoch || currentEpoch < before.currentEpoch)
-    return ['epoch-never-back', `after it had ${told} it has ${acceptedEpoch} and ${currentEpoch}`];
+    return ['epochs-monotonic', `its epochs fell from ${previous} to ${acceptedEpoch} and ${currentEpoch}`];
   if (currentEpoch <= acceptedEpoch) return null;
-  return ['epoch-never-back', `it takes ${currentEpoch}, and has promised ${acceptedEpoch}`];
+  return ['epochs-monotonic', `its currentEpoch ${currentEpoch} is above its acceptedEpoch ${acceptedEpoch}`];
 }
 
-/** Under an earlier epoch than it has promised a server says nothing more, and its promise is told to whom it was given. */
-function checkWords({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Found | null {
+/**
+ * Checks a server's outgoing messages. None may carry an epoch below the one that it has promised, and a
+ * promise may go only to the leader recorded for that epoch.
+ */
+function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
   const { acceptedEpoch, acceptedFrom } = epochs;
   for (const effect of effects) {
     if (effect.type !== 'send' || !('epoch' in effect.message)) continue;
     const { to, message } = effect;
     if (message.epoch < acceptedEpoch)
       return [
-        'epoch-never-back',
+        'epochs-monotonic',
         `${message.type} of epoch ${message.epoch}, after ${acceptedEpoch} was promised`,
       ];
     if (message.type === 'ackEpoch' && message.isPromise && acceptedFrom !== to)
-      return ['one-promise-an-epoch', `epoch ${message.epoch} is promised to ${acceptedFrom} and ${to}`];
+      return ['one-promise-per-epoch', `epoch ${message.epoch} is promised to ${acceptedFrom} and ${to}`];
   }
   return null;
 }
 
-/** What a follower says binds it, and so does the epoch that a leader names. */
-function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Found | null {
+/** Checks that no message is sent before the epoch or transactions that it acknowledges are on disk. */
+function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Finding | null {
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
     const { message, after = 0 } = effect;
-    const held = (valueHeldBy(mirror, after, epochsKey) as Epochs | undefined) ?? noEpochs;
+    const held =
+      (getDurableValueAfterWrite(mirror, after, epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
     if ('epoch' in message && message.epoch > held.acceptedEpoch)
       return [
-        'promise-needs-disk',
-        `${message.type} of epoch ${message.epoch} leaves with ${held.acceptedEpoch} on disk`,
+        'durable-before-send',
+        `${message.type} of epoch ${message.epoch} is sent with epoch ${held.acceptedEpoch} on disk`,
       ];
     if (message.type !== 'ack') continue;
     if (message.follows && held.currentEpoch !== message.epoch)
-      return ['promise-needs-disk', `epoch ${message.epoch} is taken with ${held.currentEpoch} on disk`];
-    const last = lastIndexHeldBy(mirror, after);
+      return [
+        'durable-before-send',
+        `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`,
+      ];
+    const last = getDurableLastIndexAfterWrite(mirror, after);
     if (message.index > last)
-      return ['promise-needs-disk', `all up to ${message.index} is acknowledged with ${last} on disk`];
+      return [
+        'durable-before-send',
+        `transactions up to ${message.index} are acknowledged with ${last} on disk`,
+      ];
   }
   return null;
 }
 
-function checkIndexes(memory: NodeMemory, state: ZabState): Found | null {
+function checkIndexes(tracked: NodeHistory, state: ZabState): Finding | null {
   const { appliedIndex, commitIndex, history } = state;
   const snapshotIndex = state.snapshot?.index ?? 0;
   const last = lastIndex(history);
@@ -367,17 +407,17 @@ function checkIndexes(memory: NodeMemory, state: ZabState): Found | null {
       'index-order',
       `snapshot ${snapshotIndex}, applied ${appliedIndex}, committed ${commitIndex}, last ${last}`,
     ];
-  if (commitIndex >= memory.commitIndex && appliedIndex >= memory.appliedIndex) return null;
-  const before = `committed ${memory.commitIndex}, applied ${memory.appliedIndex}`;
-  return ['commit-never-back', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
+  if (commitIndex >= tracked.commitIndex && appliedIndex >= tracked.appliedIndex) return null;
+  const before = `committed ${tracked.commitIndex}, applied ${tracked.appliedIndex}`;
+  return ['commit-monotonic', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
 }
 
-function remember(memory: NodeMemory, state: ZabState): void {
+function remember(tracked: NodeHistory, state: ZabState): void {
   const { role } = state;
-  memory.epochs = state.epochs;
-  memory.isLeader = role.name === 'leading' && role.phase === 'broadcast';
-  memory.leads = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
-  memory.offset = state.history.offset;
-  memory.commitIndex = state.commitIndex;
-  memory.appliedIndex = state.appliedIndex;
+  tracked.epochs = state.epochs;
+  tracked.isLeader = role.name === 'leading' && role.phase === 'broadcast';
+  tracked.leadingEpoch = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
+  tracked.offset = state.history.offset;
+  tracked.commitIndex = state.commitIndex;
+  tracked.appliedIndex = state.appliedIndex;
 }

@@ -1,15 +1,28 @@
-import { admitJump, majority, type NodeId, nextCounter, note, type Reign } from '../../core/index.js';
-import { createRequests, lastIndex, promise } from '../log/index.js';
-import { startTicking } from './follower.js';
+import {
+  addTraceNote,
+  type Epoch,
+  majority,
+  mayAdoptPeerCounter,
+  type NodeId,
+  nextCounterValue,
+} from '../../core/index.js';
+import { createLeaderPendingRequests, lastIndex, sendWhenDurable } from '../log/index.js';
+import { startTickTimer } from './follower.js';
 import { compareHistories } from './history.js';
 import type { AckEpoch } from './messages.js';
-import { dropSilent, groupOf, learners } from './observers.js';
-import { ping, synchronizeFollower, tellNewLeader } from './replication.js';
-import { type Follower, type LeadingRole, type LookReason, ownHistory, type ZabState } from './state.js';
-import { type Step, writeEpochs } from './step.js';
+import { dropSilentObservers, getFollowerOrObserverTable, getFollowersAndObservers } from './observers.js';
+import { sendNewLeader, sendPing, synchronizeFollower } from './replication.js';
+import {
+  type ElectionReason,
+  type FollowerProgress,
+  getOwnEpochAndLastZxid,
+  type LeadingRole,
+  type ZabState,
+} from './state.js';
+import { persistEpochs, type ZabStepContext } from './step.js';
 
-/** Phase 1, leader's side: so far a prospective one. */
-export function lead(step: Step): void {
+/** Starts discovery (phase 1) as the prospective leader. */
+export function becomeProspectiveLeader(step: ZabStepContext): void {
   const { state, now } = step;
   const role: LeadingRole = {
     name: 'leading',
@@ -19,138 +32,153 @@ export function lead(step: Step): void {
     observers: {},
     since: now,
     initialIndex: 0,
-    ...createRequests(),
+    ...createLeaderPendingRequests(),
   };
   state.role = role;
-  note(step, 'would-lead', { round: state.round });
-  nameEpoch(step, role);
-  startTicking(step);
+  addTraceNote(step, 'prospective-leader-elected', { round: state.round });
+  proposeEpoch(step, role);
+  startTickTimer(step);
 }
 
-function newFollower(acceptedEpoch: Reign, now: number): Follower {
+function newFollower(acceptedEpoch: Epoch, now: number): FollowerProgress {
   return {
     acceptedEpoch,
     last: null,
     currentEpoch: 0,
     isPromised: false,
-    fetches: 0,
+    snapshotIndex: 0,
     isSynchronizing: false,
     follows: false,
     index: 0,
     next: 1,
     inflight: [],
-    isToldNewLeader: false,
-    heardAt: now,
+    isNewLeaderSent: false,
+    lastMessageAt: now,
     round: 0,
     probe: null,
   };
 }
 
 /**
- * CEPOCH. A follower that sends this twice has restarted, or the leader was out of its reach: it is synchronized from the start. One that has
- * promised a later epoch can't follow this leader; the next one begins after that.
+ * Handles a server's request to follow this leader (FOLLOWERINFO, or CEPOCH in the paper). A repeated request
+ * restarts that follower's synchronization. Returns a reason to step down if a voter has promised a later
+ * epoch.
  */
 export function onFollowerInfo(
-  step: Step,
+  step: ZabStepContext,
   role: LeadingRole,
   from: NodeId,
-  acceptedEpoch: Reign,
-): LookReason | null {
+  acceptedEpoch: Epoch,
+): ElectionReason | null {
   const { epochs, voters } = step.state;
-  if (voters.includes(from) && !admitJump(step.state, acceptedEpoch, epochs.acceptedEpoch)) return null;
+  if (voters.includes(from) && !mayAdoptPeerCounter(step.state, acceptedEpoch, epochs.acceptedEpoch))
+    return null;
   if (role.epoch > 0 && acceptedEpoch > role.epoch) {
-    // An observer finds the later leader by itself.
+    // An observer must not depose the leader. It finds the newer leader by itself.
     if (!voters.includes(from)) return null;
-    writeEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
+    persistEpochs(step, { ...epochs, acceptedEpoch, acceptedFrom: null });
     return 'later-epoch';
   }
-  groupOf(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
-  if (role.epoch === 0) nameEpoch(step, role);
-  else promise(step, from, { type: 'leaderInfo', epoch: role.epoch });
+  getFollowerOrObserverTable(step.state, role, from)[from] = newFollower(acceptedEpoch, step.now);
+  if (role.epoch === 0) proposeEpoch(step, role);
+  else sendWhenDurable(step, from, { type: 'leaderInfo', epoch: role.epoch });
   return null;
 }
 
-/** Once a quorum wants to follow: an epoch after all that any of them has promised. */
-function nameEpoch(step: Step, role: LeadingRole): void {
+/**
+ * Proposes a new epoch, higher than any that the followers have promised, once a quorum has sent
+ * FOLLOWERINFO.
+ */
+function proposeEpoch(step: ZabStepContext, role: LeadingRole): void {
   const { state } = step;
   const followers = Object.entries(role.followers);
   if (followers.length + 1 < majority(state.voters.length)) return;
   const { epochs, self } = state;
-  const epoch = nextCounter(epochs.acceptedEpoch, ...followers.map(([, { acceptedEpoch }]) => acceptedEpoch));
-  // Only lies lead to the last number that there is.
+  const epoch = nextCounterValue(
+    epochs.acceptedEpoch,
+    ...followers.map(([, { acceptedEpoch }]) => acceptedEpoch),
+  );
+  // The counter is at its maximum, which only a Byzantine node can cause.
   if (epoch === epochs.acceptedEpoch) return;
   role.epoch = epoch;
-  writeEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
-  note(step, 'epoch-promised', { to: self, term: epoch });
-  for (const [node] of followers) promise(step, node, { type: 'leaderInfo', epoch });
+  persistEpochs(step, { ...epochs, acceptedEpoch: epoch, acceptedFrom: self });
+  addTraceNote(step, 'epoch-promised', { to: self, term: epoch });
+  for (const [node] of followers) sendWhenDurable(step, node, { type: 'leaderInfo', epoch });
 }
 
-/** ACK-E. A follower that comes once the leader has a quorum is synchronized at once. */
+/**
+ * Handles ACKEPOCH (ACK-E in the paper). A follower that joins after discovery is synchronized immediately.
+ */
 export function onAckEpoch(
-  step: Step,
+  step: ZabStepContext,
   role: LeadingRole,
-  follower: Follower,
+  follower: FollowerProgress,
   from: NodeId,
   message: AckEpoch,
-): LookReason | null {
+): ElectionReason | null {
   follower.last = message.last;
   follower.currentEpoch = message.currentEpoch;
   follower.isPromised = message.isPromise;
-  if (role.phase === 'discovery') return considerPromises(step, role);
+  if (role.phase === 'discovery') return tryStartSynchronization(step, role);
   synchronizeFollower(step, role, from, follower);
   return null;
 }
 
 /**
- * Phase 2 begins with the promises of a quorum whose histories are no newer than the leader's: it then has all that was ever committed.
- * Votes are not enough for that: who gave one may have followed another leader since, and know more by now. Answers with why there can be
- * none: too many know more, or have promised the epoch to another.
+ * Starts synchronization (phase 2) once a quorum has promised the new epoch and has no newer history than the
+ * leader. This guarantees that the leader has every committed transaction. Returns a reason to step down if
+ * no such quorum is possible.
  */
-export function considerPromises(step: Step, role: LeadingRole): LookReason | null {
+export function tryStartSynchronization(step: ZabStepContext, role: LeadingRole): ElectionReason | null {
   const { state } = step;
-  const { epochs, durability, voters, linked } = state;
+  const { epochs, durability, voters, connectedVoters } = state;
   if (role.phase !== 'discovery' || role.epoch === 0) return null;
   if (durability.hardStateWrite > durability.durableWrite) return null;
   const answered = Object.values(role.followers).filter(({ last }) => last !== null);
-  const newer = answered.filter((follower) => knowsMoreThanLeader(state, follower));
+  const newer = answered.filter((follower) => isAheadOfLeader(state, follower));
   const willing = answered.filter((follower) => follower.isPromised && !newer.includes(follower));
   const quorum = majority(voters.length);
   if (willing.length + 1 < quorum) {
     const unwilling = answered.length - willing.length;
-    if (linked.length + 1 - unwilling >= quorum) return null;
+    if (connectedVoters.length + 1 - unwilling >= quorum) return null;
     return newer.length > 0 ? 'behind-followers' : 'later-epoch';
   }
   role.phase = 'synchronization';
   role.initialIndex = lastIndex(state.history);
-  writeEpochs(step, { ...epochs, currentEpoch: role.epoch });
+  persistEpochs(step, { ...epochs, currentEpoch: role.epoch });
   for (const [node, follower] of Object.entries(role.followers))
     synchronizeFollower(step, role, node, follower);
   return null;
 }
 
-function knowsMoreThanLeader(state: ZabState, { currentEpoch: epoch, last }: Follower): boolean {
-  return last !== null && compareHistories({ epoch, zxid: last }, ownHistory(state)) > 0;
+function isAheadOfLeader(state: ZabState, { currentEpoch: epoch, last }: FollowerProgress): boolean {
+  return last !== null && compareHistories({ epoch, zxid: last }, getOwnEpochAndLastZxid(state)) > 0;
 }
 
-/** Every tick: looks whether a quorum is still there, and says to all what they may have missed. */
-export function onLeaderTick(step: Step, role: LeadingRole): LookReason | null {
+/**
+ * Pings the followers and repeats unanswered messages on each tick. Returns `no-quorum` if the leader has
+ * lost its quorum or discovery has stalled.
+ */
+export function onLeaderTick(step: ZabStepContext, role: LeadingRole): ElectionReason | null {
   const { state, now } = step;
   const { tickMs, syncLimit, initLimit } = state.options;
   const limitMs = tickMs * (role.phase === 'synchronization' ? initLimit : syncLimit);
-  const heard = Object.values(role.followers).filter(({ heardAt }) => now - heardAt <= limitMs);
-  const isAlone = heard.length + 1 < majority(state.voters.length);
-  // Phase 1 takes two round trips, and a write.
+  const responsive = Object.values(role.followers).filter(
+    ({ lastMessageAt }) => now - lastMessageAt <= limitMs,
+  );
+  const lacksQuorum = responsive.length + 1 < majority(state.voters.length);
+  // Discovery gets twice the limit, because it takes two round trips and a disk write.
   const isStuck = role.phase === 'discovery' && now - role.since > 2 * limitMs;
-  if (isStuck || (isAlone && now - role.since > limitMs)) return 'no-quorum';
-  startTicking(step);
+  if (isStuck || (lacksQuorum && now - role.since > limitMs)) return 'no-quorum';
+  startTickTimer(step);
   if (role.epoch === 0) return null;
   role.round += 1;
-  dropSilent(role, now, limitMs);
-  for (const [node, follower] of learners(role)) {
-    if (follower.last === null) promise(step, node, { type: 'leaderInfo', epoch: role.epoch });
-    else ping(step, role, node, follower);
-    follower.isToldNewLeader = false;
-    tellNewLeader(step, role, node, follower);
+  dropSilentObservers(role, now, limitMs);
+  for (const [node, follower] of getFollowersAndObservers(role)) {
+    if (follower.last === null) sendWhenDurable(step, node, { type: 'leaderInfo', epoch: role.epoch });
+    else sendPing(step, role, node, follower);
+    follower.isNewLeaderSent = false;
+    sendNewLeader(step, role, node, follower);
   }
   return null;
 }

@@ -1,97 +1,112 @@
 import * as v from 'valibot';
 import {
   CounterSchema,
+  createMessageParser,
+  type Epoch,
   type Index,
-  messageParser,
   type NodeId,
-  NodeNameSchema,
-  type Reign,
+  ReceivedNodeIdSchema,
 } from '../../core/index.js';
-import { type ClientMessage, clientSchemas, commandSchema } from '../client/index.js';
-import type { HistoryEnd, Transaction } from './history.js';
-import { transactionsMax } from './options.js';
+import { type ClientMessage, clientMessageSchemas, commandSchema } from '../client/index.js';
+import type { EpochAndLastZxid, Transaction } from './history.js';
+import { maxTransactionsPerMessage } from './options.js';
 import { type Zxid, zxidSchema } from './zxid.js';
 
-/** Whom a server would follow, and how that one's history ends. */
-export type Vote = HistoryEnd & { readonly leader: NodeId };
+/** A vote in ZAB's leader election: the candidate, with its current epoch and last zxid. */
+export type Vote = EpochAndLastZxid & { readonly leader: NodeId };
 
 /**
- * Leader election: how the sender's history ends, its vote in this round (null while it knows of nobody who could lead), and whether it
- * looks for a leader or leads. `hears`: it has heard the receiver in this round.
+ * A leader election message. It carries the sender's role, its latest epoch and zxid, and its vote (null
+ * until it knows a candidate). `acked` is true if the sender has received such a message from the recipient
+ * in this round.
  */
-export type Notification = {
+export type ElectionNotification = {
   readonly type: 'notification';
   readonly round: number;
   readonly state: 'looking' | 'leading';
-  readonly history: HistoryEnd;
+  readonly history: EpochAndLastZxid;
   readonly vote: Vote | null;
-  readonly hears: boolean;
+  readonly acked: boolean;
 };
-/** CEPOCH in the paper: wants to follow, and has promised to follow nobody in an epoch before this one. */
-export type FollowerInfo = { readonly type: 'followerInfo'; readonly acceptedEpoch: Reign };
-/** NEWEPOCH: the epoch that its sender would lead. */
-export type LeaderInfo = { readonly type: 'leaderInfo'; readonly epoch: Reign };
 /**
- * ACK-E: follows nobody in an earlier epoch, and tells how its history ends. `isPromise`: it has promised this epoch to this leader, and
- * not to another one before.
+ * FOLLOWERINFO (CEPOCH in the paper): a request to follow, with the highest epoch that the sender has
+ * promised.
+ */
+export type FollowerInfo = { readonly type: 'followerInfo'; readonly acceptedEpoch: Epoch };
+/** LEADERINFO (NEWEPOCH in the paper): the new epoch that the prospective leader proposes. */
+export type LeaderInfo = { readonly type: 'leaderInfo'; readonly epoch: Epoch };
+/**
+ * ACKEPOCH (ACK-E in the paper): acknowledges the new epoch and reports the follower's history. `isPromise`
+ * is false if the follower had already promised this epoch to another leader.
  */
 export type AckEpoch = {
   readonly type: 'ackEpoch';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly isPromise: boolean;
-  readonly currentEpoch: Reign;
+  readonly currentEpoch: Epoch;
   readonly last: Zxid;
 };
-/** To a follower whose history ends with `of`: what it keeps of it. DIFF where that is all, TRUNC where it isn't. */
+/**
+ * The DIFF or TRUNC message, which tells a follower to keep its history up to the zxid `keep`. The field `of`
+ * is the follower's last zxid. If the two are equal, nothing is removed (DIFF). Otherwise the rest is
+ * truncated (TRUNC).
+ */
 export type Synchronize = {
   readonly type: 'synchronize';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly of: Zxid;
   readonly keep: Zxid;
   readonly index: Index;
 };
-/** SNAP: the leader's history no longer reaches back to `of`. The host moves the snapshot itself; this arrives when all of it is there. */
+/**
+ * The SNAP message, which accompanies a snapshot. The leader sends it when a follower needs transactions that
+ * have been compacted. The field `of` is that follower's last zxid.
+ */
 export type Snap = {
   readonly type: 'snap';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly of: Zxid;
   readonly index: Index;
   readonly zxid: Zxid;
 };
-/** Transactions in their order; the first is the history's `index`th. */
+/** PROPOSE: consecutive transactions, the first of which belongs at `index` in the history. */
 export type Propose = {
   readonly type: 'propose';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly index: Index;
   readonly transactions: readonly Transaction[];
 };
-/** Whoever holds the leader's history up to `index`, what it began with, takes its epoch. */
-export type NewLeader = { readonly type: 'newLeader'; readonly epoch: Reign; readonly index: Index };
 /**
- * What is on the follower's disk: the history up to `index`, and, if it `follows`, the epoch (NEWLEADER). `next` is the place after what
- * it has received. `round` repeats that of the last ping.
+ * NEWLEADER: asks a follower to adopt the epoch once it has the leader's initial history, which ends at
+ * `index`.
+ */
+export type NewLeader = { readonly type: 'newLeader'; readonly epoch: Epoch; readonly index: Index };
+/**
+ * A follower's acknowledgement that its history is on disk up to `index`. `follows` is true once it has
+ * adopted the leader's epoch. `next` is the next index that it expects. `round` is the number of the last
+ * ping that it received.
  */
 export type Ack = {
   readonly type: 'ack';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly follows: boolean;
   readonly index: Index;
   readonly next: Index;
   readonly round: number;
 };
-/** Everything up to `index` is committed. */
-export type Commit = { readonly type: 'commit'; readonly epoch: Reign; readonly index: Index };
-/** Says that the leader is there, carries what may have been lost, and asks for an answer. */
+/** COMMIT: all transactions up to `index` are committed. */
+export type Commit = { readonly type: 'commit'; readonly epoch: Epoch; readonly index: Index };
+/** PING: the leader's heartbeat, which repeats the commit index and requests an ACK. */
 export type Ping = {
   readonly type: 'ping';
-  readonly epoch: Reign;
+  readonly epoch: Epoch;
   readonly round: number;
   readonly committed: Index;
 };
 
-/** What servers say to each other. */
+/** A message between ZAB servers. */
 export type ServerMessage =
-  | Notification
+  | ElectionNotification
   | FollowerInfo
   | LeaderInfo
   | AckEpoch
@@ -108,19 +123,19 @@ const number = CounterSchema;
 const historyEntries = { epoch: number, zxid: zxidSchema };
 const transactionEntries = { zxid: zxidSchema, command: commandSchema };
 
-/** As it stands in messages and on disks. */
+/** Validates a transaction in a message or on disk. */
 export const transactionSchema = v.strictObject(transactionEntries);
 
-/** Checks a decoded frame's body. Throws `MessageError` with the reason when it is no message of ZAB's. */
-export const parseMessage = messageParser<ZabMessage>('ZAB', {
-  ...clientSchemas,
+/** Validates a decoded frame body as a ZAB message. Throws `InvalidMessageError` if it is invalid. */
+export const parseMessage = createMessageParser<ZabMessage>('ZAB', {
+  ...clientMessageSchemas,
   notification: v.strictObject({
     type: v.literal('notification'),
     round: number,
     state: v.picklist(['looking', 'leading']),
     history: v.strictObject(historyEntries),
-    vote: v.nullable(v.strictObject({ leader: NodeNameSchema, ...historyEntries })),
-    hears: v.boolean(),
+    vote: v.nullable(v.strictObject({ leader: ReceivedNodeIdSchema, ...historyEntries })),
+    acked: v.boolean(),
   }),
   followerInfo: v.strictObject({ type: v.literal('followerInfo'), acceptedEpoch: number }),
   leaderInfo: v.strictObject({ type: v.literal('leaderInfo'), epoch: number }),
@@ -149,7 +164,7 @@ export const parseMessage = messageParser<ZabMessage>('ZAB', {
     type: v.literal('propose'),
     epoch: number,
     index: v.pipe(number, v.minValue(1)),
-    transactions: v.pipe(v.array(transactionSchema), v.minLength(1), v.maxLength(transactionsMax)),
+    transactions: v.pipe(v.array(transactionSchema), v.minLength(1), v.maxLength(maxTransactionsPerMessage)),
   }),
   newLeader: v.strictObject({ type: v.literal('newLeader'), epoch: number, index: number }),
   ack: v.strictObject({

@@ -1,90 +1,92 @@
 import { describe, expect, test } from 'vitest';
-import { observersMax } from './observers.js';
+import { maxObservers } from './observers.js';
 import {
-  ack,
-  ackEpoch,
-  elected,
-  established,
-  notification,
-  read,
-  type Server,
-  sentTo,
-  solo,
-  typesTo,
-  voteFor,
-  write,
+  createEstablishedLeader,
+  createProspectiveLeader,
+  createServer,
+  makeAck,
+  makeAckEpoch,
+  makeNotification,
+  makeVote,
+  messagesSentTo,
+  messageTypesSentTo,
+  readRequest,
+  type TestServer,
+  writeRequest,
 } from './testing/index.js';
 
 const localReads = { localReads: true };
 const voters = ['a', 'b', 'c'];
 
-/** `a` leads `b`, and `z` without a vote has all that there is. */
-function observed(): Server {
-  const a = established(voters, localReads);
+/** Creates leader `a` with follower `b` and a fully synchronized observer `z`. */
+function observed(): TestServer {
+  const a = createEstablishedLeader(voters, localReads);
   a.deliver('z', { type: 'followerInfo', acceptedEpoch: 0 });
-  a.deliver('z', ackEpoch());
-  a.deliver('z', ack());
+  a.deliver('z', makeAckEpoch());
+  a.deliver('z', makeAck());
   return a;
 }
 
-const commits = (a: Server): number => a.state.commitIndex;
+const commits = (a: TestServer): number => a.state.commitIndex;
 
-describe('an observer', () => {
-  test('never stands for election, and follows whoever leads', () => {
-    const z = solo(['b', 'c', 'd'], localReads);
-    expect(typesTo(z.start('b', 'c', 'd'), 'b')).toContain('notification');
-    for (const node of ['b', 'c', 'd']) z.deliver(node, notification({ vote: voteFor('a') }));
+describe('an observer (a non-voting replica)', () => {
+  test('never becomes a candidate, and follows the announced leader', () => {
+    const z = createServer(['b', 'c', 'd'], localReads);
+    expect(messageTypesSentTo(z.start('b', 'c', 'd'), 'b')).toContain('notification');
+    for (const node of ['b', 'c', 'd']) z.deliver(node, makeNotification({ vote: makeVote('a') }));
     z.fire('vote', 1_000);
     expect(z.state.role).toMatchObject({ name: 'looking', vote: null });
-    const led = notification({ round: z.state.round, state: 'leading', vote: voteFor('b') });
-    expect(typesTo(z.deliver('b', led), 'b')).toEqual(['followerInfo']);
+    const led = makeNotification({ round: z.state.round, state: 'leading', vote: makeVote('b') });
+    expect(messageTypesSentTo(z.deliver('b', led), 'b')).toEqual(['followerInfo']);
   });
 
-  test('hears what is proposed and committed, and counts for neither', () => {
+  test('receives proposals and commits but does not count towards the quorum', () => {
     const a = observed();
-    expect(typesTo(a.deliver('z', write(1)), 'z')).toEqual(['propose']);
+    expect(messageTypesSentTo(a.deliver('z', writeRequest(1)), 'z')).toEqual(['propose']);
     a.flush();
-    a.deliver('z', ack({ index: 1, next: 2 }));
+    a.deliver('z', makeAck({ index: 1, next: 2 }));
     expect(commits(a)).toBe(0);
-    expect(typesTo(a.deliver('b', ack({ index: 1, next: 2 })), 'z')).toEqual(['commit']);
+    expect(messageTypesSentTo(a.deliver('b', makeAck({ index: 1, next: 2 })), 'z')).toEqual(['commit']);
     expect(commits(a)).toBe(1);
   });
 
-  test('does not show that its leader still leads', () => {
+  test('does not count towards the quorum with which the leader confirms its leadership', () => {
     const a = observed();
-    const [ping] = sentTo(a.deliver('z', read(1)), 'b');
+    const [ping] = messagesSentTo(a.deliver('z', readRequest(1)), 'b');
     const round = ping?.type === 'ping' ? ping.round : Number.NaN;
-    expect(a.deliver('z', ack({ round }))).toEqual([]);
-    expect(a.deliver('b', ack({ round }))).toMatchObject([{ type: 'query' }]);
+    expect(a.deliver('z', makeAck({ round }))).toEqual([]);
+    expect(a.deliver('b', makeAck({ round }))).toMatchObject([{ type: 'query' }]);
     for (let i = 0; i < 20; i++) {
       a.fire('tick', 50);
-      a.deliver('z', ack());
+      a.deliver('z', makeAck());
     }
     expect(a.state.role.name).toBe('looking');
   });
 
-  test('that has been in a later epoch ends no leader’s', () => {
-    const a = established(voters, localReads);
+  test('does not depose the leader by reporting a later epoch', () => {
+    const a = createEstablishedLeader(voters, localReads);
     expect(a.deliver('z', { type: 'followerInfo', acceptedEpoch: 9 })).toEqual([]);
     expect(a.state.role.name).toBe('leading');
   });
 
-  test('is heard once a leader is established, and where local reads are wanted', () => {
+  test('is accepted only by an established leader, and only if the `localReads` option is on', () => {
     const follow = { type: 'followerInfo', acceptedEpoch: 0 } as const;
-    expect(elected(voters, localReads).deliver('z', follow)).toEqual([]);
-    expect(established(voters).deliver('z', follow)).toEqual([]);
-    expect(typesTo(established(voters, localReads).deliver('z', follow), 'z')).toEqual(['leaderInfo']);
+    expect(createProspectiveLeader(voters, localReads).deliver('z', follow)).toEqual([]);
+    expect(createEstablishedLeader(voters).deliver('z', follow)).toEqual([]);
+    expect(messageTypesSentTo(createEstablishedLeader(voters, localReads).deliver('z', follow), 'z')).toEqual(
+      ['leaderInfo'],
+    );
   });
 
-  test('finds room among so many, once one of them has been silent', () => {
-    const a = established(voters, localReads);
-    const looks = notification();
-    for (let i = 0; i < observersMax; i++) a.deliver(`z${i}`, { type: 'followerInfo', acceptedEpoch: 0 });
+  test('is ignored while the leader already has the maximum number of observers', () => {
+    const a = createEstablishedLeader(voters, localReads);
+    const looks = makeNotification();
+    for (let i = 0; i < maxObservers; i++) a.deliver(`z${i}`, { type: 'followerInfo', acceptedEpoch: 0 });
     expect(a.deliver('late', looks)).toEqual([]);
     for (let i = 0; i < 9; i++) {
       a.fire('tick', 50);
-      a.deliver('b', ack());
+      a.deliver('b', makeAck());
     }
-    expect(typesTo(a.deliver('late', looks), 'late')).toEqual(['notification']);
+    expect(messageTypesSentTo(a.deliver('late', looks), 'late')).toEqual(['notification']);
   });
 });

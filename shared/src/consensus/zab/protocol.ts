@@ -1,18 +1,22 @@
-import type { Protocol, Senders } from '../../core/index.js';
-import { type ClientState, clientSenders, leaderClient } from '../client/index.js';
-import { describe } from './describe.js';
-import { drawOptions } from './draw-options.js';
-import { facts } from './facts.js';
-import { forgery } from './forge.js';
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../client/index.js';
+import { describeZabMessage } from './describe.js';
 import type { Transaction } from './history.js';
 import { ZabChecker } from './invariants.js';
+import { zabManifest } from './manifest.js';
 import { parseMessage, type ZabMessage } from './messages.js';
+import { zabMessageMutator } from './mutator.js';
 import type { ZabOptions } from './options.js';
+import { sampleOptions } from './sample-options.js';
 import type { ZabState } from './state.js';
 import { zabServer } from './zab.js';
 
-const senders: Senders<ZabMessage> = {
-  ...clientSenders,
+const senders: PermittedSenderTable<ZabMessage> = {
+  ...permittedClientMessageSenders,
   notification: 'server',
   followerInfo: 'server',
   leaderInfo: 'server',
@@ -26,8 +30,11 @@ const senders: Senders<ZabMessage> = {
   ping: 'server',
 };
 
-/** With local reads every participant is an observer. It finds and follows the leader, but never counts towards a quorum. */
-const sendersWithObservers: Senders<ZabMessage> = {
+/**
+ * Specifies who may send each message type when the `localReads` option is on. That option lets any node
+ * replicate from the leader as a non-voting observer.
+ */
+const sendersWithObservers: PermittedSenderTable<ZabMessage> = {
   ...senders,
   notification: 'participant',
   followerInfo: 'participant',
@@ -35,33 +42,33 @@ const sendersWithObservers: Senders<ZabMessage> = {
   ack: 'participant',
 };
 
-/** ZAB, as host and simulator know it. */
+/** The ZAB protocol definition, as used by the runtime and the simulator. */
 export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
-  ...facts,
+  ...zabManifest,
   instances: {
-    server: { ...facts.instances.server, process: zabServer },
-    client: { ...facts.instances.client, process: leaderClient },
+    server: { ...zabManifest.instances.server, process: zabServer },
+    client: { ...zabManifest.instances.client, process: leaderBasedClientProcess },
   },
   parseMessage,
   senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
-  forgery: { ...facts.forgery, ...forgery },
-  describe,
+  mutator: { ...zabManifest.mutator, ...zabMessageMutator },
+  describe: describeZabMessage,
   entryIn: (write) => {
     if (write.kind !== 'append') return null;
     const { zxid, command } = write.value as Transaction;
-    return { index: write.index, reign: zxid.epoch, command };
+    return { index: write.index, epoch: zxid.epoch, command };
   },
-  bears: {
+  faultModel: {
     links: ({ tickMs, syncLimit }) => ({
       roundTripMs: (tickMs * syncLimit) / 2,
       heartbeatMs: tickMs,
-      halfLinks: true,
+      toleratesPartialConnectivity: true,
     }),
-    drawOptions,
+    sampleOptions,
   },
-  rules: {
-    ...facts.rules,
+  invariants: {
+    ...zabManifest.invariants,
     createChecker: (voters) => new ZabChecker(voters),
-    provingNotes: ['epoch-promised'],
+    evidenceNotes: ['epoch-promised'],
   },
 };

@@ -1,41 +1,48 @@
 import { type Index, majority } from '../../core/index.js';
-import { answerRetry, type ClientRequests, type PendingRead } from '../client/index.js';
-import { beginReads, endReads, query } from '../log/index.js';
-import { ping } from './replication.js';
+import { type ClientRequests, type PendingRead, respondWithRetry } from '../client/index.js';
+import { completeReadIndexRound, queryStoreForReads, startReadRound } from '../log/index.js';
+import { sendPing } from './replication.js';
 import type { LeadingRole } from './state.js';
-import type { Step } from './step.js';
+import type { ZabStepContext } from './step.js';
 
-/** Takes reads. Each waits for a round of pings that begins after it came, as ZooKeeper's `sync` should: its answer is then linearizable. */
-export function addReads(step: Step, role: LeadingRole, reads: readonly PendingRead[]): void {
+/**
+ * Queues reads until the leader has confirmed that it is still the leader, which makes them linearizable. A
+ * quorum must acknowledge a ping that was sent after the read arrived.
+ */
+export function queueLinearizableReads(
+  step: ZabStepContext,
+  role: LeadingRole,
+  reads: readonly PendingRead[],
+): void {
   role.waiting.push(...reads);
-  startRound(step, role);
+  startReadPingRound(step, role);
 }
 
 /**
- * Any server answers a local read from what it has applied, unless the client has seen more: then that one asks the leader. It needs no leader
- * for that, so who is cut off goes on answering.
+ * Serves reads from this server's own copy of the data, which may be stale. If the client has already seen a
+ * later log index (`seen`), it is asked to retry at the leader.
  */
-export function readLocally(step: Step, seen: Index, { client, requests }: ClientRequests): void {
+export function readLocally(step: ZabStepContext, seen: Index, { client, requests }: ClientRequests): void {
   const { state } = step;
   const { appliedIndex } = state;
-  if (appliedIndex < seen) return answerRetry(step, client, requests);
+  if (appliedIndex < seen) return respondWithRetry(step, client, requests);
   const reads = requests.map(({ request, body: operation }) => ({ client, request, operation }));
-  query(step, state, reads, appliedIndex);
+  queryStoreForReads(step, state, reads, appliedIndex);
 }
 
-export function startRound(step: Step, role: LeadingRole): void {
-  if (!beginReads(role, step.state.commitIndex)) return;
+export function startReadPingRound(step: ZabStepContext, role: LeadingRole): void {
+  if (!startReadRound(role, step.state.commitIndex)) return;
   for (const [node, follower] of Object.entries(role.followers)) {
-    if (follower.last !== null) ping(step, role, node, follower);
+    if (follower.last !== null) sendPing(step, role, node, follower);
   }
-  confirmRound(step, role);
+  confirmReadPingRound(step, role);
 }
 
-export function confirmRound(step: Step, role: LeadingRole): void {
+export function confirmReadPingRound(step: ZabStepContext, role: LeadingRole): void {
   const answered = Object.values(role.followers).filter(
     ({ follows, round }) => follows && round >= role.readRound,
   );
   if (answered.length + 1 < majority(step.state.voters.length)) return;
-  endReads(step, role);
-  startRound(step, role);
+  completeReadIndexRound(step, role);
+  startReadPingRound(step, role);
 }

@@ -1,71 +1,93 @@
-import { assert, type Index, type NodeId, note } from '../../core/index.js';
-import { lastIndex, sliceFrom } from '../log/index.js';
-import { lastUpTo, zxidAt } from './history.js';
+import { addTraceNote, assert, type Index, type NodeId } from '../../core/index.js';
+import { getEntryBatch, lastIndex } from '../log/index.js';
+import { findLastIndexUpToZxid, getZxidAtIndex } from './history.js';
 import type { Ack } from './messages.js';
-import type { Follower, LeadingRole, ZabState } from './state.js';
-import { type Step, send } from './step.js';
-import { compareZxids, type Zxid, zxidText } from './zxid.js';
+import type { FollowerProgress, LeadingRole, ZabState } from './state.js';
+import { send, type ZabStepContext } from './step.js';
+import { compareZxids, formatZxid, type Zxid } from './zxid.js';
 
 /**
- * Phase 2, for one follower that has acknowledged the epoch: DIFF where its history is a part of the leader's, TRUNC where it has more, SNAP
- * where the leader's no longer reaches back so far. All that it lacks follows, then NEWLEADER.
+ * Synchronizes one follower (phase 2). It sends DIFF if the follower's history is a prefix of the leader's,
+ * TRUNC if it has extra transactions, or SNAP if it needs compacted ones. The missing transactions and
+ * NEWLEADER follow.
  */
-export function synchronizeFollower(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
+export function synchronizeFollower(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { state } = step;
   const { last } = follower;
-  if (last === null || state.transfers.includes(node)) return;
-  const keep = lastUpTo(state.history, last);
+  if (last === null || state.snapshotRecipients.includes(node)) return;
+  const keep = findLastIndexUpToZxid(state.history, last);
   if (keep === null) return sendSnapshot(step, role, node, follower, last);
-  const zxid = zxidAt(state.history, keep);
-  assert(zxid !== null, 'a follower keeps what the leader has');
+  const zxid = getZxidAtIndex(state.history, keep);
+  assert(zxid !== null, 'the common prefix is in the leader’s history');
   send(step, node, { type: 'synchronize', epoch: role.epoch, of: last, keep: zxid, index: keep });
-  // Asked again, it says so again; what was lost behind it comes to light by pings.
+  // For a repeated ACKEPOCH, resending the message above is enough. Pings detect any lost proposals.
   if (follower.isSynchronizing) return;
   const mode = compareZxids(zxid, last) === 0 ? 'DIFF' : 'TRUNC';
   const lacks = lastIndex(state.history) - keep;
-  note(step, 'synchronizes', { to: node, mode, last: zxidText(last), keep: zxidText(zxid), lacks });
-  receivesFrom(follower, keep + 1);
-  replicateTo(step, role, node, follower);
+  addTraceNote(step, 'synchronizes', {
+    to: node,
+    mode,
+    last: formatZxid(last),
+    keep: formatZxid(zxid),
+    lacks,
+  });
+  startStreamingAt(follower, keep + 1);
+  replicateToFollower(step, role, node, follower);
 }
 
-function receivesFrom(follower: Follower, next: Index): void {
+function startStreamingAt(follower: FollowerProgress, next: Index): void {
   follower.isSynchronizing = true;
   follower.probe = null;
-  follower.isToldNewLeader = false;
+  follower.isNewLeaderSent = false;
   follower.next = next;
   follower.inflight.length = 0;
 }
 
-/** The newest snapshot, and what follows it. The host is asked once. */
+/**
+ * Starts a transfer of the latest snapshot to a follower. Later transactions are sent after it is installed.
+ */
 function sendSnapshot(
-  step: Step,
+  step: ZabStepContext,
   { epoch }: LeadingRole,
   node: NodeId,
-  follower: Follower,
+  follower: FollowerProgress,
   last: Zxid,
 ): void {
   const { state, effects } = step;
   const { snapshot } = state;
-  assert(snapshot !== null, 'a history is compacted only behind a snapshot');
+  assert(snapshot !== null, 'a compacted history has a snapshot');
   const { index, meta } = snapshot;
   follower.isSynchronizing = false;
-  follower.fetches = index;
-  state.transfers.push(node);
+  follower.snapshotIndex = index;
+  state.snapshotRecipients.push(node);
   const message = { type: 'snap', epoch, of: last, index, zxid: meta.zxid } as const;
   effects.push({ type: 'sendSnapshot', to: node, message });
-  const told = { last: zxidText(last), keep: zxidText(meta.zxid), lacks: index };
-  note(step, 'synchronizes', { to: node, mode: 'SNAP', ...told });
+  const details = { last: formatZxid(last), keep: formatZxid(meta.zxid), lacks: index };
+  addTraceNote(step, 'synchronizes', { to: node, mode: 'SNAP', ...details });
 }
 
-/** Phase 3, and what is missing in phase 2: several messages one after the other, as many as may be unanswered. */
-export function replicateTo(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
+/**
+ * Sends a follower the transactions that it lacks, in phase 2 or 3, pipelining up to `inflightMessagesMax`
+ * messages.
+ */
+export function replicateToFollower(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { history, options } = step.state;
   const { transactionsPerMessageMax, bytesPerMessageMax, inflightMessagesMax } = options;
   if (!follower.isSynchronizing) return;
-  if (follower.next <= history.offset) return beginAnew(step, role, node, follower);
+  if (follower.next <= history.offset) return restartDiscovery(step, role, node, follower);
   while (follower.next <= lastIndex(history) && follower.inflight.length < inflightMessagesMax) {
     const index = follower.next;
-    const { entries: transactions } = sliceFrom(
+    const { entries: transactions } = getEntryBatch(
       history,
       index,
       transactionsPerMessageMax,
@@ -75,70 +97,89 @@ export function replicateTo(step: Step, role: LeadingRole, node: NodeId, followe
     follower.next += transactions.length;
     follower.inflight.push(follower.next - 1);
   }
-  tellNewLeader(step, role, node, follower);
+  sendNewLeader(step, role, node, follower);
 }
 
-/** It lacks what the history no longer holds: it is asked how its own ends, as if it had just come. */
-function beginAnew(step: Step, { epoch }: LeadingRole, node: NodeId, follower: Follower): void {
+/**
+ * Restarts discovery for a follower that needs compacted transactions, so that it reports its history again.
+ */
+function restartDiscovery(
+  step: ZabStepContext,
+  { epoch }: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   follower.last = null;
   follower.isSynchronizing = false;
   send(step, node, { type: 'leaderInfo', epoch });
 }
 
-/** Behind all that the epoch begins with, since a follower may take it only then. */
-export function tellNewLeader(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
+/** Sends NEWLEADER once the follower has been sent the epoch's whole initial history. */
+export function sendNewLeader(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { epoch, initialIndex } = role;
   const isDue = follower.isSynchronizing && !follower.follows && follower.next > initialIndex;
-  if (!isDue || follower.isToldNewLeader) return;
-  follower.isToldNewLeader = true;
+  if (!isDue || follower.isNewLeaderSent) return;
+  follower.isNewLeaderSent = true;
   send(step, node, { type: 'newLeader', epoch, index: initialIndex });
 }
 
-/** Asks for an answer, by which what was lost comes to light, and by which reads know that nobody else leads. */
-export function ping(step: Step, role: LeadingRole, node: NodeId, follower: Follower): void {
+/** Pings a follower. Its ACK reveals lost proposals and confirms the leadership for reads. */
+export function sendPing(
+  step: ZabStepContext,
+  role: LeadingRole,
+  node: NodeId,
+  follower: FollowerProgress,
+): void {
   const { epoch, round } = role;
   follower.probe ??= { round, next: follower.next };
   send(step, node, { type: 'ping', epoch, round, committed: step.state.commitIndex });
 }
 
 /**
- * Whoever acknowledges stands in the epoch: its history is a part of the leader's, by whichever of the things that it was sent. Not so while
- * a snapshot is on its way to it, when this is an old word, or is being installed: then its next place is not right behind what it has.
+ * Returns whether an ACK shows that the follower's history is a prefix of the leader's, so that proposals can
+ * resume. That is not the case while a snapshot is in transit or being installed.
  */
-function isStanding(
-  { transfers }: ZabState,
+function isReadyForProposals(
+  { snapshotRecipients }: ZabState,
   node: NodeId,
-  { last, fetches }: Follower,
+  { last, snapshotIndex }: FollowerProgress,
   { index, next }: Ack,
 ): boolean {
-  const isOnItsWay = index < fetches && transfers.includes(node);
-  return last !== null && !isOnItsWay && next === index + 1;
+  const isSnapshotInFlight = index < snapshotIndex && snapshotRecipients.includes(node);
+  return last !== null && !isSnapshotInFlight && next === index + 1;
 }
 
-/** What the follower has, and what was lost on the way there: that is sent again. */
-export function onProgress(
-  { state }: Step,
+/** Updates a follower's progress from an ACK, and rewinds its next index if proposals were lost. */
+export function updateFollowerProgress(
+  { state }: ZabStepContext,
   role: LeadingRole,
   from: NodeId,
-  follower: Follower,
+  follower: FollowerProgress,
   message: Ack,
 ): void {
   const { follows, index, next, round } = message;
-  // Only a liar holds more than the leader has sent; its claim must not bring down who hears it.
+  // Only a Byzantine follower can acknowledge more than the leader has. Ignore it instead of crashing.
   if (index > lastIndex(state.history)) return;
   follower.follows ||= follows;
   follower.index = Math.max(follower.index, index);
   follower.round = Math.max(follower.round, Math.min(round, role.round));
-  if (!follower.isSynchronizing && isStanding(state, from, follower, message)) receivesFrom(follower, next);
+  if (!follower.isSynchronizing && isReadyForProposals(state, from, follower, message))
+    startStreamingAt(follower, next);
   follower.next = Math.max(follower.next, follower.index + 1);
   const arrived = follower.inflight.filter((last) => last > follower.index);
   follower.inflight.splice(0, follower.inflight.length, ...arrived);
-  // An answer to a later ping serves as well: pings are lost, too, and may be closer to each other than a round trip takes.
+  // A response to a later ping also counts, because pings can be lost or be sent less than a round trip
+  // apart.
   const { probe } = follower;
   if (probe === null || round < probe.round) return;
   follower.probe = null;
   if (!follower.isSynchronizing || next >= probe.next) return;
   follower.next = next;
   follower.inflight.length = 0;
-  follower.isToldNewLeader = false;
+  follower.isNewLeaderSent = false;
 }

@@ -1,26 +1,33 @@
 import { describe, expect, test } from 'vitest';
 import { emptyDisk } from '../../core/index.js';
 import { lastIndex } from '../log/index.js';
-import { propose, type Server, solo, synchronize, transaction, zxid } from './testing/index.js';
+import {
+  createServer,
+  makePropose,
+  synchronizeWithLeader,
+  type TestServer,
+  transaction,
+  zxid,
+} from './testing/index.js';
 
-/** A follower that has so many transactions, all committed and given to the store. */
-function follower(count: number, options: object): Server {
-  const a = solo(undefined, options);
+/** Creates a follower with `count` transactions, all committed and passed to the store. */
+function follower(count: number, options: object): TestServer {
+  const a = createServer(undefined, options);
   a.start('b', 'c');
-  synchronize(a, 'c', 1);
-  for (let index = 1; index <= count; index++) a.deliver('c', propose(1, index, transaction(1, index)));
+  synchronizeWithLeader(a, 'c', 1);
+  for (let index = 1; index <= count; index++) a.deliver('c', makePropose(1, index, transaction(1, index)));
   a.deliver('c', { type: 'commit', epoch: 1, index: count });
   a.flush();
   return a;
 }
 
-const applied = (a: Server, index: number) =>
+const applied = (a: TestServer, index: number) =>
   a.step({ type: 'executed', digest: '', outcomes: [{ index, result: new Uint8Array() }] });
 
-describe('a snapshot', () => {
+describe('ZAB snapshots', () => {
   const options = { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 1 };
 
-  test('is taken once enough has been applied, when the store stands exactly there', () => {
+  test('takes a snapshot once enough transactions are applied and the store has caught up', () => {
     const a = follower(4, options);
     expect(applied(a, 3)).toEqual([]);
     const meta = { zxid: zxid(1, 4), compactedIndex: 3, compactedZxid: zxid(1, 3) };
@@ -29,20 +36,20 @@ describe('a snapshot', () => {
     ]);
   });
 
-  test('lets the history before it go once it is on disk, save what the slow may need', () => {
+  test('compacts the history once the snapshot is durable, but keeps the configured number of recent transactions', () => {
     const a = follower(4, options);
     applied(a, 4);
     expect(a.state.history.offset).toBe(0);
     a.step({ type: 'snapshotTaken', index: 4 });
-    expect(a.state.history).toMatchObject({ offset: 3, covered: { zxid: zxid(1, 3) } });
+    expect(a.state.history).toMatchObject({ offset: 3, offsetPosition: { zxid: zxid(1, 3) } });
     expect(lastIndex(a.state.history)).toBe(4);
   });
 
-  test('is not taken while another is, nor too soon after it', () => {
+  test('takes no snapshot while another is in progress, or before enough new transactions have been applied', () => {
     const a = follower(4, options);
     applied(a, 4);
     const commit = (index: number): void => {
-      a.deliver('c', propose(1, index, transaction(1, index)));
+      a.deliver('c', makePropose(1, index, transaction(1, index)));
       a.deliver('c', { type: 'commit', epoch: 1, index });
     };
     for (const index of [5, 6, 7]) commit(index);
@@ -58,14 +65,14 @@ describe('a snapshot', () => {
     expect(applied(a, 11)).toMatchObject([{ type: 'takeSnapshot', index: 11 }]);
   });
 
-  test('stands at what has been applied, which the store says', () => {
+  test('throws if the state machine reports an execution with no results', () => {
     const a = follower(1, options);
     expect(() => a.step({ type: 'executed', digest: '', outcomes: [] })).toThrow(
-      'executes what it was given',
+      'contains at least one result',
     );
   });
 
-  test('compacts nothing where all of the history is kept', () => {
+  test('compacts nothing if the history is no longer than the number of transactions to retain', () => {
     const a = follower(3, { snapshotEveryTransactions: 3, snapshotTrailingTransactions: 3 });
     expect(applied(a, 3)).toMatchObject([{ type: 'takeSnapshot', index: 3, ops: [] }]);
   });
@@ -76,24 +83,28 @@ describe('a restarted server', () => {
   const entry = (index: number) => ({ index, value: transaction(1, index) });
   const disk = { ...emptyDisk, snapshot: { index: 3, meta }, log: [2, 3, 4].map(entry) };
 
-  test('begins with its snapshot, and with what its history holds from there on', () => {
-    const a = solo();
+  test('restores its snapshot and the history after the compaction point', () => {
+    const a = createServer();
     a.step({ type: 'start', disk });
     expect(a.state).toMatchObject({
       commitIndex: 3,
-      handedIndex: 3,
+      dispatchedIndex: 3,
       appliedIndex: 3,
       snapshot: { index: 3, meta },
     });
-    expect(a.state.history).toMatchObject({ offset: 2, covered: { zxid: zxid(1, 2) } });
+    expect(a.state.history).toMatchObject({ offset: 2, offsetPosition: { zxid: zxid(1, 2) } });
     expect(a.state.history.entries).toEqual([transaction(1, 3), transaction(1, 4)]);
     expect(a.state.durability.durableIndex).toBe(4);
   });
 
-  test('refuses a history with a gap, or one that ends before its snapshot', () => {
-    expect(() => solo().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow('no gap');
-    expect(() => solo().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow('reaches its snapshot');
+  test('throws if the stored history has a gap or ends before the snapshot', () => {
+    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [3, 5].map(entry) } })).toThrow(
+      'no gap',
+    );
+    expect(() => createServer().step({ type: 'start', disk: { ...disk, log: [] } })).toThrow(
+      'reaches the snapshot index',
+    );
     const wrong = { ...disk, snapshot: { index: 3, meta: { ...meta, zxid: 4 } } };
-    expect(() => solo().step({ type: 'start', disk: wrong })).toThrow();
+    expect(() => createServer().step({ type: 'start', disk: wrong })).toThrow();
   });
 });

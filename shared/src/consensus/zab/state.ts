@@ -1,184 +1,206 @@
 import {
   assert,
+  type CounterJumpGuard,
+  type Epoch,
   type Index,
-  type JumpGuard,
   type NodeId,
   type ProcessInit,
   type RandomState,
-  type Reign,
   seedRandom,
 } from '../../core/index.js';
-import type { PendingQuery } from '../client/index.js';
+import type { ReadAwaitingStoreResult } from '../client/index.js';
 import {
-  type Applying,
-  createApplying,
-  createDurability,
+  createDurabilityTracker,
   createLog,
-  type Durability,
-  type Requests,
+  createLogApplyProgress,
+  type DurabilityTracker,
+  type LeaderPendingRequests,
+  type LogApplyProgress,
 } from '../log/index.js';
-import { type History, type HistoryEnd, lastZxid } from './history.js';
+import { type EpochAndLastZxid, lastZxid, type TransactionHistory } from './history.js';
 import type { Vote } from './messages.js';
 import type { ZabOptions } from './options.js';
-import { beforeAll, type Zxid } from './zxid.js';
+import { initialZxid, type Zxid } from './zxid.js';
 
-/** The paper's phases 1 to 3. */
-export type Phase = 'discovery' | 'synchronization' | 'broadcast';
+/** The phases 1 to 3 of the ZAB paper. */
+export type ZabPhase = 'discovery' | 'synchronization' | 'broadcast';
 
-/** Why a server looks for a leader. */
-export type LookReason =
+/** The reason why a server has started a leader election. */
+export type ElectionReason =
   | 'started'
   | 'leader-silent'
   | 'leader-gone'
-  | 'leader-looks'
+  | 'leader-looking'
   | 'candidate-gone'
   | 'epoch-refused'
   | 'no-quorum'
   | 'behind-followers'
   | 'later-epoch';
 
-/** What a server has said in this round of the election. */
-export type Heard = {
-  readonly history: HistoryEnd;
+/** The history and vote that another server has reported in the current election round. */
+export type ReceivedVote = {
+  readonly history: EpochAndLastZxid;
   readonly vote: Vote | null;
-  /** It has heard this server, too: words pass both ways. */
-  readonly hears: boolean;
+  /**
+   * True if the sender of this vote has also received this server's election notification, which shows that
+   * the link works in both directions.
+   */
+  readonly acked: boolean;
 };
 
-/** Phase 0: looks for whom to follow. */
-export type LookingRole = {
+/** The state of a server during leader election (phase 0). */
+export type LookingForLeaderRole = {
   readonly name: 'looking';
-  /** The best that stands for election, of those that this server could follow: itself, another, or nobody yet. */
+  /** The best candidate that this server could follow, possibly itself, or null if there is none yet. */
   vote: Vote | null;
-  readonly heard: { [node: NodeId]: Heard };
-  /** A quorum votes for this server, and a better one may still come. */
+  readonly notifications: { [node: NodeId]: ReceivedVote };
+  /** True while this server has a quorum of votes and waits one tick for a better candidate. */
   isSettling: boolean;
-  /** When it voted so, or last heard the server that it votes for. */
+  /** Time at which this server cast its vote or last received a message from its candidate. */
   since: number;
 };
 
 export type FollowingRole = {
   readonly name: 'following';
   readonly to: NodeId;
-  phase: Phase;
-  /** That the leader has named and this server has accepted; 0 before. */
-  epoch: Reign;
-  heardAt: number;
-  /** Of the last ping. */
+  phase: ZabPhase;
+  /** The leader's epoch once this follower has accepted it, otherwise 0. */
+  epoch: Epoch;
+  lastMessageAt: number;
+  /** The sequence number of the latest ping (heartbeat) from the leader. */
   round: number;
 };
 
-/** What a leader knows of one that wants to follow it. */
-export type Follower = {
-  acceptedEpoch: Reign;
-  /** How its history ended when it acknowledged the epoch; null before that. */
+/** The leader's record of one follower or observer. */
+export type FollowerProgress = {
+  acceptedEpoch: Epoch;
+  /** The follower's last zxid as reported in ACKEPOCH, or null before that message. */
   last: Zxid | null;
-  currentEpoch: Reign;
+  currentEpoch: Epoch;
   isPromised: boolean;
-  /** Where the last snapshot ends that it was sent; 0 for none. */
-  fetches: Index;
-  /** It has been told what to keep, and receives what follows. */
+  /** Index of the last snapshot sent to the follower, or 0 if none was sent. */
+  snapshotIndex: Index;
+  /**
+   * True once the follower has been sent DIFF or TRUNC, or has installed a snapshot, and is receiving
+   * proposals.
+   */
   isSynchronizing: boolean;
-  /** It has acknowledged NEWLEADER: only now what it holds counts. */
+  /**
+   * True once the follower has acknowledged NEWLEADER. Only then do its acknowledgements count towards a
+   * commit.
+   */
   follows: boolean;
-  /** On its disk, of this leader's history. */
+  /** The highest index of this leader's history that is durable on the follower. */
   index: Index;
-  /** The next transaction to send; runs ahead of the answers. */
+  /** Index of the next transaction to send. It advances without waiting for acknowledgements. */
   next: Index;
-  /** Where the messages with transactions end that are on their way. */
+  /** The last index of each unacknowledged PROPOSE message. */
   readonly inflight: Index[];
-  /** NEWLEADER is on its way. */
-  isToldNewLeader: boolean;
-  heardAt: number;
-  /** The last ping that it has answered. */
+  /** True if NEWLEADER has been sent since the last tick. */
+  isNewLeaderSent: boolean;
+  lastMessageAt: number;
+  /** The highest ping round that the follower has acknowledged. */
   round: number;
-  /** A ping, and how much had been sent before it: whoever answers it, or a later one, with less has lost something. */
+  /**
+   * The ping with which the leader is checking for lost proposals, or null. `round` is the ping's number, and
+   * `next` is the first index that had not been sent before it. If the follower's reply expects a lower
+   * index, proposals were lost.
+   */
   probe: { readonly round: number; readonly next: Index } | null;
 };
 
-/** Its rounds are pings. */
-export type LeadingRole = Requests & {
+/** The state of a ZAB server that has been elected leader, from the discovery phase onwards. */
+export type LeadingRole = LeaderPendingRequests & {
   readonly name: 'leading';
-  phase: Phase;
-  /** 0 until a quorum wants to follow. */
-  epoch: Reign;
-  readonly followers: { [node: NodeId]: Follower };
-  /** They are kept up to date like followers, and count for nothing. */
-  readonly observers: { [node: NodeId]: Follower };
-  /** When it began to lead. */
+  phase: ZabPhase;
+  /** The leader's epoch, or 0 until a quorum has sent FOLLOWERINFO. */
+  epoch: Epoch;
+  readonly followers: { [node: NodeId]: FollowerProgress };
+  /** Non-voting servers, which are replicated to like followers but never count towards a quorum. */
+  readonly observers: { [node: NodeId]: FollowerProgress };
+  /** Time at which this server became the prospective leader. */
   readonly since: number;
-  /** The history that its epoch begins with ends here. */
+  /** The last index of the history with which the epoch starts. */
   initialIndex: Index;
 };
 
-export type Role = LookingRole | FollowingRole | LeadingRole;
+export type ZabRole = LookingForLeaderRole | FollowingRole | LeadingRole;
 
-/** What stands beside a snapshot on disk, and where the history began then: what lies before the snapshot is kept for the slow. */
+/**
+ * The metadata stored with a snapshot. `compactedIndex` is the last index removed from the history. It can be
+ * lower than the snapshot's index, because some transactions are kept for slow followers.
+ */
 export type SnapshotMeta = {
   readonly zxid: Zxid;
   readonly compactedIndex: Index;
   readonly compactedZxid: Zxid;
 };
 
-/** What must survive a crash besides the history. */
-export type Epochs = {
-  /** f.p in the paper: follows nobody in an earlier epoch. */
-  readonly acceptedEpoch: Reign;
-  /** Whose it is: an epoch is promised to one leader. */
+/** The epoch state that a ZAB server persists along with its history. */
+export type PersistedEpochs = {
+  /**
+   * The highest epoch that the server has promised (f.p in the paper). It follows no leader of an earlier
+   * epoch.
+   */
+  readonly acceptedEpoch: Epoch;
+  /** The one leader to which `acceptedEpoch` was promised, or null. */
   readonly acceptedFrom: NodeId | null;
-  /** f.a: whose leader's history this server has taken, last. */
-  readonly currentEpoch: Reign;
+  /** The epoch of the last leader whose history the server has adopted (f.a in the paper). */
+  readonly currentEpoch: Epoch;
 };
 
-/** Plain data. */
-export type ZabState = JumpGuard &
-  Applying<SnapshotMeta> & {
+/** The state of a ZAB server. It is plain data. */
+export type ZabState = CounterJumpGuard &
+  LogApplyProgress<SnapshotMeta> & {
     readonly self: NodeId;
     readonly voters: readonly NodeId[];
     readonly options: ZabOptions;
     readonly random: RandomState;
-    /** Voters that it has a link to. */
-    readonly linked: NodeId[];
-    epochs: Epochs;
-    readonly history: History;
-    /** Of elections; the highest heard of. */
+    /** The voters to which this server currently has a link. */
+    readonly connectedVoters: NodeId[];
+    epochs: PersistedEpochs;
+    readonly history: TransactionHistory;
+    /** The highest election round that this server has seen. */
     round: number;
-    role: Role;
-    /** Who is established, as far as this server knows. */
+    role: ZabRole;
+    /** The established leader as known to this server, or null. */
     leader: NodeId | null;
-    /** How often in a row it was elected in vain, and until when it does not stand again. */
-    inVain: { readonly times: number; readonly untilMs: number };
-    /** Followers to whom the host is sending a snapshot. */
-    readonly transfers: NodeId[];
-    readonly durability: Durability;
+    /**
+     * How many times in a row this server was elected but failed to lead, and the time until which it may not
+     * be a candidate.
+     */
+    candidacyBackoff: { readonly times: number; readonly untilMs: number };
+    /** The followers to which a snapshot is being sent. */
+    readonly snapshotRecipients: NodeId[];
+    readonly durability: DurabilityTracker;
     nextQuery: number;
-    /** Local reads that the store is being asked. */
-    readonly queries: PendingQuery[];
+    /** The local reads that are waiting for the store's result. */
+    readonly queries: ReadAwaitingStoreResult[];
   };
 
-export function createState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
-  assert(voters.length > 0, 'a cluster has a voter');
+export function createZabState({ self, voters, options, seed }: ProcessInit<ZabOptions>): ZabState {
+  assert(voters.length > 0, 'a cluster has at least one voter');
   return {
     self,
     rejectedJumps: 0,
     voters,
     options,
     random: seedRandom(seed, 'zab'),
-    linked: [],
+    connectedVoters: [],
     epochs: { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 },
-    history: createLog({ zxid: beforeAll }),
-    ...createApplying(),
+    history: createLog({ zxid: initialZxid }),
+    ...createLogApplyProgress(),
     round: 0,
-    role: { name: 'looking', vote: null, heard: {}, isSettling: false, since: 0 },
+    role: { name: 'looking', vote: null, notifications: {}, isSettling: false, since: 0 },
     leader: null,
-    inVain: { times: 0, untilMs: 0 },
-    transfers: [],
-    durability: createDurability(),
+    candidacyBackoff: { times: 0, untilMs: 0 },
+    snapshotRecipients: [],
+    durability: createDurabilityTracker(),
     nextQuery: 1,
     queries: [],
   };
 }
 
-export function ownHistory({ epochs, history }: ZabState): HistoryEnd {
+export function getOwnEpochAndLastZxid({ epochs, history }: ZabState): EpochAndLastZxid {
   return { epoch: epochs.currentEpoch, zxid: lastZxid(history) };
 }

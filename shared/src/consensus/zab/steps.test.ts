@@ -1,88 +1,105 @@
 import { expect, test } from 'vitest';
 import { emptyDisk, nextInt, seedRandom } from '../../core/index.js';
-import { told } from '../../testing/index.js';
+import { formatEffects } from '../../testing/index.js';
 import type { ZabMessage } from './messages.js';
 import {
-  ack,
-  ackEpoch,
-  five,
-  notification,
-  propose,
-  type Server,
-  solo,
+  createServer,
+  fiveVoters,
+  makeAck,
+  makeAckEpoch,
+  makeNotification,
+  makePropose,
+  makeVote,
+  type TestServer,
   transaction,
-  voteFor,
-  write,
+  writeRequest,
   zxid,
 } from './testing/index.js';
-import { beforeAll } from './zxid.js';
+import { initialZxid } from './zxid.js';
 
-/** What happens to a server, and all that it does then, to the letter. */
-type Case = readonly [what: (a: Server) => Parameters<typeof told<ZabMessage>>[0], does: readonly string[]];
+/** An action on a server, and the exact effects that it is expected to produce. */
+type Case = readonly [
+  action: (a: TestServer) => Parameters<typeof formatEffects<ZabMessage>>[0],
+  expectedEffects: readonly string[],
+];
 
-function play(a: Server, cases: readonly Case[]): void {
-  for (const [what, does] of cases) expect(told(what(a))).toEqual(does);
+function runCases(a: TestServer, cases: readonly Case[]): void {
+  for (const [action, expectedEffects] of cases) expect(formatEffects(action(a))).toEqual(expectedEffects);
 }
 
-const start = (a: Server) => a.step({ type: 'start', disk: emptyDisk });
-const flush = (a: Server) => a.flush();
-const up = (peer: string) => (a: Server) => a.step({ type: 'peerUp', peer });
-const deliver = (from: string, message: ZabMessage) => (a: Server) => a.deliver(from, message);
-const fire = (timer: string, afterMs: number) => (a: Server) => a.fire(timer, afterMs);
+const start = (a: TestServer) => a.step({ type: 'start', disk: emptyDisk });
+const flush = (a: TestServer) => a.flush();
+const up = (peer: string) => (a: TestServer) => a.step({ type: 'peerUp', peer });
+const deliver = (from: string, message: ZabMessage) => (a: TestServer) => a.deliver(from, message);
+const fire = (timer: string, afterMs: number) => (a: TestServer) => a.fire(timer, afterMs);
 
-/** How long the server waits before it repeats its vote, in ms: each time anew. */
+/**
+ * Returns the first `count` random delays, in ms, that the server under test waits before it resends its
+ * vote.
+ */
 function waits(count: number): readonly number[] {
   const random = seedRandom(1, 'zab');
   return Array.from({ length: count }, () => nextInt(random, 50, 100));
 }
 
-const nothing = 'epoch 0, zxid {epoch 0, counter 0}';
-const says = (round: number, vote: string, hears: boolean, history = nothing): string =>
-  `notification, round ${round}, state looking, history {${history}}, vote ${vote}, hears ${hears}`;
-const itself = `{leader a, ${nothing}}`;
-const leads = `notification, round 2, state leading, history {${nothing}}, vote ${itself}, hears true`;
+const emptyHistory = 'epoch 0, zxid {epoch 0, counter 0}';
+const lookingNotification = (round: number, vote: string, acked: boolean, history = emptyHistory): string =>
+  `notification, round ${round}, state looking, history {${history}}, vote ${vote}, acked ${acked}`;
+const itself = `{leader a, ${emptyHistory}}`;
+const leadingNotification = `notification, round 2, state leading, history {${emptyHistory}}, vote ${itself}, acked true`;
 
-test('a server is elected, finds followers, is established, and commits', () => {
+test('a leader emits the expected effects from election through discovery to its first commit', () => {
   const [first, second, third, fourth] = waits(4);
-  const vote = voteFor('a');
-  play(solo(five), [
+  const vote = makeVote('a');
+  runCases(createServer(fiveVoters), [
     [start, ['looking, round 1, reason started', `vote in ${first} ms`]],
-    [up('b'), [`b <- ${says(1, 'null', false)}`]],
-    [up('c'), [`c <- ${says(1, 'null', false)}`]],
-    [deliver('b', notification()), [`b <- ${says(1, 'null', true)}`]],
+    [up('b'), [`b <- ${lookingNotification(1, 'null', false)}`]],
+    [up('c'), [`c <- ${lookingNotification(1, 'null', false)}`]],
+    [deliver('b', makeNotification()), [`b <- ${lookingNotification(1, 'null', true)}`]],
     [
-      deliver('c', notification()),
-      [`b <- ${says(1, itself, true)}`, `c <- ${says(1, itself, true)}`, `vote in ${second} ms`],
+      deliver('c', makeNotification()),
+      [
+        `b <- ${lookingNotification(1, itself, true)}`,
+        `c <- ${lookingNotification(1, itself, true)}`,
+        `vote in ${second} ms`,
+      ],
     ],
-    [up('d'), [`d <- ${says(1, itself, false)}`]],
-    [deliver('b', notification({ vote })), []],
-    [deliver('c', notification({ vote })), ['settle in 50 ms']],
-    [deliver('c', notification({ vote })), []],
-    // Another round: all begins anew.
+    [up('d'), [`d <- ${lookingNotification(1, itself, false)}`]],
+    [deliver('b', makeNotification({ vote })), []],
+    [deliver('c', makeNotification({ vote })), ['settle in 50 ms']],
+    [deliver('c', makeNotification({ vote })), []],
+    // A new round discards all votes.
     [
-      deliver('b', notification({ round: 2 })),
+      deliver('b', makeNotification({ round: 2 })),
       [
         'no settle',
-        `b <- ${says(2, 'null', true)}`,
-        `c <- ${says(2, 'null', false)}`,
-        `d <- ${says(2, 'null', false)}`,
+        `b <- ${lookingNotification(2, 'null', true)}`,
+        `c <- ${lookingNotification(2, 'null', false)}`,
+        `d <- ${lookingNotification(2, 'null', false)}`,
         `vote in ${third} ms`,
       ],
     ],
     [
-      deliver('c', notification({ round: 2 })),
+      deliver('c', makeNotification({ round: 2 })),
       [
-        `b <- ${says(2, itself, true)}`,
-        `c <- ${says(2, itself, true)}`,
-        `d <- ${says(2, itself, false)}`,
+        `b <- ${lookingNotification(2, itself, true)}`,
+        `c <- ${lookingNotification(2, itself, true)}`,
+        `d <- ${lookingNotification(2, itself, false)}`,
         `vote in ${fourth} ms`,
       ],
     ],
-    [deliver('b', notification({ round: 2, vote })), []],
-    [deliver('c', notification({ round: 2, vote })), ['settle in 50 ms']],
+    [deliver('b', makeNotification({ round: 2, vote })), []],
+    [deliver('c', makeNotification({ round: 2, vote })), ['settle in 50 ms']],
     [
       fire('settle', 50),
-      ['no vote', 'no settle', 'would-lead, round 2', 'tick in 50 ms', `b <- ${leads}`, `c <- ${leads}`],
+      [
+        'no vote',
+        'no settle',
+        'prospective-leader-elected, round 2',
+        'tick in 50 ms',
+        `b <- ${leadingNotification}`,
+        `c <- ${leadingNotification}`,
+      ],
     ],
     [deliver('b', { type: 'followerInfo', acceptedEpoch: 0 }), []],
     [
@@ -95,9 +112,9 @@ test('a server is elected, finds followers, is established, and commits', () => 
       ],
     ],
     [flush, []],
-    [deliver('b', ackEpoch({ epoch: 4 })), []],
+    [deliver('b', makeAckEpoch({ epoch: 4 })), []],
     [
-      deliver('c', ackEpoch({ epoch: 4 })),
+      deliver('c', makeAckEpoch({ epoch: 4 })),
       [
         'write 2: epochs = {acceptedEpoch 4, acceptedFrom a, currentEpoch 4}',
         ...['b', 'c'].flatMap((to) => [
@@ -108,16 +125,16 @@ test('a server is elected, finds followers, is established, and commits', () => 
       ],
     ],
     [flush, []],
-    [deliver('b', ack({ epoch: 4 })), []],
+    [deliver('b', makeAck({ epoch: 4 })), []],
     [
-      deliver('c', ack({ epoch: 4 })),
+      deliver('c', makeAck({ epoch: 4 })),
       [
         'established, epoch 4, holders a b c',
         'a/client <- clientResponses, leader a, applied 0, responses []',
       ],
     ],
     [
-      deliver('z', write(65)),
+      deliver('z', writeRequest(65)),
       [
         'write 3: 1 = {zxid {epoch 4, counter 1}, command "A"}',
         'b <- propose, epoch 4, index 1, transactions [{zxid {epoch 4, counter 1}, command "A"}]',
@@ -125,12 +142,12 @@ test('a server is elected, finds followers, is established, and commits', () => 
       ],
     ],
     [flush, []],
-    [deliver('b', ack({ epoch: 4, index: 1, next: 2 })), []],
+    [deliver('b', makeAck({ epoch: 4, index: 1, next: 2 })), []],
     [
-      deliver('c', ack({ epoch: 4, index: 1, next: 2 })),
+      deliver('c', makeAck({ epoch: 4, index: 1, next: 2 })),
       [
         'committed, first 1, last 1, term 4, holders a b c',
-        'commit, entries [{index 1, reign 4, command "A"}]',
+        'commit, entries [{index 1, epoch 4, command "A"}]',
         'b <- commit, epoch 4, index 1',
         'c <- commit, epoch 4, index 1',
       ],
@@ -142,17 +159,17 @@ test('a server is elected, finds followers, is established, and commits', () => 
   ]);
 });
 
-test('a server follows, drops what its leader lacks, takes the epoch, and applies what is committed', () => {
-  const a = solo();
+test('a follower emits the expected effects as it synchronizes, commits, truncates and starts a new election', () => {
+  const a = createServer();
   a.start('b', 'c');
   const newLeader = { type: 'newLeader', epoch: 2, index: 2 } as const;
-  const two = propose(2, 1, transaction(1, 1), transaction(1, 2));
+  const two = makePropose(2, 1, transaction(1, 1), transaction(1, 2));
   const [, second, third, fourth] = waits(4);
   const held = 'epoch 2, zxid {epoch 1, counter 1}';
-  const diff = { type: 'synchronize', epoch: 2, of: beforeAll, keep: beforeAll, index: 0 } as const;
-  play(a, [
+  const diff = { type: 'synchronize', epoch: 2, of: initialZxid, keep: initialZxid, index: 0 } as const;
+  runCases(a, [
     [
-      deliver('c', notification({ state: 'leading', vote: voteFor('c') })),
+      deliver('c', makeNotification({ state: 'leading', vote: makeVote('c') })),
       ['no vote', 'c <- followerInfo, acceptedEpoch 0', 'tick in 50 ms'],
     ],
     [
@@ -173,14 +190,14 @@ test('a server follows, drops what its leader lacks, takes the epoch, and applie
         'c <- ack, epoch 2, follows false, index 2, next 3, round 0 (write 2)',
       ],
     ],
-    // Twice: what it holds is not on disk yet.
+    // A duplicate proposal: the transactions are not durable yet.
     [deliver('c', two), ['c <- ack, epoch 2, follows false, index 0, next 3, round 0']],
     [fire('tick', 50), ['tick in 50 ms']],
     [
       deliver('c', newLeader),
       [
         'write 3: epochs = {acceptedEpoch 2, acceptedFrom c, currentEpoch 2}',
-        'epoch-taken, leader c, epoch 2',
+        'epoch-adopted, leader c, epoch 2',
         'a/client <- clientResponses, leader c, applied 0, responses []',
         'c <- ack, epoch 2, follows true, index 2, next 3, round 0 (write 3)',
       ],
@@ -190,12 +207,12 @@ test('a server follows, drops what its leader lacks, takes the epoch, and applie
     [
       deliver('c', { type: 'ping', epoch: 2, round: 3, committed: 1 }),
       [
-        'commit, entries [{index 1, reign 1, command "\\u0001\\u0001"}]',
+        'commit, entries [{index 1, epoch 1, command "\\u0001\\u0001"}]',
         'c <- ack, epoch 2, follows true, index 2, next 3, round 3',
       ],
     ],
     [deliver('c', { type: 'commit', epoch: 2, index: 1 }), []],
-    // It is to begin anew, in the epoch that it has taken.
+    // The leader restarts discovery in the epoch that the follower has already adopted.
     [
       deliver('c', { type: 'leaderInfo', epoch: 2 }),
       ['c <- ackEpoch, epoch 2, isPromise true, currentEpoch 2, last {epoch 1, counter 2}'],
@@ -213,22 +230,22 @@ test('a server follows, drops what its leader lacks, takes the epoch, and applie
       [
         'no tick',
         'looking, round 2, reason leader-silent',
-        `b <- ${says(2, 'null', false, held)}`,
-        `c <- ${says(2, 'null', false, held)}`,
+        `b <- ${lookingNotification(2, 'null', false, held)}`,
+        `c <- ${lookingNotification(2, 'null', false, held)}`,
         `vote in ${second} ms`,
       ],
     ],
     [
-      deliver('b', notification({ round: 2, vote: voteFor('b', { epoch: 2, zxid: zxid(1, 1) }) })),
+      deliver('b', makeNotification({ round: 2, vote: makeVote('b', { epoch: 2, zxid: zxid(1, 1) }) })),
       [
         'votes-for, to b, round 2, epoch 2, zxid 1/1',
-        `b <- ${says(2, `{leader b, ${held}}`, true, held)}`,
-        `c <- ${says(2, `{leader b, ${held}}`, false, held)}`,
+        `b <- ${lookingNotification(2, `{leader b, ${held}}`, true, held)}`,
+        `c <- ${lookingNotification(2, `{leader b, ${held}}`, false, held)}`,
         `vote in ${third} ms`,
       ],
     ],
     [
-      deliver('b', notification({ round: 2, state: 'leading' })),
+      deliver('b', makeNotification({ round: 2, state: 'leading' })),
       ['no vote', 'b <- followerInfo, acceptedEpoch 2', 'tick in 50 ms'],
     ],
     [
@@ -238,8 +255,8 @@ test('a server follows, drops what its leader lacks, takes the epoch, and applie
         'b <- followerInfo, acceptedEpoch 2',
         'no tick',
         'looking, round 3, reason epoch-refused',
-        `b <- ${says(3, 'null', false, held)}`,
-        `c <- ${says(3, 'null', false, held)}`,
+        `b <- ${lookingNotification(3, 'null', false, held)}`,
+        `c <- ${lookingNotification(3, 'null', false, held)}`,
         `vote in ${fourth} ms`,
       ],
     ],

@@ -1,19 +1,19 @@
 import {
+  type ApplyResult,
   type Effect,
   type NodeId,
-  type Outcome,
   type Process,
   type ProcessEvent,
   unreachable,
 } from '../../core/index.js';
-import { answerExecuted, answerQueried, mayAsk } from '../client/index.js';
-import { markDurable, noteApplied } from '../log/index.js';
-import { advance, onAck } from './broadcast.js';
+import { isAuthorizedRequest, respondToAppliedWrites, respondWithReadResult } from '../client/index.js';
+import { markWritesDurable, recordAppliedEntries } from '../log/index.js';
+import { advanceCommit, onAck } from './broadcast.js';
 import {
   endElection,
   lookForLeader,
   onNotification,
-  onOwnHistoryWritten,
+  onOwnHistoryDurable,
   onVoterDown,
   onVoterUp,
   onVoteTimeout,
@@ -29,64 +29,67 @@ import {
   onSnapshotInstalled,
   onSnapshotRejected,
   onSynchronize,
-  repeatRequest,
-  startTicking,
+  sendDiscoveryRequest,
+  startTickTimer,
 } from './follower.js';
-import { considerPromises, onAckEpoch, onFollowerInfo, onLeaderTick } from './leader.js';
+import { onAckEpoch, onFollowerInfo, onLeaderTick, tryStartSynchronization } from './leader.js';
 import type { ServerMessage, ZabMessage } from './messages.js';
-import { observe, standing } from './observe.js';
-import { groupOf, isWelcome, learners } from './observers.js';
+import { getLeadershipStatus, summarizeZabState } from './observe.js';
+import { getFollowerOrObserverTable, getFollowersAndObservers, isAllowedToFollow } from './observers.js';
 import type { ZabOptions } from './options.js';
-import { recover } from './recovery.js';
+import { recoverFromDisk } from './recovery.js';
 import { onClientRequests } from './requests.js';
 import { onSnapshotTaken, takeSnapshotIfDue } from './snapshots.js';
 import {
-  createState,
+  createZabState,
+  type ElectionReason,
   type FollowingRole,
   type LeadingRole,
-  type LookReason,
   type ZabState,
 } from './state.js';
-import { type Step, settleTimer, tickTimer, voteTimer } from './step.js';
+import { betterCandidateTimerName, resendVoteTimerName, tickTimerName, type ZabStepContext } from './step.js';
 
-/** A ZAB server (Junqueira, Reed, Serafini, 2011), as ZooKeeper runs it: runs on each voter. */
+/**
+ * The state machine of a ZAB server (Junqueira, Reed and Serafini, 2011), following ZooKeeper's
+ * implementation.
+ */
 export const zabServer: Process<ZabState, ZabMessage, ZabOptions> = {
-  create: createState,
+  create: createZabState,
   step,
-  observe,
-  standing,
+  observe: summarizeZabState,
+  leadershipStatus: getLeadershipStatus,
 };
 
 function step(state: ZabState, event: ProcessEvent<ZabMessage>): Effect<ZabMessage>[] {
-  const current: Step = { state, now: event.now, effects: [], ops: null };
+  const current: ZabStepContext = { state, now: event.now, effects: [], ops: null };
   handle(current, event);
   return current.effects;
 }
 
-function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
+function handle(step: ZabStepContext, event: ProcessEvent<ZabMessage>): void {
   const { state } = step;
   const { role } = state;
   switch (event.type) {
     case 'start':
-      recover(state, event.disk);
+      recoverFromDisk(state, event.disk);
       return lookForLeader(step, 'started');
     case 'deliver':
-      // Without its snapshot it says nothing.
+      // Ignore a SNAP message that arrives without snapshot data.
       if (event.message.type === 'snap' && event.snapshot === undefined) return;
       return onDeliver(step, event.from, event.message);
     case 'timeout':
       return onTimeout(step, event.timer);
     case 'persisted':
-      markDurable(state.durability, event.write);
-      if (role.name === 'looking') return onOwnHistoryWritten(step, role);
+      markWritesDurable(state.durability, event.write);
+      if (role.name === 'looking') return onOwnHistoryDurable(step, role);
       if (role.name !== 'leading') return;
-      lookIf(step, considerPromises(step, role));
-      return advance(step, role);
+      startElectionIf(step, tryStartSynchronization(step, role));
+      return advanceCommit(step, role);
     case 'executed':
       return onExecuted(step, event.outcomes);
     case 'queried':
-      answerQueried(step, state, event.query, event.result);
-      if (role.name === 'leading') answerQueried(step, role, event.query, event.result);
+      respondWithReadResult(step, state, event.query, event.result);
+      if (role.name === 'leading') respondWithReadResult(step, role, event.query, event.result);
       return;
     case 'peerUp':
       return onPeerUp(step, event.peer);
@@ -99,112 +102,130 @@ function handle(step: Step, event: ProcessEvent<ZabMessage>): void {
     case 'snapshotRejected':
       return onSnapshotRejected(step);
     case 'snapshotSent':
-      state.transfers.splice(0, state.transfers.length, ...state.transfers.filter((to) => to !== event.to));
+      state.snapshotRecipients.splice(
+        0,
+        state.snapshotRecipients.length,
+        ...state.snapshotRecipients.filter((to) => to !== event.to),
+      );
       return;
     case 'clockJumped':
       return onClockJumped(step);
-    // Requests come through the client Process; suspicions tell ZAB nothing that its ticks don't.
+    // Requests arrive as messages from the client Process. ZAB detects failures with its own ticks.
     default:
       return;
   }
 }
 
-function lookIf(step: Step, reason: LookReason | null): void {
+function startElectionIf(step: ZabStepContext, reason: ElectionReason | null): void {
   if (reason !== null) lookForLeader(step, reason);
 }
 
-function onExecuted(step: Step, outcomes: readonly Outcome[]): void {
+function onExecuted(step: ZabStepContext, outcomes: readonly ApplyResult[]): void {
   const { state } = step;
-  noteApplied(state, state.history, outcomes);
-  if (state.role.name === 'leading') answerExecuted(step, state.role, outcomes);
+  recordAppliedEntries(state, state.history, outcomes);
+  if (state.role.name === 'leading') respondToAppliedWrites(step, state.role, outcomes);
   takeSnapshotIfDue(step);
 }
 
-/** Nobody was silent while this node slept: it has not listened. */
-function onClockJumped({ state: { role }, now }: Step): void {
+/**
+ * Restarts the failure detection timeouts after this node's machine has slept. Otherwise the node would
+ * wrongly conclude that its peers had been silent.
+ */
+function onClockJumped({ state: { role }, now }: ZabStepContext): void {
   if (role.name === 'looking') role.since = now;
-  else if (role.name === 'following') role.heardAt = now;
-  else for (const [, follower] of learners(role)) follower.heardAt = now;
+  else if (role.name === 'following') role.lastMessageAt = now;
+  else for (const [, follower] of getFollowersAndObservers(role)) follower.lastMessageAt = now;
 }
 
-function onPeerUp(step: Step, peer: NodeId): void {
-  const { voters, linked } = step.state;
-  if (!voters.includes(peer) || linked.includes(peer)) return;
-  linked.push(peer);
+function onPeerUp(step: ZabStepContext, peer: NodeId): void {
+  const { voters, connectedVoters } = step.state;
+  if (!voters.includes(peer) || connectedVoters.includes(peer)) return;
+  connectedVoters.push(peer);
   onVoterUp(step, peer);
 }
 
-/** Without a link nothing comes through, and what was on its way is lost. */
-function onPeerDown(step: Step, peer: NodeId): void {
+/**
+ * Handles a lost link by discarding what this server knows about the peer: its vote, its leadership or its
+ * progress as a follower.
+ */
+function onPeerDown(step: ZabStepContext, peer: NodeId): void {
   const { state } = step;
-  const { linked, role } = state;
-  if (linked.includes(peer)) linked.splice(linked.indexOf(peer), 1);
+  const { connectedVoters, role } = state;
+  if (connectedVoters.includes(peer)) connectedVoters.splice(connectedVoters.indexOf(peer), 1);
   if (role.name === 'looking') return onVoterDown(step, role, peer);
   if (role.name === 'following') {
     if (role.to === peer) lookForLeader(step, 'leader-gone');
     return;
   }
-  delete groupOf(state, role, peer)[peer];
-  lookIf(step, considerPromises(step, role));
+  delete getFollowerOrObserverTable(state, role, peer)[peer];
+  startElectionIf(step, tryStartSynchronization(step, role));
 }
 
-function onTimeout(step: Step, timer: string): void {
+function onTimeout(step: ZabStepContext, timer: string): void {
   const { role, self } = step.state;
   if (role.name === 'looking') {
-    if (timer === voteTimer) onVoteTimeout(step, role);
-    else if (timer === settleTimer && role.isSettling) endElection(step, role, self);
-  } else if (timer === tickTimer) {
-    if (role.name === 'leading') return lookIf(step, onLeaderTick(step, role));
+    if (timer === resendVoteTimerName) onVoteTimeout(step, role);
+    else if (timer === betterCandidateTimerName && role.isSettling) endElection(step, role, self);
+  } else if (timer === tickTimerName) {
+    if (role.name === 'leading') return startElectionIf(step, onLeaderTick(step, role));
     if (isLeaderSilent(step, role)) return lookForLeader(step, 'leader-silent');
-    repeatRequest(step, role);
-    startTicking(step);
+    sendDiscoveryRequest(step, role);
+    startTickTimer(step);
   }
 }
 
-function onDeliver(step: Step, from: NodeId, message: ZabMessage): void {
+function onDeliver(step: ZabStepContext, from: NodeId, message: ZabMessage): void {
   switch (message.type) {
     case 'clientRequests':
-      if (mayAsk(from, message, step.state.voters)) onClientRequests(step, message);
+      if (isAuthorizedRequest(from, message, step.state.voters)) onClientRequests(step, message);
       return;
     case 'controlRequest':
     case 'clusterServers':
     case 'clientResponses':
       return;
     default:
-      if (isWelcome(step.state, from)) onServerMessage(step, from, message);
+      if (isAllowedToFollow(step.state, from)) onServerMessage(step, from, message);
   }
 }
 
-function onServerMessage(step: Step, from: NodeId, message: ServerMessage): void {
+function onServerMessage(step: ZabStepContext, from: NodeId, message: ServerMessage): void {
   const { role } = step.state;
   if (message.type === 'notification') return onNotification(step, from, message);
-  if (role.name === 'leading') return onFollower(step, role, from, message);
-  if (role.name === 'following' && role.to === from) onLeader(step, role, message);
+  if (role.name === 'leading') return onFollowerMessage(step, role, from, message);
+  if (role.name === 'following' && role.to === from) onLeaderMessage(step, role, message);
 }
 
 type FromFollower = Exclude<ServerMessage, { type: 'notification' }>;
 
-function onFollower(step: Step, role: LeadingRole, from: NodeId, message: FromFollower): void {
+function onFollowerMessage(
+  step: ZabStepContext,
+  role: LeadingRole,
+  from: NodeId,
+  message: FromFollower,
+): void {
   if (message.type === 'followerInfo')
-    return lookIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
+    return startElectionIf(step, onFollowerInfo(step, role, from, message.acceptedEpoch));
   if (message.epoch !== role.epoch) return;
-  const follower = groupOf(step.state, role, from)[from];
-  // The link was down in between, and only this end has noticed.
-  if (follower === undefined) return lookIf(step, onFollowerInfo(step, role, from, message.epoch));
-  follower.heardAt = step.now;
-  if (message.type === 'ackEpoch') lookIf(step, onAckEpoch(step, role, follower, from, message));
+  const follower = getFollowerOrObserverTable(step.state, role, from)[from];
+  // The link was interrupted and only the leader noticed, so treat the message as a new request to follow.
+  if (follower === undefined) return startElectionIf(step, onFollowerInfo(step, role, from, message.epoch));
+  follower.lastMessageAt = step.now;
+  if (message.type === 'ackEpoch') startElectionIf(step, onAckEpoch(step, role, follower, from, message));
   if (message.type === 'ack') onAck(step, role, from, follower, message);
 }
 
-/** All but the epoch's name is heard only under the epoch that this server has accepted. */
-function onLeader(step: Step, role: FollowingRole, message: FromFollower): void {
+/**
+ * Handles a message from the leader. Except for LEADERINFO, messages are ignored unless they carry the
+ * accepted epoch.
+ */
+function onLeaderMessage(step: ZabStepContext, role: FollowingRole, message: FromFollower): void {
   if (message.type === 'leaderInfo') {
-    role.heardAt = step.now;
+    role.lastMessageAt = step.now;
     if (!onLeaderInfo(step, role, message)) lookForLeader(step, 'epoch-refused');
     return;
   }
   if (message.type === 'followerInfo' || role.epoch === 0 || message.epoch !== role.epoch) return;
-  role.heardAt = step.now;
+  role.lastMessageAt = step.now;
   switch (message.type) {
     case 'synchronize':
       return onSynchronize(step, role, message);

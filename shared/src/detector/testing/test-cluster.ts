@@ -1,5 +1,5 @@
-import { assert, emptyDisk, type NodeId, type ProcessEvent, type Suspicion } from '../../core/index.js';
-import { detector } from '../detector.js';
+import { assert, emptyDisk, type NodeId, type ProcessEvent, type SuspicionChange } from '../../core/index.js';
+import { failureDetector } from '../detector.js';
 import { DetectorChecker } from '../invariants.js';
 import type { DetectorMessage } from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
@@ -11,30 +11,30 @@ type Body =
       ? Omit<E, 'now'>
       : never
     : never;
-type Due = { readonly at: number; readonly happen: () => void };
-type Said = {
+type ScheduledTask = { readonly at: number; readonly run: () => void };
+type Indication = {
   readonly at: number;
   readonly by: NodeId;
-  readonly type: Suspicion['type'];
+  readonly type: SuspicionChange['type'];
   readonly of: NodeId;
 };
 
 const messageMs = 10;
 
 /**
- * Detectors that hear each other over links which a test cuts, one way or both, and which stay up for all that, as those of frozen
- * tabs do. The rules are checked at every step.
+ * A test harness for a cluster of failure detectors. Tests can drop messages in either direction while the
+ * links stay up, as with frozen tabs. The invariants are checked after every step.
  */
 export class TestCluster {
   readonly nodes: readonly NodeId[];
-  readonly said: Said[] = [];
+  readonly indications: Indication[] = [];
   now = 0;
   readonly #states = new Map<NodeId, DetectorState>();
   readonly #cuts = new Set<string>();
   readonly #frozen = new Map<NodeId, (() => void)[]>();
   readonly #timers = new Map<string, number>();
   readonly #checker = new DetectorChecker();
-  #due: Due[] = [];
+  #due: ScheduledTask[] = [];
 
   constructor(count: number, options: Partial<DetectorOptions> = {}) {
     this.nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
@@ -46,18 +46,18 @@ export class TestCluster {
         seed: i + 1,
         options: parseDetectorOptions(options),
       };
-      this.#states.set(self, detector.create(init));
+      this.#states.set(self, failureDetector.create(init));
       this.#step(self, { type: 'start', disk: emptyDisk });
       for (const peer of this.nodes) if (peer !== self) this.#step(self, { type: 'peerUp', peer });
     }
-    this.pass(5_000);
+    this.advanceTime(5_000);
   }
 
   cut(from: NodeId, to: NodeId): void {
     this.#cuts.add(`${from}>${to}`);
   }
 
-  /** Nothing goes from the first to the second ones. */
+  /** Drops all messages from any node in `from` to any node in `to`. */
   cutAll(from: readonly NodeId[], to: readonly NodeId[]): void {
     for (const a of from) for (const b of to) if (a !== b) this.cut(a, b);
   }
@@ -66,33 +66,33 @@ export class TestCluster {
     this.#cuts.clear();
   }
 
-  /** Nothing runs at a node for so long; what it would have done it does then. */
+  /** Pauses a node for `forMs`. Its events are queued and processed when it resumes. */
   freeze(node: NodeId, forMs: number): void {
     const held: (() => void)[] = [];
     this.#frozen.set(node, held);
     this.#after(forMs, () => {
       this.#frozen.delete(node);
-      for (const happen of held) happen();
+      for (const run of held) run();
     });
   }
 
-  pass(forMs: number): void {
+  advanceTime(forMs: number): void {
     const until = this.now + forMs;
     for (let [next] = this.#due; next !== undefined && next.at <= until; [next] = this.#due) {
       this.#due.shift();
       this.now = next.at;
-      next.happen();
+      next.run();
     }
     this.now = until;
   }
 
   state(node: NodeId): DetectorState {
     const state = this.#states.get(node);
-    if (state === undefined) throw new RangeError(`there is no node ${node}`);
+    if (state === undefined) throw new RangeError(`unknown node ${node}`);
     return state;
   }
 
-  /** Who is suspected now, and by whom: `n1 of n2`. */
+  /** Lists the current suspicions. `n1 of n2` means that n1 suspects n2. */
   suspicions(): string[] {
     return this.nodes.flatMap((by) =>
       Object.entries(this.state(by).members).flatMap(([of, { isSuspected }]) =>
@@ -109,16 +109,17 @@ export class TestCluster {
     }
     const event = { ...body, now: this.now };
     const state = this.state(node);
-    const effects = detector.step(state, event);
+    const effects = failureDetector.step(state, event);
     const violation = this.#checker.afterStep(node, state, event, effects);
-    if (violation !== null) throw new Error(`${violation.rule} at ${node}, ${this.now} ms: ${violation.why}`);
+    if (violation !== null)
+      throw new Error(`${violation.invariant} at ${node}, ${this.now} ms: ${violation.reason}`);
     for (const effect of effects) {
       if (effect.type === 'persist') {
         this.#after(1, () => this.#step(node, { type: 'persisted', write: effect.write }));
       }
       if (effect.type === 'indicate') {
-        const { type, node: of } = effect.output as Suspicion;
-        this.said.push({ at: this.now, by: node, type, of });
+        const { type, node: of } = effect.output as SuspicionChange;
+        this.indications.push({ at: this.now, by: node, type, of });
       }
       if (effect.type === 'setTimer') this.#setTimer(node, effect.timer, effect.afterMs);
       if (effect.type === 'send') this.#send(node, effect.to, effect.message);
@@ -131,8 +132,8 @@ export class TestCluster {
   }
 
   #setTimer(node: NodeId, timer: string, afterMs: number): void {
-    // One that is due at once would fire without end.
-    assert(afterMs > 0, `the timer ${timer} leaves time to pass`);
+    // A timer with no delay would fire forever.
+    assert(afterMs > 0, `the timer ${timer} must have a positive delay`);
     const name = `${node} ${timer}`;
     const dueAt = this.now + afterMs;
     this.#timers.set(name, dueAt);
@@ -141,9 +142,9 @@ export class TestCluster {
     });
   }
 
-  #after(ms: number, happen: () => void): void {
+  #after(ms: number, run: () => void): void {
     const at = this.now + ms;
     const before = this.#due.findLastIndex((other) => other.at <= at);
-    this.#due.splice(before + 1, 0, { at, happen });
+    this.#due.splice(before + 1, 0, { at, run });
   }
 }

@@ -4,11 +4,19 @@ import {
   emptyDisk,
   type NodeId,
   type ProcessEvent,
-  type Suspicion,
+  type SuspicionChange,
 } from '../../core/index.js';
-import { detector } from '../detector.js';
-import { incarnationKey } from '../incarnation.js';
-import type { Ack, DetectorMessage, Ping, PingReq, PingReqResponse, Update, Verdict } from '../messages.js';
+import { failureDetector } from '../detector.js';
+import { incarnationDiskKey } from '../incarnation.js';
+import type {
+  Ack,
+  DetectorMessage,
+  MemberStatusReport,
+  MemberUpdate,
+  Ping,
+  PingReq,
+  PingReqResponse,
+} from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
 import type { DetectorState } from '../state.js';
 
@@ -18,10 +26,10 @@ type Body =
       ? Omit<E, 'now'>
       : never
     : never;
-type Said = {
+type PiggybackOptions = {
   readonly incarnation?: number;
-  readonly accuses?: number;
-  readonly updates?: readonly Update[];
+  readonly suspectedIncarnation?: number;
+  readonly updates?: readonly MemberUpdate[];
 };
 
 type Typed<Type extends DetectorMessage['type']> = Extract<DetectorMessage, { readonly type: Type }>;
@@ -34,7 +42,10 @@ function isOf<Type extends DetectorMessage['type']>(
   return message.type === type;
 }
 
-/** One detector `a` with its timers, on a clock that a test moves; the nodes in `answering` answer pings at once. */
+/**
+ * A test harness for a single failure detector `a` with a manual clock. The nodes in `answering` acknowledge
+ * pings immediately.
+ */
 export class TestDetector {
   readonly state: DetectorState;
   readonly answering = new Set<NodeId>();
@@ -45,31 +56,34 @@ export class TestDetector {
   #unanswered: Ping[] = [];
 
   constructor(others: readonly NodeId[], options: Partial<DetectorOptions> = {}, disk: number | null = null) {
-    this.state = detector.create({
+    this.state = failureDetector.create({
       self: 'a',
       run: 'run',
       voters: ['a', ...others],
       options: parseDetectorOptions(options),
       seed: 1,
     });
-    const values = disk === null ? {} : { [incarnationKey]: disk };
+    const values = disk === null ? {} : { [incarnationDiskKey]: disk };
     this.event({ type: 'start', disk: { ...emptyDisk, values } });
     for (const peer of others) this.event({ type: 'peerUp', peer });
   }
 
-  /** With its first incarnation durable, and all others answering. */
-  static begun(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
+  /** Creates a detector whose first incarnation number is durable and whose peers all answer pings. */
+  static createStarted(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
     const made = new TestDetector(others, options);
     for (const node of others) made.answering.add(node);
     made.persisted();
     return made;
   }
 
-  /** All others have answered every 500 ms, long enough that this is their rhythm, and the last time just now. */
-  static settled(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
-    const made = TestDetector.begun(others, { windowSize: 20, ...options });
-    made.pass(20_000);
-    made.forget();
+  /**
+   * Creates a detector that has received a long series of regular 500 ms heartbeats from each peer, the last
+   * of them just now.
+   */
+  static createSettled(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
+    const made = TestDetector.createStarted(others, { windowSize: 20, ...options });
+    made.advanceTime(20_000);
+    made.clearEffects();
     return made;
   }
 
@@ -79,16 +93,16 @@ export class TestDetector {
   }
 
   event(body: Body): void {
-    this.#carryOut(detector.step(this.state, { ...body, now: this.now }));
+    this.#performEffects(failureDetector.step(this.state, { ...body, now: this.now }));
     this.#answer();
   }
 
-  hear(from: NodeId, message: DetectorMessage): void {
+  receive(from: NodeId, message: DetectorMessage): void {
     this.event({ type: 'deliver', from, message });
   }
 
-  /** Lets time pass; timers fire when they are due. */
-  pass(forMs: number): void {
+  /** Advances the clock by `forMs`, firing timers when they are due. */
+  advanceTime(forMs: number): void {
     const until = this.now + forMs;
     for (;;) {
       const [next] = [...this.#timers].filter(([, due]) => due <= until).sort(([, a], [, b]) => a - b);
@@ -100,12 +114,12 @@ export class TestDetector {
     this.now = until;
   }
 
-  /** The clock goes on, and nothing runs. */
+  /** Advances the clock without firing timers, as if the node were paused. */
   sleep(forMs: number): void {
     this.now += forMs;
   }
 
-  /** What was sent since the last time, of one type. */
+  /** Returns the messages of one type sent since the effects were last cleared. */
   sent<Type extends DetectorMessage['type']>(type: Type): Sent<Type>[] {
     return this.effects.flatMap((effect) => {
       if (effect.type !== 'send' || !isOf(effect.message, type)) return [];
@@ -116,16 +130,19 @@ export class TestDetector {
   indicated(): string[] {
     return this.effects.flatMap((effect) => {
       if (effect.type !== 'indicate') return [];
-      const { type, node } = effect.output as Suspicion;
+      const { type, node } = effect.output as SuspicionChange;
       return [`${type} ${node}`];
     });
   }
 
-  /** What it notes and indicates, and whom it asks for help, in the next ms, each with how many have passed until then. */
+  /**
+   * Advances the clock by `forMs` and returns a log of what the detector did, such as probing or suspecting a
+   * node. Each line starts with the elapsed milliseconds.
+   */
   timeline(forMs: number): string[] {
     return Array.from({ length: forMs }, (_, i) => {
-      this.forget();
-      this.pass(1);
+      this.clearEffects();
+      this.advanceTime(1);
       const asked = this.sent('pingReq').map(({ to, message }) => `asks ${to} for ${message.target}`);
       return [...asked, ...this.notes(), ...this.indicated()].map((what) => `${i + 1} ${what}`);
     }).flat();
@@ -137,21 +154,21 @@ export class TestDetector {
     );
   }
 
-  forget(): void {
+  clearEffects(): void {
     this.effects = [];
   }
 
-  verdict(node: NodeId): string {
+  statusOf(node: NodeId): string {
     const member = this.state.members[node];
     return member === undefined ? 'unknown' : `${member.status} ${member.incarnation}`;
   }
 
-  #carryOut(effects: readonly Effect<DetectorMessage>[]): void {
+  #performEffects(effects: readonly Effect<DetectorMessage>[]): void {
     for (const effect of effects) {
       this.effects.push(effect);
       if (effect.type === 'setTimer') {
-        // One that is due at once would fire without end.
-        assert(effect.afterMs > 0, `the timer ${effect.timer} leaves time to pass`);
+        // A timer with no delay would fire forever.
+        assert(effect.afterMs > 0, `the timer ${effect.timer} must have a positive delay`);
         this.#timers.set(effect.timer, this.now + effect.afterMs);
       }
       if (effect.type === 'send' && effect.message.type === 'ping' && this.answering.has(effect.to)) {
@@ -166,40 +183,53 @@ export class TestDetector {
       this.event({
         type: 'deliver',
         from,
-        message: ack(next.sequence, { incarnation: this.incarnations[from] ?? 1 }),
+        message: makeAck(next.sequence, { incarnation: this.incarnations[from] ?? 1 }),
       });
     }
   }
 }
 
-const unheard: Verdict = { status: 'alive', incarnation: 0 };
+const initialStatus: MemberStatusReport = { status: 'alive', incarnation: 0 };
 
-function carried({ incarnation = 1, accuses, updates = [] }: Said): {
+function carried({ incarnation = 1, suspectedIncarnation, updates = [] }: PiggybackOptions): {
   readonly incarnation: number;
-  readonly accuses: number | null;
-  readonly updates: readonly Update[];
+  readonly suspectedIncarnation: number | null;
+  readonly updates: readonly MemberUpdate[];
 } {
-  return { incarnation, accuses: accuses ?? null, updates };
+  return { incarnation, suspectedIncarnation: suspectedIncarnation ?? null, updates };
 }
 
-export function ping(sequence: number, said: Said = {}, onBehalfOf: NodeId | null = null): Ping {
-  return { type: 'ping', sequence, onBehalfOf, ...carried(said) };
+export function makePing(
+  sequence: number,
+  piggyback: PiggybackOptions = {},
+  onBehalfOf: NodeId | null = null,
+): Ping {
+  return { type: 'ping', sequence, onBehalfOf, ...carried(piggyback) };
 }
 
-export function ack(sequence: number, said: Said = {}, onBehalfOf: NodeId | null = null): Ack {
-  return { type: 'ack', sequence, onBehalfOf, ...carried(said) };
+export function makeAck(
+  sequence: number,
+  piggyback: PiggybackOptions = {},
+  onBehalfOf: NodeId | null = null,
+): Ack {
+  return { type: 'ack', sequence, onBehalfOf, ...carried(piggyback) };
 }
 
-export function pingReq(sequence: number, target: NodeId, held: Verdict = unheard, said: Said = {}): PingReq {
-  return { type: 'pingReq', sequence, target, held, ...carried(said) };
+export function makePingReq(
+  sequence: number,
+  target: NodeId,
+  held: MemberStatusReport = initialStatus,
+  piggyback: PiggybackOptions = {},
+): PingReq {
+  return { type: 'pingReq', sequence, target, held, ...carried(piggyback) };
 }
 
-export function response(
+export function makePingReqResponse(
   sequence: number,
   target: NodeId,
   reached: boolean,
-  held: Verdict = unheard,
-  said: Said = {},
+  held: MemberStatusReport = initialStatus,
+  piggyback: PiggybackOptions = {},
 ): PingReqResponse {
-  return { type: 'pingReqResponse', sequence, target, reached, held, ...carried(said) };
+  return { type: 'pingReqResponse', sequence, target, reached, held, ...carried(piggyback) };
 }

@@ -4,49 +4,64 @@ import {
   type InvariantChecker,
   type NodeId,
   type Process,
-  type Suspicion,
+  type SuspicionChange,
   seedRandom,
 } from '../../core/index.js';
-import { between } from '../draw.js';
 import { perfectNetwork } from '../network.js';
 import type { VirtualNode } from '../node.js';
-import { nodeIds, World } from '../world.js';
-import { detectorAlone } from './alone.js';
+import { sampleUniform } from '../sampling.js';
+import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
+import { standaloneDetector } from './standalone.js';
 
-/** A detector that is measured, with its options. */
-export type Contender = { readonly process: Process<unknown, unknown, unknown>; readonly options: unknown };
+/** A failure detector to be measured, with its options. */
+export type DetectorUnderTest = {
+  readonly process: Process<unknown, unknown, unknown>;
+  readonly options: unknown;
+};
 
-/** What the world is like meanwhile. */
-export type Condition = {
+/** The cluster and network conditions of a measurement. */
+export type MeasurementConditions = {
   readonly nodes: number;
-  /** Of all links in the mean: one link may lose from nothing to twice as much. */
+  /**
+   * Mean probability that a message is lost. Each link has its own probability, between zero and twice this
+   * value.
+   */
   readonly lossChance: number;
-  /** How long a message is under way at most: each one's delay is drawn anew. */
+  /** Maximum message delay. Each message's delay is sampled independently. */
   readonly delayMaxMs: number;
-  /** How many messages take ten times as long as drawn, so that later ones overtake them. */
+  /** Probability that a message takes ten times its sampled delay, so that later ones overtake it. */
   readonly straggleChance: number;
-  /** So many nodes' timers fire only once a second: a hidden page that no worker saves. */
+  /** Number of nodes whose timers fire only once a second, as in a hidden page without a worker. */
   readonly hidden: number;
-  /** So many nodes get one turn a second, in which everything happens that has come up. */
+  /** Number of nodes that handle all their events in one burst per second. */
   readonly throttled: number;
 };
 
-/** What happens to a tab: `closed` says goodbye, `killed` does not and never comes back, `frozen` thaws. */
-export type Ending = 'closed' | 'killed' | 'frozen';
+/**
+ * How a tab fails: `closed` closes its links, `killed` stops silently and permanently, and `frozen` stops and
+ * later resumes.
+ */
+export type TabFailure = 'closed' | 'killed' | 'frozen';
 
-export type Noticed = {
-  /** Of each other node, from the ending until it suspected the victim; ms. Longer than it was watched: infinite. */
+export type DetectionTimes = {
+  /**
+   * For each other node, the time from the failure until it suspected the failed node, in ms. Infinite if it
+   * did not do so during the measurement.
+   */
   readonly suspectedMs: readonly number[];
-  /** Of each other node, from the thaw until it trusted it again; empty unless it was frozen. */
+  /**
+   * For each other node, the time from when the frozen node resumed until it was no longer suspected, in ms.
+   * Empty for other kinds of failure.
+   */
   readonly trustedMs: readonly number[];
-  /** Suspicions of others by the victim after its thaw. */
+  /** Number of times that the frozen node suspected another node after it resumed. */
   readonly accusations: number;
 };
 
 type Indicated = {
   readonly atMs: number;
   readonly by: NodeId;
-  readonly type: Suspicion['type'];
+  readonly type: SuspicionChange['type'];
   readonly of: NodeId;
 };
 
@@ -57,72 +72,75 @@ const onceASecondMs = 1_000;
 const forEverMs = 1e12;
 const hourMs = 3_600_000;
 
-/** Ends the last node of a world, and tells when the others noticed. */
-export function measureEnding(
-  contender: Contender,
-  condition: Condition,
-  ending: Ending,
+/** Fails the last node of a simulated cluster and measures when the others detect it. */
+export function measureFailureDetectionTimes(
+  detectorUnderTest: DetectorUnderTest,
+  condition: MeasurementConditions,
+  failure: TabFailure,
   seed: number,
-): Noticed {
-  const { world, indicated } = open(contender, condition, seed);
-  // At any moment of a heartbeat.
-  pass(world, warmUpMs + between(seedRandom(seed, 'ending'), 0, onceASecondMs));
+): DetectionTimes {
+  const { world, indicated } = open(detectorUnderTest, condition, seed);
+  // Fail at a random point in the heartbeat interval.
+  advance(world, warmUpMs + sampleUniform(seedRandom(seed, 'ending'), 0, onceASecondMs));
   const victim = lastOf(world);
   const endedMs = world.scheduler.nowMs;
-  if (ending === 'closed') world.crash(victim, 0);
-  else victim.machine.freeze(ending === 'killed' ? forEverMs : endedMs + frozenMs);
+  if (failure === 'closed') world.crash(victim, 0);
+  else victim.machine.freeze(failure === 'killed' ? forEverMs : endedMs + frozenMs);
   const others = world.nodes.filter((node) => node !== victim).map(({ id }) => id);
   const thawedMs = endedMs + frozenMs;
-  pass(world, ending === 'frozen' ? frozenMs + watchedMs : watchedMs);
-  const firstAfter = (by: NodeId, type: Suspicion['type'], fromMs: number): number => {
+  advance(world, failure === 'frozen' ? frozenMs + watchedMs : watchedMs);
+  const firstAfter = (by: NodeId, type: SuspicionChange['type'], fromMs: number): number => {
     const isIt = (one: Indicated): boolean =>
       one.by === by && one.of === victim.id && one.type === type && one.atMs >= fromMs;
     return (indicated.find(isIt)?.atMs ?? Number.POSITIVE_INFINITY) - fromMs;
   };
   return {
     suspectedMs: others.map((by) => firstAfter(by, 'suspect', endedMs)),
-    trustedMs: ending === 'frozen' ? others.map((by) => firstAfter(by, 'trust', thawedMs)) : [],
+    trustedMs: failure === 'frozen' ? others.map((by) => firstAfter(by, 'trust', thawedMs)) : [],
     accusations: indicated.filter(
       ({ by, type, atMs }) => by === victim.id && type === 'suspect' && atMs > endedMs,
     ).length,
   };
 }
 
-/** How many suspicions there are in a world in which nobody ends; and frames sent by one node in a second. */
-export function measureQuiet(
-  contender: Contender,
-  condition: Condition,
+/**
+ * Simulates a cluster in which no node fails, and counts how often a node is wrongly suspected. Also measures
+ * the frames sent per node per second.
+ */
+export function measureFalseSuspicions(
+  detectorUnderTest: DetectorUnderTest,
+  condition: MeasurementConditions,
   hours: number,
   seed: number,
 ): { readonly falseSuspicions: number; readonly framesPerSecond: number } {
-  const { world, indicated, sent } = open(contender, condition, seed);
-  pass(world, warmUpMs);
+  const { world, indicated, sent } = open(detectorUnderTest, condition, seed);
+  advance(world, warmUpMs);
   const before = { suspicions: indicated.length, frames: sent() };
-  pass(world, hours * hourMs);
+  advance(world, hours * hourMs);
   const falseSuspicions = indicated.slice(before.suspicions).filter(({ type }) => type === 'suspect').length;
   const seconds = (hours * hourMs) / 1_000;
   return { falseSuspicions, framesPerSecond: (sent() - before.frames) / seconds / condition.nodes };
 }
 
 function open(
-  { process, options }: Contender,
-  { nodes, lossChance, delayMaxMs, straggleChance, hidden, throttled }: Condition,
+  { process, options }: DetectorUnderTest,
+  { nodes, lossChance, delayMaxMs, straggleChance, hidden, throttled }: MeasurementConditions,
   seed: number,
-): { readonly world: World; readonly indicated: Indicated[]; readonly sent: () => number } {
+): { readonly world: SimulatedCluster; readonly indicated: Indicated[]; readonly sent: () => number } {
   const indicated: Indicated[] = [];
   let frames = 0;
   const onEffects = (by: NodeId, effects: readonly Effect<unknown>[]): void => {
     for (const effect of effects) {
       if (effect.type === 'send') frames += 1;
       if (effect.type !== 'indicate') continue;
-      const { type, node } = effect.output as Suspicion;
+      const { type, node } = effect.output as SuspicionChange;
       indicated.push({ atMs: world.scheduler.nowMs, by, type, of: node });
     }
   };
-  const world = new World({
+  const world = new SimulatedCluster({
     protocol: withProcess(process, onEffects),
-    nodes: nodeIds(nodes),
-    voters: nodeIds(nodes),
+    nodes: createSimulatedNodeIds(nodes),
+    voters: createSimulatedNodeIds(nodes),
     seed,
     network: { ...perfectNetwork, delayMaxMs, straggleChance, lossChance },
     diskLatencyMaxMs: 5,
@@ -138,31 +156,31 @@ function open(
 }
 
 function withProcess(
-  process: Contender['process'],
+  process: DetectorUnderTest['process'],
   onEffects: (by: NodeId, effects: readonly Effect<unknown>[]) => void,
 ): AnyProtocol {
   const checker: InvariantChecker<unknown, unknown> = {
-    rules: [],
+    invariants: [],
     afterStep: (node, _state, _event, effects) => {
       onEffects(node, effects);
       return null;
     },
     afterCrash: () => undefined,
   };
-  const { instances } = detectorAlone;
+  const { instances } = standaloneDetector;
   return {
-    ...detectorAlone,
+    ...standaloneDetector,
     instances: { ...instances, server: { ...instances.server, process } },
-    rules: { createChecker: () => checker },
+    invariants: { createChecker: () => checker },
   };
 }
 
-function pass(world: World, forMs: number): void {
+function advance(world: SimulatedCluster, forMs: number): void {
   world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY);
 }
 
-function lastOf({ nodes }: World): VirtualNode {
+function lastOf({ nodes }: SimulatedCluster): VirtualNode {
   const last = nodes.at(-1);
-  if (last === undefined) throw new RangeError('a world has a node');
+  if (last === undefined) throw new RangeError('the cluster has no nodes');
   return last;
 }

@@ -1,23 +1,24 @@
 import { seedRandom } from '../../core/index.js';
-import { type DetectorOptions, parseDetectorOptions, silenceMaxMs } from '../../detector/index.js';
-import { drawBudget } from '../budget.js';
+import { type DetectorOptions, maxDetectionTimeMs, parseDetectorOptions } from '../../detector/index.js';
+import { sampleFaultBudget } from '../budget.js';
 import { Nemesis } from '../nemesis.js';
-import type { SeedOptions, SeedReport } from '../run-seed.js';
-import { drawSchedule, faultyMsMax } from '../schedule.js';
-import { drawPlan } from '../swarm.js';
-import { nodeIds, World } from '../world.js';
+import type { SeedSimulationOptions, SeedSimulationReport } from '../run-seed.js';
+import { maxFaultPhaseMs, sampleFaultSchedule } from '../schedule.js';
+import { sampleFaultAndLoadPlan } from '../swarm.js';
+import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
 
-/** How long it must stay so. */
-const stayingMs = 5_000;
+/** How long the detector's output must remain correct. */
+const stableForMs = 5_000;
 
 /**
- * How long it may take until exactly those are suspected that are gone. Where not all are watched, each has its turn within this time, and
- * nodes that were wrongly suspected are asked again.
+ * Returns how long the failure detector may take to become correct after faults end, in ms. Correct means
+ * that it suspects exactly the lost nodes. The time is longer if the detector monitors only a few nodes at
+ * once.
  */
 function healingMs(options: DetectorOptions, nodes: number): number {
   const { heartbeatMs, indirectTimeoutMs, confirmAfterMs, rotateMs, watchedMax } = options;
   const turnMs =
-    silenceMaxMs(options) +
+    maxDetectionTimeMs(options) +
     indirectTimeoutMs +
     confirmAfterMs +
     4 * heartbeatMs +
@@ -25,16 +26,21 @@ function healingMs(options: DetectorOptions, nodes: number): number {
   return 2 * turnMs * (1 + Math.ceil(nodes / watchedMax));
 }
 
-type Verdict = Pick<SeedReport, 'verdict' | 'rule' | 'why'>;
+type Verdict = Pick<SeedSimulationReport, 'verdict' | 'invariant' | 'reason'>;
 
-/** Runs one seed of the detector alone: faults, then healing, after which it must be complete and accurate. */
-export function runDetectorSeed(options: SeedOptions): SeedReport {
+/**
+ * Simulates the failure detector alone under random faults. After the faults end, it must suspect exactly the
+ * lost nodes.
+ */
+export function simulateFailureDetector(options: SeedSimulationOptions): SeedSimulationReport {
   const { protocol, seed, steps, faults } = options;
-  const nodes = nodeIds(options.nodes);
-  const { network, diskLatencyMaxMs } = drawPlan(seed, faults);
-  const protocolOptions = parseDetectorOptions(protocol.bears.drawOptions(seedRandom(seed, 'options')));
-  const drawn = drawSchedule(seed, nodes, drawBudget(seed, nodes), faults);
-  const world = new World({
+  const nodes = createSimulatedNodeIds(options.nodes);
+  const { network, diskLatencyMaxMs } = sampleFaultAndLoadPlan(seed, faults);
+  const protocolOptions = parseDetectorOptions(
+    protocol.faultModel.sampleOptions(seedRandom(seed, 'options')),
+  );
+  const drawn = sampleFaultSchedule(seed, nodes, sampleFaultBudget(seed, nodes), faults);
+  const world = new SimulatedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -50,45 +56,45 @@ export function runDetectorSeed(options: SeedOptions): SeedReport {
     world,
     actions === undefined ? drawn : drawn.filter(({ id }) => actions.has(id)),
   );
-  world.run(Math.min(options.untilMs ?? faultyMsMax, faultyMsMax), steps);
+  world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
   const faultyMs = world.scheduler.nowMs;
   nemesis.stop();
-  const verdict = judge(world, healingMs(protocolOptions, nodes.length));
+  const verdict = check(world, healingMs(protocolOptions, nodes.length));
   return {
     seed,
     ...verdict,
-    fall: world.fall,
-    fallen: verdict.rule === null ? [] : [verdict.rule],
+    violation: world.violation,
+    violatedInvariants: verdict.invariant === null ? [] : [verdict.invariant],
     steps: world.steps,
     virtualMs: world.scheduler.nowMs,
     faultyMs,
     operations: 0,
     acknowledged: 0,
     schedule: nemesis.done,
-    liars: {},
-    proven: [],
+    byzantineNodes: {},
+    provenByzantine: [],
     changes: 0,
-    images: 0,
+    checkpoints: 0,
     hash: world.hash.digest(),
   };
 }
 
-function judge(world: World, withinMs: number): Verdict {
+function check(world: SimulatedCluster, withinMs: number): Verdict {
   const { scheduler } = world;
   const isQuiet = (): boolean => world.atQuiescence() === null;
   const untilMs = scheduler.nowMs + withinMs;
-  // What is still under way when the faults end may end a first quiet.
+  // Messages still in transit when the faults end may disturb the first correct state.
   while (world.run(untilMs, Number.POSITIVE_INFINITY, isQuiet)) {
-    const isDisturbed = world.run(scheduler.nowMs + stayingMs, Number.POSITIVE_INFINITY, () => !isQuiet());
+    const isDisturbed = world.run(scheduler.nowMs + stableForMs, Number.POSITIVE_INFINITY, () => !isQuiet());
     if (!isDisturbed) break;
   }
-  const { fall } = world;
-  if (fall !== null) {
-    const where = `${fall.rule} at ${fall.node}, ${fall.atMs.toFixed(1)} ms, step ${fall.step}`;
-    return { verdict: 'violated', rule: fall.rule, why: `${where}: ${fall.why}` };
+  const { violation } = world;
+  if (violation !== null) {
+    const where = `${violation.invariant} at ${violation.node}, ${violation.atMs.toFixed(1)} ms, step ${violation.step}`;
+    return { verdict: 'violated', invariant: violation.invariant, reason: `${where}: ${violation.reason}` };
   }
   const missed = world.atQuiescence();
-  if (missed === null) return { verdict: 'clean', rule: null, why: '' };
-  const why = `${missed.rule} at ${missed.node}, after all faults had ended: ${missed.why}`;
-  return { verdict: 'violated', rule: missed.rule, why };
+  if (missed === null) return { verdict: 'clean', invariant: null, reason: '' };
+  const reason = `${missed.invariant} at ${missed.node}, after all faults had ended: ${missed.reason}`;
+  return { verdict: 'violated', invariant: missed.invariant, reason };
 }

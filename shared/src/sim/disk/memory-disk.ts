@@ -1,58 +1,64 @@
 import {
   applyBatch,
-  bytesOf,
+  computeBatchSizeBytes,
   type Disk,
   type DiskArea,
+  type DiskAreaContents,
   type DiskBatch,
   DiskError,
   type DiskStats,
-  GroupDisk,
-  type StoredImage,
-  type StoredOp,
-} from '../../host/index.js';
+  type EncodedDiskOp,
+  GroupCommitDisk,
+} from '../../runtime/index.js';
 
-/** What would be found after a power cut. */
-export type Platter = Map<string, DiskArea>;
+/** The disk contents that would survive a power cut, by the name of their storage area. */
+export type DurableDiskAreas = Map<string, DiskArea>;
 
 export type MemoryDiskOptions = {
-  /** Calls back once, `afterMs` later, never before it returns: the simulator's virtual clock. */
+  /** Schedules a callback asynchronously after `afterMs`, normally on the simulator's virtual clock. */
   readonly schedule: (afterMs: number, callback: () => void) => void;
-  /** How long the next flush takes, in ms; asked once for each group. Without it a flush takes no time. */
+  /**
+   * Returns the duration of the next flush in ms. Called once for each group of writes that are flushed
+   * together. By default a flush takes no time.
+   */
   readonly flushMs?: () => number;
-  /** What former holders of this disk have left behind. */
-  readonly platter?: Platter;
-  /** Asked at the end of each flush: why nothing of it may be written; null where it may. */
+  /** The disk's initial contents, left by whatever used the disk before. */
+  readonly durableAreas?: DurableDiskAreas;
+  /** Called at the end of each flush. Returning an error fails the flush without writing anything. */
   readonly refusal?: () => DiskError | null;
 };
 
-/** Creates a disk in memory, with the faults of a real one. Deterministic: all it asks of the world is in its options. */
+/**
+ * Creates an in-memory disk that can simulate real disk faults. It is deterministic, because all timing comes
+ * from its options.
+ */
 export function createMemoryDisk(options: MemoryDiskOptions): MemoryDisk {
   return new MemoryDisk(options);
 }
 
-/** What has completed outlives `crash`, so a node that starts again opens the same object. */
+/** An in-memory `Disk` whose completed writes survive `crash`, so a restarted node reuses the same object. */
 export class MemoryDisk implements Disk {
   readonly #options: MemoryDiskOptions;
-  readonly #platter: Platter;
-  #disk: GroupDisk;
-  /** The group whose flush is under way. */
+  readonly #durableAreas: DurableDiskAreas;
+  #disk: GroupCommitDisk;
+  /** The batches of the flush in progress. */
   #flushing: readonly DiskBatch[] = [];
-  /** How many writes of the next flush are written before it fails; null when it will not fail. */
+  /** Number of writes that the next flush stores before it fails, or null if it will succeed. */
   #failsAfter: number | null = null;
-  /** Callbacks of an earlier life are told by it. */
-  #life = 0;
+  /** Number of crashes so far. Used to discard callbacks that were scheduled before the latest crash. */
+  #incarnation = 0;
 
   constructor(options: MemoryDiskOptions) {
     this.#options = options;
-    this.#platter = options.platter ?? new Map();
+    this.#durableAreas = options.durableAreas ?? new Map();
     this.#disk = this.#start();
   }
 
-  open(area: string, done: (error: Error | null, image: StoredImage) => void): void {
+  open(area: string, done: (error: Error | null, contents: DiskAreaContents) => void): void {
     this.#disk.open(area, done);
   }
 
-  write(area: string, ops: readonly StoredOp[], done: (error: Error | null) => void): void {
+  write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void {
     this.#disk.write(area, ops, done);
   }
 
@@ -69,56 +75,56 @@ export class MemoryDisk implements Disk {
   }
 
   /**
-   * The node ends at once: no callback of its calls comes any more. Writes not yet complete are lost, save the first
-   * `survivingWrites` of the group under way, which had reached the platter though nobody was told: a torn tail.
+   * Simulates a crash, after which no pending callback runs. Incomplete writes are lost, except for the first
+   * `survivingWrites` of the flush in progress.
    */
   crash(survivingWrites = 0): void {
     this.#store(this.#flushing.slice(0, survivingWrites));
-    this.#life += 1;
+    this.#incarnation += 1;
     this.#disk = this.#start();
   }
 
-  /** How many writes the flush under way holds: the most that a crash now could leave behind. */
-  get writesUnderWay(): number {
+  /** Number of writes in the current flush, which is the most that could survive a crash now. */
+  get pendingWrites(): number {
     return this.#flushing.length;
   }
 
   /**
-   * The next flush fails, its first `survivingWrites` writes written though it says otherwise; the disk is broken from
-   * then on, until the node crashes and starts again.
+   * Makes the next flush report failure after storing its first `survivingWrites` writes. The disk is then
+   * broken until the next crash.
    */
   failNext(survivingWrites = 0): void {
     this.#failsAfter = survivingWrites;
   }
 
-  /** A flush that was to fail will not; a disk that is broken stays so until the node starts again. */
-  mend(): void {
+  /** Cancels a pending `failNext`. A disk that is already broken stays broken until the next crash. */
+  cancelFailure(): void {
     this.#failsAfter = null;
   }
 
-  /** All content is gone, as if someone had cleared the browser's storage; the node's calls are not answered any more. */
+  /** Erases all contents, as when the browser's storage is cleared, and discards pending callbacks. */
   lose(): void {
     this.#flushing = [];
-    this.#platter.clear();
+    this.#durableAreas.clear();
     this.crash();
   }
 
-  /** Counts since the node last started. */
+  /** Returns the statistics since the last crash. */
   stats(): DiskStats {
     return this.#disk.stats();
   }
 
-  #start(): GroupDisk {
+  #start(): GroupCommitDisk {
     this.#flushing = [];
     this.#failsAfter = null;
-    return new GroupDisk({
+    return new GroupCommitDisk({
       device: {
         commit: (batches, _state, done) => this.#flush(batches, done),
         close: (done) => done(),
       },
-      areas: new Map([...this.#platter].map(([name, area]) => [name, area.clone()])),
+      areas: new Map([...this.#durableAreas].map(([name, area]) => [name, area.clone()])),
       defer: (callback) => this.#later(0, callback),
-      gathers: false,
+      defersCommit: false,
     });
   }
 
@@ -135,19 +141,19 @@ export class MemoryDisk implements Disk {
       this.#store(batches);
       done(
         null,
-        batches.reduce((sum, { ops }) => sum + bytesOf(ops ?? []), 0),
+        batches.reduce((sum, { ops }) => sum + computeBatchSizeBytes(ops ?? []), 0),
       );
     });
   }
 
   #later(afterMs: number, callback: () => void): void {
-    const life = this.#life;
+    const incarnation = this.#incarnation;
     this.#options.schedule(afterMs, () => {
-      if (life === this.#life) callback();
+      if (incarnation === this.#incarnation) callback();
     });
   }
 
   #store(batches: readonly DiskBatch[]): void {
-    for (const batch of batches) applyBatch(this.#platter, batch);
+    for (const batch of batches) applyBatch(this.#durableAreas, batch);
   }
 }

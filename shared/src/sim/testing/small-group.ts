@@ -1,5 +1,8 @@
-/** Options of PBFT under which some hundred steps hold checkpoints, full windows and view changes. */
-export const smallGroup = {
+/**
+ * PBFT options with small limits, so that a test reaches checkpoints, the high watermark and view changes
+ * within a few hundred steps.
+ */
+export const smallPbftOptions = {
   checkpointInterval: 4,
   window: 8,
   requestsPerBatchMax: 4,

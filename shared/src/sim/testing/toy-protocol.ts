@@ -1,6 +1,6 @@
 import {
   assert,
-  clientInstance,
+  clientInstanceName,
   type Effect,
   type Index,
   nextUint32,
@@ -14,13 +14,13 @@ import {
   seedRandom,
 } from '../../core/index.js';
 
-/** A toy's message to another. `do` makes a puppet of the receiver: it answers with exactly these effects. */
+/** A message of the toy protocol. `do` makes the receiver return exactly the given effects. */
 export type ToyMessage =
   | { readonly type: 'say'; readonly text: string }
   | { readonly type: 'do'; readonly effects: readonly ToyEffect[] }
   | { readonly type: 'break'; readonly rule: string }
   | { readonly type: 'echo'; readonly left: number }
-  | { readonly type: 'claim'; readonly claim: Signed<Claim> }
+  | { readonly type: 'claim'; readonly claim: Signed<ToySignedStatement> }
   | {
       readonly type: 'ask';
       readonly kind: 'propose' | 'read';
@@ -29,32 +29,37 @@ export type ToyMessage =
     }
   | { readonly type: 'answer'; readonly request: RequestId; readonly result: Uint8Array };
 
-/** A statement that may hold another's. */
-export type Claim = { readonly text: string; readonly inner: Signed<Claim> | null };
+/** A signed statement that may contain another. */
+export type ToySignedStatement = { readonly text: string; readonly inner: Signed<ToySignedStatement> | null };
 export type ToyEffect = Effect<ToyMessage>;
 
-/** `on`: effects that answer each event of a type, by the event's type. */
+/** Options of the toy protocol. `on` gives the effects to return for each event type. */
 export type ToyOptions = {
   readonly on?: { readonly [event: string]: readonly ToyEffect[] };
 };
 
-/** All that a toy remembers; enough of it that two histories seldom end in the same state. */
+/**
+ * The state of a process of the test protocol. It records what has happened to the process, so that tests can
+ * detect different histories by comparing states.
+ */
 export type ToyState = {
   readonly self: string;
   readonly on: { readonly [event: string]: readonly ToyEffect[] };
   readonly random: RandomState;
-  readonly heard: { [from: string]: number };
+  readonly receivedCounts: { [from: string]: number };
   events: number;
   lastText: string;
-  lastDraw: number;
+  lastSample: number;
   lastIndex: Index;
   role: string;
-  asked: { readonly index: Index; readonly request: RequestId }[];
+  pending: { readonly index: Index; readonly request: RequestId }[];
 };
 
 type ToyEvent = ProcessEvent<ToyMessage>;
 
-/** A role that no toy has by itself: it makes `observe` throw, as a broken rule of a Process would. */
+/**
+ * A role name that makes the toy protocol's `observe` throw, to simulate a failed assertion in protocol code.
+ */
 const unshowable = 'unshowable';
 
 function create({ self, options, seed }: { self: string; options: ToyOptions; seed: number }): ToyState {
@@ -62,19 +67,19 @@ function create({ self, options, seed }: { self: string; options: ToyOptions; se
     self,
     on: options.on ?? {},
     random: seedRandom(seed, 'toy'),
-    heard: {},
+    receivedCounts: {},
     events: 0,
     lastText: '',
-    lastDraw: 0,
+    lastSample: 0,
     lastIndex: 0,
     role: 'toy',
-    asked: [],
+    pending: [],
   };
 }
 
 function step(state: ToyState, event: ToyEvent): ToyEffect[] {
   state.events += 1;
-  state.lastDraw = nextUint32(state.random);
+  state.lastSample = nextUint32(state.random);
   return [...react(state, event), ...(state.on[event.type] ?? [])];
 }
 
@@ -84,8 +89,8 @@ function react(state: ToyState, event: ToyEvent): ToyEffect[] {
       state.lastIndex = event.disk.snapshot?.index ?? 0;
       return [];
     case 'deliver':
-      state.heard[event.from] = (state.heard[event.from] ?? 0) + 1;
-      return hear(state, event.from, event.message);
+      state.receivedCounts[event.from] = (state.receivedCounts[event.from] ?? 0) + 1;
+      return onMessage(state, event.from, event.message);
     case 'propose':
     case 'read':
       return [
@@ -98,9 +103,9 @@ function react(state: ToyState, event: ToyEvent): ToyEffect[] {
     case 'executed':
       return event.outcomes.flatMap(({ index, result }) => {
         state.lastIndex = Math.max(state.lastIndex, index);
-        const asked = state.asked.find((one) => one.index === index);
-        state.asked = state.asked.filter((one) => one.index !== index);
-        return asked === undefined ? [] : [answer(state, asked.request, result)];
+        const pending = state.pending.find((one) => one.index === index);
+        state.pending = state.pending.filter((one) => one.index !== index);
+        return pending === undefined ? [] : [answer(state, pending.request, result)];
       });
     case 'queried':
       return [answer(state, event.query, event.result)];
@@ -109,7 +114,7 @@ function react(state: ToyState, event: ToyEvent): ToyEffect[] {
   }
 }
 
-function hear(state: ToyState, from: string, message: ToyMessage): ToyEffect[] {
+function onMessage(state: ToyState, from: string, message: ToyMessage): ToyEffect[] {
   switch (message.type) {
     case 'say':
       state.lastText = message.text;
@@ -138,8 +143,8 @@ function ask(
 ): ToyEffect[] {
   if (kind === 'read') return [{ type: 'query', query: request, operation, atIndex: state.lastIndex }];
   state.lastIndex += 1;
-  state.asked.push({ index: state.lastIndex, request });
-  return [{ type: 'commit', entries: [{ index: state.lastIndex, reign: 1, command: operation }] }];
+  state.pending.push({ index: state.lastIndex, request });
+  return [{ type: 'commit', entries: [{ index: state.lastIndex, epoch: 1, command: operation }] }];
 }
 
 function send(to: string, message: ToyMessage, instance?: string): ToyEffect {
@@ -147,20 +152,20 @@ function send(to: string, message: ToyMessage, instance?: string): ToyEffect {
 }
 
 function answer(state: ToyState, request: RequestId, result: Uint8Array): ToyEffect {
-  return send(state.self, { type: 'answer', request, result }, clientInstance);
+  return send(state.self, { type: 'answer', request, result }, clientInstanceName);
 }
 
 function observe(state: ToyState): Observation {
   assert(state.role !== unshowable, 'a toy can be shown');
   return {
     role: state.role,
-    reign: 1,
+    epoch: 1,
     leader: null,
     firstIndex: 1,
     lastIndex: state.lastIndex,
     commitIndex: state.lastIndex,
     appliedIndex: state.lastIndex,
-    logReigns: [],
+    logEpochs: [],
     detail: { events: state.events },
   };
 }
@@ -183,7 +188,7 @@ function signedParts(message: ToyMessage): Signed<unknown>[] {
   return parts;
 }
 
-/** A protocol without a purpose: its Processes do what they are told, so that tests can see what the host makes of it. */
+/** A test protocol whose processes return whatever effects a test requests, for testing the runtime. */
 export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> = {
   name: 'best-effort',
   kind: 'log',
@@ -199,18 +204,18 @@ export const toyProtocol: Protocol<ToyState, ToyState, ToyMessage, ToyOptions> =
   parseOptions: (given) => given as ToyOptions,
   parseMessage,
   senderOf: () => 'participant',
-  signed: { partsOf: signedParts },
+  signed: { statementsIn: signedParts },
   describe: (message) => ({
     kind: message.type,
-    reign: 1,
+    epoch: 1,
     entries: 0,
     summary: message.type === 'say' ? { text: message.text } : {},
   }),
-  bears: {
-    drawOptions: () => ({}),
+  faultModel: {
+    sampleOptions: () => ({}),
   },
-  rules: {
-    createChecker: () => ({ rules: [], afterStep: () => null, afterCrash: () => undefined }),
-    provingNotes: ['a-vote'],
+  invariants: {
+    createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
+    evidenceNotes: ['a-vote'],
   },
 };

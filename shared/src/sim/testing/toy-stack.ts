@@ -1,10 +1,10 @@
 import {
   type AnyProtocol,
-  indications,
   type NodeId,
   type Observation,
   type Process,
-  suspicions,
+  toLowerLayerOutputEvent,
+  toSuspicionEvent,
 } from '../../core/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProcess, toyProtocol } from './toy-protocol.js';
 
@@ -12,19 +12,22 @@ type DetectorState = { readonly others: readonly NodeId[] };
 
 const shown: Observation = {
   role: 'toy',
-  reign: 0,
+  epoch: 0,
   leader: null,
   firstIndex: 1,
   lastIndex: 0,
   commitIndex: 0,
   appliedIndex: 0,
-  logReigns: [],
+  logEpochs: [],
   detail: {},
 };
 
 const suspicion = (type: string, node: NodeId): ToyEffect => ({ type: 'indicate', output: { type, node } });
 
-/** Suspects everybody until a link says otherwise. Told to `guess`, it indicates nonsense. */
+/**
+ * A failure detector for tests that suspects a node whenever the link to it is down. A test can force any
+ * output, even an invalid one, by sending it the output's type as a text message.
+ */
 const toyDetector: Process<DetectorState, ToyMessage, ToyOptions> = {
   create: ({ self, voters }) => ({ others: voters.filter((node) => node !== self) }),
   step: ({ others }, event) => {
@@ -44,7 +47,7 @@ const toyDetector: Process<DetectorState, ToyMessage, ToyOptions> = {
   observe: () => shown,
 };
 
-/** Indicates every text that it is told: a broadcast of one. */
+/** A trivial broadcast that outputs every text it receives. */
 const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
   create: () => ({}),
   step: (_state, event) =>
@@ -54,8 +57,11 @@ const toyBroadcast: Process<object, ToyMessage, ToyOptions> = {
   observe: () => shown,
 };
 
-/** The toy protocol on top of a detector, its client and its server both on top of a broadcast. */
-export const toyStack: AnyProtocol = {
+/**
+ * A test protocol built from stacked components. Its server uses a failure detector, and its server and
+ * client both use a broadcast component.
+ */
+export const layeredToyProtocol: AnyProtocol = {
   ...toyProtocol,
   parseMessage: (body, to) => {
     const message = toyProtocol.parseMessage(body, to);
@@ -67,8 +73,8 @@ export const toyStack: AnyProtocol = {
     broadcast: { process: toyBroadcast, runsAt: 'all' },
     server: {
       ...toyProtocol.instances.server,
-      uses: { detector: suspicions, broadcast: indications },
+      uses: { detector: toSuspicionEvent, broadcast: toLowerLayerOutputEvent },
     },
-    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: indications } },
+    client: { process: toyProcess, runsAt: 'all', uses: { broadcast: toLowerLayerOutputEvent } },
   },
 };

@@ -2,8 +2,11 @@ import type { AnyProtocol, Process } from '../../core/index.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
 
-/** The protocol with one of its Processes changed: what a test breaks, or looks into. */
-export function withProcess(
+/**
+ * Returns a copy of the protocol in which some functions of its server or client are replaced. Tests use it
+ * to inject a bug or to observe the protocol.
+ */
+export function withPatchedProtocolRole(
   protocol: AnyProtocol,
   name: 'server' | 'client',
   change: (process: AnyProcess) => Partial<AnyProcess>,

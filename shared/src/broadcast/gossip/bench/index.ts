@@ -1,2 +1,2 @@
-export { type Cell, measureCell, type Row, rowsOf } from './table.js';
-export { benchOptions, conditions, type Figures, plan } from './trial.js';
+export { type BroadcastMetrics, benchNetworkConditions, benchOptions, benchSchedule } from './experiment.js';
+export { type BenchmarkCaseResult, type BenchmarkRow, runBenchmarkCase, toBenchmarkRows } from './table.js';

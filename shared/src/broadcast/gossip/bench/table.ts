@@ -1,43 +1,59 @@
-import { type FanOutTrial, type Figures, mean, type OverlayTrial, runFanOut, runOverlay } from './trial.js';
+import {
+  type BroadcastMetrics,
+  type FanOutExperimentResult,
+  mean,
+  type OverlayExperimentResult,
+  runFanOutExperiment,
+  runOverlayExperiment,
+} from './experiment.js';
 
-/** One size of overlay and one part of it that fails, over some seeds. */
-export type Cell = {
+/** The benchmark results for one overlay size and one fraction of failing nodes, over several seeds. */
+export type BenchmarkCaseResult = {
   readonly nodes: number;
   readonly failing: number;
-  readonly overlay: readonly OverlayTrial[];
-  readonly fanOut: readonly FanOutTrial[];
+  readonly overlay: readonly OverlayExperimentResult[];
+  readonly fanOut: readonly FanOutExperimentResult[];
 };
 
-/** One line of the table: means over seeds, `reliabilityMin` the worst of all broadcasts. */
-export type Row = Figures & {
+/**
+ * One row of the benchmark table. Values are means over the seeds, except `reliabilityMin`, which is the
+ * worst of all broadcasts.
+ */
+export type BenchmarkRow = BroadcastMetrics & {
   readonly nodes: number;
-  /** `stable`, or the part that has failed, before (`at once`) and after the overlay was repaired (`healed`). */
+  /**
+   * The label of the benchmark phase. It is `stable` before any node fails. Later labels give the fraction of
+   * failed nodes, with `at once` (before the overlay is repaired) or `healed` (afterwards).
+   */
   readonly when: string;
   readonly how: 'plumtree' | 'flooding' | 'fan-out';
 };
 
-export function measureCell(
+export function runBenchmarkCase(
   nodes: number,
   failing: number,
   seeds: readonly number[],
   onSeed: (seed: number) => void,
-): Cell {
-  const overlay: OverlayTrial[] = [];
-  const fanOut: FanOutTrial[] = [];
+): BenchmarkCaseResult {
+  const overlay: OverlayExperimentResult[] = [];
+  const fanOut: FanOutExperimentResult[] = [];
   for (const seed of seeds) {
-    overlay.push(runOverlay({ nodes, seed, failing }));
-    fanOut.push(runFanOut({ nodes, seed, failing }));
+    overlay.push(runOverlayExperiment({ nodes, seed, failing }));
+    fanOut.push(runFanOutExperiment({ nodes, seed, failing }));
     onSeed(seed);
   }
   return { nodes, failing, overlay, fanOut };
 }
 
-/** The lines of one size: the stable overlay, which is the same whatever fails later, once; then each part that fails. */
-export function rowsOf(cells: readonly Cell[]): readonly Row[] {
+/**
+ * Returns the benchmark table's rows for one network size. The rows without failures come first, followed by
+ * those for each fraction of failed nodes.
+ */
+export function toBenchmarkRows(cells: readonly BenchmarkCaseResult[]): readonly BenchmarkRow[] {
   const [first] = cells;
   if (first === undefined) return [];
   const { nodes } = first;
-  const rows: Row[] = [
+  const rows: BenchmarkRow[] = [
     row(
       nodes,
       'stable',
@@ -95,8 +111,13 @@ export function rowsOf(cells: readonly Cell[]): readonly Row[] {
   return rows;
 }
 
-function row(nodes: number, when: string, how: Row['how'], all: readonly Figures[]): Row {
-  const over = (pick: (figures: Figures) => number): number => mean(all.map(pick));
+function row(
+  nodes: number,
+  when: string,
+  how: BenchmarkRow['how'],
+  all: readonly BroadcastMetrics[],
+): BenchmarkRow {
+  const over = (pick: (figures: BroadcastMetrics) => number): number => mean(all.map(pick));
   return {
     nodes,
     when,

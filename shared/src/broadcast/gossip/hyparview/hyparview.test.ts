@@ -1,30 +1,30 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { emptyDisk } from '../../../core/index.js';
-import { lostMax } from '../limits.js';
+import { maxRememberedFailedPeers } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipState } from '../state.js';
-import { receivers, sent, TestNode } from '../testing/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from '../testing/node.js';
 
 const five = ['b', 'c', 'd', 'e', 'f'];
 const join: GossipMessage = { type: 'join' };
 
-/** Whom the node asks for a link to. */
-function connects(effects: ReturnType<TestNode['timeout']>): string[] {
+/** Returns the peers to which the effects request a link. */
+function connects(effects: ReturnType<GossipTestNode['timeout']>): string[] {
   return effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
 }
 
 describe('JOIN', () => {
-  it('the first contact is asked, once there is a link to it', () => {
-    const node = new TestNode({}, ['a', 'b']);
+  it('sends JOIN to the first contact node once the link to it is up', () => {
+    const node = new GossipTestNode({}, ['a', 'b']);
     expect(node.timeout('repair')).toContainEqual({ type: 'connect', peer: 'b' });
-    expect(sent(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
+    expect(getSentGossipMessages(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
     node.deliver('b', { type: 'neighborReply', accepted: true });
     expect(node.active).toEqual(['b']);
   });
 
-  it('another contact is asked when the first does not answer', () => {
-    const node = new TestNode({}, ['a', 'b', 'c']);
+  it('tries another contact when the first is unreachable', () => {
+    const node = new GossipTestNode({}, ['a', 'b', 'c']);
     const asked = node.timeout('repair').find(({ type }) => type === 'connect');
     const first = asked?.type === 'connect' ? asked.peer : '';
     const other = first === 'b' ? 'c' : 'b';
@@ -39,8 +39,8 @@ describe('JOIN', () => {
     expect(node.state.membership.wanted).toContain(other);
   });
 
-  it('where nobody can be reached each contact is asked once until the next repair, however soon a try fails', () => {
-    const node = new TestNode({}, ['a', 'b', 'c', 'd']);
+  it('tries each unreachable contact only once per repair interval', () => {
+    const node = new GossipTestNode({}, ['a', 'b', 'c', 'd']);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, true);
     for (const peer of ['b', 'c', 'd']) node.deliver(peer, join);
     node.timeout('repair');
@@ -56,27 +56,27 @@ describe('JOIN', () => {
     expect(atOnce.toSorted()).toEqual(['b', 'c', 'd']);
     node.now += 1_000;
     expect([...new Set(triesUntilRest(node.timeout('repair')))]).toEqual(['b', 'c', 'd']);
-    // Whoever is back is asked at once.
+    // A peer that reconnects is asked immediately.
     const back = node.peer('c', true);
-    expect(receivers(back, 'join')).toEqual(['c']);
+    expect(getRecipients(back, 'join')).toEqual(['c']);
   });
 
-  it('takes the newcomer in and sends it for a walk from every other neighbour', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('a node that receives JOIN adds the sender to its active view and sends FORWARDJOIN to every other neighbour', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('d', join);
-    expect(sent(effects)).toEqual([
+    expect(getSentGossipMessages(effects)).toEqual([
       { to: 'd', message: { type: 'neighborReply', accepted: true } },
       { to: 'b', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
       { to: 'c', message: { type: 'forwardJoin', newNode: 'd', timeToLive: 6 } },
     ]);
     expect(effects).toContainEqual({ type: 'connect', peer: 'd' });
-    // Asked again, since the answer was lost: its walks are under way.
-    expect(receivers(node.deliver('d', join), 'forwardJoin')).toEqual([]);
+    // The JOIN is repeated because the reply was lost, and the walks are not restarted.
+    expect(getRecipients(node.deliver('d', join), 'forwardJoin')).toEqual([]);
   });
 
-  it('with a full view drops a neighbour, who is told and stays a candidate', () => {
-    const node = TestNode.withNeighbours(five);
-    const [dropped] = receivers(node.deliver('g', join), 'disconnect');
+  it('evicts a neighbour to the passive view with DISCONNECT when the active view is full', () => {
+    const node = GossipTestNode.withNeighbours(five);
+    const [dropped] = getRecipients(node.deliver('g', join), 'disconnect');
     expect(node.active).toHaveLength(5);
     expect(node.active).toContain('g');
     expect(five).toContain(dropped);
@@ -84,19 +84,21 @@ describe('JOIN', () => {
     expect(node.state.membership.passive).toEqual([dropped]);
   });
 
-  it('a walk that has come to its end asks for the newcomer with high priority, over a new link', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('connects to the new node and sends a high-priority NEIGHBOR at the end of a FORWARDJOIN walk', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 0 });
     expect(effects).toContainEqual({ type: 'connect', peer: 'n' });
-    expect(sent(node.peer('n', true))).toEqual([
+    expect(getSentGossipMessages(node.peer('n', true))).toEqual([
       { to: 'n', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
 
-  it('a walk goes on to somebody else, and leaves the newcomer in the passive view where PRWL says', () => {
-    const node = TestNode.withNeighbours(['b', 'c', 'd']);
+  it("adds the joining node to the passive view when FORWARDJOIN's time to live equals the passive walk length", () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const timeToLive of [6, 3]) {
-      const [next] = sent(node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }));
+      const [next] = getSentGossipMessages(
+        node.deliver('b', { type: 'forwardJoin', newNode: 'd', timeToLive }),
+      );
       expect(next).toEqual({
         to: 'c',
         message: { type: 'forwardJoin', newNode: 'd', timeToLive: timeToLive - 1 },
@@ -109,9 +111,9 @@ describe('JOIN', () => {
 });
 
 describe('NEIGHBOR', () => {
-  it('with low priority is refused by a full view, with high priority never', () => {
-    const node = TestNode.withNeighbours(five);
-    expect(sent(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
+  it('refuses a low-priority request when the view is full, but accepts a high-priority one', () => {
+    const node = GossipTestNode.withNeighbours(five);
+    expect(getSentGossipMessages(node.deliver('g', { type: 'neighbor', priority: 'low' }))).toEqual([
       { to: 'g', message: { type: 'neighborReply', accepted: false } },
     ]);
     expect(node.active).toEqual(five);
@@ -120,36 +122,36 @@ describe('NEIGHBOR', () => {
     expect(node.active).toHaveLength(5);
   });
 
-  it('a late yes, when this node has turned elsewhere, is answered with DISCONNECT', () => {
-    const node = TestNode.withNeighbours(['b']);
-    expect(sent(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
+  it('replies with DISCONNECT when a peer accepts a request that is no longer pending', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    expect(getSentGossipMessages(node.deliver('g', { type: 'neighborReply', accepted: true }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
-  it('a failed neighbour is replaced from the passive view: with low priority, and with high where nobody is left', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('replaces a failed neighbour with a peer from the passive view', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.peer('p', true);
-    expect(receivers(node.peer('b', false), 'neighbor')).toEqual(['p']);
+    expect(getRecipients(node.peer('b', false), 'neighbor')).toEqual(['p']);
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', ask: 'low' }]);
-    const lone = TestNode.withNeighbours(['b']);
+    const lone = GossipTestNode.withNeighbours(['b']);
     lone.peer('p', true);
-    expect(sent(lone.peer('b', false))).toEqual([
+    expect(getSentGossipMessages(lone.peer('b', false))).toEqual([
       { to: 'p', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
 
-  it('who has nobody left to ask joins anew', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('sends JOIN again when both its active view and its passive view are exhausted', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.peer('b', false);
-    expect(sent(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
+    expect(getSentGossipMessages(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
       { to: 'p', message: join },
     ]);
   });
 
-  it('who does not answer in time is taken out of the passive view, and the next one is asked', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('removes a candidate that does not answer in time from the passive view', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (const peer of ['p', 'q']) node.peer(peer, true);
     node.peer('b', false);
     const asked = node.state.membership.requests.map(({ peer }) => peer);
@@ -163,20 +165,23 @@ describe('NEIGHBOR', () => {
     expect(node.active).toEqual(['c', 'q']);
   });
 
-  it('who is said to be out of reach, though nobody asked for a link, is asked with high priority, the view being full or not', () => {
+  it('asks a previously unreachable peer to become a neighbour as soon as it connects', () => {
     const neighbours = ['b', 'c', 'd', 'e', 'f'];
-    const node = TestNode.withNeighbours(neighbours);
+    const node = GossipTestNode.withNeighbours(neighbours);
     node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
     node.peer('p', true);
     const effects = node.timeout('repair');
-    expect(sent(effects)).toContainEqual({ to: 'p', message: { type: 'neighbor', priority: 'high' } });
+    expect(getSentGossipMessages(effects)).toContainEqual({
+      to: 'p',
+      message: { type: 'neighbor', priority: 'high' },
+    });
     node.deliver('p', { type: 'neighborReply', accepted: true });
     expect(node.active).toContain('p');
     expect(node.active).toHaveLength(neighbours.length);
   });
 
-  it('two that ask each other at the same time become neighbours once', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('adds a peer only once when both nodes send NEIGHBOR at the same time', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', sent: true }]);
@@ -188,27 +193,27 @@ describe('NEIGHBOR', () => {
 });
 
 describe('DISCONNECT and keepalives', () => {
-  it('DISCONNECT moves its sender to the passive view and lets the link go', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('moves the sender of a DISCONNECT to the passive view and releases the link', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'disconnect' });
     expect(node.active).toEqual(['c']);
     expect(node.state.membership.passive).toEqual(['b']);
     expect(effects).toContainEqual({ type: 'disconnect', peer: 'b' });
-    // It is not asked again at once.
-    expect(receivers(effects, 'neighbor')).toEqual([]);
+    // The peer is not asked again immediately.
+    expect(getRecipients(effects, 'neighbor')).toEqual([]);
   });
 
-  it('a silent neighbour is given up after so many keepalives and one more, and told so', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('removes a neighbour that misses too many keepalives and sends it DISCONNECT', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 4; i++) {
       node.now += 1_000;
       node.deliver('c', { type: 'keepalive' });
-      expect(receivers(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
+      expect(getRecipients(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
     }
     node.now += 1_000;
     node.deliver('c', { type: 'keepalive' });
     const effects = node.timeout('keepalive');
-    expect(sent(effects)).toEqual([
+    expect(getSentGossipMessages(effects)).toEqual([
       { to: 'b', message: { type: 'disconnect' } },
       { to: 'c', message: { type: 'keepalive' } },
     ]);
@@ -216,8 +221,8 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.state.membership.lost).toEqual(['b']);
   });
 
-  it('any message is a sign of life', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('treats any message from a neighbour as a keepalive', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     for (let i = 1; i <= 10; i++) {
       node.now += 1_000;
       if (i % 3 === 0) node.deliver('b', { type: 'prune' });
@@ -226,16 +231,19 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.active).toEqual(['b']);
   });
 
-  it.each(['late timer', 'clockJumped'])('who stood still itself (%s) accuses nobody', (how) => {
-    const node = TestNode.withNeighbours(['b', 'c']);
-    node.now += 60_000;
-    if (how === 'clockJumped') node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
-    node.timeout('keepalive');
-    expect(node.active).toEqual(['b', 'c']);
-  });
+  it.each(['late timer', 'clockJumped'])(
+    'does not treat its neighbours as failed after this node itself was paused (%s)',
+    (how) => {
+      const node = GossipTestNode.withNeighbours(['b', 'c']);
+      node.now += 60_000;
+      if (how === 'clockJumped') node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
+      node.timeout('keepalive');
+      expect(node.active).toEqual(['b', 'c']);
+    },
+  );
 
-  it('a neighbour that has failed is replaced, too, by a node whose timers always come late', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('removes a failed neighbour even if its own timers always fire late', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 5; i++) {
       node.now += 60_000;
       node.deliver('c', { type: 'keepalive' });
@@ -245,15 +253,15 @@ describe('DISCONNECT and keepalives', () => {
     expect(node.active).toEqual(['c']);
   });
 
-  it('a keepalive of who is no neighbour is answered with DISCONNECT, so that views agree', () => {
-    const node = TestNode.withNeighbours(['b']);
-    expect(sent(node.deliver('g', { type: 'keepalive' }))).toEqual([
+  it('answers a keepalive from a non-neighbour with DISCONNECT', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    expect(getSentGossipMessages(node.deliver('g', { type: 'keepalive' }))).toEqual([
       { to: 'g', message: { type: 'disconnect' } },
     ]);
   });
 
-  it('a keepalive of who was asked to be one is as good as its answer', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('treats a keepalive from a peer as acceptance of the pending NEIGHBOR request to it', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     node.peer('p', true);
     node.timeout('repair');
     node.deliver('p', { type: 'keepalive' });
@@ -261,11 +269,11 @@ describe('DISCONNECT and keepalives', () => {
   });
 });
 
-describe('shuffles', () => {
-  it('carry the node itself, three of the active view and four of the passive one', () => {
-    const node = TestNode.withNeighbours(five);
+describe('SHUFFLE', () => {
+  it('sends its own id, three nodes from its active view and four from its passive view', () => {
+    const node = GossipTestNode.withNeighbours(five);
     for (const peer of ['p', 'q', 'r', 's', 't', 'u']) node.peer(peer, true);
-    const [only] = sent(node.timeout('shuffle'));
+    const [only] = getSentGossipMessages(node.timeout('shuffle'));
     if (only?.message.type !== 'shuffle') throw new Error('no shuffle was sent');
     const { nodes, path, timeToLive } = only.message;
     expect([path, timeToLive]).toEqual([['a'], 6]);
@@ -275,8 +283,8 @@ describe('shuffles', () => {
     expect(nodes).not.toContain(only.to);
   });
 
-  it('walk on to who was not on the way, and end where no hop is left', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('forwards a shuffle to an unvisited neighbour, and answers it when no hops are left', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const shuffle = {
       type: 'shuffle',
       shuffle: 1,
@@ -284,11 +292,11 @@ describe('shuffles', () => {
       path: ['o', 'b'],
       nodes: ['o', 'x'],
     } as const;
-    expect(sent(node.deliver('b', shuffle))).toEqual([
+    expect(getSentGossipMessages(node.deliver('b', shuffle))).toEqual([
       { to: 'c', message: { ...shuffle, timeToLive: 2, path: ['o', 'b', 'a'] } },
     ]);
     node.peer('p', true);
-    const [answer] = sent(node.deliver('b', { ...shuffle, timeToLive: 1 }));
+    const [answer] = getSentGossipMessages(node.deliver('b', { ...shuffle, timeToLive: 1 }));
     expect(answer).toEqual({
       to: 'b',
       message: { type: 'shuffleReply', shuffle: 1, path: ['o', 'b'], nodes: ['p'] },
@@ -296,22 +304,24 @@ describe('shuffles', () => {
     expect(node.state.membership.passive).toEqual(['p', 'o', 'x']);
   });
 
-  it('whose path does not end with their sender are not heard', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('ignores a SHUFFLE whose list of visited nodes does not end with the sender', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const forged = { type: 'shuffle', shuffle: 1, timeToLive: 1, path: ['victim'], nodes: ['x'] } as const;
-    expect(sent(node.deliver('b', forged))).toEqual([]);
+    expect(getSentGossipMessages(node.deliver('b', forged))).toEqual([]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('are answered along the way that they came', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+  it('forwards a shuffle reply back along the path', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     const reply = { type: 'shuffleReply', shuffle: 1, path: ['o', 'b', 'a'], nodes: ['x'] } as const;
-    expect(sent(node.deliver('c', reply))).toEqual([{ to: 'b', message: { ...reply, path: ['o', 'b'] } }]);
+    expect(getSentGossipMessages(node.deliver('c', reply))).toEqual([
+      { to: 'b', message: { ...reply, path: ['o', 'b'] } },
+    ]);
     expect(node.state.membership.passive).toEqual([]);
   });
 
-  it('their answer fills the passive view, in the place of what was sent, and only once', () => {
-    const node = TestNode.withNeighbours(['b'], { passiveViewMax: 4 });
+  it('replaces the passive view entries that it sent with those in the shuffle reply', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { passiveViewMax: 4 });
     for (const peer of ['p', 'q', 'r', 's']) node.peer(peer, true);
     node.state.membership.requests.length = 0;
     node.timeout('shuffle');
@@ -326,9 +336,9 @@ describe('shuffles', () => {
   });
 });
 
-describe('peers that failed', () => {
-  it('are looked for with high priority, one at a time and ever more rarely', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
+describe('reconnecting to failed peers', () => {
+  it('retries a failed peer with high-priority NEIGHBOR requests and exponential backoff', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.peer('b', false);
     let tries = 0;
     for (let i = 0; i < 64; i++) {
@@ -345,19 +355,19 @@ describe('peers that failed', () => {
     expect(asked.filter((effect) => effect.type === 'note')).toEqual([]);
   });
 
-  it('are forgotten beyond a bound, the oldest first', () => {
-    const node = TestNode.withNeighbours(['b']);
-    for (let i = 0; i < lostMax + 10; i++) {
+  it('forgets the oldest failed peers when there are too many', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    for (let i = 0; i < maxRememberedFailedPeers + 10; i++) {
       node.peer(`n${i}`, true);
       node.deliver(`n${i}`, join);
       node.peer(`n${i}`, false);
     }
-    expect(node.state.membership.lost).toHaveLength(lostMax);
-    expect(node.state.membership.lost.at(-1)).toBe(`n${lostMax + 9}`);
+    expect(node.state.membership.lost).toHaveLength(maxRememberedFailedPeers);
+    expect(node.state.membership.lost.at(-1)).toBe(`n${maxRememberedFailedPeers + 9}`);
   });
 });
 
-describe('whatever comes', () => {
+describe('arbitrary event sequences', () => {
   const peer = fc.constantFrom(...'bcdefghijklm');
   const node = fc.constantFrom(...'abcdefghijklm');
   const nodes = fc.array(node, { maxLength: 8 });
@@ -403,17 +413,16 @@ describe('whatever comes', () => {
     },
   );
 
-  it('views stay disjoint and capped, and eager and lazy links are the active view', () => {
+  it('keeps the active and passive views disjoint and within their size limits', () => {
     fc.assert(
       fc.property(
         fc.array(event, { maxLength: 80 }),
         fc.integer({ min: 3, max: 5 }),
         (events, activeViewMax) => {
-          const tested: TestNode<GossipState> = new TestNode({ activeViewMax, passiveViewMax: 5 }, [
-            'a',
-            'b',
-            'c',
-          ]);
+          const tested: GossipTestNode<GossipState> = new GossipTestNode(
+            { activeViewMax, passiveViewMax: 5 },
+            ['a', 'b', 'c'],
+          );
           for (const one of events) {
             if (one.kind === 'message') tested.deliver(one.from, one.message);
             else if (one.kind === 'link') tested.peer(one.from, one.up);
@@ -430,11 +439,11 @@ describe('whatever comes', () => {
     );
   });
 
-  it('equal events give equal effects, to the byte', () => {
+  it('produces identical effects for identical events', () => {
     fc.assert(
       fc.property(fc.array(event, { maxLength: 40 }), (events) => {
         const run = (): string => {
-          const tested = new TestNode({}, ['a', 'b', 'c']);
+          const tested = new GossipTestNode({}, ['a', 'b', 'c']);
           return JSON.stringify(
             events.map((one) => {
               if (one.kind === 'message') return tested.deliver(one.from, one.message);
@@ -450,8 +459,8 @@ describe('whatever comes', () => {
     );
   });
 
-  it('starts from an empty disk as from none of its own', () => {
-    const tested = new TestNode();
+  it('starts with incarnation number 1 when the disk is empty', () => {
+    const tested = new GossipTestNode();
     expect(tested.state.origin.incarnation).toBe(1);
     expect(() =>
       tested.step({ type: 'start', now: 0, disk: { ...emptyDisk, values: { incarnation: 'x' } } }),

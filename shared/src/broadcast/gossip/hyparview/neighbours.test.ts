@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { refusalsMax, requestsMax } from '../limits.js';
+import { maxNeighbourRefusals, maxNeighbourRequests } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { receivers, sent, TestNode } from '../testing/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from '../testing/node.js';
 
 const yes: GossipMessage = { type: 'neighborReply', accepted: true };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };
@@ -11,32 +11,35 @@ const high: GossipMessage = { type: 'neighbor', priority: 'high' };
 const lastHop = (newNode: string): GossipMessage => ({ type: 'forwardJoin', newNode, timeToLive: 0 });
 const peers = (count: number): string[] => Array.from({ length: count }, (_, i) => `p${i}`);
 
-/** With these neighbours and peers that it has a link to, which are candidates. */
-function nodeWith(neighbours: string, linked: readonly string[], options = {}): TestNode {
-  const node = TestNode.withNeighbours([...neighbours], options);
+/**
+ * Creates a test node with the given active view. It also has links to the `linked` peers, which it may ask
+ * to become neighbours.
+ */
+function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
+  const node = GossipTestNode.withNeighbours([...neighbours], options);
   for (const peer of linked) node.peer(peer, true);
   return node;
 }
 
-describe('a request to be a neighbour', () => {
-  it('goes neither to a neighbour nor to a peer that has one already', () => {
+describe('sending NEIGHBOR requests', () => {
+  it('sends no request to a peer that is already a neighbour or has a request outstanding', () => {
     const node = nodeWith('bc', []);
     expect(node.deliver('b', lastHop('c'))).toEqual([]);
     expect(node.deliver('b', lastHop('n'))).toEqual([{ type: 'connect', peer: 'n' }]);
     expect(node.deliver('b', lastHop('n'))).toEqual([]);
   });
 
-  it('goes to eight at a time, however many there is room for, and then to one more for each answer', () => {
+  it('keeps at most eight requests outstanding and sends one more after each reply', () => {
     const node = nodeWith('b', peers(20), { activeViewMax: 32 });
-    expect(receivers(node.timeout('repair'), 'neighbor')).toHaveLength(requestsMax);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
     const [first = '', second = ''] = node.state.membership.requests.map(({ peer }) => peer);
-    expect(receivers(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
-    expect(receivers(node.deliver(second, no), 'neighbor')).toHaveLength(1);
+    expect(getRecipients(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
+    expect(getRecipients(node.deliver(second, no), 'neighbor')).toHaveLength(1);
     expect(node.active).toEqual(['b', first]);
-    expect(node.state.membership.requests).toHaveLength(requestsMax);
+    expect(node.state.membership.requests).toHaveLength(maxNeighbourRequests);
   });
 
-  it('has its whole time for the link to come up, and again for the answer', () => {
+  it("restarts a request's timeout when the link to the peer opens", () => {
     const node = nodeWith('b', [], { neighborTimeoutMs: 2_000 });
     node.deliver('b', lastHop('n'));
     const failed = { type: 'note', code: 'candidate-failed', data: { node: 'n' } };
@@ -45,13 +48,13 @@ describe('a request to be a neighbour', () => {
       return node.timeout('repair');
     };
     expect(repairAfter(1_999)).not.toContainEqual(failed);
-    expect(sent(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
+    expect(getSentGossipMessages(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
     expect(repairAfter(1_999)).not.toContainEqual(failed);
     expect(repairAfter(1)).toContainEqual(failed);
     expect(node.state.membership.lost).toEqual(['n']);
   });
 
-  it('that fails leaves the others as they are, lets its link go, and is noted', () => {
+  it('releases the link to a peer when the request to that peer fails', () => {
     const node = nodeWith('b', []);
     for (const peer of ['o', 'n', 'm']) node.deliver('b', lastHop(peer));
     const effects = node.step({ type: 'connectFailed', now: node.now, peer: 'm' });
@@ -59,13 +62,13 @@ describe('a request to be a neighbour', () => {
       { type: 'disconnect', peer: 'm' },
       { type: 'note', code: 'candidate-failed', data: { node: 'm' } },
     ]);
-    expect(receivers(node.peer('n', true), 'neighbor')).toEqual(['n']);
-    // Who says yes has its link already.
+    expect(getRecipients(node.peer('n', true), 'neighbor')).toEqual(['n']);
+    // The peer that accepts already has a link.
     expect(node.deliver('n', yes)).toEqual([]);
     expect(node.active).toEqual(['b', 'n']);
   });
 
-  it('is answered by DISCONNECT, too, but not before it was sent', () => {
+  it('treats DISCONNECT as a refusal only if the NEIGHBOR request has already been sent', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
@@ -76,66 +79,68 @@ describe('a request to be a neighbour', () => {
     expect(node.state.membership).toMatchObject({ passive: ['m'], refused: ['m'], lost: [] });
   });
 
-  it('that was refused makes room for the next candidate, whatever the words', () => {
+  it('asks the next peer in the passive view after a refusal or a DISCONNECT', () => {
     for (const answer of [no, disconnect]) {
       const node = nodeWith('bcde', peers(3));
-      const [asked = ''] = receivers(node.timeout('repair'), 'neighbor');
-      const [next] = receivers(node.deliver(asked, answer), 'neighbor');
+      const [asked = ''] = getRecipients(node.timeout('repair'), 'neighbor');
+      const [next] = getRecipients(node.deliver(asked, answer), 'neighbor');
       expect(peers(3).filter((peer) => peer !== asked)).toContain(next);
     }
   });
 
-  it('with low priority is worth no neighbour: a yes that comes when the room is taken is answered with DISCONNECT', () => {
+  it('sends DISCONNECT to a peer that accepts a low-priority request after the active view has filled up', () => {
     const node = nodeWith('bcde', ['p']);
-    expect(sent(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
+    expect(getSentGossipMessages(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
     node.deliver('f', { type: 'join' });
-    expect(sent(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
+    expect(getSentGossipMessages(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
     expect(node.state.membership.passive).toEqual(['p']);
   });
 });
 
-describe('who is asked to be a neighbour', () => {
-  it('with low priority agrees where there is room, and where it is one already', () => {
+describe('receiving NEIGHBOR requests and replies', () => {
+  it('accepts a low-priority request if the view has space or the sender is already a neighbour', () => {
     const node = nodeWith('bcd', []);
     for (const peer of ['e', 'f', 'f'])
-      expect(sent(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
+      expect(getSentGossipMessages(node.deliver(peer, low))).toContainEqual({ to: peer, message: yes });
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
   });
 
-  it('has nothing to say to an answer that changes nothing', () => {
+  it('ignores a NEIGHBOR reply or keepalive that does not change the active view', () => {
     const node = nodeWith('b', []);
     expect(node.deliver('b', yes)).toEqual([]);
     expect(node.deliver('stranger', no)).toEqual([]);
     expect(node.deliver('b', { type: 'keepalive' })).toEqual([]);
   });
 
-  it('takes a keepalive for an answer of who was asked, and of nobody else', () => {
+  it('treats a keepalive as acceptance only if a request was sent to that peer', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
     node.peer('m', true);
-    expect(sent(node.deliver('n', { type: 'keepalive' }))).toEqual([{ to: 'n', message: disconnect }]);
+    expect(getSentGossipMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([
+      { to: 'n', message: disconnect },
+    ]);
     node.deliver('m', { type: 'keepalive' });
     expect(node.active).toEqual(['b', 'm']);
   });
 });
 
-describe('a neighbour that goes', () => {
-  it('by DISCONNECT is replaced by a candidate at once', () => {
+describe('losing a neighbour', () => {
+  it('asks a peer from the passive view to replace a neighbour as soon as that neighbour sends DISCONNECT', () => {
     const node = nodeWith('bcdef', ['p']);
-    expect(receivers(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
+    expect(getRecipients(node.deliver('b', disconnect), 'neighbor')).toEqual(['p']);
   });
 
-  it('in silence is replaced by a candidate in the same round; while nobody has gone, a round asks nobody', () => {
+  it('does not ask for a replacement until a silent neighbour has been removed', () => {
     const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
       const effects = node.timeout('keepalive');
-      expect(receivers(effects, 'neighbor')).toEqual([]);
+      expect(getRecipients(effects, 'neighbor')).toEqual([]);
       expect(effects).toContainEqual({ type: 'setTimer', timer: 'keepalive', afterMs: 700 });
       for (const peer of ['b', 'c']) node.deliver(peer, { type: 'keepalive' });
     }
     const effects = node.timeout('keepalive');
-    expect(receivers(effects, 'neighbor')).toEqual(['p']);
+    expect(getRecipients(effects, 'neighbor')).toEqual(['p']);
     expect(effects).toContainEqual({
       type: 'note',
       code: 'neighbour-down',
@@ -144,31 +149,31 @@ describe('a neighbour that goes', () => {
     expect(effects).toContainEqual({ type: 'disconnect', peer: 'd' });
   });
 
-  it('is remembered among those not to be asked again, of whom there are a few at most', () => {
+  it('limits the list of peers that recently refused or disconnected', () => {
     const node = nodeWith('b', []);
     for (const peer of peers(10)) {
       node.deliver(peer, { type: 'join' });
       node.deliver(peer, disconnect);
     }
-    expect(node.state.membership.refused).toEqual(peers(refusalsMax));
+    expect(node.state.membership.refused).toEqual(peers(maxNeighbourRefusals));
   });
 });
 
-describe('links', () => {
-  it('of peers that are no neighbours end without a word', () => {
+describe('link changes', () => {
+  it('does nothing when the link to a non-neighbour closes', () => {
     const node = nodeWith('bcdef', ['p']);
     expect(node.peer('p', false)).toEqual([]);
     expect(node.state.membership.lost).toEqual([]);
   });
 
-  it('that are told of twice end once', () => {
+  it('records a link only once when it is reported twice', () => {
     const node = nodeWith('b', ['p', 'p']);
     expect(node.state.membership.linked).toEqual(['b', 'p']);
     node.peer('p', false);
     expect(node.state.membership.linked).toEqual(['b']);
   });
 
-  it('to a peer that had failed put it first among those that are looked for, and soon', () => {
+  it('retries a failed peer first when the link to it comes back', () => {
     const node = nodeWith('bcdef', []);
     for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
     for (let i = 0; i < 12; i++) {
@@ -180,10 +185,10 @@ describe('links', () => {
     node.state.membership.requests.length = 0;
     node.peer(last, true);
     expect(node.state.membership.lost[0]).toBe(last);
-    expect(receivers(node.timeout('repair'), 'neighbor')).toEqual([last]);
+    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual([last]);
   });
 
-  it('to a peer that had not put off nothing, and no others are looked for sooner', () => {
+  it('does not reset the backoff for retrying failed peers when an unrelated peer connects or joins', () => {
     const node = nodeWith('bcdef', []);
     node.peer('b', false);
     for (let i = 0; i < 12; i++) {
@@ -195,14 +200,14 @@ describe('links', () => {
     expect(node.state.membership).toMatchObject({ probeEvery, lost: ['b'] });
     node.deliver('y', { type: 'join' });
     expect(node.state.membership.probeEvery).toBe(probeEvery);
-    // That one is back shows that others may be, too.
+    // The return of one lost peer suggests that others may be back too.
     node.deliver('b', { type: 'join' });
     expect(node.state.membership.probeEvery).toBe(1);
   });
 });
 
 describe('the passive view', () => {
-  it('replaces what a shuffle has sent before anything else, and never grows beyond its size', () => {
+  it('stays within its maximum size by first evicting the nodes that were sent in a shuffle', () => {
     const node = nodeWith('b', [], { passiveViewMax: 8 });
     for (const peer of peers(40)) node.deliver(peer, { type: 'join' });
     const { membership } = node.state;

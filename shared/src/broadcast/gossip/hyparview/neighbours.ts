@@ -1,39 +1,54 @@
-import { type NodeId, note } from '../../../core/index.js';
-import { refusalsMax, requestsMax } from '../limits.js';
-import type { Neighbor } from '../messages.js';
-import { isActive, type Request } from '../state.js';
-import { type OverlayStep, remove, send } from '../step.js';
-import { addActive, addLost, addPassive, release, removeActive, requestTo, want } from './views.js';
+import { addTraceNote, type NodeId } from '../../../core/index.js';
+import { maxNeighbourRefusals, maxNeighbourRequests } from '../limits.js';
+import type { NeighborMessage } from '../messages.js';
+import { isInActiveView, type NeighbourRequest } from '../state.js';
+import { type OverlayStepContext, removeFirstOccurrence, send } from '../step.js';
+import {
+  addToActiveView,
+  addToPassiveView,
+  findPendingNeighbourRequest,
+  releaseLinkToPeer,
+  rememberFailedPeer,
+  removeFromActiveView,
+  requestLinkToPeer,
+} from './views.js';
 
 /**
- * Asks a peer to be a neighbour, now or once there is a link. Answers whether it was asked: not when it is one, is being
- * asked already, or too many are.
+ * Sends a JOIN or NEIGHBOR request to a peer as soon as there is a link. Returns false if the peer is already
+ * a neighbour, already has a request, or too many requests are outstanding.
  */
-export function requestNeighbour(step: OverlayStep, peer: NodeId, ask: Request['ask']): boolean {
+export function requestNeighbour(
+  step: OverlayStepContext,
+  peer: NodeId,
+  ask: NeighbourRequest['ask'],
+): boolean {
   const { membership, options } = step.state;
-  if (isActive(membership, peer) || requestTo(step, peer) !== undefined) return false;
-  if (membership.requests.length >= requestsMax) return false;
+  if (isInActiveView(membership, peer) || findPendingNeighbourRequest(step, peer) !== undefined) return false;
+  if (membership.requests.length >= maxNeighbourRequests) return false;
   const deadlineAt = step.now + options.neighborTimeoutMs;
-  const request: Request = { peer, ask, sent: false, deadlineAt };
+  const request: NeighbourRequest = { peer, ask, sent: false, deadlineAt };
   membership.requests.push(request);
-  want(step, peer);
+  requestLinkToPeer(step, peer);
   if (membership.linked.includes(peer)) sendRequest(step, request);
   return true;
 }
 
-function sendRequest(step: OverlayStep, request: Request): void {
+function sendRequest(step: OverlayStepContext, request: NeighbourRequest): void {
   request.sent = true;
   request.deadlineAt = step.now + step.state.options.neighborTimeoutMs;
   const { peer, ask } = request;
   send(step, peer, ask === 'join' ? { type: 'join' } : { type: 'neighbor', priority: ask });
 }
 
-/** Algorithm 1, Receive(JOIN): takes the newcomer in whatever the cost, and sends it for a walk from each neighbour. */
-export function onJoin(step: OverlayStep, from: NodeId): void {
+/**
+ * Handles JOIN (HyParView paper, Algorithm 1). It adds the new node to the active view, even if that is full,
+ * and sends FORWARDJOIN to every other neighbour.
+ */
+export function onJoin(step: OverlayStepContext, from: NodeId): void {
   const { membership, options } = step.state;
-  const isNew = !isActive(membership, from);
+  const isNew = !isInActiveView(membership, from);
   accept(step, from);
-  // A neighbour that sends JOIN again has lost the answer: its walks are under way.
+  // A repeated JOIN means that the reply was lost. The random walks have already started.
   if (!isNew) return;
   for (const { node } of membership.active) {
     if (node === from) continue;
@@ -41,130 +56,150 @@ export function onJoin(step: OverlayStep, from: NodeId): void {
   }
 }
 
-/** Active view management: high priority is never refused, low priority where there is no room. */
-export function onNeighbor(step: OverlayStep, from: NodeId, { priority }: Neighbor): void {
+/**
+ * Handles NEIGHBOR. A high-priority request is always accepted, and a low-priority one only if the active
+ * view has space.
+ */
+export function onNeighborRequest(
+  step: OverlayStepContext,
+  from: NodeId,
+  { priority }: NeighborMessage,
+): void {
   const { membership, options } = step.state;
-  const hasRoom = isActive(membership, from) || membership.active.length < options.activeViewMax;
-  if (priority === 'high' || hasRoom) return accept(step, from);
-  addPassive(step, from);
+  const hasCapacity = isInActiveView(membership, from) || membership.active.length < options.activeViewMax;
+  if (priority === 'high' || hasCapacity) return accept(step, from);
+  addToPassiveView(step, from);
   send(step, from, { type: 'neighborReply', accepted: false });
 }
 
-function accept(step: OverlayStep, from: NodeId): void {
+function accept(step: OverlayStepContext, from: NodeId): void {
   const { membership } = step.state;
   const neighbour = membership.active.find(({ node }) => node === from);
   if (neighbour === undefined) {
-    addActive(step, from);
+    addToActiveView(step, from);
   } else {
-    // It does not know this node as a neighbour any more: it has restarted, or a message was lost. To the tree it is new.
+    // The peer no longer has this node as a neighbour, after a restart or a lost message. The tree must treat
+    // it as new.
     step.changes.push({ node: from, up: false }, { node: from, up: true });
   }
   send(step, from, { type: 'neighborReply', accepted: true });
 }
 
-/** The answer to a request. Answers whether the active view can do with another candidate now. */
-export function onNeighborReply(step: OverlayStep, from: NodeId, accepted: boolean): boolean {
-  const request = requestTo(step, from);
+/**
+ * Handles the reply to a JOIN or NEIGHBOR request. Returns whether the caller should try to fill the active
+ * view.
+ */
+export function onNeighborReply(step: OverlayStepContext, from: NodeId, accepted: boolean): boolean {
+  const request = findPendingNeighbourRequest(step, from);
   if (request === undefined) {
-    // Late, when this node has turned elsewhere: the other must not go on alone.
-    if (accepted && !isActive(step.state.membership, from)) send(step, from, { type: 'disconnect' });
+    // The request has already been abandoned, so the peer must remove this node from its view.
+    if (accepted && !isInActiveView(step.state.membership, from)) send(step, from, { type: 'disconnect' });
     return false;
   }
-  if (accepted) established(step, request);
-  else refuse(step, request);
+  if (accepted) onRequestAccepted(step, request);
+  else onRequestRefused(step, request);
   return true;
 }
 
-/** The peer says that this node is its neighbour, in whichever words. */
-function established(step: OverlayStep, request: Request): void {
+/** Completes a request that the peer has accepted, either with a reply or with a keepalive. */
+function onRequestAccepted(step: OverlayStepContext, request: NeighbourRequest): void {
   const { membership, options } = step.state;
   if (request.ask === 'low' && membership.active.length >= options.activeViewMax) {
-    // The room was taken meanwhile, and this link is worth no other.
-    refuse(step, request);
+    // The active view has filled up meanwhile, and a low-priority request does not justify an eviction.
+    onRequestRefused(step, request);
     send(step, request.peer, { type: 'disconnect' });
     return;
   }
-  addActive(step, request.peer);
+  addToActiveView(step, request.peer);
 }
 
-function refuse(step: OverlayStep, request: Request): void {
-  drop(step, request);
-  remove(step.state.membership.lost, request.peer);
-  addPassive(step, request.peer);
-  avoid(step, request.peer);
+function onRequestRefused(step: OverlayStepContext, request: NeighbourRequest): void {
+  removeRequest(step, request);
+  removeFirstOccurrence(step.state.membership.lost, request.peer);
+  addToPassiveView(step, request.peer);
+  markRefused(step, request.peer);
 }
 
-/** Not to be asked again at once. */
-function avoid(step: OverlayStep, peer: NodeId): void {
+/**
+ * Records that a peer has refused to become a neighbour, so that the current attempt to fill the active view
+ * does not ask it again.
+ */
+function markRefused(step: OverlayStepContext, peer: NodeId): void {
   const { refused } = step.state.membership;
-  if (refused.length < refusalsMax) refused.push(peer);
+  if (refused.length < maxNeighbourRefusals) refused.push(peer);
 }
 
-/** Takes a request back, however it ended. */
-function drop(step: OverlayStep, request: Request): void {
-  remove(step.state.membership.requests, request);
-  release(step, request.peer);
+/** Removes a finished or failed request and releases its link. */
+function removeRequest(step: OverlayStepContext, request: NeighbourRequest): void {
+  removeFirstOccurrence(step.state.membership.requests, request);
+  releaseLinkToPeer(step, request.peer);
 }
 
-/** A candidate can't be reached, or does not answer: it is taken out of the passive view. */
-export function failRequest(step: OverlayStep, request: Request): void {
-  drop(step, request);
-  addLost(step, request.peer);
-  note(step, 'candidate-failed', { node: request.peer });
+/**
+ * Gives up a JOIN or NEIGHBOR request whose target is unreachable or does not reply. Moves that peer from the
+ * passive view to the list of failed peers, which are retried later.
+ */
+export function failNeighbourRequest(step: OverlayStepContext, request: NeighbourRequest): void {
+  removeRequest(step, request);
+  rememberFailedPeer(step, request.peer);
+  addTraceNote(step, 'candidate-failed', { node: request.peer });
 }
 
-/** Algorithm 1, Receive(DISCONNECT). Answers whether the active view has shrunk, or a candidate has refused. */
-export function onDisconnect(step: OverlayStep, from: NodeId): boolean {
-  if (isActive(step.state.membership, from)) {
-    removeActive(step, from, 'disconnected');
-    avoid(step, from);
+/** Handles DISCONNECT (Algorithm 1). Returns whether a neighbour was removed or a request was refused. */
+export function onDisconnect(step: OverlayStepContext, from: NodeId): boolean {
+  if (isInActiveView(step.state.membership, from)) {
+    removeFromActiveView(step, from, 'disconnected');
+    markRefused(step, from);
     return true;
   }
-  const request = requestTo(step, from);
-  // One that was not sent yet can't be what this answers.
+  const request = findPendingNeighbourRequest(step, from);
+  // A DISCONNECT cannot be the answer to a request that has not been sent yet.
   if (request?.sent !== true) return false;
-  refuse(step, request);
+  onRequestRefused(step, request);
   return true;
 }
 
-/** Each says to its neighbours that they are; who does not think so says that, and the views come to agree. */
-export function onKeepalive(step: OverlayStep, from: NodeId): void {
-  if (isActive(step.state.membership, from)) return;
-  const request = requestTo(step, from);
-  if (request?.sent === true) established(step, request);
+/**
+ * Handles a keepalive. If this node neither has nor wants the sender as a neighbour, it replies with
+ * DISCONNECT, so that the sender drops it too.
+ */
+export function onKeepalive(step: OverlayStepContext, from: NodeId): void {
+  if (isInActiveView(step.state.membership, from)) return;
+  const request = findPendingNeighbourRequest(step, from);
+  if (request?.sent === true) onRequestAccepted(step, request);
   else send(step, from, { type: 'disconnect' });
 }
 
-/** A link is there: what waited for it goes out. */
-export function onLinkUp(step: OverlayStep, peer: NodeId): void {
+/** Handles a new link by sending the request that was waiting for it. */
+export function onLinkUp(step: OverlayStepContext, peer: NodeId): void {
   const { membership } = step.state;
   if (!membership.linked.includes(peer)) membership.linked.push(peer);
-  // Now that there is a link, a try that failed without one says nothing any more.
-  remove(membership.tried, peer);
-  const request = requestTo(step, peer);
+  // An earlier attempt that failed for lack of a link no longer counts.
+  removeFirstOccurrence(membership.tried, peer);
+  const request = findPendingNeighbourRequest(step, peer);
   if (request?.sent === false) sendRequest(step, request);
   if (!membership.lost.includes(peer)) return;
-  // Next in turn, and soon.
-  remove(membership.lost, peer);
+  // Probe this lost peer next, and soon.
+  removeFirstOccurrence(membership.lost, peer);
   membership.lost.unshift(peer);
   membership.probeIn = 1;
   membership.probeEvery = 1;
 }
 
 /**
- * No link to a peer could be made. The host also says this of peers that this node has not asked for, when it knows them to be there:
- * they may be in an overlay of their own, and are looked for like those behind a cut.
+ * Handles a peer that cannot be reached, and remembers it for periodic retries. The peer may be behind a
+ * partition that will heal. The runtime also reports unreachable peers that this node never tried to contact.
  */
-export function onConnectFailed(step: OverlayStep, peer: NodeId): void {
+export function onConnectFailed(step: OverlayStepContext, peer: NodeId): void {
   onLinkDown(step, peer);
-  addLost(step, peer);
+  rememberFailedPeer(step, peer);
 }
 
-/** A link has ended, or could not be made. */
-export function onLinkDown(step: OverlayStep, peer: NodeId): void {
+/** Handles a link that has closed or could not be opened. */
+export function onLinkDown(step: OverlayStepContext, peer: NodeId): void {
   const { membership } = step.state;
-  remove(membership.linked, peer);
-  const request = requestTo(step, peer);
-  if (isActive(membership, peer)) removeActive(step, peer, 'failed');
-  else if (request !== undefined) failRequest(step, request);
+  removeFirstOccurrence(membership.linked, peer);
+  const request = findPendingNeighbourRequest(step, peer);
+  if (isInActiveView(membership, peer)) removeFromActiveView(step, peer, 'failed');
+  else if (request !== undefined) failNeighbourRequest(step, request);
 }

@@ -1,60 +1,63 @@
 import type { NodeId } from '../../../core/index.js';
-import { backoffMax, refusalsMax, triedMax } from '../limits.js';
-import type { Membership } from '../state.js';
-import { jittered, type OverlayStep, oneOf, setTimer, timers } from '../step.js';
-import { failRequest, requestNeighbour } from './neighbours.js';
-import { requestTo } from './views.js';
+import { maxBackoffFactor, maxJoinAttempts, maxNeighbourRefusals } from '../limits.js';
+import type { HyParViewState } from '../state.js';
+import { addJitter, gossipTimerNames, type OverlayStepContext, pickRandomOrNull, setTimer } from '../step.js';
+import { failNeighbourRequest, requestNeighbour } from './neighbours.js';
+import { findPendingNeighbourRequest } from './views.js';
 
-/** Active view management: asks candidates until the view is full or none is left, as many at a time as there is room for. */
-export function fillActiveView(step: OverlayStep): void {
+/** Sends NEIGHBOR requests to candidates from the passive view, one for each free slot in the active view. */
+export function fillActiveView(step: OverlayStepContext): void {
   const { membership, options } = step.state;
   const isAlone = membership.active.length === 0 && membership.requests.length === 0;
-  if (isAlone && !membership.hasJoined) return joinAnew(step);
+  if (isAlone && !membership.hasJoined) return joinViaContact(step);
   for (;;) {
     const open = membership.active.length + membership.requests.length;
-    if (open >= options.activeViewMax || membership.refused.length >= refusalsMax) return;
-    const candidate = oneOf(
+    if (open >= options.activeViewMax || membership.refused.length >= maxNeighbourRefusals) return;
+    const candidate = pickRandomOrNull(
       membership.random,
       membership.passive.filter(
-        (node) => !membership.refused.includes(node) && requestTo(step, node) === undefined,
+        (node) => !membership.refused.includes(node) && findPendingNeighbourRequest(step, node) === undefined,
       ),
     );
     if (candidate === null) break;
     if (!requestNeighbour(step, candidate, membership.active.length === 0 ? 'high' : 'low')) return;
   }
-  if (membership.active.length === 0 && membership.requests.length === 0) joinAnew(step);
+  if (membership.active.length === 0 && membership.requests.length === 0) joinViaContact(step);
 }
 
 /**
- * A node that has lost everybody, or has just come, begins at a contact: a peer with a link, or one that the run began with. Each is
- * asked once until the next repair: where nobody can be reached, and each try fails at once, asking would have no end.
+ * Sends JOIN to a contact, preferably a connected peer, when the node has no neighbours. Each contact is
+ * tried once per repair interval, because attempts that fail immediately would otherwise loop forever.
  */
-function joinAnew(step: OverlayStep): void {
+function joinViaContact(step: OverlayStepContext): void {
   const { self, membership } = step.state;
   const { linked, contacts, lost, tried, random } = membership;
-  if (tried.length >= triedMax) return;
+  if (tried.length >= maxJoinAttempts) return;
   const isUntried = (node: NodeId): boolean => node !== self && !tried.includes(node);
   const near = linked.filter((node) => isUntried(node) && !lost.includes(node));
-  const contact = oneOf(random, near.length > 0 ? near : [...contacts, ...lost].filter(isUntried));
+  const contact = pickRandomOrNull(random, near.length > 0 ? near : [...contacts, ...lost].filter(isUntried));
   if (contact === null) return;
   tried.push(contact);
   requestNeighbour(step, contact, 'join');
 }
 
-export function setRepairTimer(step: OverlayStep): void {
+export function setRepairTimer(step: OverlayStepContext): void {
   const { membership, options } = step.state;
-  setTimer(step, timers.repair, jittered(membership.random, options.repairMs));
+  setTimer(step, gossipTimerNames.repair, addJitter(membership.random, options.repairMs));
 }
 
-/** Gives up who did not answer, fills the view, and looks for peers that failed. */
-export function onRepairTimeout(step: OverlayStep): void {
+/**
+ * Runs the periodic repair of the active view: gives up requests that have timed out, asks peers to fill free
+ * slots, and retries previously failed peers.
+ */
+export function onRepairTimeout(step: OverlayStepContext): void {
   const { membership } = step.state;
   const late = membership.requests.filter(({ deadlineAt }) => deadlineAt <= step.now);
-  for (const request of late) failRequest(step, request);
+  for (const request of late) failNeighbourRequest(step, request);
   membership.fillIn -= 1;
   if (membership.fillIn <= 0 || membership.active.length === 0) {
     membership.fillIn = membership.fillEvery;
-    membership.fillEvery = Math.min(backoffMax, membership.fillEvery * 2);
+    membership.fillEvery = Math.min(maxBackoffFactor, membership.fillEvery * 2);
     membership.refused.length = 0;
     membership.tried.length = 0;
     fillActiveView(step);
@@ -64,22 +67,23 @@ export function onRepairTimeout(step: OverlayStep): void {
 }
 
 /**
- * Beyond the paper, which looks for nobody who has failed: asks one lost peer with high priority. Where a cut has healed,
- * both sides have full views, and nothing else would make one overlay of them.
+ * Asks one previously failed peer to become a neighbour, with high priority. This extension to HyParView
+ * merges the two sides after a partition heals. Without it they would stay apart, because every active view
+ * is already full.
  */
-function probeLost(step: OverlayStep): void {
+function probeLost(step: OverlayStepContext): void {
   const { membership } = step.state;
   membership.probeIn -= 1;
   if (membership.probeIn > 0) return;
-  const peer = membership.lost.find((node) => requestTo(step, node) === undefined);
+  const peer = membership.lost.find((node) => findPendingNeighbourRequest(step, node) === undefined);
   if (peer === undefined) return;
   membership.probeIn = membership.probeEvery;
-  membership.probeEvery = Math.min(backoffMax, membership.probeEvery * 2);
-  moveBack(membership, peer);
+  membership.probeEvery = Math.min(maxBackoffFactor, membership.probeEvery * 2);
+  moveToEnd(membership, peer);
   requestNeighbour(step, peer, 'high');
 }
 
-function moveBack({ lost }: Membership, peer: NodeId): void {
+function moveToEnd({ lost }: HyParViewState, peer: NodeId): void {
   lost.splice(lost.indexOf(peer), 1);
   lost.push(peer);
 }

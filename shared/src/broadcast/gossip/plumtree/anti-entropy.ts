@@ -1,111 +1,142 @@
 import type { NodeId } from '../../../core/index.js';
 import {
-  digestAnswersMax,
-  digestRangesMax,
-  digestStreamsMax,
-  repairBytesMax,
-  repairMessagesMax,
+  maxBroadcastsPerRepair,
+  maxBytesPerRepair,
+  maxDigestRepliesPerWindow,
+  maxRangesPerDigest,
+  maxStreamsPerDigest,
 } from '../limits.js';
 import {
-  type Digest,
-  type DigestPart,
-  type Missed,
-  type Repair,
+  type AntiEntropyDigest,
+  type AntiEntropyRepairMessage,
+  type DigestKeyRange,
+  getStreamKey,
+  type MissedMessage,
   type StreamDigest,
-  streamKey,
 } from '../messages.js';
-import { contains, lacksAny } from '../receipt/ranges.js';
-import { findStream, hearOfLife, isForgotten, sortedStreams } from '../receipt/streams.js';
-import type { Receipt } from '../state.js';
-import { jittered, type OverlayStep, oneOf, send, setTimer, timers } from '../step.js';
+import { isMissingIntegersOfOtherSet, rangesContain } from '../receipt/ranges.js';
+import { findStream, getSortedStreams, isIncarnationTooOld, trackIncarnation } from '../receipt/streams.js';
+import type { MessageStore } from '../state.js';
+import {
+  addJitter,
+  gossipTimerNames,
+  type OverlayStepContext,
+  pickRandomOrNull,
+  send,
+  setTimer,
+} from '../step.js';
 import { isNeighbour } from './links.js';
-import { forgetMissing } from './missing.js';
-import { takeIn } from './push.js';
-import { mayAnswer } from './quota.js';
+import { stopTrackingMissingMessage } from './missing.js';
+import { deliverAndForward } from './push.js';
+import { tryConsumeReplyQuota } from './quota.js';
 
-export function setAntiEntropyTimer(step: OverlayStep): void {
+export function setAntiEntropyTimer(step: OverlayStepContext): void {
   const { tree, options } = step.state;
   if (options.antiEntropyMs === 0) return;
-  setTimer(step, timers.antiEntropy, jittered(tree.random, options.antiEntropyMs));
+  setTimer(step, gossipTimerNames.antiEntropy, addJitter(tree.random, options.antiEntropyMs));
 }
 
-/** Compares with a random neighbour what each has received. */
-export function onAntiEntropyTimeout(step: OverlayStep): void {
+/** Sends a digest of the received messages to a random neighbour. */
+export function onAntiEntropyTimeout(step: OverlayStepContext): void {
   const { tree } = step.state;
   setAntiEntropyTimer(step);
-  const peer = oneOf(tree.random, [...tree.eager, ...tree.lazy]);
+  const peer = pickRandomOrNull(tree.random, [...tree.eager, ...tree.lazy]);
   if (peer !== null) sendDigest(step, peer);
 }
 
-/** A part of what was received, by default the one behind the last: all of it where it fits. */
-export function sendDigest(step: OverlayStep, to: NodeId, after = step.state.tree.digested.upTo): void {
-  const { tree, receipt } = step.state;
-  const digest = digestWithin(receipt, { after, upTo: null });
-  tree.digested = { after, upTo: digest.upTo };
+/**
+ * Sends a peer a digest of the received messages. If there are too many senders for one digest, each call
+ * covers the next group of senders.
+ */
+export function sendDigest(
+  step: OverlayStepContext,
+  to: NodeId,
+  after = step.state.tree.lastDigestRange.upTo,
+): void {
+  const { tree, store } = step.state;
+  const digest = digestWithin(store, { after, upTo: null });
+  tree.lastDigestRange = { after, upTo: digest.upTo };
   send(step, to, { type: 'digest', ...digest, isReply: false });
 }
 
-/** A digest of these streams; of fewer where they do not fit, but of one at least. */
-function digestWithin(receipt: Receipt, within: DigestPart): DigestPart & Pick<Digest, 'streams'> {
-  const all = sortedStreams(receipt).filter(([key]) => isWithin(key, within));
+/**
+ * Builds a digest of the messages received from the senders in the given key range. If they do not all fit,
+ * it covers only the first senders, and always at least one.
+ */
+function digestWithin(
+  store: MessageStore,
+  within: DigestKeyRange,
+): DigestKeyRange & Pick<AntiEntropyDigest, 'streams'> {
+  const all = getSortedStreams(store).filter(([key]) => isWithin(key, within));
   let rangeCount = 0;
   const end = all.findIndex(([, { ranges }], i) => {
     rangeCount += ranges.length;
-    return i > 0 && (i >= digestStreamsMax || rangeCount > digestRangesMax);
+    return i > 0 && (i >= maxStreamsPerDigest || rangeCount > maxRangesPerDigest);
   });
   const part = end < 0 ? all : all.slice(0, end);
   const upTo = end < 0 ? within.upTo : (part.at(-1)?.[0] ?? null);
   return { after: within.after, upTo, streams: part.map(([, stream]) => digestOf(stream)) };
 }
 
-function digestOf({ origin, incarnation, ranges }: StreamDigest): StreamDigest {
-  return { origin, incarnation, ranges: ranges.map(([first, last]) => [first, last]) };
+function digestOf({ origin, originIncarnation, ranges }: StreamDigest): StreamDigest {
+  return { origin, originIncarnation, ranges: ranges.map(([first, last]) => [first, last]) };
 }
 
-/** Sends what the other lacks, and asks, by a digest of the same part, for what this node lacks. */
-export function onDigest(step: OverlayStep, from: NodeId, digest: Digest): void {
-  const { tree, receipt } = step.state;
-  if (!isNeighbour(tree, from) || !mayAnswer(step, from, 'digests', digestAnswersMax)) return;
-  for (const stream of digest.streams) hearOfLife(receipt, stream);
-  const theirs = new Map(digest.streams.map((stream) => [streamKey(stream), stream.ranges]));
-  const missed: Missed[] = [];
+/**
+ * Handles a digest: sends the messages that the peer lacks, and replies with a digest of the same range if
+ * this node lacks any.
+ */
+export function onDigest(step: OverlayStepContext, from: NodeId, digest: AntiEntropyDigest): void {
+  const { tree, store } = step.state;
+  if (!isNeighbour(tree, from) || !tryConsumeReplyQuota(step, from, 'digests', maxDigestRepliesPerWindow))
+    return;
+  for (const stream of digest.streams) trackIncarnation(store, stream);
+  const theirs = new Map(digest.streams.map((stream) => [getStreamKey(stream), stream.ranges]));
+  const missed: MissedMessage[] = [];
   let bytes = 0;
   let more = false;
-  for (const key of receipt.order) {
-    const stored = receipt.stored[key];
+  for (const key of store.order) {
+    const stored = store.stored[key];
     if (stored === undefined) continue;
     const { message } = stored;
-    const stream = streamKey(message);
-    if (!isWithin(stream, digest) || contains(theirs.get(stream) ?? [], message.sequence)) continue;
-    more = missed.length >= repairMessagesMax || bytes + message.payload.length > repairBytesMax;
+    const stream = getStreamKey(message);
+    if (!isWithin(stream, digest) || rangesContain(theirs.get(stream) ?? [], message.sequence)) continue;
+    more = missed.length >= maxBroadcastsPerRepair || bytes + message.payload.length > maxBytesPerRepair;
     if (more) break;
     missed.push({ message, round: stored.round });
     bytes += message.payload.length;
   }
   if (missed.length > 0) send(step, from, { type: 'repair', messages: missed, more });
-  if (digest.isReply || !lacksOf(step, digest)) return;
-  send(step, from, { type: 'digest', ...digestWithin(receipt, digest), isReply: true });
+  if (digest.isReply || !isMissingAnyOf(step, digest)) return;
+  send(step, from, { type: 'digest', ...digestWithin(store, digest), isReply: true });
 }
 
-function isWithin(key: string, { after, upTo }: DigestPart): boolean {
+function isWithin(key: string, { after, upTo }: DigestKeyRange): boolean {
   return (after === null || key > after) && (upTo === null || key <= upTo);
 }
 
-function lacksOf({ state }: OverlayStep, { streams }: Digest): boolean {
+function isMissingAnyOf({ state }: OverlayStepContext, { streams }: AntiEntropyDigest): boolean {
   return streams.some((stream) => {
-    if (isForgotten(state.receipt, stream)) return false;
-    return lacksAny(findStream(state.receipt, stream)?.ranges ?? [], stream.ranges);
+    if (isIncarnationTooOld(state.store, stream)) return false;
+    return isMissingIntegersOfOtherSet(findStream(state.store, stream)?.ranges ?? [], stream.ranges);
   });
 }
 
-/** Takes what it had missed, and lets it follow the tree from here: others behind it have missed it, too. */
-export function onRepair(step: OverlayStep, from: NodeId, { messages, more }: Repair): void {
+/**
+ * Delivers recovered messages and pushes them along the tree, because nodes downstream have probably missed
+ * them too.
+ */
+export function onRepairMessage(
+  step: OverlayStepContext,
+  from: NodeId,
+  { messages, more }: AntiEntropyRepairMessage,
+): void {
   let taken = false;
   for (const { message, round } of messages) {
-    if (!takeIn(step, from, { message, round, isRepair: true })) continue;
-    forgetMissing(step.state.tree, message);
+    if (!deliverAndForward(step, from, { message, round, isRepair: true })) continue;
+    stopTrackingMissingMessage(step.state.tree, message);
     taken = true;
   }
-  // The rest of the same part. Where nothing was new, it is on its way already.
-  if (more && taken) sendDigest(step, from, step.state.tree.digested.after);
+  // Request the rest of the same range. If nothing was new, that request has already been made.
+  if (more && taken) sendDigest(step, from, step.state.tree.lastDigestRange.after);
 }

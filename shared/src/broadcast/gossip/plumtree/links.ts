@@ -1,32 +1,41 @@
 import { assert, type NodeId } from '../../../core/index.js';
-import type { Tree } from '../state.js';
-import { type OverlayStep, remove } from '../step.js';
+import type { PlumtreeState } from '../state.js';
+import { type OverlayStepContext, removeFirstOccurrence } from '../step.js';
 
-/** Algorithm 3, NeighborUp: a new link is eager until it proves superfluous. */
-export function neighbourUp({ state }: OverlayStep, node: NodeId): void {
+/**
+ * Adds a new neighbour to the broadcast tree, so that it is sent full messages (NeighborUp in Plumtree's
+ * Algorithm 3).
+ */
+export function onNeighbourUp({ state }: OverlayStepContext, node: NodeId): void {
   const { tree } = state;
-  assert(!isNeighbour(tree, node), 'a neighbour comes up once');
+  assert(!isNeighbour(tree, node), 'the node is already a neighbour');
   tree.eager.push(node);
 }
 
-/** Algorithm 3, NeighborDown. */
-export function neighbourDown({ state }: OverlayStep, node: NodeId): void {
+/** Removes a neighbour from the tree (NeighborDown in Algorithm 3). */
+export function onNeighbourDown({ state }: OverlayStepContext, node: NodeId): void {
   const { tree } = state;
-  const was = remove(tree.eager, node) || remove(tree.lazy, node);
-  assert(was, 'only a neighbour goes down');
+  const was = removeFirstOccurrence(tree.eager, node) || removeFirstOccurrence(tree.lazy, node);
+  assert(was, 'the node is not a neighbour');
   delete tree.answers[node];
 }
 
-export function isNeighbour({ eager, lazy }: Tree, node: NodeId): boolean {
+export function isNeighbour({ eager, lazy }: PlumtreeState, node: NodeId): boolean {
   return eager.includes(node) || lazy.includes(node);
 }
 
-/** The link becomes part of the tree; nothing for who is no neighbour. */
-export function makeEager({ eager, lazy }: Tree, node: NodeId): void {
-  if (remove(lazy, node)) eager.push(node);
+/**
+ * Adds the link to a neighbour to the broadcast tree, so that it carries full messages (an eager link). Does
+ * nothing for a non-neighbour.
+ */
+export function makeLinkEager({ eager, lazy }: PlumtreeState, node: NodeId): void {
+  if (removeFirstOccurrence(lazy, node)) eager.push(node);
 }
 
-/** The link leaves the tree and carries announcements alone. */
-export function makeLazy({ eager, lazy }: Tree, node: NodeId): void {
-  if (remove(eager, node)) lazy.push(node);
+/**
+ * Removes the link to a neighbour from the broadcast tree, so that it carries only IHAVE announcements (a
+ * lazy link).
+ */
+export function makeLinkLazy({ eager, lazy }: PlumtreeState, node: NodeId): void {
+  if (removeFirstOccurrence(eager, node)) lazy.push(node);
 }

@@ -1,45 +1,56 @@
-import { type NodeId, note } from '../../../core/index.js';
-import { missingMax, missingPerPeerMax } from '../limits.js';
-import { type Announcement, idOf, type MessageId, messageKey } from '../messages.js';
+import { addTraceNote, type NodeId } from '../../../core/index.js';
+import { maxMissingMessages, maxMissingMessagesPerPeer } from '../limits.js';
+import { getMessageKey, type IHaveAnnouncement, type MessageId, toMessageId } from '../messages.js';
 import { hasReceived } from '../receipt/streams.js';
-import type { Missing, Tree } from '../state.js';
-import { type OverlayStep, send, setTimer, timers } from '../step.js';
-import { makeEager } from './links.js';
+import type { MissingMessage, PlumtreeState } from '../state.js';
+import { gossipTimerNames, type OverlayStepContext, send, setTimer } from '../step.js';
+import { makeLinkEager } from './links.js';
 
-/** Algorithm 2, Receive(IHAVE): what is announced and has not come by then is asked for. */
-export function onIHave(step: OverlayStep, from: NodeId, announcements: readonly Announcement[]): void {
-  const { tree, receipt } = step.state;
-  let room = missingPerPeerMax - announcedBy(tree, from);
+/**
+ * Handles IHAVE (Algorithm 2): records the announced messages, so that they are requested if they do not
+ * arrive in time.
+ */
+export function onIHave(
+  step: OverlayStepContext,
+  from: NodeId,
+  announcements: readonly IHaveAnnouncement[],
+): void {
+  const { tree, store } = step.state;
+  let capacity = maxMissingMessagesPerPeer - announcedBy(tree, from);
   for (const announcement of announcements) {
-    if (hasReceived(receipt, announcement)) continue;
-    // Announcements that do not fit are not lost: digests tell of their messages later.
-    if (room <= 0) break;
-    if (announce(step, from, announcement)) room -= 1;
+    if (hasReceived(store, announcement)) continue;
+    // Announcements that do not fit are dropped. Anti-entropy recovers their messages later.
+    if (capacity <= 0) break;
+    if (recordAnnouncement(step, from, announcement)) capacity -= 1;
   }
   armTimer(step);
 }
 
-function announcedBy(tree: Tree, peer: NodeId): number {
+function announcedBy(tree: PlumtreeState, peer: NodeId): number {
   return Object.values(tree.missing).filter(({ announcements }) => isAnnouncedBy(announcements, peer)).length;
 }
 
-function isAnnouncedBy(announcements: Missing['announcements'], peer: NodeId): boolean {
+function isAnnouncedBy(announcements: MissingMessage['announcements'], peer: NodeId): boolean {
   return announcements.some(({ node }) => node === peer);
 }
 
-function announce({ state, now }: OverlayStep, from: NodeId, announcement: Announcement): boolean {
+function recordAnnouncement(
+  { state, now }: OverlayStepContext,
+  from: NodeId,
+  announcement: IHaveAnnouncement,
+): boolean {
   const { tree, options } = state;
-  const key = messageKey(announcement);
+  const key = getMessageKey(announcement);
   const { round } = announcement;
-  const known = findMissing(tree, announcement);
+  const known = findMissingMessage(tree, announcement);
   if (known !== null) {
     if (isAnnouncedBy(known.announcements, from)) return false;
     known.announcements.push({ node: from, round });
     return true;
   }
-  if (tree.missingCount >= missingMax) return false;
+  if (tree.missingCount >= maxMissingMessages) return false;
   tree.missing[key] = {
-    id: idOf(announcement),
+    id: toMessageId(announcement),
     announcements: [{ node: from, round }],
     dueAt: now + options.ihaveTimeoutMs,
   };
@@ -47,52 +58,58 @@ function announce({ state, now }: OverlayStep, from: NodeId, announcement: Annou
   return true;
 }
 
-export function findMissing(tree: Tree, id: MessageId): Missing | null {
-  const key = messageKey(id);
+export function findMissingMessage(tree: PlumtreeState, id: MessageId): MissingMessage | null {
+  const key = getMessageKey(id);
   return Object.hasOwn(tree.missing, key) ? (tree.missing[key] ?? null) : null;
 }
 
-/** It has come, or nobody is left to ask for it. */
-export function forgetMissing(tree: Tree, id: MessageId): void {
-  const key = messageKey(id);
+/** Stops tracking a missing message, because it has arrived or there is no announcer left to ask. */
+export function stopTrackingMissingMessage(tree: PlumtreeState, id: MessageId): void {
+  const key = getMessageKey(id);
   if (!Object.hasOwn(tree.missing, key)) return;
   delete tree.missing[key];
   tree.missingCount -= 1;
 }
 
-/** Algorithm 2, Timer: asks who announced it first, which makes that link one of the tree, and then the next one. */
-export function onMissingTimeout(step: OverlayStep): void {
+/**
+ * Requests each announced message that has not arrived in time (Timer in Plumtree's Algorithm 2). It sends
+ * GRAFT to the next peer that announced the message, which adds that link to the broadcast tree.
+ */
+export function onMissingMessageTimeout(step: OverlayStepContext): void {
   const { tree, options } = step.state;
   tree.missingDueAt = null;
   for (const missing of Object.values(tree.missing)) {
     if (missing.dueAt > step.now) continue;
     const first = missing.announcements.shift();
     if (first === undefined) {
-      // Anti-entropy is left.
-      note(step, 'message-given-up', { ...missing.id });
-      forgetMissing(tree, missing.id);
+      // Only anti-entropy can recover the message now.
+      addTraceNote(step, 'message-abandoned', { ...missing.id });
+      stopTrackingMissingMessage(tree, missing.id);
       continue;
     }
     missing.dueAt = step.now + options.graftTimeoutMs;
-    makeEager(tree, first.node);
-    note(step, 'graft', { to: first.node, ...missing.id });
+    makeLinkEager(tree, first.node);
+    addTraceNote(step, 'graft', { to: first.node, ...missing.id });
     send(step, first.node, { type: 'graft', message: missing.id, round: first.round });
   }
   armTimer(step);
 }
 
-/** Sets the timer to the earliest that is due, unless it is. */
-function armTimer(step: OverlayStep): void {
+/**
+ * Sets the timer to the earliest deadline of any announced but missing message, unless it is already set to
+ * fire by then.
+ */
+function armTimer(step: OverlayStepContext): void {
   const { tree } = step.state;
   let dueAt = Number.POSITIVE_INFINITY;
   for (const missing of Object.values(tree.missing)) dueAt = Math.min(dueAt, missing.dueAt);
   if (dueAt >= (tree.missingDueAt ?? Number.POSITIVE_INFINITY)) return;
   tree.missingDueAt = dueAt;
-  setTimer(step, timers.missing, Math.max(0, dueAt - step.now));
+  setTimer(step, gossipTimerNames.missing, Math.max(0, dueAt - step.now));
 }
 
-/** A neighbour has gone: it is asked for nothing any more. */
-export function forgetAnnouncer({ state }: OverlayStep, node: NodeId): void {
+/** Discards a former neighbour's IHAVE announcements, so that it is no longer asked for missing messages. */
+export function removeAnnouncementsFromPeer({ state }: OverlayStepContext, node: NodeId): void {
   const { tree } = state;
   for (const { announcements } of Object.values(tree.missing)) {
     const at = announcements.findIndex((announcement) => announcement.node === node);

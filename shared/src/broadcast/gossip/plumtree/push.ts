@@ -1,70 +1,88 @@
-import { type NodeId, note } from '../../../core/index.js';
-import { announcementsMax, graftAnswersMax } from '../limits.js';
-import { type Broadcast, type Gossip, type Graft, idOf } from '../messages.js';
-import { receive } from '../receipt/receive.js';
-import { findStored } from '../receipt/store.js';
+import { addTraceNote, type NodeId } from '../../../core/index.js';
+import { maxAnnouncementsPerIHave, maxGraftRepliesPerWindow } from '../limits.js';
+import {
+  type BroadcastMessage,
+  type GraftMessage,
+  type PlumtreeGossipMessage,
+  toMessageId,
+} from '../messages.js';
+import { receiveBroadcast } from '../receipt/receive.js';
+import { findStoredMessage } from '../receipt/store.js';
 import { hasReceived } from '../receipt/streams.js';
-import { type OverlayStep, send, setTimer, timers } from '../step.js';
-import { isNeighbour, makeEager, makeLazy } from './links.js';
-import { findMissing, forgetMissing } from './missing.js';
-import { mayAnswer } from './quota.js';
+import { gossipTimerNames, type OverlayStepContext, send, setTimer } from '../step.js';
+import { isNeighbour, makeLinkEager, makeLinkLazy } from './links.js';
+import { findMissingMessage, stopTrackingMissingMessage } from './missing.js';
+import { tryConsumeReplyQuota } from './quota.js';
 
-/** Algorithm 1, Broadcast: a message of this node's own user. */
-export function broadcast(step: OverlayStep, message: Broadcast): void {
-  receive(step, message, 0);
+/** Delivers a local broadcast and pushes it to the neighbours (Broadcast in Algorithm 1). */
+export function broadcast(step: OverlayStepContext, message: BroadcastMessage): void {
+  receiveBroadcast(step, message, 0);
   push(step, { type: 'gossip', message, round: 0, isRepair: false }, null);
 }
 
-/** Algorithm 1, Receive(GOSSIP). */
-export function onGossip(step: OverlayStep, from: NodeId, gossip: Gossip): void {
-  const { tree, receipt } = step.state;
+/**
+ * Handles Plumtree's GOSSIP message (Algorithm 1). A new broadcast is delivered and forwarded, and a
+ * duplicate is answered with PRUNE.
+ */
+export function onGossip(step: OverlayStepContext, from: NodeId, gossip: PlumtreeGossipMessage): void {
+  const { tree, store } = step.state;
   const { message, round, isRepair } = gossip;
-  if (hasReceived(receipt, message)) {
-    // A second copy shows that the tree can do without the link it came by; one that went where it was missed shows nothing.
+  if (hasReceived(store, message)) {
+    // A duplicate shows that its link is redundant in the tree, unless the duplicate is an anti-entropy
+    // repair.
     if (!tree.floods && !isRepair && isNeighbour(tree, from)) {
-      makeLazy(tree, from);
+      makeLinkLazy(tree, from);
       send(step, from, { type: 'prune' });
     }
     return;
   }
-  if (!takeIn(step, from, gossip)) return;
+  if (!deliverAndForward(step, from, gossip)) return;
   if (!tree.floods && !isRepair && isNeighbour(tree, from)) {
-    makeEager(tree, from);
+    makeLinkEager(tree, from);
     optimize(step, from, message, round);
   }
-  forgetMissing(tree, message);
+  stopTrackingMissingMessage(tree, message);
 }
 
-/** Delivers a new message and passes it on. Answers whether it could be taken. */
-export function takeIn(
-  step: OverlayStep,
+/**
+ * Delivers a new message and forwards it. Returns false if the message was a duplicate or could not be
+ * accepted.
+ */
+export function deliverAndForward(
+  step: OverlayStepContext,
   from: NodeId,
-  { message, round, isRepair }: Omit<Gossip, 'type'>,
+  { message, round, isRepair }: Omit<PlumtreeGossipMessage, 'type'>,
 ): boolean {
-  if (!receive(step, message, round + 1)) return false;
+  if (!receiveBroadcast(step, message, round + 1)) return false;
   push(step, { type: 'gossip', message, round: round + 1, isRepair }, from);
   return true;
 }
 
-/** Algorithm 4, Optimization: a lazy link by which the message would have come over fewer hops takes the place of the eager one. */
-function optimize(step: OverlayStep, from: NodeId, message: Broadcast, round: number): void {
+/**
+ * Shortens the broadcast tree (Optimization in Plumtree's Algorithm 4). If another neighbour announced this
+ * message in sufficiently fewer hops, its link replaces the link to `from`.
+ */
+function optimize(step: OverlayStepContext, from: NodeId, message: BroadcastMessage, round: number): void {
   const { tree, options } = step.state;
   const { optimizationThreshold: threshold } = options;
   if (threshold === 0) return;
-  const announcements = findMissing(tree, message)?.announcements ?? [];
+  const announcements = findMissingMessage(tree, message)?.announcements ?? [];
   const best = announcements.find(
     (announced) => announced.node !== from && round - announced.round >= threshold,
   );
   if (best === undefined || !isNeighbour(tree, best.node)) return;
-  makeEager(tree, best.node);
-  makeLazy(tree, from);
+  makeLinkEager(tree, best.node);
+  makeLinkLazy(tree, from);
   send(step, best.node, { type: 'graft', message: null, round: best.round });
   send(step, from, { type: 'prune' });
-  note(step, 'tree-optimized', { from, to: best.node, hops: round, fewer: round - best.round });
+  addTraceNote(step, 'tree-optimized', { from, to: best.node, hops: round, fewer: round - best.round });
 }
 
-/** Algorithm 1, EagerPush and LazyPush. */
-function push(step: OverlayStep, gossip: Gossip, from: NodeId | null): void {
+/**
+ * Sends the message to eager peers and queues an announcement for lazy peers (EagerPush and LazyPush in
+ * Algorithm 1).
+ */
+function push(step: OverlayStepContext, gossip: PlumtreeGossipMessage, from: NodeId | null): void {
   const { tree } = step.state;
   for (const node of tree.eager) if (node !== from) send(step, node, gossip);
   if (tree.floods) {
@@ -73,16 +91,16 @@ function push(step: OverlayStep, gossip: Gossip, from: NodeId | null): void {
   }
   const owedTo = tree.lazy.filter((node) => node !== from);
   if (owedTo.length === 0) return;
-  if (tree.lazyQueue.length === 0) setTimer(step, timers.lazyPush, step.state.options.lazyPushMs);
-  tree.lazyQueue.push({ announcement: { ...idOf(gossip.message), round: gossip.round }, owedTo });
-  if (tree.lazyQueue.length >= announcementsMax) announceQueued(step);
+  if (tree.lazyQueue.length === 0) setTimer(step, gossipTimerNames.lazyPush, step.state.options.lazyPushMs);
+  tree.lazyQueue.push({ announcement: { ...toMessageId(gossip.message), round: gossip.round }, owedTo });
+  if (tree.lazyQueue.length >= maxAnnouncementsPerIHave) sendQueuedAnnouncements(step);
 }
 
 /**
- * Algorithm 1, dispatch: each peer gets what is owed to it in one message. A link that has become eager since a push did not carry
- * that payload, so the announcement goes out all the same.
+ * Sends each peer its queued announcements in one IHAVE message (dispatch in Plumtree's Algorithm 1). A peer
+ * that has since joined the tree still gets them, because it was never sent those payloads.
  */
-export function announceQueued(step: OverlayStep): void {
+export function sendQueuedAnnouncements(step: OverlayStepContext): void {
   const { tree } = step.state;
   const queue = tree.lazyQueue.splice(0);
   for (const node of [...tree.lazy, ...tree.eager]) {
@@ -93,18 +111,20 @@ export function announceQueued(step: OverlayStep): void {
   }
 }
 
-/** Algorithm 2, Receive(GRAFT): the link joins the tree; what is asked for goes out if it is still kept. */
-export function onGraft(step: OverlayStep, from: NodeId, { message }: Graft): void {
-  const { tree, receipt } = step.state;
+/**
+ * Handles GRAFT (Algorithm 2): makes the link eager and sends the requested message if it is still stored.
+ */
+export function onGraft(step: OverlayStepContext, from: NodeId, { message }: GraftMessage): void {
+  const { tree, store } = step.state;
   if (tree.floods || !isNeighbour(tree, from)) return;
-  makeEager(tree, from);
+  makeLinkEager(tree, from);
   if (message === null) return;
-  const stored = findStored(receipt, message);
-  if (stored === null || !mayAnswer(step, from, 'grafts', graftAnswersMax)) return;
+  const stored = findStoredMessage(store, message);
+  if (stored === null || !tryConsumeReplyQuota(step, from, 'grafts', maxGraftRepliesPerWindow)) return;
   send(step, from, { type: 'gossip', message: stored.message, round: stored.round, isRepair: false });
 }
 
-/** Algorithm 1, Receive(PRUNE). */
-export function onPrune({ state }: OverlayStep, from: NodeId): void {
-  if (!state.tree.floods) makeLazy(state.tree, from);
+/** Handles PRUNE by making the link lazy (Algorithm 1). */
+export function onPrune({ state }: OverlayStepContext, from: NodeId): void {
+  if (!state.tree.floods) makeLinkLazy(state.tree, from);
 }

@@ -1,15 +1,15 @@
-/** Whole numbers as disjoint ranges `[first, last]`, rising, with a gap between any two. */
-export type Ranges = [number, number][];
-export type ReadonlyRanges = readonly (readonly [number, number])[];
+/** A set of integers, stored as ascending `[first, last]` ranges that neither overlap nor touch. */
+export type IntegerRangeSet = [number, number][];
+export type ReadonlyIntegerRangeSet = readonly (readonly [number, number])[];
 
-export function contains(ranges: ReadonlyRanges, value: number): boolean {
-  const range = ranges[positionOf(ranges, value)];
+export function rangesContain(ranges: ReadonlyIntegerRangeSet, value: number): boolean {
+  const range = ranges[findRangeIndex(ranges, value)];
   return range !== undefined && range[0] <= value;
 }
 
-/** Adds one number, and joins what it bridges. */
-export function add(ranges: Ranges, value: number): void {
-  const at = positionOf(ranges, value);
+/** Adds one number to the set, merging ranges that become adjacent. */
+export function addToRanges(ranges: IntegerRangeSet, value: number): void {
+  const at = findRangeIndex(ranges, value);
   const above = ranges[at];
   if (above !== undefined && above[0] <= value) return;
   const below = ranges[at - 1];
@@ -23,8 +23,8 @@ export function add(ranges: Ranges, value: number): void {
   else ranges.splice(at, 0, [value, value]);
 }
 
-/** Adds all from 1 to `last`. */
-export function addUpTo(ranges: Ranges, last: number): void {
+/** Adds all numbers from 1 to `last` to the set. */
+export function addIntegersFromOneTo(ranges: IntegerRangeSet, last: number): void {
   if (last < 1) return;
   let end = last;
   let covered = 0;
@@ -36,23 +36,29 @@ export function addUpTo(ranges: Ranges, last: number): void {
   ranges.splice(0, covered, [1, end]);
 }
 
-/** True when `others` hold a number that `ranges` do not. */
-export function lacksAny(ranges: ReadonlyRanges, others: ReadonlyRanges): boolean {
+/** Returns whether `others` contains a number that `ranges` does not. */
+export function isMissingIntegersOfOtherSet(
+  ranges: ReadonlyIntegerRangeSet,
+  others: ReadonlyIntegerRangeSet,
+): boolean {
   return others.some(([first, last]) => {
-    const holding = ranges[positionOf(ranges, first)];
+    const holding = ranges[findRangeIndex(ranges, first)];
     return holding === undefined || holding[0] > first || holding[1] < last;
   });
 }
 
-/** True for what `add` keeps up: whole numbers from 1, disjoint, rising, with gaps. */
-export function areRanges(ranges: ReadonlyRanges): boolean {
+/**
+ * Returns whether the ranges are well formed: starting at 1 or above, ascending, and neither overlapping nor
+ * touching.
+ */
+export function areValidRanges(ranges: ReadonlyIntegerRangeSet): boolean {
   return ranges.every(
     ([first, last], i) => first >= 1 && last >= first && first > (ranges[i - 1]?.[1] ?? -1) + 1,
   );
 }
 
-/** The first range that ends at `value` or beyond: by halving. */
-function positionOf(ranges: ReadonlyRanges, value: number): number {
+/** Returns the index of the first range that ends at or after `value`, using binary search. */
+function findRangeIndex(ranges: ReadonlyIntegerRangeSet, value: number): number {
   let low = 0;
   let high = ranges.length;
   while (low < high) {

@@ -1,34 +1,54 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { heldMax, incarnationsMax, originsMax, rangesMax } from '../limits.js';
+import {
+  maxIncarnationsPerOrigin,
+  maxOutOfOrderMessages,
+  maxRangesPerStream,
+  maxTrackedOrigins,
+} from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
-import { createState, type Stream } from '../state.js';
-import { broadcastOf, delivered, gossipOf, sequences, TestNode } from '../testing/node.js';
-import { add, addUpTo, areRanges, contains, lacksAny, type Ranges } from './ranges.js';
-import { closeGapBeyond, hasReceived, markReceived } from './streams.js';
+import { createState, type StreamReceiveState } from '../state.js';
+import {
+  GossipTestNode,
+  getDeliveredSequenceNumbers,
+  getDeliveries,
+  makeGossipMessage,
+  makeTestBroadcastMessage,
+} from '../testing/node.js';
+import {
+  addIntegersFromOneTo,
+  addToRanges,
+  areValidRanges,
+  type IntegerRangeSet,
+  isMissingIntegersOfOtherSet,
+  rangesContain,
+} from './ranges.js';
+import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
 
 const numbers = fc.array(fc.integer({ min: 1, max: 30 }), { maxLength: 40 });
 
-function rangesOf(values: readonly number[]): Ranges {
-  const ranges: Ranges = [];
-  for (const value of values) add(ranges, value);
+function rangesOf(values: readonly number[]): IntegerRangeSet {
+  const ranges: IntegerRangeSet = [];
+  for (const value of values) addToRanges(ranges, value);
   return ranges;
 }
 
-describe('ranges', () => {
-  it('hold what was added and nothing else, whatever the order', () => {
+describe('an integer set stored as ranges', () => {
+  it('contains exactly the numbers that were added, in any order', () => {
     fc.assert(
       fc.property(numbers, numbers, fc.integer({ min: 0, max: 30 }), (values, others, upTo) => {
         const ranges = rangesOf(values);
         const held = new Set(values);
-        for (let value = 0; value <= 31; value++) expect(contains(ranges, value)).toBe(held.has(value));
-        expect(areRanges(ranges)).toBe(true);
-        expect(lacksAny(ranges, rangesOf(others))).toBe(others.some((value) => !held.has(value)));
-        addUpTo(ranges, upTo);
+        for (let value = 0; value <= 31; value++) expect(rangesContain(ranges, value)).toBe(held.has(value));
+        expect(areValidRanges(ranges)).toBe(true);
+        expect(isMissingIntegersOfOtherSet(ranges, rangesOf(others))).toBe(
+          others.some((value) => !held.has(value)),
+        );
+        addIntegersFromOneTo(ranges, upTo);
         for (let value = 1; value <= 31; value++)
-          expect(contains(ranges, value)).toBe(held.has(value) || value <= upTo);
-        expect(areRanges(ranges)).toBe(true);
+          expect(rangesContain(ranges, value)).toBe(held.has(value) || value <= upTo);
+        expect(areValidRanges(ranges)).toBe(true);
       }),
     );
   });
@@ -48,109 +68,126 @@ describe('ranges', () => {
         [1, 2],
       ],
     ],
-  ] as const)('%j are none', (given) => {
-    expect(areRanges(given)).toBe(false);
+  ] as const)('rejects the malformed ranges %j', (given) => {
+    expect(areValidRanges(given)).toBe(false);
   });
 });
 
-describe('what was received', () => {
-  it('of an origin’s oldest life is forgotten when there are too many, and nothing of it is taken any more', () => {
-    const node = TestNode.withNeighbours(['b']);
-    for (let life = 1; life <= incarnationsMax + 1; life++)
-      node.deliver('b', gossipOf(broadcastOf('x', 1, life)));
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 2, 1))))).toEqual([]);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 2, 2))))).toHaveLength(1);
-    expect(Object.keys(node.state.receipt.streams)).toHaveLength(incarnationsMax);
+describe('tracking received messages', () => {
+  it('forgets a sender’s oldest incarnation when too many are tracked', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    for (let incarnation = 1; incarnation <= maxIncarnationsPerOrigin + 1; incarnation++)
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, incarnation)));
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 2, 1))))).toEqual(
+      [],
+    );
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 2, 2)))),
+    ).toHaveLength(1);
+    expect(Object.keys(node.state.store.streams)).toHaveLength(maxIncarnationsPerOrigin);
   });
 
-  it('has no room for more origins than the bound', () => {
+  it('rejects messages from new senders when the table of tracked senders is full', () => {
     const options = parseOptions({});
-    const { receipt } = createState({ self: 'a', run: 'run', voters: [], options, seed: 1 });
-    // One more is the node itself.
-    const refused = Array.from({ length: originsMax - 1 }, (_, i) => `o${i}`).filter(
-      (origin) => markReceived(receipt, { origin, incarnation: 1, sequence: 1 }) === null,
+    const { store } = createState({ self: 'a', run: 'run', voters: [], options, seed: 1 });
+    // The remaining entry is reserved for the node itself.
+    const refused = Array.from({ length: maxTrackedOrigins - 1 }, (_, i) => `o${i}`).filter(
+      (origin) => markReceived(store, { origin, originIncarnation: 1, sequence: 1 }) === null,
     );
     expect(refused).toEqual([]);
-    expect(markReceived(receipt, { origin: 'one-more', incarnation: 1, sequence: 1 })).toBeNull();
-    expect(markReceived(receipt, { origin: 'a', incarnation: 1, sequence: 1 })).not.toBeNull();
-    expect(hasReceived(receipt, { origin: 'o5', incarnation: 1, sequence: 1 })).toBe(true);
+    expect(markReceived(store, { origin: 'one-more', originIncarnation: 1, sequence: 1 })).toBeNull();
+    expect(markReceived(store, { origin: 'a', originIncarnation: 1, sequence: 1 })).not.toBeNull();
+    expect(hasReceived(store, { origin: 'o5', originIncarnation: 1, sequence: 1 })).toBe(true);
   });
 
-  it('leaves hundreds of gaps open for what messages have overtaken: all that comes late is delivered', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('delivers all messages that arrive out of order, even with hundreds of gaps in the sequence numbers', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     const numbersOf = (first: number): number[] => Array.from({ length: 300 }, (_, i) => first + 2 * i);
     const came = [...numbersOf(2), ...numbersOf(1)].flatMap((sequence) =>
-      sequences(node.deliver('b', gossipOf(broadcastOf('x', sequence)))),
+      getDeliveredSequenceNumbers(
+        node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence))),
+      ),
     );
     expect(came).toHaveLength(600);
   });
 
-  it('of one stream gives up its oldest gap where there are too many, and says so', () => {
-    const node = TestNode.withNeighbours(['b']);
-    for (let i = 1; i <= rangesMax; i++)
-      markReceived(node.state.receipt, { origin: 'x', incarnation: 1, sequence: 2 * i });
-    const effects = node.deliver('b', gossipOf(broadcastOf('x', 2 * rangesMax + 2)));
+  it("gives up on a sender's oldest missing messages when there are too many gaps", () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    for (let i = 1; i <= maxRangesPerStream; i++)
+      markReceived(node.state.store, { origin: 'x', originIncarnation: 1, sequence: 2 * i });
+    const effects = node.deliver(
+      'b',
+      makeGossipMessage(makeTestBroadcastMessage('x', 2 * maxRangesPerStream + 2)),
+    );
     expect(effects).toContainEqual({
       type: 'note',
-      code: 'gap-given-up',
-      data: { origin: 'x', incarnation: 1, from: 1, to: 1 },
+      code: 'gap-abandoned',
+      data: { origin: 'x', originIncarnation: 1, from: 1, to: 1 },
     });
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1))))).toEqual([]);
-    // Before the first range there was a gap, too: to give that up joins no two ranges.
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 3))))).toEqual([]);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 5))))).toHaveLength(1);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1))))).toEqual([]);
+    // Abandoning the gap before the first range merged no ranges, so a second gap was abandoned too.
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 3))))).toEqual([]);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 5)))),
+    ).toHaveLength(1);
   });
 
-  it('of different lives is told apart', () => {
-    const node = TestNode.withNeighbours(['b']);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 2))))).toHaveLength(1);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 1))))).toHaveLength(1);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('x', 1, 2))))).toEqual([]);
+  it('distinguishes messages from different incarnations of an origin', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, 2)))),
+    ).toHaveLength(1);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, 1)))),
+    ).toHaveLength(1);
+    expect(getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, 2))))).toEqual(
+      [],
+    );
   });
 });
 
-describe('what is told apart', () => {
-  const streams = (node: TestNode): readonly string[] => Object.keys(node.state.receipt.streams);
-  const digest = (origin: string, incarnation: number): GossipMessage => ({
+describe('tracking incarnations and origins', () => {
+  const streams = (node: GossipTestNode): readonly string[] => Object.keys(node.state.store.streams);
+  const digest = (origin: string, originIncarnation: number): GossipMessage => ({
     type: 'digest',
     after: null,
     upTo: null,
-    streams: [{ origin, incarnation, ranges: [] }],
+    streams: [{ origin, originIncarnation, ranges: [] }],
     isReply: true,
   });
 
-  it('are the newest lives, in whichever order they come', () => {
-    const node = TestNode.withNeighbours(['b']);
-    for (let life = incarnationsMax; life >= 1; life--)
-      node.deliver('b', gossipOf(broadcastOf('x', 1, life)));
-    node.deliver('b', gossipOf(broadcastOf('x', 1, incarnationsMax + 1)));
+  it('tracks the newest incarnations regardless of arrival order', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
+    for (let incarnation = maxIncarnationsPerOrigin; incarnation >= 1; incarnation--)
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, incarnation)));
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1, maxIncarnationsPerOrigin + 1)));
     expect(streams(node)).not.toContain('x 1');
     expect(streams(node)).toContain('x 2');
     node.deliver('b', digest('x', 1));
-    expect(streams(node)).toHaveLength(incarnationsMax);
-    node.deliver('b', digest('x', incarnationsMax + 2));
-    expect(streams(node)).toContain(`x ${incarnationsMax + 2}`);
+    expect(streams(node)).toHaveLength(maxIncarnationsPerOrigin);
+    node.deliver('b', digest('x', maxIncarnationsPerOrigin + 2));
+    expect(streams(node)).toContain(`x ${maxIncarnationsPerOrigin + 2}`);
     expect(streams(node)).not.toContain('x 2');
   });
 
-  it('are no lives of origins of which nothing has come', () => {
-    const node = TestNode.withNeighbours(['b']);
+  it('does not start tracking an unknown sender merely because a digest lists it', () => {
+    const node = GossipTestNode.withNeighbours(['b']);
     node.deliver('b', digest('x', 1));
     expect(streams(node)).toEqual([]);
   });
 
-  it('a message of one origin too many is refused, which is said, and goes no further', () => {
-    const node = TestNode.withNeighbours(['b', 'c']);
-    node.state.receipt.originCount = originsMax;
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 1)))).toEqual([
+  it('does not forward a message from a new sender when too many senders are tracked', () => {
+    const node = GossipTestNode.withNeighbours(['b', 'c']);
+    node.state.store.originCount = maxTrackedOrigins;
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1)))).toEqual([
       { type: 'note', code: 'origin-refused', data: { origin: 'x' } },
     ]);
   });
 
-  it('the oldest gap is the first, or lies behind the first range', () => {
-    const stream = (ranges: Ranges): Stream => ({
+  it('gives up on the oldest gap in the received sequence numbers first', () => {
+    const stream = (ranges: IntegerRangeSet): StreamReceiveState => ({
       origin: 'x',
-      incarnation: 1,
+      originIncarnation: 1,
       ranges,
       nextDelivery: 1,
       held: 0,
@@ -161,8 +198,8 @@ describe('what is told apart', () => {
       [5, 5],
       [7, 7],
     ]);
-    expect(closeGapBeyond(behind, 3)).toBeNull();
-    expect(closeGapBeyond(behind, 2)).toEqual({ from: 3, to: 4 });
+    expect(skipOldestSequenceGap(behind, 3)).toBeNull();
+    expect(skipOldestSequenceGap(behind, 2)).toEqual({ from: 3, to: 4 });
     expect(behind.ranges).toEqual([
       [1, 5],
       [7, 7],
@@ -171,113 +208,127 @@ describe('what is told apart', () => {
       [3, 3],
       [5, 5],
     ]);
-    expect(closeGapBeyond(before, 1)).toEqual({ from: 1, to: 2 });
+    expect(skipOldestSequenceGap(before, 1)).toEqual({ from: 1, to: 2 });
   });
 });
 
-describe('the store', () => {
-  const kept = (node: TestNode): readonly string[] => node.state.receipt.order;
-  const give = (node: TestNode, sequence: number, size: number): unknown =>
-    node.deliver('b', gossipOf({ ...broadcastOf('x', sequence), payload: new Uint8Array(size) }));
+describe('the message store', () => {
+  const kept = (node: GossipTestNode): readonly string[] => node.state.store.order;
+  const give = (node: GossipTestNode, sequence: number, size: number): unknown =>
+    node.deliver(
+      'b',
+      makeGossipMessage({ ...makeTestBroadcastMessage('x', sequence), payload: new Uint8Array(size) }),
+    );
 
-  it('lets the oldest go when there are too many bytes, and none before', () => {
-    const node = TestNode.withNeighbours(['b'], { storedBytesMax: 16_384, payloadBytesMax: 16_384 });
+  it('evicts the oldest messages only when the byte limit is exceeded', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { storedBytesMax: 16_384, payloadBytesMax: 16_384 });
     for (const sequence of [1, 2]) give(node, sequence, 8_192);
     expect(kept(node)).toEqual(['x 1 1', 'x 1 2']);
     give(node, 3, 1);
     expect(kept(node)).toEqual(['x 1 2', 'x 1 3']);
-    expect(node.state.receipt.storedBytes).toBe(8_193);
-    expect(Object.keys(node.state.receipt.stored)).toEqual(kept(node));
+    expect(node.state.store.storedBytes).toBe(8_193);
+    expect(Object.keys(node.state.store.stored)).toEqual(kept(node));
     give(node, 4, 16_384);
     expect(kept(node)).toEqual(['x 1 4']);
   });
 });
 
-describe('with fifo', () => {
-  const deliver = (node: TestNode, sequence: number): readonly number[] =>
-    sequences(node.deliver('b', gossipOf(broadcastOf('x', sequence))));
+describe('with the fifo option', () => {
+  const deliver = (node: GossipTestNode, sequence: number): readonly number[] =>
+    getDeliveredSequenceNumbers(
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', sequence))),
+    );
 
-  it('a message waits for those before it, and is passed on all the same', () => {
-    const node = TestNode.withNeighbours(['b'], { fifo: true });
+  it('holds a message back until earlier ones have been delivered', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
     expect(deliver(node, 3)).toEqual([]);
     expect(deliver(node, 1)).toEqual([1]);
     expect(deliver(node, 2)).toEqual([2, 3]);
-    expect(node.state.receipt.heldCount).toBe(0);
+    expect(node.state.store.heldCount).toBe(0);
   });
 
-  it('what does not come is given up after a while, for good', () => {
-    const node = TestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
+  it('permanently skips a missing message after the timeout', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     deliver(node, 3);
     node.now += 500;
     deliver(node, 6);
     node.now += 500;
-    expect(sequences(node.timeout('gaps'))).toEqual([3]);
+    expect(getDeliveredSequenceNumbers(node.timeout('gaps'))).toEqual([3]);
     expect(deliver(node, 2)).toEqual([]);
     node.now += 500;
-    expect(sequences(node.timeout('gaps'))).toEqual([6]);
+    expect(getDeliveredSequenceNumbers(node.timeout('gaps'))).toEqual([6]);
     expect(deliver(node, 7)).toEqual([7]);
   });
 
-  it('is asked for so long, and then only as far as the next that waits: of each sender on its own', () => {
-    const node = TestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
+  it('times out missing messages separately for each sender, and logs each skipped gap', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     const gapsTimer = (afterMs: number) => ({ type: 'setTimer', timer: 'gaps', afterMs });
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 1)))).not.toContainEqual(gapsTimer(1_000));
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 9)))).toContainEqual(gapsTimer(1_000));
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 6)))).not.toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 1)))).not.toContainEqual(
+      gapsTimer(1_000),
+    );
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 9)))).toContainEqual(
+      gapsTimer(1_000),
+    );
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 6)))).not.toContainEqual(
+      gapsTimer(1_000),
+    );
     node.now += 100;
-    node.deliver('b', gossipOf(broadcastOf('y', 2)));
+    node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 2)));
     node.now += 900;
     const effects = node.timeout('gaps');
     const gap = (origin: string, from: number, to: number) => ({
       type: 'note',
-      code: 'gap-given-up',
-      data: { origin, incarnation: 1, from, to },
+      code: 'gap-abandoned',
+      data: { origin, originIncarnation: 1, from, to },
     });
     expect(effects.filter(({ type }) => type === 'note')).toEqual([gap('x', 2, 5), gap('x', 7, 8)]);
-    expect(delivered(effects)).toMatchObject([{ sequence: 6 }, { sequence: 9 }]);
+    expect(getDeliveries(effects)).toMatchObject([{ sequence: 6 }, { sequence: 9 }]);
     expect(effects).toContainEqual(gapsTimer(250));
     node.now += 250;
     expect(node.timeout('gaps').at(-1)).toMatchObject({
       type: 'indicate',
       output: { origin: 'y', sequence: 2 },
     });
-    expect(node.deliver('b', gossipOf(broadcastOf('x', 12)))).toContainEqual(gapsTimer(1_000));
+    expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 12)))).toContainEqual(
+      gapsTimer(1_000),
+    );
   });
 
-  it('beyond the bound of all that wait, what has waited longest goes on without what it waits for', () => {
-    const node = TestNode.withNeighbours(['b'], { fifo: true });
-    // Neither waits who has nothing to wait for, nor longest who was heard first.
-    for (const origin of ['w', 'y']) node.deliver('b', gossipOf(broadcastOf(origin, 1)));
+  it('skips the oldest missing messages when too many out-of-order messages are buffered', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
+    // Stream w has no gap, and stream y was seen before x but has waited less long.
+    for (const origin of ['w', 'y'])
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 1)));
     for (const origin of ['x', 'y', 'z']) {
-      node.deliver('b', gossipOf(broadcastOf(origin, 3)));
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 3)));
       node.now += 10;
     }
-    node.state.receipt.heldCount = heldMax - 1;
+    node.state.store.heldCount = maxOutOfOrderMessages - 1;
     expect(deliver(node, 5)).toEqual([]);
-    expect(delivered(node.deliver('b', gossipOf(broadcastOf('y', 5))))).toMatchObject([
-      { origin: 'x', sequence: 3 },
-    ]);
-    expect(node.state.receipt.heldCount).toBe(heldMax);
+    expect(
+      getDeliveries(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 5)))),
+    ).toMatchObject([{ origin: 'x', sequence: 3 }]);
+    expect(node.state.store.heldCount).toBe(maxOutOfOrderMessages);
   });
 
-  it('what waited in a life that is forgotten takes up nobody’s room: others’ messages still wait for their turn', () => {
-    const node = TestNode.withNeighbours(['b'], { fifo: true });
-    for (let life = 1; life <= 2 * incarnationsMax; life++)
-      node.deliver('b', gossipOf(broadcastOf('y', 2, life)));
-    expect(node.state.receipt.heldCount).toBe(incarnationsMax);
-    expect(Object.keys(node.state.receipt.held)).toHaveLength(incarnationsMax);
+  it('discards the buffered messages of an incarnation that is no longer tracked, and keeps all others', () => {
+    const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
+    for (let incarnation = 1; incarnation <= 2 * maxIncarnationsPerOrigin; incarnation++)
+      node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 2, incarnation)));
+    expect(node.state.store.heldCount).toBe(maxIncarnationsPerOrigin);
+    expect(Object.keys(node.state.store.held)).toHaveLength(maxIncarnationsPerOrigin);
     expect(deliver(node, 2)).toEqual([]);
     expect(deliver(node, 1)).toEqual([1, 2]);
   });
 
-  it('delivers in order whatever the order in which they come', () => {
+  it('delivers in order for any arrival order', () => {
     const order = fc.shuffledSubarray(
       Array.from({ length: 12 }, (_, i) => i + 1),
       { minLength: 12 },
     );
     fc.assert(
       fc.property(order, (sequencesGiven) => {
-        const node = TestNode.withNeighbours(['b'], { fifo: true });
+        const node = GossipTestNode.withNeighbours(['b'], { fifo: true });
         const all = sequencesGiven.flatMap((sequence) => deliver(node, sequence));
         expect(all).toEqual(sequencesGiven.toSorted((a, b) => a - b));
       }),

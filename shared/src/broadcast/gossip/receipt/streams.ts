@@ -1,88 +1,126 @@
 import { assert, compareIds, type NodeId } from '../../../core/index.js';
-import { incarnationsMax, originsMax } from '../limits.js';
-import { isOf, type Life, type MessageId, streamKey } from '../messages.js';
-import type { Receipt, Stream } from '../state.js';
-import { add, addUpTo, contains } from './ranges.js';
-import { dropStored } from './store.js';
+import { maxIncarnationsPerOrigin, maxTrackedOrigins } from '../limits.js';
+import { getStreamKey, isInStream, type MessageId, type SenderStreamId } from '../messages.js';
+import type { MessageStore, StreamReceiveState } from '../state.js';
+import { addIntegersFromOneTo, addToRanges, rangesContain } from './ranges.js';
+import { dropStreamMessages } from './store.js';
 
-/** Whether the message was received, or counts as received: of a life that is forgotten. */
-export function hasReceived(receipt: Receipt, id: MessageId): boolean {
-  if (isForgotten(receipt, id)) return true;
-  const stream = findStream(receipt, id);
-  return stream !== null && contains(stream.ranges, id.sequence);
+/**
+ * Returns whether the message has been received. Messages from an incarnation that is too old to be tracked
+ * count as received.
+ */
+export function hasReceived(store: MessageStore, id: MessageId): boolean {
+  if (isIncarnationTooOld(store, id)) return true;
+  const stream = findStream(store, id);
+  return stream !== null && rangesContain(stream.ranges, id.sequence);
 }
 
-/** True when nothing of this life of the origin is kept or delivered any more: there have been too many since. */
-export function isForgotten(receipt: Receipt, { origin, incarnation }: Life): boolean {
-  const lives = livesOf(receipt, origin) ?? [];
-  return lives.length >= incarnationsMax && incarnation < (lives[0] ?? 0);
+/**
+ * Returns whether this incarnation of the origin is too old to be tracked. Its messages are neither stored
+ * nor delivered.
+ */
+export function isIncarnationTooOld(
+  store: MessageStore,
+  { origin, originIncarnation }: SenderStreamId,
+): boolean {
+  const incarnations = incarnationsOf(store, origin) ?? [];
+  return incarnations.length >= maxIncarnationsPerOrigin && originIncarnation < (incarnations[0] ?? 0);
 }
 
-export function findStream({ streams }: Receipt, life: Life): Stream | null {
-  const key = streamKey(life);
+export function findStream({ streams }: MessageStore, streamId: SenderStreamId): StreamReceiveState | null {
+  const key = getStreamKey(streamId);
   return Object.hasOwn(streams, key) ? (streams[key] ?? null) : null;
 }
 
-/** Marks a message as received. Answers its stream, or null when it must not be taken: its origin is one too many. */
-export function markReceived(receipt: Receipt, id: MessageId): Stream | null {
-  const stream = findStream(receipt, id) ?? openStream(receipt, id);
+/**
+ * Marks a message as received, and returns the record of what has been received from its sender. Returns null
+ * if the sender is new and too many senders are already tracked.
+ */
+export function markReceived(store: MessageStore, id: MessageId): StreamReceiveState | null {
+  const stream = findStream(store, id) ?? openStream(store, id);
   if (stream === null) return null;
-  add(stream.ranges, id.sequence);
+  addToRanges(stream.ranges, id.sequence);
   return stream;
 }
 
 /**
- * Takes note that somebody knows of this life. All nodes come to know the same newest lives by that, and forget the same old ones:
- * else one would be sent again and again what it has forgotten.
+ * Records an incarnation of a sender that a peer's digest mentions. Nodes keep only each sender's newest
+ * incarnations, and this makes them agree on which those are. Otherwise peers would keep resending messages
+ * that this node discards.
  */
-export function hearOfLife(receipt: Receipt, life: Life): void {
-  const isOfUse = livesOf(receipt, life.origin) !== null && !isForgotten(receipt, life);
-  if (isOfUse && findStream(receipt, life) === null) openStream(receipt, life);
+export function trackIncarnation(store: MessageStore, streamId: SenderStreamId): void {
+  const isOfUse = incarnationsOf(store, streamId.origin) !== null && !isIncarnationTooOld(store, streamId);
+  if (isOfUse && findStream(store, streamId) === null) openStream(store, streamId);
 }
 
-/** Gives up what is missing first, where too much is missing: it counts as received. Answers with what, or null. */
-export function closeGapBeyond({ ranges }: Stream, max: number): { from: number; to: number } | null {
+/**
+ * Stops waiting for a sender's oldest missing messages if its received sequence numbers form more than `max`
+ * ranges. Returns the skipped range, which now counts as received, or null if nothing was skipped.
+ */
+export function skipOldestSequenceGap(
+  { ranges }: StreamReceiveState,
+  max: number,
+): { from: number; to: number } | null {
   const [first, second] = ranges;
   if (ranges.length <= max || first === undefined || second === undefined) return null;
   const gap = first[0] > 1 ? { from: 1, to: first[0] - 1 } : { from: first[1] + 1, to: second[0] - 1 };
-  addUpTo(ranges, gap.to);
+  addIntegersFromOneTo(ranges, gap.to);
   return gap;
 }
 
-function livesOf({ lives }: Receipt, origin: NodeId): number[] | null {
-  return Object.hasOwn(lives, origin) ? (lives[origin] ?? null) : null;
+function incarnationsOf({ incarnations }: MessageStore, origin: NodeId): number[] | null {
+  return Object.hasOwn(incarnations, origin) ? (incarnations[origin] ?? null) : null;
 }
 
-/** Where there is one life too many, the oldest is forgotten. Null when the origin itself is one too many. */
-function openStream(receipt: Receipt, { origin, incarnation }: Life): Stream | null {
-  let lives = livesOf(receipt, origin);
-  if (lives === null) {
-    if (receipt.originCount >= originsMax) return null;
-    receipt.originCount += 1;
-    lives = [];
-    receipt.lives[origin] = lives;
+/**
+ * Creates the receive state for one incarnation of a sender, discarding the sender's oldest incarnation if
+ * there are too many. Returns null if the table of tracked senders is full.
+ */
+function openStream(
+  store: MessageStore,
+  { origin, originIncarnation }: SenderStreamId,
+): StreamReceiveState | null {
+  let incarnations = incarnationsOf(store, origin);
+  if (incarnations === null) {
+    if (store.originCount >= maxTrackedOrigins) return null;
+    store.originCount += 1;
+    incarnations = [];
+    store.incarnations[origin] = incarnations;
   }
-  lives.push(incarnation);
-  lives.sort((a, b) => a - b);
-  const oldest = lives.length > incarnationsMax ? lives.shift() : undefined;
-  if (oldest !== undefined) forget(receipt, { origin, incarnation: oldest });
-  const stream: Stream = { origin, incarnation, ranges: [], nextDelivery: 1, held: 0, waitsSince: null };
-  receipt.streams[streamKey(stream)] = stream;
+  incarnations.push(originIncarnation);
+  incarnations.sort((a, b) => a - b);
+  const oldest = incarnations.length > maxIncarnationsPerOrigin ? incarnations.shift() : undefined;
+  if (oldest !== undefined) forgetStream(store, { origin, originIncarnation: oldest });
+  const stream: StreamReceiveState = {
+    origin,
+    originIncarnation,
+    ranges: [],
+    nextDelivery: 1,
+    held: 0,
+    waitsSince: null,
+  };
+  store.streams[getStreamKey(stream)] = stream;
   return stream;
 }
 
-/** Neighbours that have forgotten this life, too, would be sent its messages for ever; and held ones take up others' room. */
-function forget(receipt: Receipt, life: Life): void {
-  const stream = findStream(receipt, life);
-  assert(stream !== null, 'a life that is told apart has a stream');
-  delete receipt.streams[streamKey(life)];
-  dropStored(receipt, life);
-  for (const [key, { message }] of Object.entries(receipt.held))
-    if (isOf(message, life)) delete receipt.held[key];
-  receipt.heldCount -= stream.held;
+/**
+ * Discards everything that is kept for one incarnation of a sender, including its stored and buffered
+ * messages. Otherwise anti-entropy would resend those messages for ever to neighbours that no longer accept
+ * them.
+ */
+function forgetStream(store: MessageStore, streamId: SenderStreamId): void {
+  const stream = findStream(store, streamId);
+  assert(stream !== null, 'a tracked incarnation must have a stream');
+  delete store.streams[getStreamKey(streamId)];
+  dropStreamMessages(store, streamId);
+  for (const [key, { message }] of Object.entries(store.held))
+    if (isInStream(message, streamId)) delete store.held[key];
+  store.heldCount -= stream.held;
 }
 
-/** All streams in the order of their keys. */
-export function sortedStreams({ streams }: Receipt): (readonly [key: string, stream: Stream])[] {
+/** Returns the receive state of every tracked incarnation of every sender, sorted by key. */
+export function getSortedStreams({
+  streams,
+}: MessageStore): (readonly [key: string, stream: StreamReceiveState])[] {
   return Object.entries(streams).sort(([a], [b]) => compareIds(a, b));
 }

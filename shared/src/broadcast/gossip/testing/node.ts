@@ -1,32 +1,35 @@
 import {
-  type Delivery,
+  type DeliveredBroadcast,
   type Effect,
   emptyDisk,
-  isDelivery,
+  isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
 } from '../../../core/index.js';
 import { gossipServer } from '../gossip.js';
 import { GossipChecker } from '../invariants.js';
-import type { Broadcast, GossipMessage } from '../messages.js';
+import type { BroadcastMessage, GossipMessage } from '../messages.js';
 import { type GossipOptions, parseOptions } from '../options.js';
-import type { GossipState, OverlayState } from '../state.js';
+import type { GossipState, OverlayNodeState } from '../state.js';
 
 type GossipEvent = ProcessEvent<GossipMessage>;
 type GossipEffect = Effect<GossipMessage>;
-export type Sent = { readonly to: NodeId; readonly message: GossipMessage };
+export type SentMessage = { readonly to: NodeId; readonly message: GossipMessage };
 
-/** When steps of single nodes happen, unless a test says otherwise, ms. */
-export const nowMs = 10_000;
+/** The initial clock value of a `GossipTestNode`, in milliseconds. */
+export const testStartTimeMs = 10_000;
 
-/** One node `a` whose every step is watched by the invariants. A rule that falls fails the test. */
-export class TestNode<State extends GossipState = OverlayState> {
+/**
+ * A test harness for a single gossip node, whose id is `a` by default. It checks the invariants after every
+ * event and throws on a violation.
+ */
+export class GossipTestNode<State extends GossipState = OverlayNodeState> {
   readonly state: State;
   readonly self: NodeId;
-  /** Its effects when it started. */
+  /** The effects of the node's start event. */
   readonly started: readonly GossipEffect[];
   readonly #checker: GossipChecker;
-  now = nowMs;
+  now = testStartTimeMs;
 
   constructor(options: Partial<GossipOptions> = {}, voters: readonly NodeId[] = ['a'], self = 'a') {
     const parsed = parseOptions({ antiEntropyMs: 0, ...options });
@@ -37,9 +40,12 @@ export class TestNode<State extends GossipState = OverlayState> {
     this.step({ type: 'persisted', now: this.now, write: 1 });
   }
 
-  /** With these neighbours, each of which has a link and has joined; all links of the tree are eager. */
-  static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): TestNode {
-    const node = new TestNode(options);
+  /**
+   * Creates a test node that has joined the overlay with the given neighbours. All their links are up and
+   * part of the broadcast tree.
+   */
+  static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): GossipTestNode {
+    const node = new GossipTestNode(options);
     for (const peer of neighbours) {
       node.peer(peer, true);
       node.deliver(peer, { type: 'join' });
@@ -48,15 +54,18 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 
   step(event: GossipEvent): GossipEffect[] {
-    if (event.type === 'deliver') this.#allow(event.message);
+    if (event.type === 'deliver') this.#registerRemoteBroadcasts(event.message);
     const effects = gossipServer.step(this.state, event);
     const violation = this.#checker.afterStep(this.self, this.state, event, effects);
-    if (violation !== null) throw new Error(`${violation.rule}: ${violation.why}`);
+    if (violation !== null) throw new Error(`${violation.invariant}: ${violation.reason}`);
     return effects;
   }
 
-  /** Lets the checker know that what others broadcast was asked of them. */
-  #allow(message: GossipMessage): void {
+  /**
+   * Tells the invariant checker that the broadcasts in this message were really sent. Otherwise it would
+   * report their delivery as an integrity violation.
+   */
+  #registerRemoteBroadcasts(message: GossipMessage): void {
     const carried = message.type === 'repair' ? message.messages : message.type === 'gossip' ? [message] : [];
     for (const { message: broadcast } of carried) {
       const { origin, payload: operation } = broadcast;
@@ -79,7 +88,7 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 
   propose(text: string): GossipEffect[] {
-    return this.step({ type: 'propose', now: this.now, request: 1, operation: bytes(text) });
+    return this.step({ type: 'propose', now: this.now, request: 1, operation: textToBytes(text) });
   }
 
   get active(): readonly NodeId[] {
@@ -87,37 +96,44 @@ export class TestNode<State extends GossipState = OverlayState> {
   }
 }
 
-export function bytes(text: string): Uint8Array {
+export function textToBytes(text: string): Uint8Array {
   return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
-/** The `sequence`th broadcast of somebody else. */
-export function broadcastOf(origin: NodeId, sequence: number, incarnation = 1): Broadcast {
-  return { origin, incarnation, sequence, payload: bytes(`${origin}${sequence}`) };
+/** Builds a test broadcast with the given origin and sequence number. */
+export function makeTestBroadcastMessage(
+  origin: NodeId,
+  sequence: number,
+  originIncarnation = 1,
+): BroadcastMessage {
+  return { origin, originIncarnation, sequence, payload: textToBytes(`${origin}${sequence}`) };
 }
 
-export function gossipOf(message: Broadcast, round = 0, isRepair = false): GossipMessage {
+export function makeGossipMessage(message: BroadcastMessage, round = 0, isRepair = false): GossipMessage {
   return { type: 'gossip', message, round, isRepair };
 }
 
-export function sent(effects: readonly GossipEffect[]): readonly Sent[] {
+export function getSentGossipMessages(effects: readonly GossipEffect[]): readonly SentMessage[] {
   return effects.flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }
 
-/** Whom messages of this type went to. */
-export function receivers(effects: readonly GossipEffect[], type: GossipMessage['type']): readonly NodeId[] {
-  return sent(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
+/** Returns the nodes to which the effects send a message of this type. */
+export function getRecipients(
+  effects: readonly GossipEffect[],
+  type: GossipMessage['type'],
+): readonly NodeId[] {
+  return getSentGossipMessages(effects).flatMap(({ to, message }) => (message.type === type ? [to] : []));
 }
 
-export function delivered(effects: readonly GossipEffect[]): readonly Delivery[] {
+export function getDeliveries(effects: readonly GossipEffect[]): readonly DeliveredBroadcast[] {
   return effects.flatMap((effect) =>
-    effect.type === 'indicate' && isDelivery(effect.output) ? [effect.output] : [],
+    effect.type === 'indicate' && isDeliveredBroadcast(effect.output) ? [effect.output] : [],
   );
 }
 
-/** Sequences that were delivered, in order. */
-export function sequences(effects: readonly GossipEffect[]): readonly number[] {
-  return delivered(effects).map(({ sequence }) => sequence);
+/** Returns the sequence numbers that the effects deliver, in order. */
+export function getDeliveredSequenceNumbers(effects: readonly GossipEffect[]): readonly number[] {
+  return getDeliveries(effects).map(({ sequence }) => sequence);
 }

@@ -1,42 +1,54 @@
-import { bytes, Solo, sent } from '../../../testing/index.js';
-import type { Message, ReliableMessage } from '../messages.js';
+import { encodeTestPayload, extractSentMessages, ProcessHarness } from '../../../testing/index.js';
+import type { BroadcastRecord, ReliableMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
-import { reliableServer } from '../reliable.js';
-import type { ReliableState } from '../state.js';
+import { reliableBroadcastServer } from '../reliable.js';
+import type { ReliableBroadcastState } from '../state.js';
 
-export type Server = Solo<ReliableState, ReliableMessage>;
+export type TestServer = ProcessHarness<ReliableBroadcastState, ReliableMessage>;
 
-export function solo(options: object = {}, voters?: readonly string[]): Server {
+export function createTestServer(options: object = {}, voters?: readonly string[]): TestServer {
   const init = { options: parseOptions(options), ...(voters === undefined ? {} : { voters }) };
-  return new Solo<ReliableState, ReliableMessage>(reliableServer, init);
+  return new ProcessHarness<ReliableBroadcastState, ReliableMessage>(reliableBroadcastServer, init);
 }
 
-/** The other node has nothing, and has said so: from here on it is given what it lacks. */
-export function meet(server: Server, ...nodes: readonly string[]): void {
+/**
+ * Tells the server that each of these nodes has no messages yet, by delivering an empty digest. The server
+ * sends nothing to a peer before its digest arrives.
+ */
+export function deliverEmptyDigests(server: TestServer, ...nodes: readonly string[]): void {
   for (const node of nodes) server.deliver(node, { type: 'digest', holdings: [], asks: false });
 }
 
-export function started(options: object = {}, voters?: readonly string[]): Server {
-  const server = solo(options, voters);
+export function createStartedServer(options: object = {}, voters?: readonly string[]): TestServer {
+  const server = createTestServer(options, voters);
   const others = (voters ?? ['a', 'b', 'c']).filter((node) => node !== 'a');
   server.start(...others);
-  meet(server, ...others);
+  deliverEmptyDigests(server, ...others);
   return server;
 }
 
-export const of = (origin: string, sequence: number, incarnation = 1): Message => ({
+export const makeBroadcastRecord = (
+  origin: string,
+  sequence: number,
+  originIncarnation = 1,
+): BroadcastRecord => ({
   origin,
-  incarnation,
+  originIncarnation,
   sequence,
-  payload: bytes(`${sequence}`),
+  payload: encodeTestPayload(`${sequence}`),
 });
-export const broadcast = (...messages: readonly Message[]): ReliableMessage => ({
+export const makeBroadcastMessage = (...messages: readonly BroadcastRecord[]): ReliableMessage => ({
   type: 'broadcast',
   messages,
 });
-export const has = (origin: string, upTo: number, ahead: readonly number[] = []): ReliableMessage => ({
+export const makeAcknowledgement = (
+  origin: string,
+  upTo: number,
+  ahead: readonly number[] = [],
+): ReliableMessage => ({
   type: 'acknowledge',
   holdings: [{ origin, upTo, ahead: [...ahead] }],
 });
-export const kinds = (effects: Parameters<typeof sent<ReliableMessage>>[0]): string[] =>
-  sent(effects).map(([to, { type }]) => `${type} to ${to}`);
+export const describeSentMessages = (
+  effects: Parameters<typeof extractSentMessages<ReliableMessage>>[0],
+): string[] => extractSentMessages(effects).map(([to, { type }]) => `${type} to ${to}`);

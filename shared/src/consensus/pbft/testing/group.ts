@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type {
-  DiskImage,
+  DiskContents,
   DiskOp,
   Effect,
   Index,
@@ -11,19 +11,22 @@ import type {
   WriteId,
 } from '../../../core/index.js';
 import { createStore, type Store } from '../../../store/index.js';
-import { PbftChecker } from '../invariants.js';
+import { PbftInvariantChecker } from '../invariants.js';
 import type { PbftMessage, ReplyMessage, Request } from '../messages.js';
 import { type PbftOptions, parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
-import { request } from './lies.js';
+import { makeRequest } from './message-builders.js';
 
 type PbftEvent = ProcessEvent<PbftMessage>;
 type EventBody = PbftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 type PbftEffect = Effect<PbftMessage>;
 
-/** A message on its way; one that announces a snapshot has it with it. */
-export type Flight = {
+/**
+ * A message that has been sent but not yet delivered. A state transfer message also has the snapshot's data
+ * attached.
+ */
+export type InFlightMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly message: PbftMessage;
@@ -41,49 +44,52 @@ type Node = {
   store: Store;
   readonly disk: Disk;
   writes: Write[];
-  held: { readonly after: WriteId; readonly flight: Flight }[];
+  held: { readonly after: WriteId; readonly flight: InFlightMessage }[];
   durableWrite: WriteId;
   isUp: boolean;
   timers: { [timer: string]: number };
-  /** The snapshot that came with the step under way. */
+  /** The snapshot that arrived with the message currently being processed. */
   received: Uint8Array | null;
 };
 
-/** Writes until a disk rests, messages until a group does, and timers within one wait: beyond, it would go on for ever. */
-const roundsMax = 1_000;
+/**
+ * Maximum number of writes, deliveries or timer firings in one call before the harness assumes an infinite
+ * loop.
+ */
+const maxRounds = 1_000;
 
-/** A rule of PBFT's fell in a test's group. */
-export class RuleFell extends Error {
+/** Thrown when a step in a `TestReplicaGroup` violates a PBFT invariant. */
+export class InvariantViolatedError extends Error {
   constructor(readonly violation: Violation) {
-    super(`${violation.rule} at ${violation.node}: ${violation.why}`);
+    super(`${violation.invariant} at ${violation.node}: ${violation.reason}`);
   }
 }
 
 /**
- * A few replicas on one desk, `r0` the primary of view 0: messages lie in `flights` until a test delivers or drops them, writes
- * wait until they are flushed, timers fire when the test says so or as its clock goes on. Every step of a replica that
- * does not lie is checked against PBFT's rules; who lies is the test's to play.
+ * A test harness for a group of PBFT replicas, with `r0` as the first primary. The test decides when messages
+ * arrive, disk writes complete and timers fire. Invariants are checked after every event at a correct
+ * replica.
  */
-export class TestGroup {
+export class TestReplicaGroup {
   readonly ids: readonly NodeId[];
   readonly options: PbftOptions;
-  readonly flights: Flight[] = [];
+  readonly flights: InFlightMessage[] = [];
   readonly replies: { readonly from: NodeId; readonly to: NodeId; readonly message: ReplyMessage }[] = [];
-  /** Who has undone what it had executed tentatively. */
+  /** The replicas that have rolled back a tentative execution. */
   readonly rolledBack: NodeId[] = [];
   readonly reads: { readonly from: NodeId; readonly result: Uint8Array }[] = [];
   readonly notes: { readonly node: NodeId; readonly code: string; readonly data: object }[] = [];
   nowMs = 1_000;
-  /** Hears of each step, before its effects are carried out. */
+  /** Called after each step, before its effects are performed. */
   onStep: (id: NodeId, event: PbftEvent, effects: readonly PbftEffect[]) => void = () => undefined;
   readonly #nodes = new Map<NodeId, Node>();
-  readonly #checker: PbftChecker;
+  readonly #checker: PbftInvariantChecker;
   #nextRequest = 1;
 
   constructor(count = 4, given: Partial<PbftOptions> = {}) {
     this.ids = Array.from({ length: count }, (_, i) => `r${i}`);
     this.options = parseOptions({ requestsPerBatchMax: 1, checkpointInterval: 4, window: 8, ...given });
-    this.#checker = new PbftChecker(this.ids, this.options);
+    this.#checker = new PbftInvariantChecker(this.ids, this.options);
     for (const id of this.ids) {
       this.#nodes.set(id, this.#boot(id, { values: {}, snapshot: null, written: [] }));
       this.#start(id);
@@ -98,7 +104,7 @@ export class TestGroup {
     return this.#node(id).store;
   }
 
-  /** The keys that a replica has written, each as often as it was. */
+  /** Returns the keys that a replica has written to disk, once per write. */
   written(id: NodeId): readonly string[] {
     return this.#node(id).disk.written;
   }
@@ -107,9 +113,12 @@ export class TestGroup {
     return this.#node(id).isUp;
   }
 
-  /** The test plays this one from now on: it takes no steps, and no rule is asked of it. */
-  lie(id: NodeId): void {
-    this.#checker.lies(id);
+  /**
+   * Marks a replica as Byzantine. It no longer takes steps or has its invariants checked, and the test sends
+   * messages in its name.
+   */
+  markByzantine(id: NodeId): void {
+    this.#checker.markByzantine(id);
     this.#node(id).isUp = false;
   }
 
@@ -119,9 +128,9 @@ export class TestGroup {
     const event: PbftEvent = { ...body, now: this.nowMs };
     const effects = pbftReplica.step(node.state, event);
     const violation = this.#checker.afterStep(id, node.state, event, effects);
-    if (violation !== null) throw new RuleFell(violation);
+    if (violation !== null) throw new InvariantViolatedError(violation);
     this.onStep(id, event, effects);
-    for (const effect of effects) this.#carryOut(id, node, effect);
+    for (const effect of effects) this.#performEffect(id, node, effect);
     return effects;
   }
 
@@ -134,18 +143,18 @@ export class TestGroup {
     return Object.keys(this.#node(id).timers);
   }
 
-  /** How long a timer still runs, in ms; 0 where it does not. */
-  runsMs(id: NodeId, timer: string): number {
+  /** Returns the time until a timer fires in milliseconds, or 0 if it is not set. */
+  timerRemainingMs(id: NodeId, timer: string): number {
     return (this.#node(id).timers[timer] ?? this.nowMs) - this.nowMs;
   }
 
-  /** Makes everything written so far durable, at one node or at all. */
+  /** Completes all pending disk writes of one node, or of all nodes. */
   flush(id?: NodeId): void {
     for (const each of id === undefined ? this.ids : [id]) {
       const node = this.#node(each);
       let done = 0;
       for (let next = node.writes.shift(); next !== undefined; next = node.writes.shift()) {
-        if (done++ > roundsMax) throw new Error(`${each} writes without end`);
+        if (done++ > maxRounds) throw new Error(`${each} keeps writing to disk`);
         const event = next.perform();
         if (next.write !== null) node.durableWrite = next.write;
         this.#release(node);
@@ -154,8 +163,8 @@ export class TestGroup {
     }
   }
 
-  /** Hands a message over, as the host does once it has checked the signatures. */
-  deliver({ from, to, message, snapshot: data }: Flight): void {
+  /** Delivers a message, as the runtime does after verifying its signatures. */
+  deliver({ from, to, message, snapshot: data }: InFlightMessage): void {
     if (data === undefined) {
       this.step(to, { type: 'deliver', from, message });
       return;
@@ -167,14 +176,17 @@ export class TestGroup {
     this.step(from, { type: 'snapshotSent', to, ok: this.isUp(to) });
   }
 
-  /** What a liar, or a client, says to some replicas. */
-  say(from: NodeId, message: PbftMessage, ...to: readonly NodeId[]): void {
+  /** Delivers a message from a client or a Byzantine replica to the given replicas. */
+  sendFrom(from: NodeId, message: PbftMessage, ...to: readonly NodeId[]): void {
     for (const each of to) this.deliver({ from, to: each, message });
   }
 
-  /** Delivers and flushes until nothing is under way; `reaches` says which messages arrive, the others are lost. */
-  settle(reaches: (flight: Flight) => boolean = () => true): void {
-    for (let rounds = 0; rounds < roundsMax; rounds++) {
+  /**
+   * Flushes writes and delivers messages until none are left. Messages for which `reaches` returns false are
+   * dropped.
+   */
+  settle(reaches: (flight: InFlightMessage) => boolean = () => true): void {
+    for (let rounds = 0; rounds < maxRounds; rounds++) {
       this.flush();
       const flight = this.flights.shift();
       if (flight === undefined) return;
@@ -182,13 +194,13 @@ export class TestGroup {
       else if (flight.snapshot !== undefined)
         this.step(flight.from, { type: 'snapshotSent', to: flight.to, ok: false });
     }
-    throw new Error('the group never comes to rest');
+    throw new Error('the group keeps sending messages');
   }
 
-  /** Lets time pass: timers fire as they are due, messages arrive at once. */
-  pass(ms: number, reaches: (flight: Flight) => boolean = () => true): void {
+  /** Advances the clock by `ms`, firing timers when they are due and delivering messages immediately. */
+  advanceTime(ms: number, reaches: (flight: InFlightMessage) => boolean = () => true): void {
     const until = this.nowMs + ms;
-    for (let fired = 0; fired < roundsMax; fired++) {
+    for (let fired = 0; fired < maxRounds; fired++) {
       this.settle(reaches);
       const due = this.#nextTimer();
       if (due === null || due.at > until) {
@@ -198,20 +210,27 @@ export class TestGroup {
       this.nowMs = Math.max(this.nowMs, due.at);
       this.fire(due.id, due.timer);
     }
-    throw new Error('timers fire without end');
+    throw new Error('timers keep firing');
   }
 
-  /** A client's request, told to these replicas. */
-  ask(client: NodeId, ...to: readonly NodeId[]): Request {
-    const asked = request(client, this.#nextRequest++);
-    this.say(client, { type: 'request', request: asked }, ...to);
+  /** Sends a new request from `client` to the given replicas, and returns it. */
+  sendRequest(client: NodeId, ...to: readonly NodeId[]): Request {
+    const asked = makeRequest(client, this.#nextRequest++);
+    this.sendFrom(client, { type: 'request', request: asked }, ...to);
     return asked;
   }
 
-  /** So many requests, each in a batch of its own, ordered by the primary and executed wherever `reaches` lets them. */
-  order(count: number, primary: NodeId, reaches: (flight: Flight) => boolean = () => true): void {
+  /**
+   * Sends `count` requests to the primary one at a time, delivering the messages that `reaches` allows after
+   * each.
+   */
+  orderRequests(
+    count: number,
+    primary: NodeId,
+    reaches: (flight: InFlightMessage) => boolean = () => true,
+  ): void {
     for (let i = 0; i < count; i++) {
-      this.ask('client', primary);
+      this.sendRequest('client', primary);
       this.settle(reaches);
     }
   }
@@ -230,14 +249,17 @@ export class TestGroup {
     this.#start(id);
   }
 
-  /** Messages of one kind that lie about. */
-  underWay<Type extends PbftMessage['type']>(type: Type): readonly (Flight & { message: { type: Type } })[] {
+  /** Returns the undelivered messages of the given type. */
+  inFlightOfType<Type extends PbftMessage['type']>(
+    type: Type,
+  ): readonly (InFlightMessage & { message: { type: Type } })[] {
     return this.flights.filter(
-      (flight): flight is Flight & { message: { type: Type } & PbftMessage } => flight.message.type === type,
+      (flight): flight is InFlightMessage & { message: { type: Type } & PbftMessage } =>
+        flight.message.type === type,
     );
   }
 
-  noted(code: string): readonly NodeId[] {
+  nodesThatNoted(code: string): readonly NodeId[] {
     return this.notes.filter((each) => each.code === code).map(({ node }) => node);
   }
 
@@ -247,7 +269,7 @@ export class TestGroup {
 
   #node(id: NodeId): Node {
     const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`there is no ${id}`);
+    if (node === undefined) throw new Error(`unknown node ${id}`);
     return node;
   }
 
@@ -280,7 +302,7 @@ export class TestGroup {
       snapshot === null
         ? null
         : { index: snapshot.index, meta: snapshot.meta, digest: digestOf(snapshot.data) };
-    const disk: DiskImage = { values: { ...values }, log: [], snapshot: held };
+    const disk: DiskContents = { values: { ...values }, log: [], snapshot: held };
     this.step(id, { type: 'start', disk });
   }
 
@@ -295,14 +317,14 @@ export class TestGroup {
     return first;
   }
 
-  #carryOut(id: NodeId, node: Node, effect: PbftEffect): void {
+  #performEffect(id: NodeId, node: Node, effect: PbftEffect): void {
     switch (effect.type) {
       case 'send':
         return this.#send(id, node, effect);
       case 'persist': {
         const { write, ops } = effect;
         const perform = (): EventBody => {
-          keep(node.disk, ops);
+          applyOps(node.disk, ops);
           return { type: 'persisted', write };
         };
         node.writes.push({ write, perform });
@@ -361,7 +383,7 @@ export class TestGroup {
   #takeSnapshot(node: Node, { index, meta, ops }: Extract<PbftEffect, { type: 'takeSnapshot' }>): void {
     const data = node.store.snapshot();
     const perform = (): EventBody => {
-      keep(node.disk, ops);
+      applyOps(node.disk, ops);
       node.disk.snapshot = { index, meta, data };
       return { type: 'snapshotTaken', index, digest: digestOf(data) };
     };
@@ -370,9 +392,9 @@ export class TestGroup {
 
   #installSnapshot(node: Node, { index, meta, ops }: Extract<PbftEffect, { type: 'installSnapshot' }>): void {
     const data = node.received;
-    if (data === null) throw new Error('a snapshot is installed in the step that hears of it');
+    if (data === null) throw new Error('a snapshot must be installed in the step that receives it');
     const perform = (): EventBody => {
-      keep(node.disk, ops);
+      applyOps(node.disk, ops);
       node.store.restore(data);
       node.disk.snapshot = { index, meta, data };
       return { type: 'snapshotInstalled', index };
@@ -387,9 +409,9 @@ export class TestGroup {
   }
 }
 
-function keep(disk: Disk, ops: readonly DiskOp[]): void {
+function applyOps(disk: Disk, ops: readonly DiskOp[]): void {
   for (const op of ops) {
-    if (op.kind !== 'set') throw new Error(`a replica has no log on its disk: ${op.kind}`);
+    if (op.kind !== 'set') throw new Error(`unexpected disk operation for a PBFT replica: ${op.kind}`);
     disk.values[op.key] = op.value;
     disk.written.push(op.key);
   }

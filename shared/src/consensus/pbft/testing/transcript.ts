@@ -1,31 +1,35 @@
 import type { Effect, NodeId } from '../../../core/index.js';
-import { told } from '../../../testing/index.js';
+import { formatEffects } from '../../../testing/index.js';
 import type { PbftMessage } from '../messages.js';
-import type { TestGroup } from './group.js';
-
-/** A message, and its receivers: what is said to several replicas is one line with all of them in front. */
-const sending = /^([\w ]+) <- (.*)$/;
+import type { TestReplicaGroup } from './group.js';
 
 /**
- * Writes down all that one replica does from now on: a line for what happens to it, and one for each effect, in short.
+ * Matches a transcript line for a sent message. A message to several replicas is one line that starts with
+ * all its receivers.
  */
-export function transcribe(group: TestGroup, watched: NodeId): readonly string[] {
+const sendLinePattern = /^([\w ]+) <- (.*)$/;
+
+/**
+ * Starts recording a replica's steps. The returned array gains one line for each event and one for each
+ * effect.
+ */
+export function recordTranscript(group: TestReplicaGroup, watched: NodeId): readonly string[] {
   const digests = new Map<string, string>();
   const lines: string[] = [];
   group.onStep = (id, event, effects) => {
     if (id !== watched || effects.length === 0) return;
     if (event.type === 'deliver') lines.push(`- ${event.message.type} of ${event.from}`);
     else lines.push(event.type === 'timeout' ? `- timer ${event.timer}` : `- ${event.type}`);
-    lines.push(...toldInShort(effects, digests));
+    lines.push(...formatEffectsCompactly(effects, digests));
   };
   return lines;
 }
 
 /**
- * Each effect in a line. Digests are letters, in the order in which they come up; a statement is its signer, what it is, and its view and
- * place: `r1 prepare 0/2 B`.
+ * Formats each effect as one short line. Digests become letters in order of first appearance, and a statement
+ * becomes its signer, type, view and sequence number, for example `r1 prepare 0/2 B`.
  */
-export function toldInShort(
+export function formatEffectsCompactly(
   effects: readonly Effect<PbftMessage>[],
   digests: Map<string, string> = new Map(),
 ): readonly string[] {
@@ -35,10 +39,10 @@ export function toldInShort(
     return known;
   };
   const lines: string[] = [];
-  for (const line of told(effects)) {
+  for (const line of formatEffects(effects)) {
     const short = shorten(line.replace(/\b[0-9a-f]{64}\b/g, letterOf));
-    const [, to, message] = sending.exec(short) ?? [];
-    const [, before, same] = sending.exec(lines.at(-1) ?? '') ?? [];
+    const [, to, message] = sendLinePattern.exec(short) ?? [];
+    const [, before, same] = sendLinePattern.exec(lines.at(-1) ?? '') ?? [];
     if (message !== undefined && message === same) lines.splice(-1, 1, `${before} ${to} <- ${message}`);
     else lines.push(short);
   }

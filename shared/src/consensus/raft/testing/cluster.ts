@@ -1,6 +1,6 @@
 import {
-  type ControlAction,
-  type DiskImage,
+  type AdminAction,
+  type DiskContents,
   type DiskOp,
   type Effect,
   emptyDisk,
@@ -12,10 +12,10 @@ import {
   seedRandom,
   type Violation,
 } from '../../../core/index.js';
-import { type ClientResponse, firstConfiguration } from '../../client/index.js';
-import { noGuard } from '../../log/index.js';
-import { serversOf } from '../configuration-history.js';
-import { RaftChecker } from '../invariants.js';
+import { type ClientResponse, initialClusterConfigurationId } from '../../client/index.js';
+import { noLeaseGrant } from '../../log/index.js';
+import { getServersForClients } from '../configuration-history.js';
+import { RaftInvariantChecker } from '../invariants.js';
 import type { RaftMessage } from '../messages.js';
 import { parseOptions, type RaftOptions } from '../options.js';
 import { raftServer } from '../raft.js';
@@ -25,12 +25,12 @@ type RaftEvent = ProcessEvent<RaftMessage>;
 type EventBody = RaftEvent extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 type RaftEffect = Effect<RaftMessage>;
 
-export type Flight = { readonly from: NodeId; readonly to: NodeId; readonly message: RaftMessage };
+export type InFlightMessage = { readonly from: NodeId; readonly to: NodeId; readonly message: RaftMessage };
 
 type Disk = {
   values: { [key: string]: unknown };
-  log: DiskImage['log'][number][];
-  snapshot: DiskImage['snapshot'];
+  log: DiskContents['log'][number][];
+  snapshot: DiskContents['snapshot'];
 };
 type Write = { readonly write: number | null; readonly perform: () => void; readonly event: EventBody };
 
@@ -38,40 +38,46 @@ type Node = {
   state: RaftState;
   readonly disk: Disk;
   writes: Write[];
-  held: { readonly after: number; readonly flight: Flight }[];
+  held: { readonly after: number; readonly flight: InFlightMessage }[];
   durableWrite: number;
   isUp: boolean;
   timers: { [timer: string]: number };
 };
 
-/** All messages but those from and to these nodes. */
-export function without(...nodes: readonly NodeId[]): (flight: Flight) => boolean {
+/** Returns a message filter that drops all messages to or from the given nodes. */
+export function createFilterExcludingNodes(
+  ...nodes: readonly NodeId[]
+): (flight: InFlightMessage) => boolean {
   return ({ from, to }) => !nodes.includes(from) && !nodes.includes(to);
 }
 
-/** A rule of Raft's fell in a test's cluster. */
-export class RuleFell extends Error {
+/** Thrown when a step in a `TestCluster` violates a Raft invariant. */
+export class InvariantViolationError extends Error {
   constructor(readonly violation: Violation) {
-    super(`${violation.rule} at ${violation.node}: ${violation.why}`);
+    super(`${violation.invariant} at ${violation.node}: ${violation.reason}`);
   }
 }
 
 /**
- * A few servers on one desk: messages lie in `flights` until a test delivers or drops them, writes wait until they are
- * flushed, timers fire when the test says so or as its clock goes on. Every step is checked against Raft's rules.
+ * A manually driven Raft cluster for tests. Messages wait in `inFlight` until they are delivered or dropped,
+ * writes wait for `flush`, and timers fire on demand or as the clock advances. Every step is checked against
+ * Raft's invariants.
  */
 export class TestCluster {
   readonly ids: readonly NodeId[];
-  /** Whom the cluster begins with; the others wait to be made voters. */
+  /**
+   * The ids of the initial voters. The cluster's other nodes do not take part until a reconfiguration adds
+   * them.
+   */
   readonly voters: readonly NodeId[];
   readonly options: RaftOptions;
-  readonly flights: Flight[] = [];
-  /** What the store of each node was given, by index. */
-  readonly applied: { [node: NodeId]: { index: Index; reign: number; command: Uint8Array | null }[] } = {};
-  /** Answers to clients. */
-  readonly answers: ClientResponse[] = [];
+  readonly inFlight: InFlightMessage[] = [];
+  /** The entries applied to each node's store, in index order. */
+  readonly applied: { [node: NodeId]: { index: Index; epoch: number; command: Uint8Array | null }[] } = {};
+  /** All responses sent to clients. */
+  readonly responses: ClientResponse[] = [];
   readonly replies: { readonly client: NodeId; readonly message: RaftMessage }[] = [];
-  /** What the store of a node answers to an entry; entry 1 comes again when the node has restarted. */
+  /** Computes the result of applying a log entry on a node. It stands in for the replicated state machine. */
   execute: (node: NodeId, index: Index, command: Uint8Array | null) => Uint8Array = (
     _node,
     _index,
@@ -80,7 +86,7 @@ export class TestCluster {
   readonly notes: { readonly node: NodeId; readonly code: string }[] = [];
   nowMs = 1_000;
   readonly #nodes = new Map<NodeId, Node>();
-  readonly #checker: RaftChecker;
+  readonly #checker: RaftInvariantChecker;
   readonly #random: RandomState;
   #nextRequest = 1;
 
@@ -88,7 +94,7 @@ export class TestCluster {
     this.ids = Array.from({ length: count }, (_, i) => `s${i + 1}`);
     this.options = parseOptions({ commitNoticeMs: 0, ...given });
     this.voters = this.ids.slice(0, votersCount);
-    this.#checker = new RaftChecker(this.voters);
+    this.#checker = new RaftInvariantChecker(this.voters);
     this.#random = seedRandom(seed, 'test');
     for (const id of this.ids) {
       this.applied[id] = [];
@@ -116,18 +122,18 @@ export class TestCluster {
     const event: RaftEvent = { ...body, now: this.nowMs };
     const effects = raftServer.step(node.state, event);
     const violation = this.#checker.afterStep(id, node.state, event, effects);
-    if (violation !== null) throw new RuleFell(violation);
-    for (const effect of effects) this.#carryOut(id, node, effect);
+    if (violation !== null) throw new InvariantViolationError(violation);
+    for (const effect of effects) this.#performEffect(id, node, effect);
     return effects;
   }
 
-  /** Fires a timer at once. */
+  /** Fires a timer immediately. */
   fire(id: NodeId, timer: string): void {
     delete this.#node(id).timers[timer];
     this.step(id, { type: 'timeout', timer });
   }
 
-  /** Makes everything written so far durable, at one node or at all. */
+  /** Completes all pending disk writes of one node, or of all nodes. */
   flush(id?: NodeId): void {
     for (const each of id === undefined ? this.ids : [id]) {
       const node = this.#node(each);
@@ -140,9 +146,9 @@ export class TestCluster {
     }
   }
 
-  deliver(flight: Flight): void {
-    const at = this.flights.indexOf(flight);
-    if (at >= 0) this.flights.splice(at, 1);
+  deliver(flight: InFlightMessage): void {
+    const at = this.inFlight.indexOf(flight);
+    if (at >= 0) this.inFlight.splice(at, 1);
     const { from, to, message } = flight;
     if (message.type !== 'installSnapshot') {
       this.step(to, { type: 'deliver', from, message });
@@ -153,28 +159,31 @@ export class TestCluster {
     this.step(from, { type: 'snapshotSent', to, ok });
   }
 
-  /** A message is lost; the host notices when it was a snapshot. */
-  lose({ from, to, message }: Flight): void {
+  /** Drops a message. If it is a snapshot, the sender is notified that the transfer failed. */
+  drop({ from, to, message }: InFlightMessage): void {
     if (message.type === 'installSnapshot') this.step(from, { type: 'snapshotSent', to, ok: false });
   }
 
-  /** Delivers and flushes until nothing is under way; `reaches` says which messages arrive, the others are lost. */
-  settle(reaches: (flight: Flight) => boolean = () => true): void {
+  /**
+   * Delivers messages and flushes writes until none are pending. Messages that fail `shouldDeliver` are
+   * dropped.
+   */
+  settle(shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
     for (let rounds = 0; rounds < 10_000; rounds++) {
       this.flush();
-      const flight = this.flights.shift();
+      const flight = this.inFlight.shift();
       if (flight === undefined) return;
-      if (reaches(flight)) this.deliver(flight);
-      else this.lose(flight);
+      if (shouldDeliver(flight)) this.deliver(flight);
+      else this.drop(flight);
     }
-    throw new Error('the cluster never comes to rest');
+    throw new Error('the cluster did not settle within 10,000 messages');
   }
 
-  /** Lets time pass: timers fire as they are due, messages arrive at once. */
-  pass(ms: number, reaches: (flight: Flight) => boolean = () => true): void {
+  /** Advances the clock by `ms`, firing timers as they become due and delivering messages without delay. */
+  advance(ms: number, shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
     const until = this.nowMs + ms;
     for (;;) {
-      this.settle(reaches);
+      this.settle(shouldDeliver);
       const due = this.nextTimer();
       if (due === null || due.at > until) break;
       this.nowMs = Math.max(this.nowMs, due.at);
@@ -183,11 +192,14 @@ export class TestCluster {
     this.nowMs = until;
   }
 
-  /** Makes `id` the leader by an election that it starts now; its first entry is committed everywhere that is reached. */
-  elect(id: NodeId, reaches: (flight: Flight) => boolean = () => true): void {
-    for (const other of this.ids) Object.assign(this.state(other), { guard: noGuard });
+  /**
+   * Makes node `id` start an election now, then delivers messages until none are left. Throws if `id` does
+   * not become leader.
+   */
+  elect(id: NodeId, shouldDeliver: (flight: InFlightMessage) => boolean = () => true): void {
+    for (const other of this.ids) Object.assign(this.state(other), { grant: noLeaseGrant });
     this.fire(id, 'election');
-    this.settle(reaches);
+    this.settle(shouldDeliver);
     if (this.state(id).role.name !== 'leader') throw new Error(`${id} was not elected`);
   }
 
@@ -201,7 +213,7 @@ export class TestCluster {
       type: 'clientRequests',
       client: 'client',
       hops: 0,
-      configuration: firstConfiguration,
+      configuration: initialClusterConfigurationId,
       requests,
     };
     this.step(id, { type: 'deliver', from: 'client', message });
@@ -219,17 +231,20 @@ export class TestCluster {
         type: 'clientRequests',
         client: 'client',
         hops: 0,
-        configuration: firstConfiguration,
+        configuration: initialClusterConfigurationId,
         requests,
       },
     });
     return request;
   }
 
-  /** Asks `id` to change voters or leader, as a client does that `id` has told who serves. */
-  control(id: NodeId, action: ControlAction): number {
+  /**
+   * Sends `id` a request to change the voters or the leader, from a client that knows its latest
+   * configuration.
+   */
+  control(id: NodeId, action: AdminAction): number {
     const request = this.#nextRequest++;
-    const { configuration } = serversOf(this.state(id));
+    const { configuration } = getServersForClients(this.state(id));
     const about = { client: 'client', hops: 0, configuration, request } as const;
     const message: RaftMessage = { type: 'controlRequest', ...about, action };
     this.step(id, { type: 'deliver', from: 'client', message });
@@ -244,19 +259,22 @@ export class TestCluster {
     return this.control(id, { kind: 'transferLeadership', to });
   }
 
-  /** What a client's request was answered: a status, or the reason of a refusal; [] while it waits. */
-  answered(request: number | undefined): string[] {
-    const answers = this.answers.filter((answer) => answer.request === request);
-    return answers.map((answer) => (answer.status === 'refused' ? answer.reason : answer.status));
+  /**
+   * Returns the status, or the refusal reason, of each response to a request. The list is empty while the
+   * request is pending.
+   */
+  statusesOf(request: number | undefined): string[] {
+    const responses = this.responses.filter((answer) => answer.request === request);
+    return responses.map((answer) => (answer.status === 'refused' ? answer.reason : answer.status));
   }
 
-  /** The commands that a node's store was given, in order. */
+  /** Returns the commands applied to a node's store, in order. */
   commands(id: NodeId): string[] {
     const entries = this.applied[id] ?? [];
     return entries.flatMap(({ command }) => (command === null ? [] : [String.fromCharCode(...command)]));
   }
 
-  /** Who leads in the newest term, if anybody does. */
+  /** Returns the running leader with the highest term, or null. */
   leader(): NodeId | null {
     const leaders = this.ids.filter((id) => this.isUp(id) && this.state(id).role.name === 'leader');
     return leaders.sort((a, b) => this.state(b).currentTerm - this.state(a).currentTerm)[0] ?? null;
@@ -278,7 +296,7 @@ export class TestCluster {
     this.step(id, { type: 'start', disk: { ...disk, log: [...disk.log] } });
   }
 
-  /** Random numbers of the test's own, from the cluster's seed. */
+  /** Returns a random integer in [min, max], derived from the cluster's seed. */
   random(min: number, max: number): number {
     return nextInt(this.#random, min, max);
   }
@@ -301,7 +319,7 @@ export class TestCluster {
     return { state, disk, writes: [], held: [], durableWrite: 0, isUp: true, timers: {} };
   }
 
-  /** The timer that is due first. */
+  /** Returns the timer that is due first on any node. */
   nextTimer(): { readonly id: NodeId; readonly timer: string; readonly at: number } | null {
     let first: { readonly id: NodeId; readonly timer: string; readonly at: number } | null = null;
     for (const [id, { timers }] of this.#nodes) {
@@ -312,12 +330,12 @@ export class TestCluster {
     return first;
   }
 
-  #carryOut(id: NodeId, node: Node, effect: RaftEffect): void {
+  #performEffect(id: NodeId, node: Node, effect: RaftEffect): void {
     switch (effect.type) {
       case 'send':
         if (effect.message.type === 'clusterServers') return;
         if (effect.message.type === 'clientResponses') {
-          this.answers.push(...effect.message.responses);
+          this.responses.push(...effect.message.responses);
           this.replies.push({ client: effect.to, message: effect.message });
           return;
         }
@@ -368,7 +386,7 @@ export class TestCluster {
         return;
       }
       case 'sendSnapshot':
-        this.flights.push({ from: id, to: effect.to, message: effect.message });
+        this.inFlight.push({ from: id, to: effect.to, message: effect.message });
         return;
       case 'installSnapshot': {
         const { index, meta, ops } = effect;
@@ -387,12 +405,15 @@ export class TestCluster {
     }
   }
 
-  /** Delivers up to `count` messages that lie about, in any order, some of them twice, and flushes now and then. */
-  disorder(count: number): void {
-    for (let i = 0; i < count && this.flights.length > 0; i++) {
-      const flight = this.flights[this.random(0, this.flights.length - 1)];
+  /**
+   * Delivers up to `count` in-flight messages in random order, randomly duplicating messages and flushing
+   * writes.
+   */
+  deliverOutOfOrder(count: number): void {
+    for (let i = 0; i < count && this.inFlight.length > 0; i++) {
+      const flight = this.inFlight[this.random(0, this.inFlight.length - 1)];
       if (flight === undefined) return;
-      if (this.random(1, 5) === 1) this.flights.push({ ...flight });
+      if (this.random(1, 5) === 1) this.inFlight.push({ ...flight });
       this.deliver(flight);
       if (this.random(1, 3) === 1) this.flush(flight.to);
     }
@@ -401,7 +422,7 @@ export class TestCluster {
   #release(node: Node): void {
     const ready = node.held.filter(({ after }) => after <= node.durableWrite);
     node.held = node.held.filter(({ after }) => after > node.durableWrite);
-    this.flights.push(...ready.map(({ flight }) => flight));
+    this.inFlight.push(...ready.map(({ flight }) => flight));
   }
 }
 

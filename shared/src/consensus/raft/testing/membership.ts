@@ -1,30 +1,33 @@
-import type { NodeId, Reign } from '../../../core/index.js';
+import type { Epoch, NodeId } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
 import type { AppendEntries, RaftMessage } from '../messages.js';
 import type { RaftState } from '../state.js';
-import type { Flight, TestCluster } from './cluster.js';
-import { deliver, persisted, server } from './step.js';
+import type { InFlightMessage, TestCluster } from './cluster.js';
+import { completeWrite, createServer, deliver } from './step.js';
 
-export const stable = (...voters: readonly NodeId[]): Configuration => ({
+export const makeStableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
   voters,
   incoming: null,
   learners: [],
 });
 
-export const joint = (voters: readonly NodeId[], incoming: readonly NodeId[]): Configuration => ({
+export const makeJointConfiguration = (
+  voters: readonly NodeId[],
+  incoming: readonly NodeId[],
+): Configuration => ({
   voters,
   incoming,
   learners: [],
 });
 
-export const entry = (term: Reign, configuration: Configuration): LogEntry => ({
+export const makeConfigurationEntry = (term: Epoch, configuration: Configuration): LogEntry => ({
   term,
   kind: 'configuration',
   configuration,
 });
 
-export const append = (
+export const makeAppendEntries = (
   entries: readonly LogEntry[],
   { term = 1, prevLogIndex = 0, prevLogTerm = 0, leaderCommit = 0 } = {},
 ): AppendEntries => ({
@@ -37,7 +40,7 @@ export const append = (
   round: 0,
 });
 
-export const accepted = (matchIndex: number, term: Reign, round = 0): RaftMessage => ({
+export const makeAppendSuccess = (matchIndex: number, term: Epoch, round = 0): RaftMessage => ({
   type: 'appendEntriesResponse',
   success: true,
   term,
@@ -45,13 +48,13 @@ export const accepted = (matchIndex: number, term: Reign, round = 0): RaftMessag
   round,
 });
 
-export const granted = (term: Reign): RaftMessage => ({
+export const voteGrantedResponse = (term: Epoch): RaftMessage => ({
   type: 'requestVoteResponse',
   term,
   voteGranted: true,
 });
 
-export const reconfigure = (request: number, ...voters: readonly NodeId[]): RaftMessage => ({
+export const makeReconfigureRequest = (request: number, ...voters: readonly NodeId[]): RaftMessage => ({
   type: 'controlRequest',
   client: 'z',
   hops: 0,
@@ -60,22 +63,28 @@ export const reconfigure = (request: number, ...voters: readonly NodeId[]): Raft
   action: { kind: 'reconfigure', voters },
 });
 
-/** Server `a` of a, b, c with this configuration in its log. */
-export function holding(configuration: Configuration, options = {}): RaftState {
-  const state = server({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
-  deliver(state, 'b', append([entry(1, configuration)]), 0);
-  persisted(state, state.durability.lastWrite, 0);
+/**
+ * Creates Raft server `a` in a cluster of the voters `a`, `b` and `c`, and appends the given configuration to
+ * its log.
+ */
+export function createServerWithConfiguration(configuration: Configuration, options = {}): RaftState {
+  const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+  deliver(state, 'b', makeAppendEntries([makeConfigurationEntry(1, configuration)]), 0);
+  completeWrite(state, state.durability.lastWrite, 0);
   return state;
 }
 
-/** The configurations that a node's log holds, oldest first. */
-export function configurations(cluster: TestCluster, id: NodeId): readonly Configuration[] {
+/** Returns the configurations in a node's log, oldest first. */
+export function getConfigurationsInLog(cluster: TestCluster, id: NodeId): readonly Configuration[] {
   const { entries } = cluster.state(id).log;
   return entries.flatMap((held) => (held.kind === 'configuration' ? [held.configuration] : []));
 }
 
-/** All but what carries the entry of a C_new. */
-export const exceptC_new = ({ message }: Flight): boolean =>
+/**
+ * A message filter that drops every AppendEntries containing the final configuration of a membership change
+ * (C_new in the Raft paper).
+ */
+export const dropFinalConfigurationEntries = ({ message }: InFlightMessage): boolean =>
   message.type !== 'appendEntries' ||
   !message.entries.some(
     (held) =>

@@ -1,9 +1,9 @@
 import {
-  type DiskImage,
+  type DiskContents,
   type Effect,
+  type Epoch,
   emptyDisk,
   type ProcessEvent,
-  type Reign,
 } from '../../../core/index.js';
 import type { LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';
@@ -14,85 +14,93 @@ import type { RaftState } from '../state.js';
 type RaftEvent = ProcessEvent<RaftMessage>;
 type RaftEffect = Effect<RaftMessage>;
 
-/** When the steps of single-server tests happen, ms. */
-export const nowMs = 10_000;
+/** The time at which steps happen in single-server tests, in ms. */
+export const testNowMs = 10_000;
 
-/** Without randomness in timers, so that a step's effects can be written down. */
-export const steadyOptions: Partial<RaftOptions> = {
+/** Options without random timeouts, so that tests can assert a step's exact effects. */
+export const deterministicOptions: Partial<RaftOptions> = {
   electionTimeoutMinMs: 150,
   electionTimeoutMaxMs: 150,
   commitNoticeMs: 0,
 };
 
-export function command(term: Reign, text = `${term}`): LogEntry {
+export function commandEntry(term: Epoch, text = `${term}`): LogEntry {
   return { term, kind: 'command', command: Uint8Array.from(text, (letter) => letter.charCodeAt(0)) };
 }
 
-/** A server `a` of five, restarted with this term, vote and log, all durable. */
-export function server(
-  held: {
-    readonly currentTerm?: Reign;
+/**
+ * Creates server `a`, by default one of five voters, restarted from a disk with the given term, vote and log.
+ */
+export function createServer(
+  stored: {
+    readonly currentTerm?: Epoch;
     readonly votedFor?: string | null;
-    readonly terms?: readonly Reign[];
+    readonly terms?: readonly Epoch[];
     readonly voters?: readonly string[];
   } = {},
   options: Partial<RaftOptions> = {},
 ): RaftState {
-  const { currentTerm = 0, votedFor = null, terms = [], voters = ['a', 'b', 'c', 'd', 'e'] } = held;
+  const { currentTerm = 0, votedFor = null, terms = [], voters = ['a', 'b', 'c', 'd', 'e'] } = stored;
   const state = raftServer.create({
     self: 'a',
     run: 'run',
     voters,
-    options: parseOptions({ ...steadyOptions, ...options }),
+    options: parseOptions({ ...deterministicOptions, ...options }),
     seed: 1,
   });
-  const disk: DiskImage = {
+  const disk: DiskContents = {
     ...emptyDisk,
     values: currentTerm > 0 ? { hardState: { currentTerm, votedFor } } : {},
-    log: terms.map((term, i) => ({ index: i + 1, value: command(term) })),
+    log: terms.map((term, i) => ({ index: i + 1, value: commandEntry(term) })),
   };
-  raftServer.step(state, { type: 'start', now: nowMs - 1_000, disk });
+  raftServer.step(state, { type: 'start', now: testNowMs - 1_000, disk });
   return state;
 }
 
-/** One step at `now`. */
-export function step(state: RaftState, event: RaftEvent): RaftEffect[] {
+/** Feeds one event to a Raft server and returns its effects. */
+export function handleRaftEvent(state: RaftState, event: RaftEvent): RaftEffect[] {
   return raftServer.step(state, event);
 }
 
-export function deliver(state: RaftState, from: string, message: RaftMessage, now = nowMs): RaftEffect[] {
-  return step(state, { type: 'deliver', now, from, message });
+export function deliver(state: RaftState, from: string, message: RaftMessage, now = testNowMs): RaftEffect[] {
+  return handleRaftEvent(state, { type: 'deliver', now, from, message });
 }
 
-export function timeout(state: RaftState, timer: string, now = nowMs): RaftEffect[] {
-  return step(state, { type: 'timeout', now, timer });
+export function fireTimer(state: RaftState, timer: string, now = testNowMs): RaftEffect[] {
+  return handleRaftEvent(state, { type: 'timeout', now, timer });
 }
 
-export function persisted(state: RaftState, write: number, now = nowMs): RaftEffect[] {
-  return step(state, { type: 'persisted', now, write });
+export function completeWrite(state: RaftState, write: number, now = testNowMs): RaftEffect[] {
+  return handleRaftEvent(state, { type: 'persisted', now, write });
 }
 
-/** Makes `state` the leader of its next term, with its no-op durable. */
-export function lead(state: RaftState): RaftState {
-  timeout(state, 'election');
+/**
+ * Makes the server win the election for the next term, and completes the disk write of the no-op entry that
+ * it appends as leader.
+ */
+export function electAsLeader(state: RaftState): RaftState {
+  fireTimer(state, 'election');
   for (const from of ['b', 'c']) {
     const { currentTerm: term } = state;
     deliver(state, from, { type: 'requestPreVoteResponse', term, requestTerm: term, voteGranted: true });
   }
-  persisted(state, state.durability.lastWrite);
+  completeWrite(state, state.durability.lastWrite);
   for (const from of ['b', 'c']) {
     deliver(state, from, { type: 'requestVoteResponse', term: state.currentTerm, voteGranted: true });
   }
-  persisted(state, state.durability.lastWrite);
+  completeWrite(state, state.durability.lastWrite);
   return state;
 }
 
-/** The effects without notes, which explain and promise nothing, and without what the client beside the server is told of its leader. */
-export function acts(effects: readonly RaftEffect[]): RaftEffect[] {
-  return effects.filter((effect) => effect.type !== 'note' && !isNewsOfLeader(effect));
+/**
+ * Filters out the effects that most tests ignore: diagnostic events, and notifications that tell the local
+ * client who the leader is.
+ */
+export function getNonDiagnosticEffects(effects: readonly RaftEffect[]): RaftEffect[] {
+  return effects.filter((effect) => effect.type !== 'note' && !isLeaderNotification(effect));
 }
 
-function isNewsOfLeader(effect: RaftEffect): boolean {
+function isLeaderNotification(effect: RaftEffect): boolean {
   return (
     effect.type === 'send' &&
     effect.message.type === 'clientResponses' &&
@@ -100,16 +108,18 @@ function isNewsOfLeader(effect: RaftEffect): boolean {
   );
 }
 
-export function notes(effects: readonly RaftEffect[]): { readonly code: string; readonly data: object }[] {
+export function getTraceNotes(
+  effects: readonly RaftEffect[],
+): { readonly code: string; readonly data: object }[] {
   return effects.flatMap((effect) =>
     effect.type === 'note' ? [{ code: effect.code, data: effect.data }] : [],
   );
 }
 
-export function sent(
+export function getSentMessages(
   effects: readonly RaftEffect[],
 ): { readonly to: string; readonly message: RaftMessage }[] {
-  return acts(effects).flatMap((effect) =>
+  return getNonDiagnosticEffects(effects).flatMap((effect) =>
     effect.type === 'send' ? [{ to: effect.to, message: effect.message }] : [],
   );
 }

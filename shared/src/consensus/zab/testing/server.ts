@@ -1,21 +1,21 @@
 import type { Effect } from '../../../core/index.js';
-import { Solo, sent } from '../../../testing/index.js';
+import { extractSentMessages, ProcessHarness } from '../../../testing/index.js';
 import type { ClientRequests } from '../../client/index.js';
 import { lastIndex } from '../../log/index.js';
-import { type HistoryEnd, lastZxid, type Transaction } from '../history.js';
-import type { Ack, AckEpoch, Notification, Vote, ZabMessage } from '../messages.js';
+import { type EpochAndLastZxid, lastZxid, type Transaction } from '../history.js';
+import type { Ack, AckEpoch, ElectionNotification, Vote, ZabMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
 import type { ZabState } from '../state.js';
 import { zabServer } from '../zab.js';
-import { beforeAll, type Zxid } from '../zxid.js';
+import { initialZxid, type Zxid } from '../zxid.js';
 
-/** One server, `a`. */
-export type Server = Solo<ZabState, ZabMessage>;
+/** A single ZAB server under test, named `a`. */
+export type TestServer = ProcessHarness<ZabState, ZabMessage>;
 
-export const five = ['a', 'b', 'c', 'd', 'e'] as const;
+export const fiveVoters = ['a', 'b', 'c', 'd', 'e'] as const;
 
-export function solo(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): Server {
-  return new Solo<ZabState, ZabMessage>(zabServer, { options: parseOptions(options), voters });
+export function createServer(voters: readonly string[] = ['a', 'b', 'c'], options: object = {}): TestServer {
+  return new ProcessHarness<ZabState, ZabMessage>(zabServer, { options: parseOptions(options), voters });
 }
 
 export const zxid = (epoch: number, counter: number): Zxid => ({ epoch, counter });
@@ -25,41 +25,47 @@ export const transaction = (epoch: number, counter: number): Transaction => ({
   command: Uint8Array.of(epoch, counter),
 });
 
-const nothing: HistoryEnd = { epoch: 0, zxid: beforeAll };
+const emptyHistory: EpochAndLastZxid = { epoch: 0, zxid: initialZxid };
 
-export const voteFor = (leader: string, history: HistoryEnd = nothing): Vote => ({ leader, ...history });
+export const makeVote = (leader: string, history: EpochAndLastZxid = emptyHistory): Vote => ({
+  leader,
+  ...history,
+});
 
-/** From a server that looks for a leader, hears this one, and votes for nobody, unless said otherwise. */
-export const notification = (change: Partial<Notification> = {}): Notification => ({
+/**
+ * Builds a leader election notification. By default the sender is looking for a leader, has received the
+ * recipient's notification and has not voted.
+ */
+export const makeNotification = (overrides: Partial<ElectionNotification> = {}): ElectionNotification => ({
   type: 'notification',
   round: 1,
   state: 'looking',
-  history: nothing,
+  history: emptyHistory,
   vote: null,
-  hears: true,
-  ...change,
+  acked: true,
+  ...overrides,
 });
 
-export const ackEpoch = (change: Partial<AckEpoch> = {}): AckEpoch => ({
+export const makeAckEpoch = (overrides: Partial<AckEpoch> = {}): AckEpoch => ({
   type: 'ackEpoch',
   epoch: 1,
   isPromise: true,
   currentEpoch: 0,
-  last: beforeAll,
-  ...change,
+  last: initialZxid,
+  ...overrides,
 });
 
-export const ack = (change: Partial<Ack> = {}): Ack => ({
+export const makeAck = (overrides: Partial<Ack> = {}): Ack => ({
   type: 'ack',
   epoch: 1,
   follows: true,
   index: 0,
   next: 1,
   round: 0,
-  ...change,
+  ...overrides,
 });
 
-export const propose = (
+export const makePropose = (
   epoch: number,
   index: number,
   ...transactions: readonly Transaction[]
@@ -70,8 +76,8 @@ export const propose = (
   transactions,
 });
 
-/** A client's write, whose command is this number. */
-export const write = (request: number): ClientRequests => ({
+/** Builds a write request from client `z`, whose command is the request number. */
+export const writeRequest = (request: number): ClientRequests => ({
   type: 'clientRequests',
   client: 'z',
   hops: 0,
@@ -79,63 +85,69 @@ export const write = (request: number): ClientRequests => ({
   requests: [{ request, mode: 'write', body: Uint8Array.of(request) }],
 });
 
-export const read = (request: number): ClientRequests => ({
-  ...write(request),
+export const readRequest = (request: number): ClientRequests => ({
+  ...writeRequest(request),
   requests: [{ request, mode: 'read', body: Uint8Array.of(request) }],
 });
 
-/** `a` follows this leader, and has accepted its epoch, on disk. */
-export function accept(a: Server, leader: string, epoch: number): Effect<ZabMessage>[] {
-  a.deliver(leader, notification({ round: a.state.round, state: 'leading', vote: voteFor(leader) }));
+/** Makes `a` follow `leader` and durably accept its epoch. */
+export function acceptEpoch(a: TestServer, leader: string, epoch: number): Effect<ZabMessage>[] {
+  a.deliver(leader, makeNotification({ round: a.state.round, state: 'leading', vote: makeVote(leader) }));
   return [...a.deliver(leader, { type: 'leaderInfo', epoch }), ...a.flush()];
 }
 
-/** And is brought up to date: it has all that it had, and nothing was missing. */
-export function synchronize(a: Server, leader: string, epoch: number): void {
-  accept(a, leader, epoch);
+/** Makes `a` follow `leader` and receive an empty DIFF, so that it keeps its whole history. */
+export function synchronizeWithLeader(a: TestServer, leader: string, epoch: number): void {
+  acceptEpoch(a, leader, epoch);
   const last = lastZxid(a.state.history);
   a.deliver(leader, { type: 'synchronize', epoch, of: last, keep: last, index: lastIndex(a.state.history) });
 }
 
-/** All others vote for `a`: it would lead. */
-export function elected(voters: readonly string[] = ['a', 'b', 'c'], options?: object): Server {
-  const a = solo(voters, options);
+/** Creates server `a` as the prospective leader, elected by all other voters. */
+export function createProspectiveLeader(
+  voters: readonly string[] = ['a', 'b', 'c'],
+  options?: object,
+): TestServer {
+  const a = createServer(voters, options);
   const others = voters.filter((voter) => voter !== 'a');
   a.start(...others);
-  electAgain(a, others);
+  deliverWinningVotes(a, others);
   return a;
 }
 
-/** These vote for `a`, in the round that it is in. */
-export function electAgain(a: Server, others: readonly string[]): void {
+/** Delivers the votes of `others` for `a` in its current election round. */
+export function deliverWinningVotes(a: TestServer, others: readonly string[]): void {
   const { round } = a.state;
-  for (const voter of others) a.deliver(voter, notification({ round }));
+  for (const voter of others) a.deliver(voter, makeNotification({ round }));
   const { role } = a.state;
   for (const voter of others)
-    a.deliver(voter, notification({ round, vote: role.name === 'looking' ? role.vote : null }));
+    a.deliver(voter, makeNotification({ round, vote: role.name === 'looking' ? role.vote : null }));
 }
 
-/** And leads epoch 1, followed by all but the last. */
-export function established(voters: readonly string[] = ['a', 'b', 'c'], options?: object): Server {
-  const a = elected(voters, options);
+/** Creates server `a` as the established leader of epoch 1, followed by all voters except the last. */
+export function createEstablishedLeader(
+  voters: readonly string[] = ['a', 'b', 'c'],
+  options?: object,
+): TestServer {
+  const a = createProspectiveLeader(voters, options);
   const followers = voters.slice(1, -1);
   for (const node of followers) a.deliver(node, { type: 'followerInfo', acceptedEpoch: 0 });
   a.flush();
-  for (const node of followers) a.deliver(node, ackEpoch());
+  for (const node of followers) a.deliver(node, makeAckEpoch());
   a.flush();
-  for (const node of followers) a.deliver(node, ack());
+  for (const node of followers) a.deliver(node, makeAck());
   return a;
 }
 
-/** What was sent to this node. */
-export const sentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly ZabMessage[] =>
-  sent(effects).flatMap(([node, message]) => (node === to ? [message] : []));
+/** Returns the messages that the effects send to node `to`. */
+export const messagesSentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly ZabMessage[] =>
+  extractSentMessages(effects).flatMap(([node, message]) => (node === to ? [message] : []));
 
-export const typesTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
-  sentTo(effects, to).map(({ type }) => type);
+export const messageTypesSentTo = (effects: readonly Effect<ZabMessage>[], to: string): readonly string[] =>
+  messagesSentTo(effects, to).map(({ type }) => type);
 
-/** Why it has begun to look for a leader, in this step. */
-export const reasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
+/** Returns the reason for each election that the effects start. */
+export const getElectionReasons = (effects: readonly Effect<ZabMessage>[]): readonly unknown[] =>
   effects.flatMap((effect) =>
     effect.type === 'note' && effect.code === 'looking' ? [effect.data['reason']] : [],
   );

@@ -1,0 +1,495 @@
+import type { AdminAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
+import type {
+  InputRecording,
+  ManualStep,
+  ManualStepError,
+  Membership,
+  PauseCondition,
+  RequestResult,
+} from '@quorate/shared/runtime';
+import type { WireErrorCode } from '@quorate/shared/wire';
+import type { Scheduler } from '../mesh/index.js';
+import type { StoredKeys } from './keys/index.js';
+import { WatchRegistry } from './watches.js';
+import type {
+  FromWorkerMessage,
+  NodeFailure,
+  OutgoingFrame,
+  RunConfig,
+  ToWorkerMessage,
+  WorkerRequest,
+} from './worker/messages.js';
+import type { TraceChunk } from './worker/trace-writer.js';
+
+/**
+ * Maximum number of pending requests, which matches the runtime's limit. Further requests fail with `busy`.
+ */
+const maxPendingRequests = 4_096;
+/**
+ * How many incarnation numbers are reserved for each page load. Each restart of the node uses one, and no
+ * page restarts it this often.
+ */
+const incarnationsPerPage = 1_000_000;
+/**
+ * Maximum number of cached public keys. It exceeds the number of tabs in a room, so the keys in use always
+ * fit.
+ */
+export const maxCachedPublicKeys = 1_024;
+const busy = { ok: false, error: 'busy' } as const;
+
+/** The page's interface to the Web Worker that runs a node. */
+export type NodeWorkerConnection = {
+  /** Posts a message to the worker. Objects in `transfer` are moved, so the page can no longer use them. */
+  post(message: ToWorkerMessage, transfer?: Transferable[]): void;
+  /** Terminates the worker immediately. */
+  terminate(): void;
+};
+
+/** Callbacks for a worker's events. None is called before the call that started the worker has returned. */
+export type NodeWorkerCallbacks = {
+  onMessage(message: FromWorkerMessage): void;
+  onError(reason: string): void;
+};
+
+/** The result of a request, or `crashed` if the node's worker ended before it replied. */
+export type RequestOutcome = RequestResult | 'crashed';
+/** The result of single-stepping a paused node: null on success, otherwise the error. */
+export type ManualStepOutcome = ManualStepError | 'crashed' | null;
+/** A protocol instance's recorded input events, or null if the instance does not run on this node. */
+export type FetchInputsOutcome = InputRecording | 'crashed' | null;
+
+export type NodeListener = {
+  onFrames(frames: readonly OutgoingFrame[]): void;
+  /**
+   * Called when the node starts or stops needing a connection to `peer`. `owner` identifies the run and the
+   * protocol process that needs it.
+   */
+  onWantLink(peer: NodeId, owner: string, wanted: boolean): void;
+  /** Called when the node has paused itself at the protocol event that `pauseAt` requested. */
+  onMilestoneReached(run: RunId): void;
+  onTrace(chunk: TraceChunk): void;
+  onSummary(summary: Extract<FromWorkerMessage, { type: 'summary' }>): void;
+  /**
+   * Called when the worker has been terminated or has failed. The page keeps running and can report the
+   * crash.
+   */
+  onCrash(reason: string): void;
+  onViolation(from: NodeId, code: WireErrorCode, reason: string): void;
+};
+
+export type NodeHandleOptions = {
+  readonly self: NodeId;
+  readonly room: string;
+  readonly keys: StoredKeys;
+  readonly fence: Extract<ToWorkerMessage, { type: 'open' }>['fence'];
+  /** True if the node has run before, in which case its disk must already exist. */
+  readonly isReturning: boolean;
+  readonly listener: NodeListener;
+  readonly createWorker: (events: NodeWorkerCallbacks) => NodeWorkerConnection;
+  readonly scheduler: Scheduler;
+  /** Returns a random number in [0, 1). */
+  readonly random: () => number;
+};
+
+type WantLink = Extract<FromWorkerMessage, { type: 'wantLink' }>;
+
+/**
+ * The page's handle on this tab's node, whose runtime lives in a Web Worker. Crashing the node terminates the
+ * worker, just as closing the tab would. Restarting it starts a new worker on the same disk. While there is
+ * no worker, requests fail immediately with `crashed`.
+ */
+export class NodeHandle {
+  readonly #options: NodeHandleOptions;
+  readonly #peers = new Set<NodeId>();
+  readonly #publicKeys = new Map<NodeId, Uint8Array>();
+  readonly #pending = new Map<number, (outcome: RequestOutcome) => void>();
+  readonly #pendingInputs = new Map<number, (outcome: FetchInputsOutcome) => void>();
+  /**
+   * The links that the worker has requested. They are released when it crashes, since it cannot do that
+   * itself.
+   */
+  readonly #linkRequests = new Map<string, WantLink>();
+  #worker: NodeWorkerConnection | null = null;
+  #runs = new Map<RunId, RunConfig>();
+  /** The ids of the runs that have ended. It stays small, because a room lists only a few runs. */
+  readonly #ended = new Set<RunId>();
+  readonly #steps = new Map<number, (outcome: ManualStepOutcome) => void>();
+  /** The user's pending watches, which are one-time subscriptions to changes in the replicated store. */
+  readonly watches = new WatchRegistry();
+  #timeScale = { pace: 1, paused: false };
+  #hasTraceReaders = false;
+  #administrators: readonly NodeId[] | null = [];
+  #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
+  #pausesAt: { readonly run: RunId; readonly until: PauseCondition | null } | null = null;
+  /** This node's Byzantine behaviour in each run. It is sent to every new worker. */
+  readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
+  #nextRequest = 1;
+  #requestBatch: WorkerRequest[] = [];
+  #hasDisk = false;
+  #failure: NodeFailure | null = null;
+  #openCallbacks: (() => void)[] = [];
+  #incarnation = 0;
+
+  constructor(options: NodeHandleOptions) {
+    this.#options = options;
+    this.#spawn();
+  }
+
+  get alive(): boolean {
+    return this.#worker !== null;
+  }
+
+  /** Why the worker stopped by itself. Null while it runs, and after a deliberate crash. */
+  get failure(): NodeFailure | null {
+    return this.#failure;
+  }
+
+  /** Calls `done` once the worker has opened its disk or has ended. */
+  whenOpened(done: () => void): void {
+    if (this.#worker === null || this.#hasDisk) done();
+    else this.#openCallbacks.push(done);
+  }
+
+  /**
+   * Makes the node take part in a run, also after later restarts. If it already does, the call applies the
+   * new configuration, such as changed faults.
+   */
+  joinRun(run: RunConfig): void {
+    const current = this.#runs.get(run.run);
+    this.#runs.set(run.run, run);
+    if (current === undefined) return this.#post({ type: 'run', run });
+    if (run.instances.some((name) => !current.instances.includes(name)))
+      this.#post({ type: 'extend', run: run.run, instances: run.instances });
+    this.setFaults(run.run, run.faults);
+  }
+
+  /** Stops taking part in every run except the given one. */
+  leaveRunsExcept(run: RunId | null): void {
+    for (const id of [...this.#runs.keys()]) {
+      if (id === run) continue;
+      this.#runs.delete(id);
+      this.#post({ type: 'stop', run: id });
+      this.watches.cancelRun(id);
+    }
+  }
+
+  /** Ends a run permanently and deletes its data from this node's disk. */
+  endRun(run: RunId): void {
+    this.#runs.delete(run);
+    this.#byzantineSpecs.delete(run);
+    if (this.#ended.has(run)) return;
+    this.#ended.add(run);
+    this.#post({ type: 'end', run });
+    this.watches.cancelRun(run);
+  }
+
+  setFaults(run: RunId, faults: readonly FaultWithId[]): void {
+    const current = this.#runs.get(run);
+    if (current === undefined) return;
+    this.#runs.set(run, { ...current, faults });
+    this.#post({ type: 'faults', run, faults });
+  }
+
+  /**
+   * Sets this node's Byzantine behaviour in a run, now and after each restart. Null makes the node correct
+   * again.
+   */
+  setByzantine(run: RunId, spec: ByzantineSpec | null): void {
+    if (spec === null) this.#byzantineSpecs.delete(run);
+    else this.#byzantineSpecs.set(run, spec);
+    this.#post({ type: 'setByzantine', run, spec });
+  }
+
+  setTimeScale(pace: number, paused: boolean): void {
+    if (this.#timeScale.pace === pace && this.#timeScale.paused === paused) return;
+    this.#timeScale = { pace, paused };
+    this.#post({ type: 'pace', pace, paused });
+  }
+
+  /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */
+  setAdministrators(nodes: readonly NodeId[] | null): void {
+    if (nodes?.join() === this.#administrators?.join()) return;
+    this.#administrators = nodes;
+    this.#post({ type: 'administrators', nodes });
+  }
+
+  /**
+   * Sets which nodes take part in a run, also after later restarts. Incoming messages are checked against
+   * this membership.
+   */
+  setMembership(run: RunId, membership: Membership): void {
+    this.#membership = { type: 'membership', run, membership };
+    this.#post(this.#membership);
+  }
+
+  /** Makes the node pause when the protocol event `until` occurs; null cancels. Call before resuming. */
+  pauseAt(run: RunId, until: PauseCondition | null): void {
+    if (this.#pausesAt?.run === run && this.#pausesAt.until?.milestone === until?.milestone) return;
+    this.#pausesAt = { run, until };
+    this.#post({ type: 'pauseAt', run, until });
+  }
+
+  /** Makes the paused node execute one event: deliver a message, drop a message or fire a timer. */
+  step(run: RunId, step: ManualStep, done: (outcome: ManualStepOutcome) => void): void {
+    if (this.#worker === null) return done('crashed');
+    const id = this.#nextRequest++;
+    this.#steps.set(id, done);
+    this.#post({ type: 'step', id, run, step });
+  }
+
+  peer(peer: NodeId, up: boolean): void {
+    if (up) this.#peers.add(peer);
+    else this.#peers.delete(peer);
+    this.#post({ type: 'peer', peer, up });
+  }
+
+  /** Detaches the worker's data channel to a peer. Frames to and from that peer then go through the page. */
+  dropChannel(peer: NodeId): void {
+    this.#worker?.post({ type: 'channel', peer, channel: null });
+  }
+
+  /**
+   * Transfers a newly created data channel to the worker, for direct traffic with the peer's node. Returns
+   * false if there is no worker or the browser cannot transfer channels.
+   */
+  attachChannel(peer: NodeId, channel: RTCDataChannel): boolean {
+    try {
+      this.#worker?.post({ type: 'channel', peer, channel }, [channel]);
+      return this.#worker !== null;
+    } catch (error) {
+      if (!(error instanceof DOMException)) throw error;
+      channel.close();
+      return false;
+    }
+  }
+
+  /** Notifies the worker that an attempt to establish a link that it requested has failed. */
+  linkFailed(peer: NodeId): void {
+    this.#post({ type: 'linkFailed', peer });
+  }
+
+  /**
+   * Registers a tab's public key for verifying its signatures. The cache is bounded, because anyone can
+   * create new keys. The keys of voters and connected tabs are never evicted.
+   */
+  publicKey(node: NodeId, publicKey: Uint8Array): void {
+    if (this.#publicKeys.has(node)) return;
+    if (this.#publicKeys.size >= maxCachedPublicKeys) {
+      const unused = [...this.#publicKeys.keys()].find((one) => !this.#peers.has(one) && !this.#isVoter(one));
+      if (unused === undefined) return;
+      this.#dropKey(unused);
+    }
+    this.#publicKeys.set(node, publicKey);
+    this.#post({ type: 'publicKey', node, publicKey });
+  }
+
+  /** Deletes a departed tab's public key. Voters' keys are kept, to verify their earlier signatures. */
+  forgetKey(node: NodeId): void {
+    if (this.#publicKeys.has(node) && !this.#isVoter(node)) this.#dropKey(node);
+  }
+
+  #isVoter(node: NodeId): boolean {
+    return [...this.#runs.values()].some(({ voters }) => voters.includes(node));
+  }
+
+  #dropKey(node: NodeId): void {
+    this.#publicKeys.delete(node);
+    this.#post({ type: 'forgetKey', node });
+  }
+
+  receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk = false): void {
+    this.#worker?.post({ type: 'frame', from, frame, isBulk }, [frame.buffer]);
+  }
+
+  /**
+   * Sets whether any tab is displaying this node's trace (its recorded events). If none is, the worker sends
+   * those events less often.
+   */
+  setTraceLive(isLive: boolean): void {
+    if (this.#hasTraceReaders === isLive) return;
+    this.#hasTraceReaders = isLive;
+    this.#post({ type: 'traceLive', isLive });
+  }
+
+  requestKeyframe(): void {
+    this.#post({ type: 'keyframe' });
+  }
+
+  /** Submits a write (`propose`) or a read to the cluster. */
+  request(
+    run: RunId,
+    kind: 'propose' | 'read',
+    operation: Uint8Array,
+    done: (outcome: RequestOutcome) => void,
+  ): void {
+    const id = this.#registerRequest(done);
+    if (id === null) return;
+    if (this.#requestBatch.length === 0) this.#options.scheduler.soon(() => this.#postRequests());
+    this.#requestBatch.push({ id, run, kind, operation });
+  }
+
+  /** Requests a membership change or a leadership transfer. */
+  control(run: RunId, action: AdminAction, done: (outcome: RequestOutcome) => void): void {
+    const id = this.#registerRequest(done);
+    if (id !== null) this.#post({ type: 'control', id, run, action });
+  }
+
+  /**
+   * Registers a callback and returns its request id. If the request cannot be accepted, calls `done` with the
+   * error and returns null.
+   */
+  #registerRequest(done: (outcome: RequestOutcome) => void): number | null {
+    const refusal =
+      this.#worker === null ? 'crashed' : this.#pending.size >= maxPendingRequests ? busy : null;
+    if (refusal !== null) {
+      done(refusal);
+      return null;
+    }
+    const id = this.#nextRequest++;
+    this.#pending.set(id, done);
+    return id;
+  }
+
+  /** Fetches the input events that a protocol instance has recorded, as far back as they are retained. */
+  inputs(run: RunId, instance: InstanceName, done: (outcome: FetchInputsOutcome) => void): void {
+    if (this.#worker === null) return done('crashed');
+    const id = this.#nextRequest++;
+    this.#pendingInputs.set(id, done);
+    this.#post({ type: 'inputs', id, run, instance });
+  }
+
+  /** Terminates the worker immediately. It sends nothing more, and any state that was not durable is lost. */
+  crash(reason: string): void {
+    if (this.#worker === null) return;
+    this.#worker.terminate();
+    this.#worker = null;
+    this.#requestBatch = [];
+    const waiting = [this.#pending, this.#pendingInputs, this.#steps].flatMap((asked) => {
+      const answers = [...asked.values()];
+      asked.clear();
+      return answers;
+    });
+    for (const request of [...this.#linkRequests.values()]) this.#wantLink({ ...request, wanted: false });
+    this.#options.listener.onCrash(reason);
+    // Run the callbacks last, because they may restart the node.
+    this.#notifyOpened();
+    for (const answer of waiting) answer('crashed');
+    this.watches.cancelAll();
+  }
+
+  /** Starts a new worker on the same disk, from which the protocol recovers. */
+  restart(): void {
+    if (this.#worker === null) this.#spawn();
+  }
+
+  /**
+   * Builds the worker's `open` message. The incarnation number increases on every reload and restart,
+   * independently of the system clock.
+   */
+  #createOpenMessage(): Extract<ToWorkerMessage, { type: 'open' }> {
+    const { self, room, keys, fence, isReturning, random } = this.#options;
+    const mustExist = isReturning || this.#hasDisk;
+    const seed = Math.floor(random() * 2 ** 32);
+    this.#incarnation = Math.max(this.#incarnation + 1, fence.generation * incarnationsPerPage);
+    return { type: 'open', self, room, incarnation: this.#incarnation, seed, keys, fence, mustExist };
+  }
+
+  #spawn(): void {
+    // Ignore late events from a previous worker.
+    const worker = this.#options.createWorker({
+      onMessage: (message) => {
+        if (this.#worker === worker) this.#onWorkerMessage(message);
+      },
+      onError: (reason) => {
+        if (this.#worker === worker) this.#fail({ reason, isDiskUnreadable: false });
+      },
+    });
+    this.#worker = worker;
+    this.#failure = null;
+    this.#post(this.#createOpenMessage());
+    this.#post({ type: 'pace', ...this.#timeScale });
+    this.#post({ type: 'traceLive', isLive: this.#hasTraceReaders });
+    this.#post({ type: 'administrators', nodes: this.#administrators });
+    if (this.#membership !== null) this.#post(this.#membership);
+    for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
+    for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
+    for (const run of this.#ended) this.#post({ type: 'end', run });
+    // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
+    for (const [run, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', run, spec });
+    for (const run of this.#runs.values()) this.#post({ type: 'run', run });
+    if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
+  }
+
+  #fail(failure: NodeFailure): void {
+    this.#failure = failure;
+    this.crash(failure.reason);
+  }
+
+  #post(message: ToWorkerMessage): void {
+    this.#worker?.post(message);
+  }
+
+  /**
+   * Posts the queued requests to the worker as one message, which is cheaper than posting each separately.
+   */
+  #postRequests(): void {
+    if (this.#requestBatch.length > 0) this.#post({ type: 'requests', requests: this.#requestBatch });
+    this.#requestBatch = [];
+  }
+
+  #notifyOpened(): void {
+    const waiting = this.#openCallbacks;
+    this.#openCallbacks = [];
+    for (const done of waiting) done();
+  }
+
+  #wantLink(request: WantLink): void {
+    const { peer, owner, wanted } = request;
+    const key = `${owner} ${peer}`;
+    if (wanted) this.#linkRequests.set(key, request);
+    else this.#linkRequests.delete(key);
+    this.#options.listener.onWantLink(peer, owner, wanted);
+  }
+
+  #onWorkerMessage(message: FromWorkerMessage): void {
+    const { listener } = this.#options;
+    switch (message.type) {
+      case 'opened':
+        this.#hasDisk = true;
+        return this.#notifyOpened();
+      case 'frames':
+        return listener.onFrames(message.frames);
+      case 'wantLink':
+        return this.#wantLink(message);
+      case 'answers':
+        for (const { id, answer } of message.answers) popEntry(this.#pending, id)?.(answer);
+        return;
+      case 'notice':
+        return this.watches.handleNotice(message.run, message.notice);
+      case 'inputs':
+        return popEntry(this.#pendingInputs, message.id)?.(message.recording);
+      case 'stepped':
+        return popEntry(this.#steps, message.id)?.(message.error);
+      case 'reached':
+        // The worker has paused itself. Record that, or `setTimeScale` would skip the command that resumes it
+        // as a duplicate.
+        this.setTimeScale(this.#timeScale.pace, true);
+        return listener.onMilestoneReached(message.run);
+      case 'trace':
+        return listener.onTrace(message.chunk);
+      case 'summary':
+        return listener.onSummary(message);
+      case 'failed':
+        return this.#fail(message);
+      case 'violation':
+        return listener.onViolation(message.from, message.code, message.reason);
+    }
+  }
+}
+
+function popEntry<Value>(from: Map<number, Value>, id: number): Value | undefined {
+  const value = from.get(id);
+  from.delete(id);
+  return value;
+}

@@ -1,0 +1,94 @@
+import { byzantineSpecSchema } from '@quorate/shared/faults';
+import { NodeIdSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { DocumentChangeSchema } from '../document/changes.js';
+import { ServerIdListSchema } from '../document/document.js';
+import { PollAnswerSchema } from '../document/poll.js';
+import { RunIdSchema } from '../document/run-id.js';
+
+/* The wire format of remote commands. Their permissions and execution are in ../remote-commands. */
+
+const StepNameSchema = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
+/** A single step at a paused node: deliver a message, drop one, or fire a timer. */
+const NodeStepSchema = v.variant('kind', [
+  v.object({ kind: v.picklist(['deliver', 'lose']), message: v.pipe(v.string(), v.maxLength(128)) }),
+  v.object({ kind: v.literal('fire'), instance: StepNameSchema, timer: StepNameSchema }),
+]);
+
+/** An encoded command for the replicated store, limited to 64 KiB. */
+const OperationSchema = v.pipe(v.instance(Uint8Array), v.maxLength(64 * 1024));
+/**
+ * Asks a node to submit a request to its cluster on behalf of the sending tab. It is used when the sender is
+ * outside that cluster, or wants the request to come from that particular node.
+ */
+const ClusterRequestSchema = v.object({
+  kind: v.literal('control'),
+  run: RunIdSchema,
+  action: v.variant('kind', [
+    v.object({ kind: v.literal('reconfigure'), voters: ServerIdListSchema }),
+    v.object({ kind: v.literal('transferLeadership'), to: NodeIdSchema }),
+    v.object({ kind: v.picklist(['propose', 'read']), operation: OperationSchema }),
+  ]),
+});
+
+const { plan, colluders: members } = byzantineSpecSchema.entries;
+
+/**
+ * Commands that set, clear or publicly announce (`reveal`) a node's Byzantine behaviour. If `amends` is set,
+ * the node rejects the command unless its current behaviour was set by the same sender.
+ */
+const ByzantineCommandSchema = v.variant('kind', [
+  v.object({
+    kind: v.literal('setByzantine'),
+    run: RunIdSchema,
+    spec: v.nullable(byzantineSpecSchema),
+    amends: v.boolean(),
+  }),
+  v.object({ kind: v.literal('reveal'), run: RunIdSchema }),
+  /**
+   * Tells the host that a Byzantine server wants to collude with the servers that have the same `plan`
+   * number. A null `plan` ends its collusion. `members` lists the colluders that the sender already knows.
+   */
+  v.object({ kind: v.literal('collude'), run: RunIdSchema, plan: v.nullable(plan), members }),
+  /**
+   * Sent by the host's `CollusionRegistry` to a colluding server: the sorted list of all servers that have
+   * the same `plan` number.
+   */
+  v.object({ kind: v.literal('colluders'), run: RunIdSchema, plan, members }),
+]);
+export type ByzantineCommand = v.InferOutput<typeof ByzantineCommandSchema>;
+
+/**
+ * A request from one tab to another. It asks the receiver to act on its node, to sign a change to the room
+ * document, or to record a poll answer.
+ */
+export const RemoteCommandSchema = v.variant('type', [
+  v.object({
+    type: v.literal('node'),
+    action: v.union([
+      v.picklist(['crash', 'restart']),
+      NodeStepSchema,
+      ClusterRequestSchema,
+      ByzantineCommandSchema,
+    ]),
+  }),
+  v.object({ type: v.literal('change'), change: DocumentChangeSchema }),
+  v.object({ type: v.literal('answer'), answer: PollAnswerSchema }),
+]);
+export type RemoteCommand = v.InferOutput<typeof RemoteCommandSchema>;
+export type NodeAction = Extract<RemoteCommand, { type: 'node' }>['action'];
+
+/** Returns true for commands about Byzantine behaviour, which are secret and sent to one tab only. */
+export function isByzantineCommand(action: NodeAction): action is ByzantineCommand {
+  return (
+    typeof action === 'object' && ['setByzantine', 'reveal', 'collude', 'colluders'].includes(action.kind)
+  );
+}
+
+/**
+ * Returns true if a command's duration depends on the cluster's speed, so that it can take arbitrarily long
+ * in slow motion.
+ */
+export function runsInClusterTime(command: RemoteCommand): boolean {
+  return command.type === 'node' && typeof command.action === 'object' && command.action.kind === 'control';
+}

@@ -1,0 +1,118 @@
+import { expect, test } from 'vitest';
+import { DataChannelNegotiator } from './channel-negotiator.js';
+
+/** Creates two linked pages. `ends` lists the channel ids that each page has opened or tried to open. */
+function pages() {
+  const ends: { readonly a: number[]; readonly b: number[] } = { a: [], b: [] };
+  const sentIds: number[] = [];
+  const dropped: string[] = [];
+  const up = { a: false, b: false };
+  let canHandOver = true;
+  const page = (self: 'a' | 'b'): DataChannelNegotiator =>
+    new DataChannelNegotiator({
+      self,
+      mesh: {
+        openChannel: (_, id) => {
+          ends[self].push(id);
+          return {} as RTCDataChannel;
+        },
+      },
+      nodeHandle: () => ({ attachChannel: () => canHandOver, dropChannel: () => dropped.push(self) }),
+      isUp: () => up[self],
+      sendChannelId: (_, id) => sentIds.push(id),
+    });
+  const made = { a: page('a'), b: page('b') };
+  const setPeerUp = (self: 'a' | 'b', isUp: boolean): void => {
+    up[self] = isUp;
+    const peer = self === 'a' ? 'b' : 'a';
+    if (isUp) made[self].peerUp(peer);
+    else made[self].peerDown(peer);
+  };
+  const carry = (): void => {
+    for (const id of sentIds.splice(0)) made.b.receive('a', id);
+  };
+  const refuse = (): void => {
+    canHandOver = false;
+  };
+  return { ...made, ends, sentIds, dropped, setPeerUp, carry, refuse };
+}
+
+test('two pages agree on a data channel id, whichever page is ready first', () => {
+  const first = pages();
+  first.setPeerUp('a', true);
+  first.carry();
+  expect(first.ends).toEqual({ a: [65], b: [] });
+  first.setPeerUp('b', true);
+  expect(first.ends).toEqual({ a: [65], b: [65] });
+
+  const second = pages();
+  second.setPeerUp('b', true);
+  second.setPeerUp('a', true);
+  second.carry();
+  expect(second.ends).toEqual({ a: [65], b: [65] });
+});
+
+test('two pages open a data channel with a new id after a node restarts', () => {
+  const { setPeerUp, carry, ends } = pages();
+  setPeerUp('b', true);
+  setPeerUp('a', true);
+  carry();
+  for (const isUp of [false, true]) {
+    setPeerUp('b', isUp);
+    setPeerUp('a', isUp);
+    carry();
+  }
+  expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+});
+
+test('a page announces a channel id only for a usable channel, and ignores invalid ids', () => {
+  const { a, b, refuse, setPeerUp, sentIds, ends } = pages();
+  refuse();
+  setPeerUp('a', true);
+  expect(sentIds).toEqual([]);
+  setPeerUp('b', true);
+  for (const id of [0, 64, 165]) b.receive('a', id);
+  a.receive('b', 65);
+  expect(ends).toEqual({ a: [65], b: [] });
+});
+
+test('the data channel is dropped when a link falls back to the server relay, and reopened when the link is direct again', () => {
+  const { a, b, ends, dropped, setPeerUp, carry } = pages();
+  setPeerUp('a', true);
+  setPeerUp('b', true);
+  carry();
+  a.onPathChanged('b', true);
+  b.onPathChanged('a', true);
+  expect(dropped).toEqual(['a', 'b']);
+  a.onPathChanged('b', false);
+  carry();
+  b.onPathChanged('a', false);
+  expect([ends, dropped]).toEqual([{ a: [65, 66], b: [65, 66] }, ['a', 'b']]);
+});
+
+test('exactly one new data channel opens when a link is direct again, whether one or both pages had switched to the relay', () => {
+  for (const isBoth of [false, true]) {
+    const { a, b, ends, sentIds, setPeerUp, carry } = pages();
+    setPeerUp('a', true);
+    setPeerUp('b', true);
+    carry();
+    b.onPathChanged('a', true);
+    b.onPathChanged('a', false);
+    const asked = sentIds.splice(0);
+    if (isBoth) for (const isRelayed of [true, false]) a.onPathChanged('b', isRelayed);
+    for (const id of asked) a.receive('b', id);
+    carry();
+    expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+  }
+});
+
+test('a restarted node requests a new data channel even if its peer is the one that opens channels', () => {
+  const { a, b, ends, sentIds, setPeerUp, carry } = pages();
+  setPeerUp('a', true);
+  setPeerUp('b', true);
+  carry();
+  b.restarted('a');
+  for (const id of sentIds.splice(0)) a.receive('b', id);
+  carry();
+  expect(ends).toEqual({ a: [65, 66], b: [65, 66] });
+});

@@ -1,0 +1,116 @@
+import { compareIds, type NodeId } from '@quorate/shared/core';
+import type { Mesh } from '../../mesh/index.js';
+import type { NodeHandle } from '../../node/index.js';
+
+/**
+ * The lowest WebRTC data channel id used for channels between node workers. Lower ids are reserved for
+ * channels between pages.
+ */
+const firstChannelId = 65;
+const channelIdCount = 100;
+
+export type ChannelNegotiatorDependencies = {
+  readonly self: NodeId;
+  readonly mesh: Pick<Mesh, 'openChannel'>;
+  /** Returns this tab's node, or null if the page only observes. */
+  readonly nodeHandle: () => Pick<NodeHandle, 'attachChannel' | 'dropChannel'> | null;
+  /** Returns whether this tab's node may exchange messages with the peer's node. */
+  readonly isUp: (peer: NodeId) => boolean;
+  /** Asks the peer's page to open its end of the channel with this id. */
+  readonly sendChannelId: (peer: NodeId, id: number) => void;
+};
+
+/**
+ * Sets up direct data channels between the Web Workers that run two tabs' nodes. Both ends must use the same
+ * channel id, so the tab with the smaller node id chooses it. Each page then opens its end and transfers it
+ * to its worker.
+ */
+export class DataChannelNegotiator {
+  readonly #context: ChannelNegotiatorDependencies;
+  readonly #channelIds = new Map<NodeId, number>();
+  /**
+   * The id of the data channel that this tab closed when its link to a peer fell back to the server relay, by
+   * peer. The peer may still consider that channel open.
+   */
+  readonly #abandonedIds = new Map<NodeId, number>();
+
+  constructor(context: ChannelNegotiatorDependencies) {
+    this.#context = context;
+  }
+
+  /** Opens a channel now that the two nodes may exchange messages. */
+  peerUp(peer: NodeId): void {
+    const { sendChannelId } = this.#context;
+    const currentId = this.#channelIds.get(peer);
+    if (!this.#isInitiator(peer)) {
+      if (currentId !== undefined) this.#open(peer, currentId);
+      return;
+    }
+    const id =
+      currentId === undefined
+        ? firstChannelId
+        : firstChannelId + ((currentId + 1 - firstChannelId) % channelIdCount);
+    if (!this.#open(peer, id)) return;
+    this.#channelIds.set(peer, id);
+    sendChannelId(peer, id);
+  }
+
+  /**
+   * Sets up a new data channel to the peer after this tab's worker has restarted. The peer may not have
+   * noticed that the old channel is gone.
+   */
+  restarted(peer: NodeId): void {
+    const id = this.#channelIds.get(peer);
+    if (this.#isInitiator(peer)) this.peerUp(peer);
+    else if (id !== undefined) this.#context.sendChannelId(peer, id);
+  }
+
+  peerDown(peer: NodeId): void {
+    // The initiator remembers its last id, because the next one must be different.
+    if (!this.#isInitiator(peer)) this.#channelIds.delete(peer);
+    this.#abandonedIds.delete(peer);
+  }
+
+  /**
+   * Handles a link's switch between WebRTC and the server relay. Data channels need WebRTC, so while the link
+   * is relayed, the workers' frames go through their pages instead.
+   */
+  onPathChanged(peer: NodeId, isRelayed: boolean): void {
+    const { nodeHandle, isUp, sendChannelId } = this.#context;
+    const [currentId, abandonedId] = [this.#channelIds.get(peer), this.#abandonedIds.get(peer)];
+    if (isRelayed) nodeHandle()?.dropChannel(peer);
+    if (this.#isInitiator(peer)) {
+      if (!isRelayed && isUp(peer)) this.peerUp(peer);
+    } else if (isRelayed && currentId !== undefined) {
+      this.#channelIds.delete(peer);
+      this.#abandonedIds.set(peer, currentId);
+    } else if (!isRelayed && abandonedId !== undefined) {
+      sendChannelId(peer, abandonedId);
+    }
+  }
+
+  /**
+   * Handles a data channel id sent by a peer. From the peer that chooses ids (the one with the smaller node
+   * id), it means "open this channel". From the other peer, it means "replace this channel".
+   */
+  receive(from: NodeId, id: number): void {
+    const isUp = this.#context.isUp(from);
+    if (this.#isInitiator(from)) {
+      if (isUp && id === this.#channelIds.get(from)) this.peerUp(from);
+    } else if (id >= firstChannelId && id < firstChannelId + channelIdCount) {
+      this.#channelIds.set(from, id);
+      this.#abandonedIds.delete(from);
+      if (isUp) this.#open(from, id);
+    }
+  }
+
+  #isInitiator(peer: NodeId): boolean {
+    return compareIds(this.#context.self, peer) < 0;
+  }
+
+  #open(peer: NodeId, id: number): boolean {
+    const { mesh, nodeHandle } = this.#context;
+    const channel = mesh.openChannel(peer, id);
+    return channel !== null && nodeHandle()?.attachChannel(peer, channel) === true;
+  }
+}

@@ -1,0 +1,118 @@
+import { beforeAll, describe, expect, test } from 'vitest';
+import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
+import { type DocumentChange, type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
+import {
+  checkControlPermission,
+  checkCrashOrRestartPermission,
+  checkDocumentChangePermission,
+  getRoomRole,
+} from './permissions.js';
+import type { RoomDocumentVersion, Signer } from './signed.js';
+
+let host: Signer;
+let ada: Signer;
+let eve: Signer;
+let version: RoomDocumentVersion;
+
+beforeAll(async () => {
+  [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
+  version = await signChange(await openTestRoom(host), host, { kind: 'appoint', node: ada.node });
+});
+
+const permit = (
+  studentPermissions: Extract<DocumentChange, { kind: 'setStudentPermissions' }>['permissions'],
+): RoomDocumentVersion =>
+  signChange(version, host, { kind: 'setStudentPermissions', permissions: studentPermissions });
+
+const kinds: readonly DocumentChangeKind[] = DocumentChangeSchema.options.map(
+  ({ entries }) => entries.kind.literal,
+);
+const hostOnly: readonly DocumentChangeKind[] = ['appoint', 'dismiss', 'end'];
+const notStudents: readonly DocumentChangeKind[] = [
+  ...hostOnly,
+  'openPoll',
+  'advancePoll',
+  'recount',
+  'withdraw',
+  'setStudentPermissions',
+  'setPresets',
+  'hideWord',
+  'showWord',
+  'rename',
+  'remove',
+  'readmit',
+  'reveal',
+  'endByzantine',
+];
+
+describe('permissions', () => {
+  test('assigns the roles of host, co-host and student', () => {
+    expect([host, ada, eve].map(({ node }) => getRoomRole(version, node))).toEqual([
+      'host',
+      'co-host',
+      'student',
+    ]);
+    expect(getRoomRole(null, host.node)).toBe('student');
+  });
+
+  test('only the host may appoint or dismiss co-hosts and end the room', () => {
+    for (const kind of kinds) {
+      expect(checkDocumentChangePermission(version, host.node, { kind }), kind).toBeNull();
+      expect(checkDocumentChangePermission(version, ada.node, { kind }), kind).toBe(
+        hostOnly.includes(kind) ? 'not-host' : null,
+      );
+    }
+  });
+
+  test.each(['nothing', 'own-node'] as const)(
+    'denies all document changes to students with the %s permission',
+    async (studentPermissions) => {
+      const permitted = await permit(studentPermissions);
+      for (const kind of kinds)
+        expect(checkDocumentChangePermission(permitted, eve.node, { kind }), kind).toBe('not-host');
+      expect(checkControlPermission(permitted, eve.node)).toBe('not-host');
+      expect(checkCrashOrRestartPermission(permitted, eve.node, ada.node)).toBe('not-host');
+      expect(checkCrashOrRestartPermission(permitted, eve.node, eve.node)).toBe(
+        studentPermissions === 'nothing' ? 'not-allowed' : null,
+      );
+      expect(checkCrashOrRestartPermission(permitted, ada.node, ada.node)).toBeNull();
+      expect(checkCrashOrRestartPermission(permitted, ada.node, eve.node)).toBeNull();
+    },
+  );
+
+  test('lets students with full permissions control the cluster but not administer the room', async () => {
+    const permitted = await permit('everything');
+    for (const kind of kinds)
+      expect(checkDocumentChangePermission(permitted, eve.node, { kind }), kind).toBe(
+        notStudents.includes(kind) ? 'not-host' : null,
+      );
+    expect(checkCrashOrRestartPermission(permitted, eve.node, ada.node)).toBeNull();
+  });
+
+  test('lets a student publicly announce the Byzantine behaviour of their own node only', async () => {
+    const permitted = await permit('nothing');
+    expect(checkDocumentChangePermission(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
+    expect(checkDocumentChangePermission(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe(
+      'not-host',
+    );
+    expect(checkDocumentChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
+    const removed = await signChange(permitted, host, { kind: 'remove', node: eve.node });
+    expect(checkDocumentChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe(
+      'not-host',
+    );
+    expect(checkDocumentChangePermission(null, eve.node, { kind: 'reveal', node: eve.node })).toBe(
+      'not-host',
+    );
+  });
+
+  test('denies control to a removed tab even when students have full permissions', async () => {
+    const removed = await signChange(await permit('everything'), host, { kind: 'remove', node: eve.node });
+    expect(checkControlPermission(removed, eve.node)).toBe('not-host');
+  });
+
+  test('lets a tab control only its own node until it has received the room document', () => {
+    expect(checkCrashOrRestartPermission(null, eve.node, eve.node)).toBeNull();
+    expect(checkCrashOrRestartPermission(null, host.node, eve.node)).toBe('not-host');
+    expect(checkDocumentChangePermission(null, host.node, { kind: 'end' })).toBe('not-host');
+  });
+});

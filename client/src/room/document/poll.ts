@@ -1,0 +1,82 @@
+import { CounterSchema } from '@quorate/shared/core';
+import { NodeIdSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { RunIdSchema } from './run-id.js';
+
+/**
+ * The phases of a poll, in order: answering, discussion (answers may change), closed (the run resumes), and
+ * outcome revealed.
+ */
+export const pollPhases = ['open', 'discuss', 'closed', 'revealed'] as const;
+
+const maxChoices = 10;
+const text = (maxLength: number) => v.pipe(v.string(), v.maxLength(maxLength));
+const ChoiceSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0), v.maxValue(maxChoices - 1));
+/** The number of answers for each choice. */
+const CountsSchema = v.pipe(v.array(CounterSchema), v.maxLength(maxChoices));
+
+/** The content of a poll. `topic` identifies the question, and the UI supplies its wording. */
+const pollContent = {
+  /** The run that is paused while answers are collected, or null if the poll is not about a run. */
+  run: v.nullable(RunIdSchema),
+  topic: text(32),
+  /** The nodes and values that the question's text refers to. */
+  about: v.pipe(v.array(text(200)), v.maxLength(4)),
+  /** The choices: node ids, values, or the names of the topic's predefined answers. */
+  choices: v.pipe(v.array(text(80)), v.minLength(2), v.maxLength(maxChoices)),
+  /** The state of each node when the poll opened. Every participant sees the same values. */
+  nodeStates: v.pipe(
+    v.array(
+      v.object({
+        node: NodeIdSchema,
+        isUp: v.boolean(),
+        /**
+         * The node's remaining election timeout as a fraction of the longest timeout, or null if it has no
+         * election timer.
+         */
+        timeoutRemaining: v.nullable(v.pipe(v.number(), v.minValue(0), v.maxValue(1))),
+        /** The latest command that other nodes have and this node is missing. */
+        missingCommand: v.nullable(text(64)),
+      }),
+    ),
+    v.maxLength(maxChoices),
+  ),
+};
+export const PollContentSchema = v.object(pollContent);
+export type PollContent = v.InferOutput<typeof PollContentSchema>;
+
+export const PollOutcomeSchema = v.object({
+  /**
+   * The index of the correct choice. Null if there is none, because the question was a custom one or a user
+   * interfered with the run.
+   */
+  correctChoice: v.nullable(ChoiceSchema),
+  /**
+   * The number of answers for each choice before the class discussed the poll, or null if there was no
+   * discussion.
+   */
+  first: v.nullable(CountsSchema),
+  last: CountsSchema,
+});
+export type PollOutcome = v.InferOutput<typeof PollOutcomeSchema>;
+
+export const PollSchema = v.object({
+  ...pollContent,
+  /** Distinguishes consecutive polls. */
+  serial: CounterSchema,
+  /** The tab that opened the poll. Answers are sent only to that tab. */
+  by: NodeIdSchema,
+  phase: v.picklist(pollPhases),
+  /** The published result, or null until it is revealed. */
+  outcome: v.nullable(PollOutcomeSchema),
+});
+export type Poll = v.InferOutput<typeof PollSchema>;
+
+/** An answer to a poll: the poll's serial number and the index of the selected choice. */
+export const PollAnswerSchema = v.object({ serial: CounterSchema, choice: ChoiceSchema });
+export type PollAnswer = v.InferOutput<typeof PollAnswerSchema>;
+
+/** Returns true if answers can still be submitted or changed. */
+export function isPollAcceptingAnswers({ phase }: Poll): boolean {
+  return phase === 'open' || phase === 'discuss';
+}

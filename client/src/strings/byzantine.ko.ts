@@ -1,0 +1,78 @@
+import type { byzantineEn } from './byzantine.en.js';
+
+/** Korean text for Byzantine behaviours and the controls that enable and reveal them. */
+export const byzantineKo: typeof byzantineEn = {
+  own: '비잔틴 노드 되기…',
+  scenarios: {
+    equivocation: '비밀 비잔틴 노드',
+    silent: '몰래 침묵하는 노드',
+    collusion: '공모하는 비잔틴 노드',
+  },
+  scenarioActive: {
+    silent: '비잔틴 노드 하나가 몰래 침묵하고 있습니다. 명령을 보낸 뒤 메시지를 보고 찾아보세요.',
+    collusion: '비잔틴 노드들이 몰래 공모하고 있습니다. 명령을 보내 어떻게 되는지 확인해 보세요.',
+  },
+  holdToRead: '길게 눌러 비잔틴 여부 확인',
+  youAreCorrect: '정상 노드입니다. 누가 의심스러운가요?',
+  youAreByzantine: (how) => `비잔틴 노드입니다: ${how}`,
+  makeByzantine: '비잔틴 노드로 만들기…',
+  makeByzantineInClass: '비잔틴 노드로 만들기… (화면 공유 주의)',
+  strategies: {
+    silent: { name: '침묵', text: '메시지를 전혀 보내지 않습니다.' },
+    delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
+    equivocating: {
+      name: '모순된 메시지',
+      text: '노드 절반에게 같은 요청을 다른 순서로 보냅니다(equivocation).',
+    },
+    'corrupt-digest': { name: '다이제스트 변조', text: '존재하지 않는 요청이나 위치를 가리킵니다.' },
+    'vote-for-all': { name: '무조건 찬성', text: '모든 제안에 찬성합니다.' },
+    'forge-votes': { name: '투표 위조', text: '다른 노드를 사칭해 같은 메시지를 보냅니다.' },
+    replay: { name: '리플레이', text: '전에 보낸 메시지를 다시 보냅니다(replay).' },
+    'corrupt-view-change': { name: '상태 은폐', text: '리더가 바뀔 때 자기 상태를 거짓으로 보고합니다.' },
+    'corrupt-checkpoint': { name: '거짓 체크포인트', text: '어느 노드에도 없는 상태를 보고합니다.' },
+    'corrupt-replies': { name: '거짓 응답', text: '클라이언트에 거짓 결과를 돌려줍니다.' },
+    targeted: { name: '표적 공격', text: '노드 절반에게는 메시지를 보내지 않거나 변조해서 보냅니다.' },
+    colluding: {
+      name: '공모',
+      text: '이 항목을 고른 노드끼리 공모(collusion)합니다. 프로토콜이 견디는 수보다 많아질 때까지 기다렸다가, 그중 하나가 리더일 때 공격합니다.',
+    },
+    random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
+  },
+  broadcasts: {
+    equivocating: '노드 절반에게 같은 브로드캐스트를 다른 내용으로 보냅니다.',
+    'corrupt-digest': '메시지를 변조하거나 순번을 바꿉니다.',
+    'vote-for-all': '모든 메시지를 이미 받았다고 응답합니다.',
+    'forge-votes': '다른 노드를 사칭해 같은 메시지를 브로드캐스트합니다.',
+    'corrupt-checkpoint': '실제보다 많은 메시지를 받았다고 보고합니다.',
+  },
+  decisions: {
+    equivocating: '노드 절반에게 다른 값을 제안하거나 다른 값을 수락했다고 알립니다.',
+    'corrupt-digest': '값을 변조하고, 수락한 값을 숨깁니다.',
+    'vote-for-all': '모든 제안 번호에 약속하고 수락합니다.',
+    'corrupt-view-change': '수락한 값을 알리지 않고 약속합니다.',
+    'corrupt-replies': '다른 값이 선택되었다고 알립니다.',
+  },
+  state: (how) => `비잔틴: ${how}`,
+  byzantine: '비잔틴',
+  was: (how) => `비잔틴이었음: ${how}`,
+  wasByzantine: '비잔틴이었음',
+  choose: '동작을 하나 이상 고르세요. 공개하기 전까지는 비밀입니다.',
+  more: (count) => `다른 동작 ${count}가지`,
+  correct: '프로토콜을 따르는 정상 노드입니다.',
+  correctAsFarAsKnown: '이 탭이 아는 한 정상 노드입니다.',
+  now: (how) => `비잔틴 노드입니다(${how}).`,
+  secret: '아직 비밀입니다.',
+  revealed: '모두에게 공개되었습니다.',
+  ended: (how) =>
+    `비잔틴 노드였다가(${how}) 지금은 프로토콜을 따릅니다. 실행이 끝날 때까지 모두에게 표시됩니다.`,
+  proved: '모순된 메시지를 보냈음이 서명으로 증명되었습니다. 공개를 누르면 그 탭의 현재 동작을 확인합니다.',
+  contradicted:
+    '두 노드가 이 노드에게서 모순된 메시지를 받았다고 주장합니다. 공개를 누르면 그 탭의 비잔틴 여부를 확인합니다.',
+  stop: '정상으로 되돌리기',
+  reveal: '공개',
+  setByHost: '호스트나 공동 호스트가 설정한 비잔틴 동작이라 그쪽에서만 해제할 수 있습니다.',
+  notAllowed: '호스트가 학생 노드의 비잔틴 전환을 허용하지 않았습니다.',
+  isRevealed: '이미 공개되었습니다.',
+  nothingToReveal: '이 탭이 아는 한 정상 노드입니다.',
+  tabClosed: '탭이 닫혀 있습니다. 먼저 다시 여세요.',
+};

@@ -1,0 +1,19 @@
+import { useScreen } from '../screen.js';
+import { ChatBox } from './ChatBox.js';
+import { CommandBox } from './CommandBox.js';
+import { ProposeBox } from './ProposeBox.js';
+
+/**
+ * Renders the text input that suits the running protocol: a chat message, a Paxos proposal or a store
+ * command. `title` labels the command input.
+ */
+export function ProtocolInput(props: { readonly title: string }) {
+  switch (useScreen().kind) {
+    case 'broadcast':
+      return <ChatBox />;
+    case 'decision':
+      return <ProposeBox />;
+    case 'log':
+      return <CommandBox title={props.title} />;
+  }
+}

@@ -1,0 +1,13 @@
+import type { QuorateApi } from '../../api/types.js';
+
+/** The number of messages in a burst: few enough to follow on screen, and enough to be reordered. */
+export const numberedMessageCount = 5;
+
+/**
+ * Broadcasts a burst of numbered messages concurrently, which makes reordered or missing deliveries easy to
+ * see.
+ */
+export async function broadcastNumberedMessages(quorate: QuorateApi, name: string): Promise<void> {
+  const numbers = Array.from({ length: numberedMessageCount }, (_, i) => i + 1);
+  await Promise.all(numbers.map((number) => quorate.broadcast(`${name} ${number}`)));
+}

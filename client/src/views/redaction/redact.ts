@@ -1,0 +1,38 @@
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { RoomInfo } from '../../api/types.js';
+import { markUpNodeName, markUpUserText } from '../../strings/index.js';
+import { createRedactor, type Redactor } from './redactor.js';
+
+const asIs: Redactor = (text) => text;
+const room = signal<ReadonlySignal<RoomInfo | null> | null>(null);
+/**
+ * The words that the room's host has hidden from all screens. The same array is returned until the room's
+ * settings change, which avoids needless rendering.
+ */
+const hidden = computed(() => room.value?.value?.hiddenWords);
+const redactor = computed(() =>
+  hidden.value === undefined || hidden.value.length === 0 ? asIs : createRedactor(hidden.value),
+);
+
+/** Makes every screen redact the words that are hidden in the given room. */
+export function enableRedaction(of: ReadonlySignal<RoomInfo | null>): void {
+  room.value = of;
+}
+
+/**
+ * Replaces the words that the host has hidden with placeholders, for display only.
+ * Screens must pass all user-written text through this function, `quoteUserText` or `UserText`. A calling
+ * component renders again when the hidden words change.
+ */
+export function redact(text: string): string {
+  return redactor.value(text);
+}
+
+/**
+ * Marks up user-written text for use in a sentence, where the host can click it to hide it. Text that is
+ * already partly redacted is not clickable.
+ */
+export function quoteUserText(text: string): string {
+  const shown = redact(text);
+  return shown === text ? markUpUserText(text) : markUpNodeName(shown);
+}

@@ -1,0 +1,237 @@
+import { describe, expect, it } from 'vitest';
+import type { MessageMutator, Protocol, Signed } from '../../core/index.js';
+import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
+import {
+  harnessRunId,
+  RuntimeHarness,
+  type ToyMessage,
+  type ToyOptions,
+  type ToySignedStatement,
+  toyProtocol,
+} from '../../sim/testing/index.js';
+import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
+
+const claim = (signer: string, text: string): Signed<ToySignedStatement> => ({
+  signer,
+  instance: 'server',
+  statement: 'claim',
+  body: { text, inner: null },
+  signature: null,
+});
+
+/**
+ * A message mutator for the toy protocol. It classifies signed messages as votes and plain text messages as
+ * replies.
+ */
+const mutator: MessageMutator<ToyMessage> = {
+  classify: ({ type }) => ({ kind: type === 'claim' ? 'vote' : 'reply', leader: null }),
+  recordProposal: () => undefined,
+  mutate: (message, mutation, { self }) =>
+    message.type === 'claim' && mutation !== 'alter-result'
+      ? { type: 'claim', claim: claim(self, mutation) }
+      : null,
+  voteFor: (message, { self }) =>
+    message.type === 'claim' ? [{ type: 'claim', claim: claim(self, 'so say I') }] : [],
+  impersonate: (message, as) =>
+    message.type === 'claim'
+      ? { type: 'claim', claim: { ...claim(as, 'forged'), signature: Uint8Array.of(1) } }
+      : null,
+};
+type Toy = Protocol<never, never, ToyMessage, ToyOptions>;
+const forgeable = { ...(toyProtocol as unknown as Toy), mutator };
+
+/** Creates three nodes, the first of which is Byzantine. */
+function harnessWith(strategy: ByzantineStrategy): RuntimeHarness {
+  const harness = new RuntimeHarness({ nodes: 3 });
+  for (const node of harness.nodes) {
+    node.boot();
+    harness.startRun(node, { protocol: forgeable });
+  }
+  harness.run(100);
+  const spec: ByzantineSpec = { strategies: [strategy], plan: 1, colluders: ['n1'] };
+  harness.node(1).runtime.setByzantine(harnessRunId, spec);
+  return harness;
+}
+
+const claimTo = (harness: RuntimeHarness, instance = 'server'): void =>
+  harness
+    .node(1)
+    .performEffects(
+      [{ type: 'send', to: 'n2', message: { type: 'claim', claim: claim('n1', 'the truth') } }],
+      instance,
+    );
+
+describe('a Byzantine node', () => {
+  it('signs mutated messages with its own key', () => {
+    const harness = harnessWith('corrupt-checkpoint');
+    claimTo(harness);
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual(['alter-state']);
+    expect(harness.node(2).traced('lost')).toEqual([]);
+  });
+
+  it("cannot get a message delivered in another node's name", () => {
+    const harness = harnessWith('forge-votes');
+    claimTo(harness);
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual(['the truth']);
+    expect(
+      harness
+        .node(2)
+        .traced('lost')
+        .map(({ reason }) => reason),
+    ).toEqual(['forged', 'forged']);
+  });
+
+  it('can withhold or delay messages', () => {
+    const silent = harnessWith('silent');
+    claimTo(silent);
+    const late = harnessWith('delaying');
+    claimTo(late);
+    const stopped = harnessWith('delaying');
+    claimTo(stopped);
+    for (const harness of [silent, late, stopped]) harness.run(5);
+    expect(late.node(2).texts()).toEqual([]);
+    stopped.node(1).runtime.stopRun(harnessRunId);
+    for (const harness of [silent, late, stopped]) harness.run(2_100);
+    expect([silent, late, stopped].map((harness) => harness.node(2).texts())).toEqual([
+      [],
+      ['the truth'],
+      [],
+    ]);
+  });
+
+  it('can delay a snapshot, or withhold it so that the transfer appears to have failed', () => {
+    const send = (strategy: ByzantineStrategy): RuntimeHarness => {
+      const harness = harnessWith(strategy);
+      harness.node(1).performEffects([
+        { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+        { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
+      ]);
+      harness.run(20);
+      harness
+        .node(1)
+        .performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'say', text: 'a snapshot' } }]);
+      harness.run(20);
+      return harness;
+    };
+    const [silent, late, repeating] = [send('silent'), send('delaying'), send('replay')];
+    expect([silent, late, repeating].map((harness) => harness.node(2).texts())).toEqual([
+      [],
+      [],
+      ['a snapshot'],
+    ]);
+    for (const harness of [silent, late]) harness.run(20_000);
+    expect([silent, late].map((harness) => harness.node(2).texts())).toEqual([[], ['a snapshot']]);
+    expect([silent, late].map((harness) => harness.node(1).eventsOfType('snapshotSent')[0]?.ok)).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it('can send extra messages in response to those that it receives', () => {
+    const harness = harnessWith('vote-for-all');
+    harness
+      .node(2)
+      .performEffects([
+        { type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'so it is') } },
+      ]);
+    harness.run(20);
+    expect([harness.node(2).texts(), harness.node(3).texts()]).toEqual([['so say I'], ['so say I']]);
+    const toClient = { type: 'claim', claim: claim('n2', 'and so on') } as const;
+    harness.node(2).performEffects([{ type: 'send', to: 'n1', instance: 'client', message: toClient }]);
+    harness.run(20);
+    expect(harness.node(2).texts()).toHaveLength(1);
+  });
+
+  it('does not alter the messages that it sends as a client', () => {
+    const harness = harnessWith('silent');
+    claimTo(harness, 'client');
+    harness.run(20);
+    expect(harness.node(2).eventsOfType('deliver', 'client')).toHaveLength(1);
+  });
+
+  it('behaves correctly again once its Byzantine behaviour is cleared', () => {
+    const harness = harnessWith('silent');
+    harness.node(1).runtime.setByzantine(harnessRunId, null);
+    claimTo(harness);
+    harness.run(20);
+    expect(harness.node(2).texts()).toEqual(['the truth']);
+    const plain = new RuntimeHarness({ nodes: 1 }).start();
+    const setStrategy = (strategy: ByzantineStrategy): void =>
+      plain.node(1).runtime.setByzantine(harnessRunId, { strategies: [strategy], plan: 1, colluders: [] });
+    for (const strategy of ['silent', 'delaying', 'replay', 'targeted', 'random'] as const)
+      setStrategy(strategy);
+    for (const strategy of ['equivocating', 'colluding'] as const)
+      expect(() => setStrategy(strategy)).toThrow(RangeError);
+  });
+});
+
+describe('secrecy of Byzantine behaviour', () => {
+  it.each(byzantineStrategies)(
+    'does not reveal the strategy %s in the trace or the input recording',
+    (strategy) => {
+      const harness = harnessWith(strategy);
+      claimTo(harness);
+      harness
+        .node(2)
+        .performEffects([
+          { type: 'send', to: 'n1', message: { type: 'claim', claim: claim('n2', 'it is') } },
+        ]);
+      harness.node(1).runtime.emitKeyframes();
+      harness.run(3_000);
+      const exported = JSON.stringify([
+        harness.node(1).trace,
+        harness.node(1).runtime.inputs(harnessRunId, 'server'),
+      ]);
+      expect(exported).not.toMatch(new RegExp(`"${strategy}"|adversary|colluders|byzantine`, 'i'));
+      expect(exported.length).toBeGreaterThan(100);
+    },
+  );
+});
+
+describe('snapshot digests', () => {
+  it('accompany a snapshot that is taken, received or loaded, if the protocol asks for them', () => {
+    const protocol = { ...toyProtocol, signed: { statementsIn: () => [], provesSnapshots: true } };
+    const harness = new RuntimeHarness({ nodes: 2 });
+    for (const node of harness.nodes) {
+      node.boot();
+      harness.startRun(node, { protocol });
+    }
+    harness.run(100);
+    harness.node(1).performEffects([
+      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+      { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
+    ]);
+    harness.run(100);
+    const [taken] = harness.node(1).eventsOfType('snapshotTaken');
+    expect(taken?.digest).toMatch(/^[0-9a-f]{64}$/);
+    harness
+      .node(1)
+      .performEffects([{ type: 'sendSnapshot', to: 'n2', message: { type: 'say', text: 'here' } }]);
+    harness.run(500);
+    expect(
+      harness
+        .node(2)
+        .eventsOfType('deliver')
+        .map(({ snapshot }) => snapshot?.digest),
+    ).toContain(taken?.digest);
+    harness.node(1).crash();
+    harness.node(1).boot();
+    harness.startRun(harness.node(1), { protocol });
+    harness.run(100);
+    expect(harness.node(1).eventsOfType('start').at(-1)?.disk.snapshot?.digest).toBe(taken?.digest);
+  });
+
+  it('are omitted if the protocol does not ask for them', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([
+      { type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] },
+      { type: 'takeSnapshot', index: 1, meta: {}, ops: [] },
+    ]);
+    harness.run(100);
+    expect(harness.node(1).eventsOfType('snapshotTaken')).toMatchObject([{ index: 1 }]);
+    expect(harness.node(1).eventsOfType('snapshotTaken')[0]?.digest).toBeUndefined();
+    expect(computeSnapshotDigest(Uint8Array.of(1))).not.toBe(computeSnapshotDigest(Uint8Array.of(2)));
+  });
+});

@@ -1,0 +1,68 @@
+import type { DeliveredBroadcast } from '../../core/index.js';
+import { formatLogEntryText } from '../../store/index.js';
+import { maxCommandTextLength, maxRecentCommands } from '../../trace/index.js';
+import { formatPayloadPreview, truncateText } from '../../wire/index.js';
+
+/**
+ * Maximum number of recent commands that are stored. It is more than the UI shows, because commands that open
+ * or renew a session have no text to display.
+ */
+const maxItems = 64;
+
+/** A log entry's command, or the payload of a broadcast. */
+type CommittedItem = { readonly command: Uint8Array | null } | { readonly payload: Uint8Array };
+export type RecentCommandsCheckpoint = readonly CommittedItem[];
+
+/**
+ * The commands that a node committed or delivered most recently. They are stored undecoded, because most are
+ * never shown.
+ */
+export class RecentCommands {
+  #items: readonly CommittedItem[] = [];
+  /**
+   * The display texts last computed, and the commands that they were computed from. They are cached because
+   * they are requested five times a second and rarely change.
+   */
+  #cache: { readonly of: readonly CommittedItem[]; readonly texts: readonly string[] } | null = null;
+
+  /** Adds committed log entries, in log order. */
+  commit(entries: readonly { readonly command: Uint8Array | null }[]): void {
+    this.#append(entries.slice(-maxItems).map(({ command }) => ({ command })));
+  }
+
+  /** Adds a delivered broadcast, or the value chosen by a single-decree protocol. */
+  deliver({ payload }: DeliveredBroadcast): void {
+    this.#append([{ payload }]);
+  }
+
+  /** Returns the text of the latest commands, newest last. */
+  texts(): readonly string[] {
+    if (this.#cache?.of === this.#items) return this.#cache.texts;
+    const texts: string[] = [];
+    // Start from the newest, because decoding a command costs as much as applying it.
+    for (let at = this.#items.length - 1; at >= 0 && texts.length < maxRecentCommands; at -= 1) {
+      const item = this.#items[at];
+      const read = item === undefined ? null : textOf(item);
+      if (read !== null) texts.unshift(truncateText(read, maxCommandTextLength));
+    }
+    this.#cache = { of: this.#items, texts };
+    return texts;
+  }
+
+  checkpoint(): RecentCommandsCheckpoint {
+    return this.#items;
+  }
+
+  restore(checkpoint: RecentCommandsCheckpoint): void {
+    this.#items = checkpoint;
+  }
+
+  #append(newest: readonly CommittedItem[]): void {
+    this.#items = [...this.#items, ...newest].slice(-maxItems);
+  }
+}
+
+function textOf(item: CommittedItem): string | null {
+  if ('payload' in item) return formatPayloadPreview(item.payload, maxCommandTextLength);
+  return item.command === null ? null : formatLogEntryText(item.command);
+}

@@ -1,0 +1,64 @@
+import {
+  type AnyProtocol,
+  assert,
+  type InstanceName,
+  type NodeId,
+  type ProtocolInstance,
+  type RunId,
+} from '../core/index.js';
+import { decodeFrame } from '../wire/index.js';
+
+/**
+ * The nodes that currently take part in a run. This is decided outside the protocol, by the host of the room.
+ */
+export type Membership = {
+  /**
+   * The nodes that run a server process: the initial voters, and every node that has since started one in
+   * order to become a voter.
+   */
+  readonly servers: readonly NodeId[];
+  /**
+   * Servers that have lost their vote, or never obtained it. They may still redirect clients, but other
+   * servers ignore them.
+   */
+  readonly retired?: readonly NodeId[];
+  /** True if only the servers take part in the run. If false, any other node in the room may be a client. */
+  readonly isGroup: boolean;
+  /** Nodes that have been removed from the room, servers included. */
+  readonly removed: readonly NodeId[];
+};
+
+/**
+ * Describes what one node needs to start a protocol run: the protocol, its initial voters, and the processes
+ * that this node runs.
+ */
+export type RunSpec = {
+  readonly run: RunId;
+  readonly protocol: AnyProtocol;
+  readonly voters: readonly NodeId[];
+  /** The result of `protocol.parseOptions`. */
+  readonly options: unknown;
+  readonly instances: readonly InstanceName[];
+};
+
+/**
+ * Returns the definition of the protocol's process with this name. Throws if the protocol does not define it,
+ * or a process that it depends on.
+ */
+export function getProcessDefinition(
+  { instances }: AnyProtocol,
+  name: InstanceName,
+): ProtocolInstance<unknown, unknown, unknown> {
+  const definition = instances[name];
+  assert(definition !== undefined, `this protocol has an instance ${name}`);
+  for (const below of Object.keys(definition.uses ?? {}))
+    assert(instances[below] !== undefined, `this protocol has the instance ${below}, which ${name} uses`);
+  return definition;
+}
+
+/** Decodes the protocol message in bytes that the process `name` received earlier. */
+export function parseFrameMessage(protocol: AnyProtocol, name: InstanceName, bytes: Uint8Array): unknown {
+  const frame = decodeFrame(bytes);
+  assert(frame.kind === 'message', 'a delivered frame is a message frame');
+  return protocol.parseMessage(frame.body, name);
+}

@@ -1,0 +1,153 @@
+import type { LeadershipStatus, NodeId, RequestId, TimerPosition } from '../../core/index.js';
+import { encodeSessionExpiryClaim, type Store, storeLimits } from '../../store/index.js';
+import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
+
+/** Number of checks for idle sessions within the shortest session timeout. */
+const checksPerTimeout = 10;
+
+type IdleSession = {
+  readonly lastUse: number;
+  readonly sinceMs: number;
+  isClaimed: boolean;
+  /**
+   * The id of the request with which this server asked the cluster to expire the session. Null if it has not
+   * asked yet, or if the request was rejected immediately.
+   */
+  request: RequestId | null;
+};
+
+/**
+ * The checkpoint of `SessionExpiry`: each session's idle state, and the position of the next check in the
+ * timer queue.
+ */
+export type SessionExpiryCheckpoint = {
+  readonly epoch: number;
+  readonly idleSessions: readonly (readonly [session: number, IdleSession])[];
+  readonly checkTimer: TimerPosition | null;
+};
+
+export type SessionExpiryDependencies = {
+  readonly self: NodeId;
+  readonly clock: ClusterClock;
+  readonly expirableSessions: Store['expirableSessions'];
+  readonly isRemoved: (client: NodeId) => boolean;
+  readonly leadershipStatus: () => LeadershipStatus;
+  /**
+   * Whether the leader alone decides that a session has timed out. False under Byzantine fault tolerance,
+   * where every server measures idle time and several must agree.
+   */
+  readonly trustsLeader: boolean;
+  /**
+   * Submits an expiry claim: a log command stating that a session has timed out. `done` receives whether it
+   * was committed.
+   */
+  readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => RequestId | null;
+  /** After a checkpoint is restored, attaches `done` again to a pending request to expire a session. */
+  readonly reattachClaim: (request: RequestId, done: (ok: boolean) => void) => void;
+};
+
+/**
+ * Expires idle client sessions. When a session times out on this node's clock, the node submits a log command
+ * to expire it, so the replicated store never depends on a clock. The store ignores the command if the
+ * session was used in the meantime.
+ *
+ * Only sessions with ephemeral entries or watches expire. A new leader restarts all timeouts, because clients
+ * may have been unable to reach a leader.
+ */
+export class SessionExpiry {
+  readonly #context: SessionExpiryDependencies;
+  #epoch = -1;
+  #idleSessions = new Map<number, IdleSession>();
+  #cancel: CancelCallback | null = null;
+  /** The time at which sessions are next checked for idleness. Infinite if no check is scheduled. */
+  #dueMs = Number.POSITIVE_INFINITY;
+
+  constructor(context: SessionExpiryDependencies) {
+    this.#context = context;
+  }
+
+  /**
+   * Schedules the next check, or brings it forward if a session now has a shorter timeout. Call it whenever
+   * the store changes.
+   */
+  scheduleCheck(): void {
+    const { clock } = this.#context;
+    const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
+    const dueMs = clock.nowMs() + afterMs;
+    if (dueMs >= this.#dueMs) return;
+    this.#cancel?.();
+    this.#dueMs = dueMs;
+    this.#cancel = clock.schedule(afterMs, () => this.#onCheckTimer());
+  }
+
+  checkpoint(): SessionExpiryCheckpoint {
+    const checkTimer = this.#context.clock.positionOf(this.#cancel);
+    return { epoch: this.#epoch, idleSessions: [...this.#idleSessions], checkTimer };
+  }
+
+  restore({ epoch, idleSessions, checkTimer }: SessionExpiryCheckpoint): void {
+    const { clock, reattachClaim } = this.#context;
+    this.#epoch = epoch;
+    this.#idleSessions = new Map(idleSessions);
+    for (const one of this.#idleSessions.values())
+      if (one.request !== null) reattachClaim(one.request, (ok) => this.#onClaimResult(one, ok));
+    this.#cancel = checkTimer && clock.scheduleAt(checkTimer, () => this.#onCheckTimer());
+    this.#dueMs = checkTimer?.[0] ?? Number.POSITIVE_INFINITY;
+  }
+
+  /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
+  reset(): void {
+    this.#idleSessions.clear();
+  }
+
+  close(): void {
+    this.#cancel?.();
+  }
+
+  /**
+   * Returns the sessions that can expire. If a session's client has been removed from the room, the session
+   * gets the minimum timeout instead of the one it requested.
+   */
+  #sessions(): ReturnType<Store['expirableSessions']> {
+    const { expirableSessions, isRemoved } = this.#context;
+    const sessionMs = storeLimits.sessionMs.min;
+    return expirableSessions().map((session) =>
+      isRemoved(session.client) ? { ...session, sessionMs } : session,
+    );
+  }
+
+  #onCheckTimer(): void {
+    this.#cancel = null;
+    this.#dueMs = Number.POSITIVE_INFINITY;
+    this.#check();
+    this.scheduleCheck();
+  }
+
+  #check(): void {
+    const { self, clock, leadershipStatus, trustsLeader } = this.#context;
+    const { epoch, leader } = leadershipStatus();
+    if (epoch !== this.#epoch || (trustsLeader && leader !== self)) this.reset();
+    this.#epoch = epoch;
+    if (trustsLeader && leader !== self) return;
+    const now = clock.nowMs();
+    const before = this.#idleSessions;
+    this.#idleSessions = new Map();
+    for (const { session, lastUse, sessionMs } of this.#sessions()) {
+      const known = before.get(session);
+      const idle =
+        known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
+      this.#idleSessions.set(session, idle);
+      if (!idle.isClaimed && now - idle.sinceMs >= sessionMs) this.#claim(session, idle);
+    }
+  }
+
+  #claim(session: number, idle: IdleSession): void {
+    idle.isClaimed = true;
+    const claim = encodeSessionExpiryClaim({ session, lastUse: idle.lastUse });
+    idle.request = this.#context.claim(claim, (ok) => this.#onClaimResult(idle, ok));
+  }
+
+  #onClaimResult(idle: IdleSession, ok: boolean): void {
+    idle.isClaimed = ok;
+  }
+}

@@ -1,0 +1,214 @@
+import { describe, expect, it } from 'vitest';
+import type { Observation, ProtocolKind } from '../../core/index.js';
+import { harnessRunId, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
+import { encodeOperation } from '../../store/index.js';
+import { type PauseTrigger, PauseTriggerDetector } from './stepping.js';
+
+const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
+
+function paused(): RuntimeHarness {
+  const harness = new RuntimeHarness({ nodes: 3 }).start();
+  for (const node of harness.nodes) node.runtime.setTimeScale(1, true);
+  return harness;
+}
+
+/** Returns the ids of the messages waiting at the second node, in arrival order. */
+function waiting(harness: RuntimeHarness): string[] {
+  harness.run(20);
+  return harness
+    .node(2)
+    .traced('arrived')
+    .map(({ message }) => message);
+}
+
+describe('stepping a paused cluster', () => {
+  it('delivers only the chosen message', () => {
+    const harness = paused();
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
+    const [, second] = waiting(harness);
+    expect(harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message: second ?? '' })).toBeNull();
+    harness.run(1_000);
+    expect(harness.node(2).texts()).toEqual(['b']);
+  });
+
+  it('drops only the chosen message and traces the loss', () => {
+    const harness = paused();
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.node(2).injectMessage('n3', { type: 'say', text: 'b' });
+    const [message = ''] = waiting(harness);
+    expect(harness.node(2).runtime.step(harnessRunId, { kind: 'lose', message })).toBeNull();
+    harness.node(2).runtime.setTimeScale(1, false);
+    harness.run(1_000);
+    expect(harness.node(2).texts()).toEqual(['b']);
+    expect(harness.node(2).traced('lost')).toMatchObject([{ message, from: 'n1', reason: 'drop' }]);
+  });
+
+  it('never lets a message overtake an earlier one from the same sender', () => {
+    const harness = paused();
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'a' });
+    harness.node(2).injectMessage('n1', { type: 'say', text: 'b' });
+    const [first, second] = waiting(harness);
+    const deliver = (message = '') =>
+      harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message });
+    expect(deliver(second)).toBe('not-first');
+    expect(deliver(first)).toBeNull();
+    expect(deliver(second)).toBeNull();
+    expect(deliver(second)).toBe('not-pending');
+    expect(harness.node(2).texts()).toEqual(['a', 'b']);
+  });
+
+  it('fires the chosen timer exactly once', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([
+      { type: 'setTimer', timer: 's', afterMs: 10 },
+      { type: 'setTimer', timer: 't', afterMs: 5_000 },
+    ]);
+    harness.node(1).runtime.setTimeScale(1, true);
+    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBeNull();
+    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBe('not-pending');
+    harness.run(9_000);
+    expect(harness.node(1).eventsOfType('timeout')).toMatchObject([{ timer: 't' }]);
+  });
+
+  it('rejects a manual step if the cluster is not paused or the run id is unknown', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start();
+    harness.node(1).performEffects([{ type: 'setTimer', timer: 't', afterMs: 5_000 }]);
+    expect(harness.node(1).runtime.step(harnessRunId, fire('t'))).toBe('not-paused');
+    harness.node(1).runtime.setTimeScale(1, true);
+    expect(harness.node(1).runtime.step('another', fire('t'))).toBe('not-pending');
+    expect(harness.node(1).eventsOfType('timeout')).toEqual([]);
+  });
+
+  it('delivers the remaining messages in order on resume', () => {
+    const harness = paused();
+    for (const text of ['a', 'b', 'c']) harness.node(2).injectMessage('n1', { type: 'say', text });
+    const [first] = waiting(harness);
+    harness.node(2).runtime.step(harnessRunId, { kind: 'deliver', message: first ?? '' });
+    for (const node of harness.nodes) node.runtime.setTimeScale(1, false);
+    harness.run(100);
+    expect(harness.node(2).texts()).toEqual(['a', 'b', 'c']);
+  });
+});
+
+describe('pausing automatically at a protocol event', () => {
+  const observation = (change: Partial<Observation>): Observation => ({
+    role: 'toy',
+    leader: null,
+    firstIndex: 1,
+    lastIndex: 9,
+    appliedIndex: 3,
+    logEpochs: [],
+    detail: {},
+    epoch: 1,
+    commitIndex: 3,
+    ...change,
+  });
+
+  const detectorFor = (milestone: PauseTrigger, now: Observation, kind: ProtocolKind = 'log') =>
+    new PauseTriggerDetector({ milestone, committed: 0 }, 'a', now, { kind });
+
+  it('detects a commit when a node first learns the chosen value', () => {
+    const watch = detectorFor('commit', observation({}), 'decision');
+    expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(false);
+    expect(watch.isReached(observation({ commitIndex: 4 }))).toBe(true);
+  });
+
+  it('detects each new vote, whether granted or refused', () => {
+    const now = observation({ votes: { a: 'yes' } });
+    const watch = detectorFor('vote', now);
+    expect(watch.isReached(now)).toBe(false);
+    expect(watch.isReached(observation({ commitIndex: 9, leader: 'b' }))).toBe(false);
+    expect(watch.isReached(observation({ votes: { a: 'yes', b: 'no' } }))).toBe(true);
+    expect(watch.isReached(observation({ epoch: 2, votes: { a: 'yes' } }))).toBe(true);
+  });
+
+  it('detects the vote that completes a quorum', () => {
+    const candidate = observation({ votes: { a: 'yes' } });
+    for (const after of [observation({ leader: 'a' }), observation({ commitIndex: 4 })]) {
+      const watch = detectorFor('vote', candidate);
+      expect(watch.isReached(after)).toBe(true);
+      expect(watch.isReached(after)).toBe(false);
+    }
+  });
+
+  it('detects a new candidacy but not a pre-vote', () => {
+    const watch = detectorFor('candidacy', observation({ votes: { b: 'yes' } }));
+    expect(watch.isReached(observation({ epoch: 2, role: 'pre-candidate', votes: {} }))).toBe(false);
+    expect(watch.isReached(observation({ epoch: 2, role: 'candidate', votes: {} }))).toBe(true);
+    expect(watch.isReached(observation({ epoch: 2, role: 'candidate', votes: { b: 'yes' } }))).toBe(false);
+    expect(watch.isReached(observation({ epoch: 3, role: 'candidate', votes: {} }))).toBe(true);
+  });
+
+  it('detects that this node has become leader of a new epoch', () => {
+    const watch = detectorFor('lead', observation({ leader: 'b' }));
+    expect(watch.isReached(observation({ leader: 'a', epoch: 2, votesNeeded: 3 }))).toBe(false);
+    expect(watch.isReached(observation({ leader: 'a', epoch: 2 }))).toBe(true);
+    expect(watch.isReached(observation({ leader: 'a', epoch: 2, commitIndex: 9 }))).toBe(false);
+  });
+
+  it('detects no new vote when the same votes are listed in another order', () => {
+    const candidate = observation({ votes: { a: 'yes', b: 'no' } });
+    const watch = detectorFor('vote', candidate);
+    expect(watch.isReached(observation({ votes: { b: 'no', a: 'yes' }, leader: 'a' }))).toBe(false);
+    expect(watch.isReached(observation({ votes: {} }))).toBe(false);
+    expect(detectorFor('vote', candidate).isReached(observation({ votes: { a: 'yes', b: 'yes' } }))).toBe(
+      true,
+    );
+  });
+
+  // The toy protocol has no leaders or user commands, so treat it as a single-decree protocol.
+  const choosing = { protocol: { ...toyProtocol, kind: 'decision' } } as const;
+
+  it('pauses the node in the step in which the event occurs', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
+    const { runtime } = harness.node(1);
+    runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
+    harness.node(1).performEffects([{ type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] }]);
+    expect(runtime.paused).toBe(true);
+  });
+
+  it('pauses only the node at which the event occurred', () => {
+    const harness = new RuntimeHarness({ nodes: 2 }).start(choosing);
+    const [one, other] = harness.nodes.map(({ runtime }) => runtime);
+    let reached = 0;
+    for (const runtime of [one, other]) {
+      runtime?.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => {
+        reached += 1;
+      });
+    }
+    harness.run(100);
+    expect(one?.paused).toBe(false);
+    one?.request(
+      harnessRunId,
+      'propose',
+      encodeOperation({ op: 'put', path: '/a', value: 1 }),
+      () => undefined,
+    );
+    expect(one?.paused).toBe(true);
+    expect(other?.paused).toBe(false);
+    one?.setTimeScale(1, false);
+    one?.request(
+      harnessRunId,
+      'propose',
+      encodeOperation({ op: 'put', path: '/a', value: 2 }),
+      () => undefined,
+    );
+    expect(one?.paused).toBe(false);
+    expect(reached).toBe(1);
+  });
+
+  it('does not pause once the request to pause has been cancelled', () => {
+    const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
+    const { runtime } = harness.node(1);
+    runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
+    runtime.pauseAt(harnessRunId, null, () => undefined);
+    runtime.request(
+      harnessRunId,
+      'propose',
+      encodeOperation({ op: 'put', path: '/a', value: 1 }),
+      () => undefined,
+    );
+    expect(runtime.paused).toBe(false);
+  });
+});

@@ -1,0 +1,72 @@
+import type { NodeId } from '../core/index.js';
+import { extractChatMessageFromCommand } from './chat.js';
+import { type Command, type Json, tryDecodeOperation } from './command.js';
+import { decodeLogCommand } from './envelope.js';
+
+/** Formats a command as a user would type it. */
+export function formatCommandText(command: Command): string {
+  switch (command.op) {
+    case 'put':
+      return `put ${command.path} ${formatValueText(command.value)}`;
+    case 'cas':
+      return `cas ${command.path} ${formatValueText(command.from)} ${formatValueText(command.to)}`;
+    case 'create': {
+      const kinds = [command.ephemeral && 'ephemeral', command.sequential && 'sequential'].filter(Boolean);
+      return ['create', ...kinds, command.path, formatValueText(command.value)].join(' ');
+    }
+    case 'watch':
+      return `watch ${command.of} ${command.path}`;
+    default:
+      return `${command.op} ${command.path}`;
+  }
+}
+
+/** Formats a value as a user would type it. */
+export function formatValueText(value: Json): string {
+  return typeof value === 'string' && value !== '' && parseValueText(value) === value
+    ? value
+    : JSON.stringify(value);
+}
+
+/** Parses a typed value as JSON, or returns it as a string if it is not valid JSON. */
+export function parseValueText(text: string): Json {
+  try {
+    return JSON.parse(text) as Json;
+  } catch (error) {
+    if (error instanceof SyntaxError) return text;
+    throw error;
+  }
+}
+
+/**
+ * The author and display text of a log entry. `request` distinguishes the command from the author's other
+ * commands, and stays the same when the command is retried.
+ */
+export type EntryDescription = { readonly author: NodeId; readonly text: string; readonly request: string };
+
+/**
+ * Returns a log entry's author and display text. Returns null if the entry holds no user command, sets a
+ * watch or creates an ephemeral entry.
+ */
+export function describeEntry(entry: Uint8Array): EntryDescription | null {
+  const command = decodeLogCommand(entry);
+  if (command?.kind !== 'command') return null;
+  const operation = tryDecodeOperation(command.operation);
+  if (operation === null || operation.op === 'watch') return null;
+  if (operation.op === 'create' && operation.ephemeral === true) return null;
+  const text = formatLogEntryText(entry);
+  const { client: author, session, sequence } = command;
+  return text === null ? null : { author, text, request: `${session}/${sequence}` };
+}
+
+/**
+ * Formats a log entry's command as a user would type it. A chat message is shown as just its value. Returns
+ * null if the entry holds no user command.
+ */
+export function formatLogEntryText(entry: Uint8Array): string | null {
+  const command = decodeLogCommand(entry);
+  const operation = command?.kind === 'command' ? tryDecodeOperation(command.operation) : null;
+  if (operation === null) return null;
+  const chat = extractChatMessageFromCommand(operation);
+  return chat === null ? formatCommandText(operation) : formatValueText(chat.value);
+}

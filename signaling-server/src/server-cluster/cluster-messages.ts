@@ -1,0 +1,54 @@
+import type { MemberLeftEvent } from '@quorate/shared/wire';
+import type { ReplicatedJoinRecord } from '../rooms/rooms.js';
+
+type Route = { readonly code: string; readonly from: string; readonly to: string };
+
+/**
+ * A signal or relay packet from one room member to another. Signal data is carried as JSON text, because
+ * MessagePack rejects some keys that JSON allows.
+ */
+export type RoutedMessage =
+  | (Route & { readonly kind: 'signal'; readonly generation: number; readonly json: string })
+  | (Route & { readonly kind: 'packet'; readonly packet: Uint8Array });
+
+/**
+ * A message that a server broadcasts to the other servers. Different releases run side by side during an
+ * upgrade, so add new kinds and fields but never change existing ones.
+ */
+export type ClusterMessage =
+  | { readonly kind: 'routed'; readonly server: string; readonly routed: RoutedMessage }
+  | { readonly kind: 'joined'; readonly claim: ReplicatedJoinRecord }
+  | ({ readonly kind: 'left'; readonly code: string } & MemberLeftEvent)
+  /** The full list of memberships on the sending server. */
+  | { readonly kind: 'memberships'; readonly claims: readonly ReplicatedJoinRecord[] };
+
+/** This server's interface to the other signaling servers that share its rooms. */
+export type ServerCluster = {
+  /** Broadcasts a message to all other servers. Delivery is in order and at most once. */
+  broadcast(message: ClusterMessage): void;
+  /**
+   * Whether Redis is unreachable or congested, in which case signals and packets for other servers should be
+   * refused.
+   */
+  readonly isBusy: boolean;
+  /**
+   * Resolves to true once this server has all the state that the other servers had at the time of the call,
+   * or to false if that cannot be confirmed.
+   */
+  sync(): Promise<boolean>;
+  /** Number of reachable servers, including this one. */
+  readonly serverCount: number;
+  /** Whether the connection to Redis is down. */
+  readonly isDisconnected: boolean;
+  close(): void;
+};
+
+/** The no-op cluster of a server that runs without Redis. */
+export const singleServerCluster: ServerCluster = {
+  broadcast: () => undefined,
+  isBusy: false,
+  sync: () => Promise.resolve(true),
+  serverCount: 1,
+  isDisconnected: false,
+  close: () => undefined,
+};
