@@ -13,8 +13,8 @@ import { type Screen, useScreen } from '../screen.js';
 import { getEpochColourCssVar } from '../theme.js';
 import { getPartitionLabel } from './describe-partition.js';
 
-/** The number of timeline events to label on wide and narrow screens. */
-const maxLabels = { wide: 6, narrow: 2 } as const;
+/** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
+const maxLabels = { wide: 6, projector: 4, narrow: 2 } as const;
 const narrowPx = 720;
 
 /**
@@ -28,7 +28,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const { events: timelineEvents } = narration;
   const past = screen.store.past.shown.value;
   if (timelineEvents.length === 0) return <div class="timeline" />;
-  const maxShown = innerWidth < narrowPx ? maxLabels.narrow : maxLabels.wide;
+  const maxShown = maxLabels[innerWidth < narrowPx ? 'narrow' : screen.isProjector ? 'projector' : 'wide'];
   const nowMs = screen.store.liveMs();
   const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
   const position =
