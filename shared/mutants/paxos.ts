@@ -267,7 +267,7 @@ const learners: readonly Mutant[] = [
       {
         file: learner,
         find: 'other.ballot === ballot && computeValueId',
-        replace: 'valueId',
+        replace: 'computeValueId',
       },
     ],
     nodes: 5,
