@@ -39,6 +39,8 @@ export default defineConfig({
   use: {
     browserName: 'chromium',
     headless: true,
+    // Without this, a click on a missing element waits until the test times out.
+    actionTimeout: 60_000,
     // Trace only actions, console and network. Screenshots of five tabs cost more than the tabs themselves.
     trace: { mode: 'retain-on-failure', screenshots: false, snapshots: false },
     launchOptions: {

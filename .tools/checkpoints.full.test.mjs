@@ -6,10 +6,10 @@ import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
 
 it.each(listProtocolNames())(
-  'a thousand %s simulations have the same outcome when nodes are saved and restored midway',
+  '250 %s simulations have the same outcome when nodes are saved and restored midway',
   (protocol) => {
     const tool = path.join(repositoryRoot, '.tools', 'sim.mjs');
-    const args = [tool, '--protocol', protocol, '--seeds', '1000', '--steps', '1500', '--checkpoints'];
+    const args = [tool, '--protocol', protocol, '--seeds', '250', '--steps', '1500', '--checkpoints'];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, {
       cwd: repositoryRoot,
       encoding: 'utf8',

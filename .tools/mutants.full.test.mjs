@@ -5,27 +5,17 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, it } from 'vitest';
 import { repositoryRoot } from './process.mjs';
 
-/** @param {readonly string[]} args */
-function findsAll(...args) {
-  const tool = path.join(repositoryRoot, '.tools', 'mutants.mjs');
-  const { status, stdout, stderr } = spawnSync(process.execPath, [tool, ...args], {
-    cwd: repositoryRoot,
-    encoding: 'utf8',
-  });
-  expect(status, `${stdout}\n${stderr}`).toBe(0);
-}
-
-const withBaseline = ['raft', ...listProtocolNames('broadcast')];
-
-it.each(withBaseline)(
-  'the simulator detects every deliberate bug (mutant) in %s, and reports nothing for the unmodified protocol',
-  (protocol) => findsAll('--protocol', protocol),
-  3_600_000,
-);
-
-// The baselines of these protocols are run separately, with thousands of seeds.
-it.each(listProtocolNames().filter((name) => !withBaseline.includes(name)))(
+// The unmodified protocols are simulated separately, by `npm run swarm`.
+it.each(listProtocolNames())(
   'the simulator detects every deliberate bug (mutant) in %s',
-  (protocol) => findsAll('--protocol', protocol, '--no-baseline'),
+  (protocol) => {
+    const tool = path.join(repositoryRoot, '.tools', 'mutants.mjs');
+    const args = [tool, '--protocol', protocol, '--no-baseline'];
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+      cwd: repositoryRoot,
+      encoding: 'utf8',
+    });
+    expect(status, `${stdout}\n${stderr}`).toBe(0);
+  },
   3_600_000,
 );
