@@ -1,6 +1,6 @@
 import process from 'node:process';
 import { defineConfig } from '@playwright/test';
-import { findInstalledChromium } from './.tools/setup.mjs';
+import { findInstalledChromium } from './scripts/setup.mjs';
 
 const full = process.env['QUORATE_FULL'] === '1';
 const executablePath = process.env['QUORATE_CHROMIUM'] ?? (await findInstalledChromium());

@@ -8,8 +8,8 @@ import { defaultClientConditions, defineConfig, type Plugin } from 'vite';
 // intermediate build.
 const conditions = ['source', ...defaultClientConditions];
 
-const peerParts = path.join(import.meta.dirname, 'src/mesh/browser/simple-peer-parts.ts');
-const noDebug = path.join(import.meta.dirname, 'src/mesh/browser/no-debug.ts');
+const peerParts = path.join(import.meta.dirname, 'src/net/browser/simple-peer-parts.ts');
+const noDebug = path.join(import.meta.dirname, 'src/net/browser/no-debug.ts');
 
 /**
  * Writes gzipped copies of the built files for the server to send. Size matters because a whole class loads

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { createSigner } from '../client/src/live/signatures.js';
+import { createSigner } from '../client/src/app/live/signatures.js';
 import { createObserverIdentity } from '../client/src/node/index.js';
 import { createRoomDocument, type RoomDocument } from '../client/src/room/document/document.js';
 import {

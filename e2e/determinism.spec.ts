@@ -4,7 +4,7 @@ import path from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
 import { build, type PreviewServer, preview } from 'vite';
-import type { computeFuzzFingerprint } from '../client/src/simulated-room/swarm/run-room.js';
+import type { computeFuzzFingerprint } from '../client/testing/room-fuzzer/run-room.js';
 import { startFirefox } from './support/firefox.js';
 
 type Rooms = { readonly computeFuzzFingerprint: typeof computeFuzzFingerprint };
@@ -22,7 +22,7 @@ let nodeFingerprints: readonly string[] = [];
 
 test.beforeAll(async () => {
   folder = await mkdtemp(path.join(tmpdir(), 'quorate-rooms-'));
-  const entry = path.join(root, 'src/simulated-room/swarm/run-room.ts');
+  const entry = path.join(root, 'testing/room-fuzzer/run-room.ts');
   await build({
     root,
     logLevel: 'error',

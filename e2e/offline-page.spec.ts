@@ -4,12 +4,12 @@ import { pathToFileURL } from 'node:url';
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, test } from '@playwright/test';
 import { quorateVersion } from '@quorate/shared/core';
-import { challengeNames, challenges, createChallengeSetup } from '../client/src/challenges/index.js';
+import { challengeNames, challenges, createChallengeSetup } from '../client/src/lessons/challenges/index.js';
 import {
   failingAttempts,
   failureReasonsWithoutTraceEvent,
   referenceSolutions,
-} from '../client/src/challenges/testing/solutions.js';
+} from '../client/testing/challenges/solutions.js';
 import { startFirefox } from './support/firefox.js';
 import { repositoryRoot } from './support/root.js';
 import { startWebKit } from './support/safari.js';

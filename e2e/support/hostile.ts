@@ -1,7 +1,7 @@
 import type { BrowserContext, Page } from '@playwright/test';
 import { maxCounter } from '@quorate/shared/core';
 import { deflate, encodeValue } from '@quorate/shared/wire';
-import { isTransportSwitchFrame } from '../../client/src/mesh/paths/markers.js';
+import { isTransportSwitchFrame } from '../../client/src/net/paths/markers.js';
 import { controlPlaneVersion } from '../../client/src/room/control-plane/messages.js';
 import { type Tab, waitForJoin } from './tabs.js';
 
@@ -14,7 +14,7 @@ declare global {
   }
 }
 
-/** Version of the link framing format. This and the following constants mirror client/src/framing/framing.ts. */
+/** Version of the link framing format. This and the following constants mirror client/src/net/framing/framing.ts. */
 const framingVersion = 1;
 const maxSegmentBytes = 16_000;
 const lanes = { control: 1, protocol: 2, bulk: 3 } as const;

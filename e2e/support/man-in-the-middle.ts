@@ -19,7 +19,7 @@ declare global {
 
 /**
  * IDs of the two WebRTC data channels of a link. They mirror
- * client/src/mesh/browser/simple-peer-connection.ts.
+ * client/src/net/browser/simple-peer-connection.ts.
  */
 const channelIds = { main: 63, bulk: 64 };
 

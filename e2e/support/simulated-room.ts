@@ -5,7 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page, test } from '@playwright/test';
 import { build, preview } from 'vite';
-import type { SimulatedApp } from '../../client/src/live/simulated-app.js';
+import type { SimulatedApp } from '../../client/src/app/live/simulated-app.js';
 import { repositoryRoot } from './root.js';
 
 declare global {
@@ -16,7 +16,7 @@ declare global {
 
 /**
  * The client package. Its `dev.html` runs the real UI on a simulated room in one page. See
- * client/src/dev-main.ts for its URL parameters.
+ * client/src/app/dev-main.ts for its URL parameters.
  */
 const client = path.join(repositoryRoot, 'client');
 

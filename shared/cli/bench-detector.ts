@@ -7,7 +7,7 @@ import {
   measureFailureDetectionTimes,
   measureFalseSuspicions,
   type TabFailure,
-} from '../src/sim/index.js';
+} from '../src/simulator/index.js';
 import { parseBenchArguments } from './bench-detector-options.js';
 import { type DetectionTimes, type DetectorBenchRow, formatDetectorTable } from './bench-detector-table.js';
 

@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 import { Command } from 'commander';
-import { measureLeaderlessTime } from '../src/sim/index.js';
+import { measureLeaderlessTime } from '../src/simulator/index.js';
 import { createIntegerOptionParser } from './numbers.js';
 
 /**

@@ -4,7 +4,7 @@ import {
   expectedMessageCounts,
   measureCommandCostUnderLoad,
   measureSingleCommandCost,
-} from '../src/sim/index.js';
+} from '../src/simulator/index.js';
 
 const sizes = [3, 4, 5, 7];
 const minPbftNodes = 4;

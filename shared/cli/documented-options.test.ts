@@ -3,17 +3,12 @@ import { describe, expect, test } from 'vitest';
 import { listProtocolNames } from '../src/manifest.js';
 import { findProtocol } from '../src/registry.js';
 
-const folders = listProtocolNames().map(
-  (name) =>
-    [name, `${findProtocol(name)?.kind === 'broadcast' ? 'broadcast' : 'consensus'}/${name}`] as const,
-);
-
-describe.each(folders)('the README of %s', (protocolName, folder) => {
+describe.each(listProtocolNames())('the README of %s', (protocolName) => {
   const protocol = findProtocol(protocolName);
   if (protocol === null) throw new Error(`Unknown protocol ${protocolName}.`);
   const { parseOptions } = protocol;
   const defaults = parseOptions({}) as { readonly [name: string]: unknown };
-  const rows = readOptionTable(folder, defaults);
+  const rows = readOptionTable(protocolName, defaults);
 
   test('lists every option with its default', () => {
     const listed = Object.fromEntries(rows.map(({ name, defaultValue }) => [name, defaultValue]));
@@ -39,8 +34,8 @@ describe.each(folders)('the README of %s', (protocolName, folder) => {
 type Row = { readonly name: string; readonly defaultValue: string; readonly range: string };
 
 /** Parses the table of options in a protocol's README. */
-function readOptionTable(folder: string, defaults: { readonly [name: string]: unknown }): Row[] {
-  const readme = new URL(`../src/${folder}/README.md`, import.meta.url);
+function readOptionTable(protocolName: string, defaults: { readonly [name: string]: unknown }): Row[] {
+  const readme = new URL(`../src/protocols/${protocolName}/README.md`, import.meta.url);
   return readFileSync(readme, 'utf8')
     .split('\n')
     .flatMap((line) => {

@@ -7,7 +7,7 @@ import {
   benchSchedule,
   runBenchmarkCase,
   toBenchmarkRows,
-} from '../src/broadcast/gossip/bench/index.js';
+} from '../src/protocols/gossip/bench/index.js';
 
 const usage = `npm run bench -- gossip [--nodes LIST] [--failing LIST] [--seeds N] [--json]
 

@@ -5,7 +5,7 @@ import {
   runMutantOnThread,
   simulationStepsPerSeed,
 } from '../mutants/index.js';
-import { faultKinds, maxFaultPhaseMs } from '../src/sim/index.js';
+import { faultKinds, maxFaultPhaseMs } from '../src/simulator/index.js';
 import { parseMutantsArguments } from './mutants-options.js';
 import { describeUnexpectedResult, formatMutantsTable } from './mutants-table.js';
 import { runSeedsInOrder } from './seed-pool.js';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { faultKinds } from '../src/sim/index.js';
+import { faultKinds } from '../src/simulator/index.js';
 import { createSimulatorCli, formatReproCommand, parseSimArguments } from './options.js';
 
 function words(command: string): string[] {

@@ -6,7 +6,7 @@ import {
   listSimulatedProtocolNames,
   maxFaultPhaseMs,
   maxSeed,
-} from '../src/sim/index.js';
+} from '../src/simulator/index.js';
 import { createIntegerOptionParser } from './numbers.js';
 
 /**

@@ -12,7 +12,7 @@ import {
   type ScenarioFileStep,
   updateExpectedOutput,
 } from '../src/scenario/index.js';
-import { SimulatedScenarioDriver } from '../src/sim/index.js';
+import { SimulatedScenarioDriver } from '../src/simulator/index.js';
 
 const maxQueryLength = 8_000;
 

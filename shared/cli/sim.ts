@@ -10,7 +10,7 @@ import {
   type SimulationTask,
   shrinkFailingFaults,
   TranscriptLog,
-} from '../src/sim/index.js';
+} from '../src/simulator/index.js';
 import { formatReproCommand, parseSimArguments } from './options.js';
 import { runSeedsInOrder } from './seed-pool.js';
 import { SimulationBatchSummary } from './summary.js';

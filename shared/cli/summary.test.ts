@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { SeedSimulationReport, SeedVerdict } from '../src/sim/index.js';
+import type { SeedSimulationReport, SeedVerdict } from '../src/simulator/index.js';
 import { SimulationBatchSummary } from './summary.js';
 
 function report(verdict: SeedVerdict): SeedSimulationReport {

@@ -1,4 +1,4 @@
-import type { SeedSimulationReport, SeedVerdict } from '../src/sim/index.js';
+import type { SeedSimulationReport, SeedVerdict } from '../src/simulator/index.js';
 
 /** Accumulates the results of a batch of simulated seeds. */
 export class SimulationBatchSummary {

@@ -4,7 +4,7 @@ import {
   type SeedSimulationOptions,
   type SeedSimulationReport,
   type SimulationTask,
-} from '../src/sim/index.js';
+} from '../src/simulator/index.js';
 import type { SeedRunner } from './seed-pool.js';
 
 /** Returns a seed runner that runs on the calling thread. */

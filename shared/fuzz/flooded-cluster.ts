@@ -11,11 +11,11 @@ import { generateMalformedBytes, isValidationError, mutateValue } from '../src/f
 import { findProtocol } from '../src/registry.js';
 import { realTimeTraceOptions } from '../src/runtime/index.js';
 import { MessageSigner } from '../src/runtime/messages/signing.js';
-import { createIdealisedCrypto } from '../src/sim/oracle.js';
-import { type HarnessNode, harnessRunId, RuntimeHarness } from '../src/sim/testing/index.js';
+import { createIdealisedCrypto } from '../src/simulator/checks/oracle.js';
 import { encodeOperation } from '../src/store/index.js';
 import { parseTraceEvent, type TraceEvent } from '../src/trace/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';
+import { type HarnessNode, harnessRunId, RuntimeHarness } from '../testing/runtime/index.js';
 import { HeapGrowthMeter } from './heap.js';
 import { FuzzFailures, type FuzzResult } from './outcome.js';
 import { countRetainedValues } from './retained.js';

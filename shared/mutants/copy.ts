@@ -6,7 +6,7 @@ import type { SourceEdit } from './mutant.js';
 
 /** A copy of all compiled code with a mutant's edits applied. Its modules are isolated from the real ones. */
 export type MutatedCodeCopy = {
-  /** Returns the URL from which to import a module of the copy, such as `sim/index`. */
+  /** Returns the URL from which to import a module of the copy, such as `simulator/index`. */
   readonly moduleUrl: (name: string) => string;
   readonly remove: () => void;
 };

@@ -1,6 +1,6 @@
 import type { Mutant } from './mutant.js';
 
-const file = 'consensus/log/lease';
+const file = 'protocols/common/log/lease';
 const search = { nodes: 3, maxSeeds: 3000, foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'] };
 
 /**

@@ -1,13 +1,13 @@
 import { leaseTimingMutants } from './lease-controls.js';
 import type { Mutant, MutantList } from './mutant.js';
 
-const acceptor = 'consensus/multi-paxos/acceptor';
-const leader = 'consensus/multi-paxos/leader';
-const learner = 'consensus/multi-paxos/learner';
-const lease = 'consensus/multi-paxos/lease';
-const proposer = 'consensus/multi-paxos/proposer';
-const recovery = 'consensus/multi-paxos/recovery';
-const server = 'consensus/multi-paxos/multi-paxos';
+const acceptor = 'protocols/multi-paxos/acceptor';
+const leader = 'protocols/multi-paxos/leader';
+const learner = 'protocols/multi-paxos/learner';
+const lease = 'protocols/multi-paxos/extensions/lease';
+const proposer = 'protocols/multi-paxos/proposer';
+const recovery = 'protocols/multi-paxos/recovery';
+const server = 'protocols/multi-paxos/multi-paxos';
 
 /** Mutants of phase 1, in which a new leader learns the state of every open slot. */
 const preparing: readonly Mutant[] = [
@@ -326,7 +326,7 @@ const reads: readonly Mutant[] = [
     description: 'A lease is shorter than the granted period by the maximum clock drift.',
     edits: [
       {
-        file: 'consensus/log/lease',
+        file: 'protocols/common/log/lease',
         find: 'return electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
         replace: 'return electionTimeoutMinMs * (1 + clockDriftPercent / 100);',
       },
@@ -340,7 +340,7 @@ const reads: readonly Mutant[] = [
     description: 'Every reply to the leader extends a running grant.',
     edits: [
       {
-        file: 'consensus/multi-paxos/acceptor',
+        file: 'protocols/multi-paxos/acceptor',
         find: 'grantLease(state, step.now, from);',
         replace: 'if (step.now >= state.grant.until) grantLease(state, step.now, from);',
       },

@@ -2,7 +2,7 @@ import type { ByzantineStrategy } from '../src/faults/index.js';
 
 /** A find-and-replace edit of one module. Any whitespace in the search text matches any other whitespace. */
 export type SourceEdit = {
-  /** The module's path under `shared/src`, without an extension, such as `consensus/raft/election`. */
+  /** The module's path under `shared/src`, without an extension, such as `protocols/raft/election`. */
   readonly file: string;
   /** The text to replace. It must occur exactly once. */
   readonly find: string;

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { findSimulatedProtocol } from '../src/sim/index.js';
+import { findSimulatedProtocol } from '../src/simulator/index.js';
 import { applySourceEdit } from './edits.js';
 import { findMutants, listProtocolsWithMutants } from './lists.js';
 import { simulatorInvariantNames } from './mutant.js';

@@ -1,6 +1,6 @@
 import type { Mutant, MutantList } from './mutant.js';
 
-const folder = 'consensus/paxos';
+const folder = 'protocols/paxos';
 const acceptor = `${folder}/acceptor`;
 const proposer = `${folder}/proposer`;
 const learner = `${folder}/learner`;

@@ -1,5 +1,5 @@
 import type { ByzantineStrategy } from '../src/faults/index.js';
-import type { SeedSimulationOptions } from '../src/sim/index.js';
+import type { SeedSimulationOptions } from '../src/simulator/index.js';
 import { createMutatedCodeCopy } from './copy.js';
 import type { Mutant } from './mutant.js';
 
@@ -25,7 +25,7 @@ export type MutantResult = {
 };
 
 type ByzantineNodes = Exclude<SeedSimulationOptions['byzantineNodes'], 'beyond' | undefined>;
-type Sim = typeof import('../src/sim/index.js');
+type Sim = typeof import('../src/simulator/index.js');
 
 /**
  * Number of simulation steps per seed during which faults are injected. It matches the default of `npm run
@@ -43,7 +43,7 @@ export async function runMutant(protocolName: string, mutant: Mutant): Promise<M
   const copy = createMutatedCodeCopy(name, edits);
   try {
     const { runSeedSimulation, findSimulatedProtocol, faultKinds }: Sim = await import(
-      copy.moduleUrl('sim/index')
+      copy.moduleUrl('simulator/index')
     );
     const protocol = findSimulatedProtocol(protocolName);
     if (protocol === null) throw new RangeError(`unknown protocol ${protocolName}`);

@@ -1,17 +1,17 @@
 import type { Mutant, MutantList } from './mutant.js';
 
-const broadcast = 'consensus/zab/broadcast';
-const client = 'consensus/client/client';
-const durability = 'consensus/log/durability';
-const election = 'consensus/zab/election';
-const follower = 'consensus/zab/follower';
-const history = 'consensus/zab/history';
-const leader = 'consensus/zab/leader';
-const localReads = 'consensus/client/local-reads';
-const observers = 'consensus/zab/observers';
-const reads = 'consensus/zab/reads';
-const replication = 'consensus/zab/replication';
-const requests = 'consensus/zab/requests';
+const broadcast = 'protocols/zab/broadcast';
+const client = 'protocols/common/client/client';
+const durability = 'protocols/common/log/durability';
+const election = 'protocols/zab/election';
+const follower = 'protocols/zab/follower';
+const history = 'protocols/zab/history';
+const leader = 'protocols/zab/leader';
+const localReads = 'protocols/common/client/local-reads';
+const observers = 'protocols/zab/extensions/observers';
+const reads = 'protocols/zab/extensions/reads';
+const replication = 'protocols/zab/replication';
+const requests = 'protocols/zab/requests';
 
 /**
  * ZAB's mutants, in the order of the paper's phases (discovery, synchronization, broadcast), followed by
@@ -207,7 +207,7 @@ const mutants: readonly Mutant[] = [
     description: 'A restarted server remembers its promised epoch (f.p is on stable storage).',
     edits: [
       {
-        file: 'consensus/zab/recovery',
+        file: 'protocols/zab/recovery',
         find: 'if (epochs !== undefined) state.epochs = v.parse(epochsSchema, epochs);',
         replace:
           'if (epochs !== undefined) state.epochs = { ...v.parse(epochsSchema, epochs), acceptedEpoch: epochs.currentEpoch };',
@@ -222,7 +222,7 @@ const mutants: readonly Mutant[] = [
     description: 'A restarted server remembers its adopted epoch (f.a is on stable storage).',
     edits: [
       {
-        file: 'consensus/zab/recovery',
+        file: 'protocols/zab/recovery',
         find: 'if (epochs !== undefined) state.epochs = v.parse(epochsSchema, epochs);',
         replace:
           'if (epochs !== undefined) state.epochs = { ...v.parse(epochsSchema, epochs), currentEpoch: 0 };',

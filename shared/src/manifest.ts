@@ -1,10 +1,12 @@
-import { bestEffortManifest, gossipManifest, reliableManifest } from './broadcast/index.js';
-import { multiPaxosManifest } from './consensus/multi-paxos/index.js';
-import { paxosManifest } from './consensus/paxos/index.js';
-import { pbftManifest } from './consensus/pbft/index.js';
-import { raftManifest } from './consensus/raft/index.js';
-import { zabManifest } from './consensus/zab/index.js';
 import type { AnyProtocolManifest, ProtocolKind, ProtocolName } from './core/index.js';
+import { bestEffortManifest } from './protocols/best-effort/index.js';
+import { gossipManifest } from './protocols/gossip/index.js';
+import { multiPaxosManifest } from './protocols/multi-paxos/index.js';
+import { paxosManifest } from './protocols/paxos/index.js';
+import { pbftManifest } from './protocols/pbft/index.js';
+import { raftManifest } from './protocols/raft/index.js';
+import { reliableManifest } from './protocols/reliable/index.js';
+import { zabManifest } from './protocols/zab/index.js';
 
 /** The manifests of all registered protocols, in registry order. */
 const manifests: readonly AnyProtocolManifest[] = [

@@ -1,10 +1,12 @@
-import { bestEffortProtocol, gossipProtocol, reliableBroadcastProtocol } from './broadcast/index.js';
-import { multiPaxos } from './consensus/multi-paxos/index.js';
-import { paxos } from './consensus/paxos/index.js';
-import { pbft } from './consensus/pbft/index.js';
-import { raft } from './consensus/raft/index.js';
-import { zab } from './consensus/zab/index.js';
 import type { AnyProtocol } from './core/index.js';
+import { bestEffortProtocol } from './protocols/best-effort/index.js';
+import { gossipProtocol } from './protocols/gossip/index.js';
+import { multiPaxos } from './protocols/multi-paxos/index.js';
+import { paxos } from './protocols/paxos/index.js';
+import { pbft } from './protocols/pbft/index.js';
+import { raft } from './protocols/raft/index.js';
+import { reliableBroadcastProtocol } from './protocols/reliable/index.js';
+import { zab } from './protocols/zab/index.js';
 
 /** All registered protocols. CONTRIBUTING.md explains how to add one. */
 const protocols: readonly AnyProtocol[] = [

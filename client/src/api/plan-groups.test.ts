@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { fakeTabInfo } from '../../testing/api/tab.js';
 import { divideTabsIntoGroups, maxGroups, moveTabToGroup } from './plan-groups.js';
-import { fakeTabInfo } from './testing/tab.js';
 import type { TabInfo } from './types.js';
 
 const many = (count: number): TabInfo[] =>

@@ -1,6 +1,6 @@
 import type { AdminAction } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { VirtualClock } from '../mesh/virtual-network.js';
+import { VirtualClock } from '../net/virtual/virtual-network.js';
 import {
   type FetchInputsOutcome,
   maxCachedPublicKeys,

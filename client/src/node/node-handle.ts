@@ -9,7 +9,7 @@ import type {
   RequestResult,
 } from '@quorate/shared/runtime';
 import type { WireErrorCode } from '@quorate/shared/wire';
-import type { Scheduler } from '../mesh/index.js';
+import type { Scheduler } from '../net/index.js';
 import type { StoredKeys } from './keys/index.js';
 import { WatchRegistry } from './watches.js';
 import type {

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { DiskError } from '@quorate/shared/runtime';
-import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from '@quorate/shared/sim';
+import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from '@quorate/shared/simulator';
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
 /** A worker's handle on an open simulated disk. Only the handle with the highest `generation` may write. */

@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { equalBytes } from '@quorate/shared/core';
-import type { Scheduler } from '../mesh/index.js';
-import { createFakeSignature } from '../mesh/virtual-identity.js';
+import type { Scheduler } from '../net/index.js';
+import { createFakeSignature } from '../net/virtual/virtual-identity.js';
 import type { StoredKeys } from './keys/index.js';
 import type { AsyncSignatureScheme, WorkerClock } from './worker/ports.js';
 

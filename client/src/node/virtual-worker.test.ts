@@ -5,7 +5,7 @@ import { type Command, decodeResult, encodeOperation } from '@quorate/shared/sto
 import type { TraceEvent } from '@quorate/shared/trace';
 import { decodeTraceEvents, deriveNodeId } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
-import { VirtualClock } from '../mesh/virtual-network.js';
+import { VirtualClock } from '../net/virtual/virtual-network.js';
 import { NodeHandle, type NodeHandleOptions, type RequestOutcome } from './node-handle.js';
 import { VirtualDisks } from './virtual-disks.js';
 import { createFakeKeyPair } from './virtual-ports.js';

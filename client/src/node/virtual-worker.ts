@@ -1,6 +1,6 @@
 import { DiskError } from '@quorate/shared/runtime';
 import { encodeTraceEvents } from '@quorate/shared/wire';
-import type { Scheduler } from '../mesh/index.js';
+import type { Scheduler } from '../net/index.js';
 import type { NodeWorkerCallbacks, NodeWorkerConnection } from './node-handle.js';
 import type { VirtualDisks } from './virtual-disks.js';
 import { createFakeSignatureScheme, createVirtualWorkerClock } from './virtual-ports.js';

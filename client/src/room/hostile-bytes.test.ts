@@ -5,16 +5,22 @@ import { parseTraceEvent } from '@quorate/shared/trace';
 import { decodeValue, encodeValue, inflate, WireError } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
 import {
+  createSigner,
+  openTestRoom,
+  testRoomCode,
+  verifyFakeSignature,
+} from '../../testing/room/fixtures.js';
+import {
   FrameReader,
   MAX_FRAME_BYTES,
   MAX_MESSAGE_BYTES,
   MessageWriter,
   PeerProtocolViolation,
-} from '../framing/index.js';
-import { decodeForwardingMessage, encodeForwardingMessage } from '../mesh/forwarding-messages.js';
-import { decodeLinkMessage, encodeLinkMessage } from '../mesh/link-messages.js';
-import { parseSignal } from '../mesh/signals.js';
-import { VirtualClock } from '../mesh/virtual-network.js';
+} from '../net/framing/index.js';
+import { decodeLinkMessage, encodeLinkMessage } from '../net/mesh/link-messages.js';
+import { decodeForwardingMessage, encodeForwardingMessage } from '../net/signaling/forwarding-messages.js';
+import { parseSignal } from '../net/signaling/signals.js';
+import { VirtualClock } from '../net/virtual/virtual-network.js';
 import {
   ControlMessageError,
   controlPlaneVersion,
@@ -29,7 +35,6 @@ import {
   type SignedDocument,
   verifyDocumentSignatures,
 } from './document/signed.js';
-import { createSigner, openTestRoom, testRoomCode, verifyFakeSignature } from './testing/fixtures.js';
 import { encodeTraceRequest, readTraceMessage } from './trace/trace-messages.js';
 import { TraceReader } from './trace/trace-reader.js';
 import { TraceStore } from './trace/trace-store.js';

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Mesh, Scheduler } from '../mesh/index.js';
+import type { Mesh, Scheduler } from '../net/index.js';
 import type { NodeHandle, NodeListener } from '../node/index.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from './document/signed.js';
 import type { ByzantineRecords } from './remote-commands/byzantine-records.js';

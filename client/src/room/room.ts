@@ -1,7 +1,7 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
-import { Listeners } from '../mesh/index.js';
+import { Listeners } from '../net/index.js';
 import { deriveNodeId, type NodeHandle } from '../node/index.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';

@@ -5,7 +5,7 @@ import type {
   NetworkCheckName,
   NetworkCheckResults,
   PhoneVerdict,
-} from '../network-check/index.js';
+} from '../features/network-check/index.js';
 
 type Texts<Key extends string> = { readonly [key in Key]: string };
 /**

@@ -1,4 +1,4 @@
-import type { PaxosAcceptorQuestion, PaxosProposerQuestion, RaftQuestion } from '../quiz/index.js';
+import type { PaxosAcceptorQuestion, PaxosProposerQuestion, RaftQuestion } from '../lessons/quiz/index.js';
 
 /**
  * Explanations of the correct answer to each Raft quiz question. `who` is the incoming message's sender, and

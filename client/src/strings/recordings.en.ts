@@ -1,4 +1,4 @@
-import type { RecordingParseProblem } from '../recordings/index.js';
+import type { RecordingParseProblem } from '../cluster/recordings/index.js';
 import { formatCount } from './sentence.js';
 
 /** English text for saving a run and for replaying one from a link or a file. */

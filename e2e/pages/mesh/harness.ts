@@ -4,8 +4,8 @@ import {
   type FrameLane,
   type LinkInfo,
   type SignalingTransport,
-} from '../../../client/src/mesh/index.js';
-import { createFakeIdentityProvider } from '../../../client/src/mesh/virtual-identity.js';
+} from '../../../client/src/net/index.js';
+import { createFakeIdentityProvider } from '../../../client/src/net/virtual/virtual-identity.js';
 
 /*
  * Test page for the mesh, opened as `/?id=NODE`. Pages in one browser context signal over a BroadcastChannel,

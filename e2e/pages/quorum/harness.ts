@@ -2,8 +2,8 @@ import {
   createBrowserMeshDependencies,
   createMesh,
   type SignalingTransport,
-} from '../../../client/src/mesh/index.js';
-import { createFakeIdentityProvider } from '../../../client/src/mesh/virtual-identity.js';
+} from '../../../client/src/net/index.js';
+import { createFakeIdentityProvider } from '../../../client/src/net/virtual/virtual-identity.js';
 import type {
   MessageFromEchoWorker,
   MessageToEchoWorker,

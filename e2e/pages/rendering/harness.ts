@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { SimulatedApp } from '../../../client/src/live/simulated-app.js';
-import { mountApp } from '../../../client/src/views/index.js';
+import { mountApp } from '../../../client/src/app/index.js';
+import { SimulatedApp } from '../../../client/src/app/live/simulated-app.js';
 
 /*
  * Benchmark page that replays a simulated gossip trace in the cluster view. The page's clock advances by 1/60

@@ -1,6 +1,6 @@
 import type { Mutant, MutantList } from '../mutant.js';
 
-const server = 'broadcast/best-effort/best-effort';
+const server = 'protocols/best-effort/best-effort';
 
 const mutants: readonly Mutant[] = [
   {

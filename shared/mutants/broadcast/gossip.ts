@@ -1,6 +1,6 @@
 import type { Mutant, MutantList } from '../mutant.js';
 
-const folder = 'broadcast/gossip';
+const folder = 'protocols/gossip';
 const neighbours = `${folder}/hyparview/neighbours`;
 const views = `${folder}/hyparview/views`;
 const receive = `${folder}/receipt/receive`;

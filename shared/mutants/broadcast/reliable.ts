@@ -1,6 +1,6 @@
 import type { Mutant, MutantList } from '../mutant.js';
 
-const folder = 'broadcast/reliable';
+const folder = 'protocols/reliable';
 const delivery = `${folder}/delivery`;
 const links = `${folder}/links`;
 

@@ -1,8 +1,8 @@
 import type { Mutant } from '../mutant.js';
 
-const normal = 'consensus/pbft/normal-case';
-const slots = 'consensus/pbft/slots';
-const execution = 'consensus/pbft/execution';
+const normal = 'protocols/pbft/normal-case';
+const slots = 'protocols/pbft/slots';
+const execution = 'protocols/pbft/execution';
 
 /** Mutants of PBFT's normal-case operation: preparing, committing and executing (section 4.2). */
 export const agreementMutants: readonly Mutant[] = [
@@ -145,7 +145,7 @@ export const agreementMutants: readonly Mutant[] = [
     description: 'Lost messages are requested again (journal version, 5.2).',
     edits: [
       {
-        file: 'consensus/pbft/status',
+        file: 'protocols/pbft/extensions/status',
         find: 'broadcast(step, createStatusMessage(state));',
         replace: 'state.statusTicks = 0;',
       },

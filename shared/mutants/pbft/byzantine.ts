@@ -1,8 +1,8 @@
 import type { Mutant } from '../mutant.js';
 
 const signing = 'runtime/messages/signing';
-const slots = 'consensus/pbft/slots';
-const certificates = 'consensus/pbft/certificates';
+const slots = 'protocols/pbft/slots';
+const certificates = 'protocols/pbft/certificates';
 
 /** Mutants that only a Byzantine node can exploit: missing checks of signatures, digests and senders. */
 export const byzantineMutants: readonly Mutant[] = [
@@ -31,7 +31,7 @@ export const byzantineMutants: readonly Mutant[] = [
     description: 'A backup enters a view only if its NEW-VIEW matches the view changes (4.4).',
     edits: [
       {
-        file: 'consensus/pbft/new-view',
+        file: 'protocols/pbft/new-view',
         find: 'if (!isValidNewView(state.group, newView, viewChanges)) {',
         replace: 'if (viewChanges.length === 0) {',
       },
@@ -75,7 +75,7 @@ export const byzantineMutants: readonly Mutant[] = [
     description: 'A new view proposes the batch that prepared in the highest view (4.4, O).',
     edits: [
       {
-        file: 'consensus/pbft/new-view',
+        file: 'protocols/pbft/new-view',
         find: 'if (preparedIn > known) newest.set(sequence, certificate);',
         replace: 'if (known < 0 || preparedIn < known) newest.set(sequence, certificate);',
       },
@@ -133,7 +133,7 @@ export const byzantineMutants: readonly Mutant[] = [
       'A client waits for f + 1 matching replies, at least one of which is from a correct replica (4.1).',
     edits: [
       {
-        file: 'consensus/pbft/votes',
+        file: 'protocols/pbft/votes',
         find: 'if (!needsQuorum && finalVotes.length > group.maxFaulty) return result;',
         replace: 'if (!needsQuorum && finalVotes.length > 0) return result;',
       },
@@ -147,7 +147,7 @@ export const byzantineMutants: readonly Mutant[] = [
     description: 'A backup accepts only one pre-prepare per sequence number and view (4.2).',
     edits: [
       {
-        file: 'consensus/pbft/normal-case',
+        file: 'protocols/pbft/normal-case',
         find: "addTraceNote(step, 'conflicting-pre-prepare', { view, sequence, from: prePrepare.signer });",
         replace:
           'if (computeBatchDigest(batch) === digest) acceptPrePrepare(step, known, prePrepare, batch);',
@@ -163,7 +163,7 @@ export const byzantineMutants: readonly Mutant[] = [
     description: 'A COMMIT counts only for its authenticated sender, and each replica counts once (4.2).',
     edits: [
       {
-        file: 'consensus/pbft/normal-case',
+        file: 'protocols/pbft/normal-case',
         find: 'commits[from] = { view, digest };',
         replace:
           'for (const replica of state.group.replicas) commits[replica] ??= { view, digest }; commits[from] = { view, digest };',

@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js';
 
-const checkpointsFile = 'consensus/pbft/checkpoints';
+const checkpointsFile = 'protocols/pbft/checkpoints';
 
 /** Mutants of PBFT's checkpoints (section 4.3) and state transfer. */
 export const checkpointMutants: readonly Mutant[] = [
@@ -52,17 +52,17 @@ export const checkpointMutants: readonly Mutant[] = [
       'A checkpoint captures the state exactly at its sequence number, so execution pauses until the snapshot is taken (4.3).',
     edits: [
       {
-        file: 'consensus/pbft/execution',
+        file: 'protocols/pbft/execution',
         find: 'while (state.installing === null && !isAtCheckpoint(state)) {',
         replace: 'while (state.installing === null) {',
       },
       {
-        file: 'consensus/pbft/execution',
+        file: 'protocols/pbft/execution',
         find: 'return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;',
         replace: 'return lastSubmitted - (lastSubmitted % options.checkpointInterval) > taken;',
       },
       {
-        file: 'consensus/pbft/execution',
+        file: 'protocols/pbft/execution',
         find: 'sequence: state.executed,',
         replace: 'sequence: state.executed - (state.executed % state.options.checkpointInterval),',
       },
@@ -77,7 +77,7 @@ export const checkpointMutants: readonly Mutant[] = [
       'A lagging replica is sent the stable checkpoint with its proof (4.3; journal version, 5.2).',
     edits: [
       {
-        file: 'consensus/pbft/status',
+        file: 'protocols/pbft/extensions/status',
         find: ': state.options.window; resendCheckpoint(step, from, status);',
         replace: ': state.options.window; void resendCheckpoint;',
       },

@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js';
 
-const client = 'consensus/pbft/client';
+const client = 'protocols/pbft/client/client';
 
 /** Mutants of PBFT's client (section 4.1), sessions and read-only requests (section 5.1.3). */
 export const pbftClientMutants: readonly Mutant[] = [
@@ -37,7 +37,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     description: 'A read-only request needs a quorum of matching replies (5.1.3).',
     edits: [
       {
-        file: 'consensus/pbft/votes',
+        file: 'protocols/pbft/votes',
         find: 'if (ofView.length >= group.quorum) return result;',
         replace: 'if (ofView.length >= group.maxFaulty) return result;',
       },
@@ -51,7 +51,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     description: 'A restarted replica serves no reads until its store has caught up.',
     edits: [
       {
-        file: 'consensus/pbft/reads',
+        file: 'protocols/pbft/extensions/reads',
         find: 'state.installing !== null || state.lastSubmitted < state.readsFrom;',
         replace: 'state.installing !== null;',
       },

@@ -1,7 +1,7 @@
 import type { Mutant } from '../mutant.js';
 
-const normal = 'consensus/pbft/normal-case';
-const recovery = 'consensus/pbft/recovery';
+const normal = 'protocols/pbft/normal-case';
+const recovery = 'protocols/pbft/recovery';
 
 /** Mutants of PBFT that send a message before it is durable, or lose state in a restart. */
 export const durabilityMutants: readonly Mutant[] = [
@@ -54,7 +54,7 @@ export const durabilityMutants: readonly Mutant[] = [
     description: 'A replica persists that it has left the view before sending VIEW-CHANGE.',
     edits: [
       {
-        file: 'consensus/pbft/view-change',
+        file: 'protocols/pbft/view-change',
         find: "broadcast(step, { type: 'viewChange', viewChange }, write);",
         replace: "broadcast(step, { type: 'viewChange', viewChange }); void write;",
       },
@@ -69,7 +69,7 @@ export const durabilityMutants: readonly Mutant[] = [
       'A primary persists a NEW-VIEW before sending it, so that a restart cannot produce a different one.',
     edits: [
       {
-        file: 'consensus/pbft/new-view',
+        file: 'protocols/pbft/new-view',
         find: 'const after = state.durability.lastWrite;',
         replace: 'const after = 0;',
       },
@@ -83,7 +83,7 @@ export const durabilityMutants: readonly Mutant[] = [
     description: 'A retransmitted message waits for the same disk write as the original.',
     edits: [
       {
-        file: 'consensus/pbft/status',
+        file: 'protocols/pbft/extensions/status',
         find: 'const after = durability.viewWrite;',
         replace: 'const after = 0;',
       },

@@ -1,7 +1,7 @@
 import type { Mutant } from '../mutant.js';
 
-const newView = 'consensus/pbft/new-view';
-const viewChange = 'consensus/pbft/view-change';
+const newView = 'protocols/pbft/new-view';
+const viewChange = 'protocols/pbft/view-change';
 
 /** Mutants of PBFT's VIEW-CHANGE and NEW-VIEW messages (section 4.4). */
 export const viewChangeMutants: readonly Mutant[] = [
@@ -120,7 +120,7 @@ export const viewChangeMutants: readonly Mutant[] = [
     description: 'A re-proposed batch must be persisted again before it can prepare in the new view.',
     edits: [
       {
-        file: 'consensus/pbft/normal-case',
+        file: 'protocols/pbft/normal-case',
         find: 'slot.ownPrepare = null; slot.isAcceptedDurable = false;',
         replace: 'slot.ownPrepare = null;',
       },

@@ -1,7 +1,7 @@
 import { leaseTimingMutants } from '../lease-controls.js';
 import type { Mutant } from '../mutant.js';
 
-const reads = 'consensus/raft/reads';
+const reads = 'protocols/raft/extensions/reads';
 
 /** Mutants of Raft's reads, leases and sessions (dissertation, chapter 6). */
 export const raftClientMutants: readonly Mutant[] = [
@@ -41,7 +41,7 @@ export const raftClientMutants: readonly Mutant[] = [
       'A read waits for a heartbeat round that started after the read arrived (dissertation 6.4, step 3).',
     edits: [
       {
-        file: 'consensus/log/reads',
+        file: 'protocols/common/log/reads',
         find: 'leader.readRound = leader.round;',
         replace: 'leader.readRound = 1;',
       },
@@ -56,7 +56,7 @@ export const raftClientMutants: readonly Mutant[] = [
       'A lease begins once a quorum has answered a round, not when the round is sent (dissertation 6.4.1).',
     edits: [
       {
-        file: 'consensus/raft/leader',
+        file: 'protocols/raft/leader',
         find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now);',
         replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now);
           leader.lease.until = step.now + step.state.options.electionTimeoutMinMs;`,
@@ -72,7 +72,7 @@ export const raftClientMutants: readonly Mutant[] = [
       'A lease expires before the voters that granted it may vote for another candidate (dissertation 6.4.1).',
     edits: [
       {
-        file: 'consensus/log/lease',
+        file: 'protocols/common/log/lease',
         find: 'return electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
         replace: 'return 10 * electionTimeoutMinMs / (1 + clockDriftPercent / 100);',
       },
@@ -102,7 +102,7 @@ export const raftClientMutants: readonly Mutant[] = [
     description: 'A client retransmits a command under its original sequence number (8, dissertation 6.3).',
     edits: [
       {
-        file: 'consensus/client/client',
+        file: 'protocols/common/client/client',
         find: "if (request.mode === 'write' && request.sequence === 0) request.sequence",
         replace: "if (request.mode === 'write') request.sequence",
       },
@@ -116,7 +116,7 @@ export const raftClientMutants: readonly Mutant[] = [
     description: 'A leader gives up its lease before it sends TimeoutNow (dissertation 6.4.1).',
     edits: [
       {
-        file: 'consensus/raft/transfer',
+        file: 'protocols/raft/extensions/transfer',
         find: 'transfer.timeoutNowSent = true; disableLease(leader.lease);',
         replace: 'transfer.timeoutNowSent = true;',
       },

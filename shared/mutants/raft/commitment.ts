@@ -1,8 +1,8 @@
 import type { Mutant } from '../mutant.js';
 
-const configuration = 'consensus/raft/configuration';
-const leader = 'consensus/raft/leader';
-const applying = 'consensus/log/apply-state';
+const configuration = 'protocols/raft/configuration';
+const leader = 'protocols/raft/leader';
+const applying = 'protocols/common/log/apply-state';
 
 /** Mutants of how Raft commits and applies entries (sections 5.3 and 5.4.2). */
 export const commitmentMutants: readonly Mutant[] = [
@@ -55,7 +55,7 @@ export const commitmentMutants: readonly Mutant[] = [
       'A follower’s commit index never passes the last entry that the message confirmed (Figure 2, rule 5).',
     edits: [
       {
-        file: 'consensus/raft/follower',
+        file: 'protocols/raft/follower',
         find: 'const commitIndex = Math.min(leaderCommit, matched);',
         replace: 'const commitIndex = Math.min(leaderCommit, logs.lastIndex(state.log));',
       },

@@ -1,7 +1,7 @@
 import type { Mutant } from '../mutant.js';
 
-const election = 'consensus/raft/election';
-const recovery = 'consensus/raft/recovery';
+const election = 'protocols/raft/election';
+const recovery = 'protocols/raft/recovery';
 
 /** Mutants of Raft's terms, votes and election restriction (sections 5.1, 5.2 and 5.4.1). */
 export const electionMutants: readonly Mutant[] = [
@@ -39,7 +39,7 @@ export const electionMutants: readonly Mutant[] = [
     description: 'Of two logs that end in the same term the longer one is the more up-to-date (5.4.1).',
     edits: [
       {
-        file: 'consensus/raft/log',
+        file: 'protocols/raft/log',
         find: 'otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log))',
         replace: 'otherLastTerm >= ownTerm',
       },
@@ -54,7 +54,7 @@ export const electionMutants: readonly Mutant[] = [
       'Of two logs the one that ends in the later term is the more up-to-date, however long (5.4.1).',
     edits: [
       {
-        file: 'consensus/raft/log',
+        file: 'protocols/raft/log',
         find: 'otherLastTerm > ownTerm || (otherLastTerm === ownTerm && otherLastIndex >= lastIndex(log))',
         replace: 'otherLastIndex >= lastIndex(log)',
       },
@@ -93,7 +93,7 @@ export const electionMutants: readonly Mutant[] = [
     description: 'The term and vote are on stable storage before any message depends on them (Figure 2).',
     edits: [
       {
-        file: 'consensus/log/durability',
+        file: 'protocols/common/log/durability',
         find: 'const after = Math.max(write, hardStateWrite);',
         replace: 'const after = write;',
       },
@@ -107,7 +107,7 @@ export const electionMutants: readonly Mutant[] = [
     description: 'A candidate wins with the votes of a majority (5.2).',
     edits: [
       {
-        file: 'consensus/raft/configuration',
+        file: 'protocols/raft/configuration',
         find: 'return count >= majority(nodes.length);',
         replace: 'return count >= Math.max(1, majority(nodes.length) - 1);',
       },
@@ -121,7 +121,7 @@ export const electionMutants: readonly Mutant[] = [
     description: 'A response from an earlier term is ignored (5.1).',
     edits: [
       {
-        file: 'consensus/raft/raft',
+        file: 'protocols/raft/raft',
         find: 'if (message.term < state.currentTerm) return onStaleTerm',
         replace:
           "if (message.term < state.currentTerm && message.type !== 'requestVoteResponse') return onStaleTerm",
@@ -136,7 +136,7 @@ export const electionMutants: readonly Mutant[] = [
     description: 'A leader that sees a higher term becomes a follower (5.1).',
     edits: [
       {
-        file: 'consensus/raft/follower',
+        file: 'protocols/raft/follower',
         find: 'persistHardState(step); becomeFollower(step, null);',
         replace: "persistHardState(step); if (role.name !== 'leader') becomeFollower(step, null);",
       },

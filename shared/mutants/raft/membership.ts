@@ -1,8 +1,8 @@
 import type { Mutant } from '../mutant.js';
 
-const configuration = 'consensus/raft/configuration';
-const history = 'consensus/raft/configuration-history';
-const membershipFile = 'consensus/raft/membership';
+const configuration = 'protocols/raft/configuration';
+const history = 'protocols/raft/extensions/configuration-history';
+const membershipFile = 'protocols/raft/extensions/membership';
 
 /** Mutants of Raft's membership changes (section 6; dissertation, chapter 4). */
 export const membershipMutants: readonly Mutant[] = [
@@ -112,7 +112,7 @@ export const membershipMutants: readonly Mutant[] = [
     edits: [
       { file: history, find: 'state.configuration = configuration;', replace: '' },
       {
-        file: 'consensus/raft/step',
+        file: 'protocols/raft/step',
         find: 'index, (entry) => {',
         replace:
           "index, (entry) => { if (entry.kind === 'configuration') step.state.configuration = entry.configuration;",

@@ -1,7 +1,7 @@
 import type { Mutant } from '../mutant.js';
 
-const follower = 'consensus/raft/follower';
-const durability = 'consensus/log/durability';
+const follower = 'protocols/raft/follower';
+const durability = 'protocols/common/log/durability';
 
 /** Mutants of Raft's log replication and of followers' acknowledgements (section 5.3). */
 export const replicationMutants: readonly Mutant[] = [
@@ -129,12 +129,12 @@ export const replicationMutants: readonly Mutant[] = [
     description: 'A leader never deletes entries of its log, committed or not (5.3).',
     edits: [
       {
-        file: 'consensus/raft/leader',
+        file: 'protocols/raft/leader',
         find: 'commitUpTo,',
         replace: 'commitUpTo, truncateLog,',
       },
       {
-        file: 'consensus/raft/leader',
+        file: 'protocols/raft/leader',
         find: 'recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }',
         replace: `recordHeartbeatRoundStart(leader.lease, leader.round, step.now); }
           const { log, commitIndex } = step.state;

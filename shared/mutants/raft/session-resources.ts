@@ -2,8 +2,8 @@ import type { Mutant } from '../mutant.js';
 
 const owned = 'store/session-resources';
 const store = 'store/store';
-const session = 'consensus/client/session';
-const ownership = 'consensus/client/session-resources';
+const session = 'protocols/common/client/session';
+const ownership = 'protocols/common/client/session-resources';
 
 /**
  * Mutants of the store's ZooKeeper-style ephemeral entries and watches. All protocols with a replicated log

@@ -1,6 +1,6 @@
 import type { Mutant } from '../mutant.js';
 
-const snapshotsFile = 'consensus/raft/snapshots';
+const snapshotsFile = 'protocols/raft/extensions/snapshots';
 
 /** Mutants of how Raft takes, sends and installs snapshots (section 7). */
 export const snapshotMutants: readonly Mutant[] = [

@@ -1,6 +1,6 @@
-import { assert } from './assert.js';
 import type { InstanceName, NodeId } from './ids.js';
 import type { Process } from './process.js';
+import { assert } from './util/assert.js';
 
 /** Name of a protocol's main process on each node, which orders commands and applies them to the store. */
 export const serverInstanceName: InstanceName = 'server';

@@ -1,6 +1,6 @@
-import { assert } from './assert.js';
 import type { NodeId } from './ids.js';
 import type { Effect, ProcessEvent } from './process.js';
+import { assert } from './util/assert.js';
 
 /**
  * An invariant violation: the invariant's name, the node at which it was found, and an explanation with

@@ -1,5 +1,5 @@
 import type { NodeId } from './ids.js';
-import { nextInt, pickRandom, type RandomState } from './random.js';
+import { nextInt, pickRandom, type RandomState } from './util/random.js';
 
 /**
  * The Byzantine strategies that alter the contents of messages, and therefore need protocol-specific code.

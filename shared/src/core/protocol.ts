@@ -4,10 +4,10 @@ import type { Epoch, Index, InstanceName, NodeId } from './ids.js';
 import type { ProcessPlacement, ProtocolInstances } from './instances.js';
 import type { InvariantChecker } from './invariants.js';
 import type { MessageMutator } from './message-mutator.js';
-import type { RandomState } from './random.js';
 import type { PermittedSender } from './senders.js';
 import type { Signed } from './signed.js';
 import type { TraceInvariant } from './trace-invariants.js';
+import type { RandomState } from './util/random.js';
 
 export const protocolNames = [
   'best-effort',

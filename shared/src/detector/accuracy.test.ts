@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from './testing/index.js';
+import { TestCluster } from '../../testing/detector/index.js';
 
 const minute = 60_000;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { makePing, TestDetector } from './testing/index.js';
+import { makePing, TestDetector } from '../../testing/detector/index.js';
 
 const { createSettled } = TestDetector;
 

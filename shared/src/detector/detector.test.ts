@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import {
+  makeAck,
+  makePing,
+  makePingReq,
+  makePingReqResponse,
+  TestDetector,
+} from '../../testing/detector/index.js';
 import { createFailureDetectorLayer } from './instance.js';
 import { parseDetectorOptions } from './options.js';
-import { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './testing/index.js';
 
 const { createSettled } = TestDetector;
 

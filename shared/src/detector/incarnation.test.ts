@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { maxCounter, maxCounterJump } from '../core/counter.js';
+import { makePing, TestDetector } from '../../testing/detector/index.js';
+import { maxCounter, maxCounterJump } from '../core/util/counter.js';
 import { incarnationDiskKey, incarnationNumbersPerReservation } from './incarnation.js';
-import { makePing, TestDetector } from './testing/index.js';
 
 describe('incarnation numbers', () => {
   it('a node sends nothing until its incarnation number is reserved on disk', () => {

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { makePing, TestDetector } from '../../testing/detector/index.js';
 import { maxObservationDetailLength } from '../core/index.js';
 import { failureDetector } from './detector.js';
 import { overridesStatus } from './members.js';
 import { type MemberUpdate, memberStatuses } from './messages.js';
-import { makePing, TestDetector } from './testing/index.js';
 
 const verdict = fc.record({
   status: fc.constantFrom(...memberStatuses),

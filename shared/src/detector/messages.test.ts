@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { makeAck, makePing, makePingReq, makePingReqResponse } from '../../testing/detector/index.js';
 import {
   DetectorMessageError,
   describeDetectorMessage,
@@ -6,7 +7,6 @@ import {
   maxUpdatesPerMessage,
   parseDetectorMessage,
 } from './messages.js';
-import { makeAck, makePing, makePingReq, makePingReqResponse } from './testing/index.js';
 
 const update = { node: 'b', status: 'suspect', incarnation: 3 } as const;
 const messages = [

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { makeAck, makePing, TestDetector } from './testing/index.js';
+import { makeAck, makePing, TestDetector } from '../../testing/detector/index.js';
 
 const others = ['b', 'c', 'd', 'e', 'f', 'g'];
 

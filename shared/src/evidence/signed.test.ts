@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { pbft } from '../consensus/pbft/index.js';
 import type { Signed } from '../core/index.js';
+import { pbft } from '../protocols/pbft/index.js';
 import { encodeValue } from '../wire/index.js';
 import { decodeStatement, encodeStatement, parseEvidence } from './index.js';
 

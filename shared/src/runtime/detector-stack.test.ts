@@ -1,4 +1,11 @@
 import { expect, it } from 'vitest';
+import {
+  type HarnessNode,
+  RuntimeHarness,
+  type ToyMessage,
+  type ToyOptions,
+  toyProtocol,
+} from '../../testing/runtime/index.js';
 import { type AnyProtocol, getProcessNamesForNode, toSuspicionEvent } from '../core/index.js';
 import {
   createFailureDetectorLayer,
@@ -6,13 +13,6 @@ import {
   parseDetectorMessage,
   parseDetectorOptions,
 } from '../detector/index.js';
-import {
-  type HarnessNode,
-  RuntimeHarness,
-  type ToyMessage,
-  type ToyOptions,
-  toyProtocol,
-} from '../sim/testing/index.js';
 
 /** The toy protocol layered on the failure detector, showing how a protocol uses it. */
 const stack: AnyProtocol = {

@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness, type ToyEffect, type ToyMessage } from '../sim/testing/index.js';
+import {
+  harnessRunId,
+  RuntimeHarness,
+  type ToyEffect,
+  type ToyMessage,
+} from '../../testing/runtime/index.js';
 import { decodeResult, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
 
 const send = (to: string, text: string, after?: number): ToyEffect => {

@@ -5,7 +5,7 @@ import {
   layeredToyProtocol,
   RuntimeHarness,
   type ToyEffect,
-} from '../sim/testing/index.js';
+} from '../../testing/runtime/index.js';
 import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
 import { maxEventsBeforeStart, maxMessagesAwaitingDiskWrite } from './limits.js';
 

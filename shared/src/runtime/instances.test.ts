@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import {
+  type HarnessNode,
+  harnessRunId,
+  layeredToyProtocol,
+  RuntimeHarness,
+} from '../../testing/runtime/index.js';
 import { getProcessNamesForNode } from '../core/index.js';
-import { type HarnessNode, harnessRunId, layeredToyProtocol, RuntimeHarness } from '../sim/testing/index.js';
 
 const names = getProcessNamesForNode(layeredToyProtocol, true);
 

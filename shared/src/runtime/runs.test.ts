@@ -4,7 +4,7 @@ import {
   harnessRunId,
   RuntimeHarness,
   type ToyEffect,
-} from '../sim/testing/index.js';
+} from '../../testing/runtime/index.js';
 import { decodeResult, encodeEnvelope, encodeOpenSession, encodeOperation } from '../store/index.js';
 import { encodeFrame, maxFrameBytes } from '../wire/index.js';
 import { maxPendingRequests } from './limits.js';

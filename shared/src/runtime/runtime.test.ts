@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { AnyProtocol, DeliveredBroadcast } from '../core/index.js';
-import { parseFault } from '../faults/index.js';
 import {
   type HarnessNode,
   harnessRunId,
@@ -8,7 +6,9 @@ import {
   type ToyEffect,
   toyProtocol,
   withPatchedProtocolRole,
-} from '../sim/testing/index.js';
+} from '../../testing/runtime/index.js';
+import type { AnyProtocol, DeliveredBroadcast } from '../core/index.js';
+import { parseFault } from '../faults/index.js';
 import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { encodeFrame } from '../wire/index.js';
 

@@ -7,7 +7,7 @@ import { createStore, decodeAnswer, encodeEnvelope, encodeOpenSession, storeLimi
  * The source folders whose code must behave identically on every replica. `submitted.ts` is exempt, because
  * it only validates user input before submission.
  */
-const folders = ['store', 'consensus', 'core', 'wire'];
+const folders = ['store', 'protocols', 'core', 'wire'];
 const exempt = ['store/submitted.ts', 'wire/signaling.ts'];
 
 /**
@@ -28,7 +28,7 @@ function sources(): readonly (readonly [file: string, text: string])[] {
     .flatMap((folder) =>
       readdirSync(new URL(folder, root), { recursive: true }).map((name) => `${folder}/${String(name)}`),
     )
-    .filter((file) => /(?<!\.test)\.ts$/.test(file) && !exempt.includes(file))
+    .filter((file) => /(?<!\.test)\.ts$/.test(file) && !file.includes('/test/') && !exempt.includes(file))
     .map((file) => [file, readFileSync(new URL(file, root), 'utf8')] as const);
 }
 

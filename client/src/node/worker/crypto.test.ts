@@ -1,6 +1,6 @@
 import { deriveNodeId } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../mesh/virtual-network.js';
+import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import { createFakeKeyPair, createFakeSignatureScheme, createVirtualWorkerClock } from '../virtual-ports.js';
 import { NodeCrypto } from './crypto.js';
 

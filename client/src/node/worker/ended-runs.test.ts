@@ -1,4 +1,4 @@
-import { createMemoryDisk, Scheduler } from '@quorate/shared/sim';
+import { createMemoryDisk, Scheduler } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
 import { EndedRuns } from './ended-runs.js';
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { VirtualClock } from '../../mesh/virtual-network.js';
+import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import { createVirtualWorkerClock } from '../virtual-ports.js';
 import type { FromWorkerMessage } from './messages.js';
 import { WorkerNetwork } from './page-network.js';

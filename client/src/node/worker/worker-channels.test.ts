@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../mesh/virtual-network.js';
-import { createChannelPair } from '../testing/virtual-channel.js';
+import { createChannelPair } from '../../../testing/node/virtual-channel.js';
+import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import { WorkerChannels } from './worker-channels.js';
 
 /**

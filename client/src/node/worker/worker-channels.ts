@@ -1,5 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
-import { FrameReader, MessageWriter, type PeerProtocolViolation, SendQueue } from '../../framing/index.js';
+import {
+  FrameReader,
+  MessageWriter,
+  type PeerProtocolViolation,
+  SendQueue,
+} from '../../net/framing/index.js';
 
 /**
  * No more messages are passed to a channel while it has this many bytes buffered, so that urgent frames do

@@ -1,4 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { createFakePageEnvironment } from '../../../testing/room/virtual-page.js';
 import type { TabInfo } from '../../api/types.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
@@ -9,8 +11,6 @@ import {
   type RunEntry,
 } from '../document/document.js';
 import type { Room } from '../room.js';
-import { createRunEntry } from '../testing/run-entry.js';
-import { createFakePageEnvironment } from '../testing/virtual-page.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { RoomGroupsApi } from './groups.js';
 import { RoomApiPreconditions } from './room-access.js';

@@ -1,4 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { createFakePageEnvironment } from '../../../testing/room/virtual-page.js';
 import { QuorateError } from '../../api/error.js';
 import type { TabInfo } from '../../api/types.js';
 import type { NodeHandle, RequestOutcome } from '../../node/index.js';
@@ -11,8 +13,6 @@ import {
   type RunEntry,
 } from '../document/document.js';
 import type { Room } from '../room.js';
-import { createRunEntry } from '../testing/run-entry.js';
-import { createFakePageEnvironment } from '../testing/virtual-page.js';
 import type { DoneCallback } from '../tools/done.js';
 import { TraceEventBuffer } from '../trace/telemetry.js';
 import { Quorate } from './quorate.js';

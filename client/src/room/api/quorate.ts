@@ -1,5 +1,3 @@
-import { decodeBroadcastReply } from '@quorate/shared/broadcast';
-import { decodeDecision } from '@quorate/shared/consensus/paxos';
 import {
   type AdminAction,
   type BroadcastId,
@@ -8,6 +6,8 @@ import {
   serverInstanceName,
 } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
+import { decodeBroadcastReply } from '@quorate/shared/protocols/common/broadcast';
+import { decodeDecision } from '@quorate/shared/protocols/paxos';
 import type { InputRecording } from '@quorate/shared/runtime';
 import { encodeChatCommand, encodeOperation, isJson, isReadCommand } from '@quorate/shared/store';
 import { maxPayloadPreviewLength, type TraceEvent } from '@quorate/shared/trace';

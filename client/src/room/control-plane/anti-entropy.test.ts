@@ -1,12 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
 import { beforeAll, expect, test } from 'vitest';
+import { createSigner, openTestRoom, signChange, testRoomCode } from '../../../testing/room/fixtures.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
   type RoomDocumentVersion,
 } from '../document/signed.js';
 import { Roster, type TabRecord } from '../tabs/roster.js';
-import { createSigner, openTestRoom, signChange, testRoomCode } from '../testing/fixtures.js';
 import { AntiEntropy } from './anti-entropy.js';
 import type { ControlMessage } from './messages.js';
 

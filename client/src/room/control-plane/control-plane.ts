@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
-import { type FrameLane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../mesh/index.js';
+import { type FrameLane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../net/index.js';
 import { rejectionNoticeRateLimits } from '../tools/refusals.js';
 import {
   type ControlMessage,

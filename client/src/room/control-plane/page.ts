@@ -1,4 +1,4 @@
-import type { Scheduler } from '../../mesh/index.js';
+import type { Scheduler } from '../../net/index.js';
 
 /**
  * The range of the random number that is combined with a page's start time to form its incarnation number. It

@@ -1,11 +1,11 @@
+import type { NodeId } from '@quorate/shared/core';
 import {
   type GossipMessage,
   type PlumtreeGossipMessage,
   parseGossipMessage,
-} from '@quorate/shared/broadcast/gossip';
-import type { NodeId } from '@quorate/shared/core';
+} from '@quorate/shared/protocols/gossip';
 import { deflate, inflate, traceCompressionDictionary } from '@quorate/shared/wire';
-import { PeerRateLimiter } from '../../mesh/index.js';
+import { PeerRateLimiter } from '../../net/index.js';
 import {
   ControlMessageError,
   decodeControlMessage,

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { createMeshHarness, type VirtualPage } from '../../mesh/virtual-pages.js';
+import { createMeshHarness, type VirtualPage } from '../../net/virtual/virtual-pages.js';
 import { maxFullMeshSize, RoomTopology } from '../tabs/overlay-links.js';
 import { RoomLinks } from '../tabs/room-links.js';
 import { minLinksPerTab } from '../tabs/spare-links.js';

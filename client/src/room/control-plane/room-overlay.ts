@@ -1,17 +1,17 @@
 import {
-  type GossipMessage,
-  gossipServer,
-  hasReceived,
-  type PlumtreeGossipMessage,
-  parseGossipOptions,
-} from '@quorate/shared/broadcast/gossip';
-import {
   type DeliveredBroadcast,
   type Effect,
   isDeliveredBroadcast,
   type NodeId,
   type ProcessEvent,
 } from '@quorate/shared/core';
+import {
+  type GossipMessage,
+  gossipServer,
+  hasReceived,
+  type PlumtreeGossipMessage,
+  parseGossipOptions,
+} from '@quorate/shared/protocols/gossip';
 import type { GossipOverlayEnvironment } from './page.js';
 
 /** Maximum payload size of one room broadcast, in bytes. */

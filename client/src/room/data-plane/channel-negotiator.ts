@@ -1,5 +1,5 @@
 import { compareIds, type NodeId } from '@quorate/shared/core';
-import type { Mesh } from '../../mesh/index.js';
+import type { Mesh } from '../../net/index.js';
 import type { NodeHandle } from '../../node/index.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
-import type { Mesh } from '../../mesh/index.js';
+import type { Mesh } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import {

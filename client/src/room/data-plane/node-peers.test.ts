@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { LinkInfo, LinkState } from '../../mesh/index.js';
+import type { LinkInfo, LinkState } from '../../net/index.js';
 import { NodePeerTracker } from './node-peers.js';
 
 /** Creates a node with two linked peers. `ours` lists the peers that are in its run. */

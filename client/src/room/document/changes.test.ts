@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { maxGroups } from '../../api/plan-groups.js';
-import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
-import { createRunEntry } from '../testing/run-entry.js';
 import { applyDocumentChange, type DocumentChange } from './changes.js';
 import {
   findActiveRunForNode,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { maxGroups } from '../../api/plan-groups.js';
-import { createRunEntry } from '../testing/run-entry.js';
 import {
   createRoomDocument,
   findActiveRun,

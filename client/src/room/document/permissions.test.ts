@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
+import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
 import { type DocumentChange, type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
 import {
   checkControlPermission,

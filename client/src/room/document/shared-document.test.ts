@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { promisify } from '../api/when-done.js';
 import {
   createSigner,
   openTestRoom,
@@ -8,8 +7,9 @@ import {
   signChange,
   testRoomCode,
   verifyFakeSignature,
-} from '../testing/fixtures.js';
-import { createRunEntry } from '../testing/run-entry.js';
+} from '../../../testing/room/fixtures.js';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
+import { promisify } from '../api/when-done.js';
 import type { DocumentChange } from './changes.js';
 import { getHostFingerprint } from './host-key.js';
 import { RoomDocumentReplica } from './shared-document.js';

@@ -1,7 +1,7 @@
 import { equalBytes, type NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { RejectedRoomUpdate } from '../../api/types.js';
-import { PeerRateLimiter } from '../../mesh/index.js';
+import { PeerRateLimiter } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';

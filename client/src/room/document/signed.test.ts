@@ -10,7 +10,7 @@ import {
   signChange,
   testRoomCode,
   verifyFakeSignature,
-} from '../testing/fixtures.js';
+} from '../../../testing/room/fixtures.js';
 import type { RoomDocument } from './document.js';
 import {
   compareDocumentVersions,

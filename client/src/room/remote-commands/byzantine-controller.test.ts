@@ -1,11 +1,11 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { beforeEach, describe, expect, test } from 'vitest';
+import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission } from '../document/permissions.js';
 import type { RoomDocumentVersion, Signer } from '../document/signed.js';
-import { createSigner, openTestRoom, signChange } from '../testing/fixtures.js';
-import { createRunEntry } from '../testing/run-entry.js';
 import type { DoneCallback } from '../tools/done.js';
 import { ByzantineController } from './byzantine-controller.js';
 import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import type { QuorateErrorCode } from '../../api/types.js';
-import type { Scheduler, SendOutcome } from '../../mesh/index.js';
+import type { Scheduler, SendOutcome } from '../../net/index.js';
 import { type NodeAction, type RemoteCommand, runsInClusterTime } from '../control-plane/remote-command.js';
 import type { DoneCallback } from '../tools/done.js';
 

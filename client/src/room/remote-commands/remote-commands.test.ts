@@ -1,6 +1,13 @@
 import type { RequestResult } from '@quorate/shared/runtime';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { VirtualClock } from '../../mesh/virtual-network.js';
+import {
+  createSigner,
+  openTestRoom,
+  signChange,
+  testRoomCode,
+  verifyFakeSignature,
+} from '../../../testing/room/fixtures.js';
+import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import type { NodeHandle } from '../../node/index.js';
 import type { ControlMessage } from '../control-plane/messages.js';
 import type { ByzantineCommand, NodeAction, RemoteCommand } from '../control-plane/remote-command.js';
@@ -8,13 +15,6 @@ import type { DocumentChange } from '../document/changes.js';
 import { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
 import { Roster } from '../tabs/roster.js';
-import {
-  createSigner,
-  openTestRoom,
-  signChange,
-  testRoomCode,
-  verifyFakeSignature,
-} from '../testing/fixtures.js';
 import type { DoneCallback } from '../tools/done.js';
 import { RemoteCommands } from './remote-commands.js';
 

@@ -1,6 +1,6 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
-import type { Scheduler, SendOutcome } from '../../mesh/index.js';
+import type { Scheduler, SendOutcome } from '../../net/index.js';
 import type { NodeHandle, RequestOutcome } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
 import type { ControlMessage } from '../control-plane/messages.js';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it, vi } from 'vitest';
-import type { AuthFailureReason, MeshListener, SignalRoute } from '../../mesh/index.js';
+import type { AuthFailureReason, MeshListener, SignalRoute } from '../../net/index.js';
 import { logAuthFailures } from './auth-failures.js';
 
 const warn = vi.spyOn(console, 'warn');

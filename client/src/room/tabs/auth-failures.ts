@@ -1,5 +1,5 @@
 import type { AuthFailure } from '../../api/types.js';
-import type { Mesh } from '../../mesh/index.js';
+import type { Mesh } from '../../net/index.js';
 import { CountedLog } from '../tools/counted-log.js';
 
 const maxEntries = 16;

@@ -1,5 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { Mesh } from '../../mesh/index.js';
+import type { Mesh } from '../../net/index.js';
 
 /** An open link is released only after it has been unwanted for this many real ms. */
 export const unusedLinkLingerMs = 10_000;

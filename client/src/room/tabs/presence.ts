@@ -1,6 +1,6 @@
 import { equalBytes, type NodeId, nextCounterValue } from '@quorate/shared/core';
 import type { ProjectorOverlay, ProjectorReplay, RoomInfo, TabInfo } from '../../api/types.js';
-import type { LinkInfo, Scheduler } from '../../mesh/index.js';
+import type { LinkInfo, Scheduler } from '../../net/index.js';
 import { listActiveRuns } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
 import type { RoomDocumentVersion, SignedDocument } from '../document/signed.js';

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
-import type { LinkInfo, Mesh, Scheduler } from '../../mesh/index.js';
+import type { LinkInfo, Mesh, Scheduler } from '../../net/index.js';
 import type { DoneCallback } from '../tools/done.js';
 import { LinkRequestSet } from './link-request-set.js';
 import type { RoomTopology } from './overlay-links.js';

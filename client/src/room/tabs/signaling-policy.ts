@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { isWorkingLinkState } from '../../api/link-path.js';
-import type { LinkInfo } from '../../mesh/index.js';
+import type { LinkInfo } from '../../net/index.js';
 import type { RoomDocument } from '../document/document.js';
 import type { RoomLinks } from './room-links.js';
 

@@ -3,13 +3,13 @@ import { mkdtemp, readFile, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { pbft } from '@quorate/shared/consensus/pbft';
-import { raft } from '@quorate/shared/consensus/raft';
 import type { AnyProtocolManifest } from '@quorate/shared/core';
 import { encodeStatement } from '@quorate/shared/evidence';
+import { pbft } from '@quorate/shared/protocols/pbft';
+import { raft } from '@quorate/shared/protocols/raft';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { verifySignatureWithCallback } from '../../live/signatures.js';
+import { verifySignatureWithCallback } from '../../app/live/signatures.js';
 import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
 import { EvidenceLog } from './evidence-log.js';
 

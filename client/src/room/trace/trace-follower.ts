@@ -1,5 +1,5 @@
 import { type NodeId, Throttle } from '@quorate/shared/core';
-import { PeerRateLimiter, type Scheduler } from '../../mesh/index.js';
+import { PeerRateLimiter, type Scheduler } from '../../net/index.js';
 import {
   encodeChunksAfter,
   encodeTraceRequest,

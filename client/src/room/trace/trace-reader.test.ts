@@ -1,6 +1,6 @@
 import { encodeTraceEvents } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
-import { VirtualClock } from '../../mesh/virtual-network.js';
+import { VirtualClock } from '../../net/virtual/virtual-network.js';
 import { TraceReader } from './trace-reader.js';
 import { TraceStore } from './trace-store.js';
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { decodeTraceEvents, WireError } from '@quorate/shared/wire';
-import type { Scheduler } from '../../mesh/index.js';
+import type { Scheduler } from '../../net/index.js';
 import type { NodeTraceChunk } from './trace-messages.js';
 import { initialTraceCursor, isAfterCursor, type TraceCursor, type TraceStore } from './trace-store.js';
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { raft } from '../../consensus/raft/index.js';
+import { raft } from '../../protocols/raft/index.js';
 import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
 import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
 

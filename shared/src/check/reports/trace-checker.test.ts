@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { pbft } from '../../consensus/pbft/index.js';
-import { raft } from '../../consensus/raft/index.js';
+import { pbft } from '../../protocols/pbft/index.js';
+import { raft } from '../../protocols/raft/index.js';
 import { findProtocol } from '../../registry.js';
 import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
 import { maxRetainedConflicts, maxStoredReports } from './claims.js';

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { nextInt, seedRandom } from '../../core/index.js';
-import type { ByzantineSpec } from '../../faults/index.js';
 import {
   type HarnessNode,
   type HarnessOptions,
   harnessRunId,
   RuntimeHarness,
   type ToyEffect,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import { nextInt, seedRandom } from '../../core/index.js';
+import type { ByzantineSpec } from '../../faults/index.js';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
 import { decodeValue, encodeValue } from '../../wire/index.js';
 import { parseCheckpoint, takeCheckpoint } from './checkpoint.js';

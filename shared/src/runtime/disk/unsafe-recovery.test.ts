@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { type HarnessNode, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
 import type { AnyProtocol, DiskContents, UnsafeRecoveryResult } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { createMemoryDisk, type MemoryDisk } from '../../sim/disk/memory-disk.js';
-import { Scheduler } from '../../sim/scheduler.js';
-import { type HarnessNode, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
+import { createMemoryDisk, type MemoryDisk } from '../../simulator/disk/memory-disk.js';
+import { Scheduler } from '../../simulator/scheduler.js';
 import { decodeResult, encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { maxGroupCommitBytes } from '../limits.js';

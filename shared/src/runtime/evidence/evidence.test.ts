@@ -1,7 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageMutator, NodeId, Protocol, Signed, SignedClaim } from '../../core/index.js';
-import { encodeStatement } from '../../evidence/index.js';
-import { createIdealisedCrypto } from '../../sim/oracle.js';
 import {
   harnessRunId,
   RuntimeHarness,
@@ -9,7 +6,10 @@ import {
   type ToyOptions,
   type ToySignedStatement,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import type { MessageMutator, NodeId, Protocol, Signed, SignedClaim } from '../../core/index.js';
+import { encodeStatement } from '../../evidence/index.js';
+import { createIdealisedCrypto } from '../../simulator/checks/oracle.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import { maxQueuedEvidenceFrames } from '../limits.js';
 

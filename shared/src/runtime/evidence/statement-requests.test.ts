@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { toyProtocol } from '../../../testing/runtime/index.js';
 import {
   type AnyProtocol,
   maxClaimLength,
@@ -7,9 +8,8 @@ import {
   type SignedClaim,
 } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
-import { createIdealisedCrypto } from '../../sim/oracle.js';
-import { Scheduler } from '../../sim/scheduler.js';
-import { toyProtocol } from '../../sim/testing/index.js';
+import { createIdealisedCrypto } from '../../simulator/checks/oracle.js';
+import { Scheduler } from '../../simulator/scheduler.js';
 import { maxEvidenceSignatureBytes } from '../../trace/index.js';
 import { maxSignedStatementsPerFrame } from '../../wire/index.js';
 import { ClusterClock } from '../time/cluster-clock.js';

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import type { NodeId } from '../../core/index.js';
-import { parseFault } from '../../faults/index.js';
-import { createSimulatedRunSpec, VirtualNode } from '../../sim/node.js';
-import { Scheduler } from '../../sim/scheduler.js';
 import {
   type HarnessNode,
   harnessRunId,
   RuntimeHarness,
   type ToyEffect,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import type { NodeId } from '../../core/index.js';
+import { parseFault } from '../../faults/index.js';
+import { createSimulatedRunSpec, VirtualNode } from '../../simulator/node.js';
+import { Scheduler } from '../../simulator/scheduler.js';
 import { maxRequestedLinks } from '../limits.js';
 
 const connect = (peer: NodeId): ToyEffect => ({ type: 'connect', peer });

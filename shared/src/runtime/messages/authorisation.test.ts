@@ -4,7 +4,7 @@ import {
   harnessRunId,
   RuntimeHarness,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
 import { encodeFrame } from '../../wire/index.js';
 import type { Membership } from '../run-spec.js';
 

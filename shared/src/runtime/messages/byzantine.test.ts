@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { MessageMutator, Protocol, Signed } from '../../core/index.js';
-import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
 import {
   harnessRunId,
   RuntimeHarness,
@@ -8,7 +6,9 @@ import {
   type ToyOptions,
   type ToySignedStatement,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import type { MessageMutator, Protocol, Signed } from '../../core/index.js';
+import { type ByzantineSpec, type ByzantineStrategy, byzantineStrategies } from '../../faults/index.js';
 import { computeSnapshotDigest } from '../snapshots/snapshot-digest.js';
 
 const claim = (signer: string, text: string): Signed<ToySignedStatement> => ({

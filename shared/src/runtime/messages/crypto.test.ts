@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Signed } from '../../core/index.js';
 import {
   createFakeCrypto,
   type HarnessOptions,
@@ -7,7 +6,8 @@ import {
   type ToyMessage,
   type ToySignedStatement,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import type { Signed } from '../../core/index.js';
 import { encodeCanonical } from '../../wire/index.js';
 import type { Crypto } from '../index.js';
 import { maxOutboxMessages } from '../limits.js';

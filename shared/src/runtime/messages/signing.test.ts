@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { createFakeCrypto, toyProtocol } from '../../../testing/runtime/index.js';
 import type { AnyProtocol, Signed } from '../../core/index.js';
-import { createFakeCrypto, toyProtocol } from '../../sim/testing/index.js';
 import type { Crypto } from '../index.js';
 import { MessageSigner } from './signing.js';
 

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { harnessRunId, RuntimeHarness, type ToyEffect, toyProcess } from '../../../testing/runtime/index.js';
 import type { ProcessEvent } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { harnessRunId, RuntimeHarness, type ToyEffect, toyProcess } from '../../sim/testing/index.js';
 import { encodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { type InputRecording, replayInputs } from '../index.js';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness } from '../../sim/testing/index.js';
+import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { unlimitedTraceLimits } from '../../trace/index.js';
 
 /** Trace rate limits that allow only ten rate-limited events in total. */

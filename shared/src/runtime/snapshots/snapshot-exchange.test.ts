@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { AnyProtocol, Signed } from '../../core/index.js';
-import { type FaultInput, parseFault } from '../../faults/index.js';
 import {
   createFakeCrypto,
   type HarnessNode,
@@ -11,7 +9,9 @@ import {
   type ToyMessage,
   type ToySignedStatement,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import type { AnyProtocol, Signed } from '../../core/index.js';
+import { type FaultInput, parseFault } from '../../faults/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import { maxQueuedSnapshotFrames, snapshotRetryMs } from '../limits.js';
 

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { nextBoolean, seedRandom } from '../../core/index.js';
-import { parseFault } from '../../faults/index.js';
 import {
   type HarnessNode,
   type HarnessOptions,
@@ -9,7 +7,9 @@ import {
   type ToyEffect,
   type ToyMessage,
   toyProtocol,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import { nextBoolean, seedRandom } from '../../core/index.js';
+import { parseFault } from '../../faults/index.js';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { pickRandom, seedRandom } from '../../core/index.js';
 import { generateMalformedBytes } from '../../fuzz/index.js';
-import { harnessRunId, RuntimeHarness } from '../../sim/testing/index.js';
 import { encodeChatCommand, encodeEnvelope, encodeOpenSession, encodeOperation } from '../../store/index.js';
 
 const random = seedRandom(1, 'hostile entries');

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import { type ClientNotification, findLeader, type NodeId } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
-import { createIdealisedCrypto } from '../../sim/oracle.js';
-import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../sim/testing/index.js';
+import { createIdealisedCrypto } from '../../simulator/checks/oracle.js';
 import {
   type Command,
   type CommandResult,

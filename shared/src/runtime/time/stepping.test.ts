@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { harnessRunId, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
 import type { Observation, ProtocolKind } from '../../core/index.js';
-import { harnessRunId, RuntimeHarness, toyProtocol } from '../../sim/testing/index.js';
 import { encodeOperation } from '../../store/index.js';
 import { type PauseTrigger, PauseTriggerDetector } from './stepping.js';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type FaultInput, parseFault } from '../../faults/index.js';
-import { findProtocol } from '../../registry.js';
 import {
   encodeTestMessageFrame,
   type HarnessNode,
   harnessRunId,
   RuntimeHarness,
-} from '../../sim/testing/index.js';
+} from '../../../testing/runtime/index.js';
+import { type FaultInput, parseFault } from '../../faults/index.js';
+import { findProtocol } from '../../registry.js';
 import { parseTraceEvent } from '../../trace/schema.js';
 import { maxInboxBytes, sleepThresholdMs, slowMotionTransitMs } from '../limits.js';
 

@@ -1,0 +1,26 @@
+import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
+import { test } from 'vitest';
+import { type CollusionScenario, runCollusionScenario } from '../../../testing/live/collusion.js';
+
+function sampleScenario(seed: number): CollusionScenario {
+  const random = seedRandom(seed, 'collusion');
+  return {
+    seed,
+    backup: nextInt(random, 0, 2),
+    first: pickRandom(random, ['primary', 'backup'] as const),
+    before: pickRandom(random, ['nothing', 'commit', 'view-change'] as const),
+    between: pickRandom(random, ['nothing', 'commit', 'reload-host', 'reload-colluders'] as const),
+    after: pickRandom(random, ['nothing', 'reload-host', 'reload-colluders'] as const),
+    byHost: pickRandom(random, ['neither', 'neither', 'primary', 'backup'] as const),
+    submitter: nextInt(random, 0, 4),
+    commands: nextInt(random, 1, 4),
+    pace: pickRandom(random, [1, 1 / 4, 1 / 20, 1 / 160]),
+  };
+}
+
+test.each(Array.from({ length: 40 }, (_, seed) => sampleScenario(seed)))(
+  'two colluding Byzantine replicas out of four make PBFT violate agreement in the scenario %j',
+  async (scenario) => {
+    await runCollusionScenario(scenario);
+  },
+);

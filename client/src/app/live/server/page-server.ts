@@ -1,0 +1,88 @@
+import { computed, signal } from '@preact/signals';
+import type { ServerConfig } from '@quorate/shared/wire';
+import { isLoopback } from '../../../features/network-check/index.js';
+import type { SignalingClient } from '../../../net/index.js';
+import { loadPreference, savePreference } from '../../../preferences.js';
+import { fetchServerConfig, findSignalingServer } from './find-server.js';
+
+const choiceKey = 'quorate.invitation-address';
+const pollMs = 2_000;
+/** Timeout for retries. It is long because the first attempt may have timed out on a slow network. */
+const retryTimeoutMs = 60_000;
+
+/**
+ * Locates this page's signaling server and tracks the URL to use in invitations. That is normally the page's
+ * own URL. If the page was loaded over loopback, it is one of the server's LAN addresses, which can change
+ * with the network.
+ */
+export class ServerLocator {
+  readonly #folder: URL;
+  /** LAN addresses in the server's order of preference. */
+  readonly #ranked = signal<readonly string[]>([]);
+  readonly #chosen = signal(loadPreference(choiceKey));
+
+  /**
+   * Resolves to the signaling server's base URL once the signaling client has been configured with it.
+   * Rejects if `config.json` is misconfigured.
+   */
+  readonly found: Promise<string>;
+  /**
+   * The server's LAN addresses, with the user's choice first. Empty if invitations use the page's own URL.
+   */
+  readonly lanAddresses = computed(() => {
+    const [ranked, chosen] = [this.#ranked.value, this.#chosen.value];
+    return [...ranked.filter((url) => url === chosen), ...ranked.filter((url) => url !== chosen)];
+  });
+  /** URLs at which other devices can load the page. Invitations use the first. */
+  readonly pages = computed(() => {
+    const lan = this.lanAddresses.value;
+    return lan.length > 0 ? lan : [this.#folder.href];
+  });
+
+  /** `folder` is the URL of the built client's root. */
+  constructor(signaling: Pick<SignalingClient, 'setUrl'>, folder = new URL('.', location.href)) {
+    this.#folder = folder;
+    this.found = findSignalingServer(folder).then(({ url, config }) => {
+      signaling.setUrl(url);
+      if (url === folder.href && isLoopback(folder)) this.#track(config);
+      if (url === folder.href && config === null)
+        this.#retry(signaling).catch((cause: unknown) => console.warn(cause));
+      return url;
+    });
+    // The error is shown when the user tries to enter a room.
+    this.found.catch((cause: unknown) => console.warn(cause));
+  }
+
+  /**
+   * Makes all tabs of this browser prefer one of `lanAddresses`, for as long as the server has that address.
+   */
+  choose(url: string): void {
+    // Choosing the server's top-ranked address clears the preference.
+    savePreference(choiceKey, url === this.#ranked.peek()[0] ? null : url);
+    this.#chosen.value = loadPreference(choiceKey);
+  }
+
+  /**
+   * Retries until `config.json`, which names the signaling server, has loaded. Meanwhile the page assumes
+   * that the server is at its own origin.
+   */
+  async #retry(signaling: Pick<SignalingClient, 'setUrl'>): Promise<void> {
+    for (;;) {
+      await new Promise((resolve) => setTimeout(resolve, pollMs));
+      const { url, config } = await findSignalingServer(this.#folder, retryTimeoutMs);
+      if (url !== this.#folder.href) return signaling.setUrl(url);
+      if (config !== null) return;
+    }
+  }
+
+  #track(config: ServerConfig | null): void {
+    if (config !== null && config.lanAddresses.join() !== this.#ranked.peek().join())
+      this.#ranked.value = config.lanAddresses;
+    // The choice may have been made in another tab.
+    this.#chosen.value = loadPreference(choiceKey);
+    setTimeout(
+      async () => this.#track(document.hidden ? null : await fetchServerConfig(this.#folder.href)),
+      pollMs,
+    );
+  }
+}

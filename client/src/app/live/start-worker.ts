@@ -1,0 +1,68 @@
+import { signal } from '@preact/signals';
+import nodeWorkerUrl from 'node-worker-url';
+import type { NodeWorkerCallbacks, NodeWorkerConnection } from '../../node/index.js';
+import { copyScriptToBlobUrl } from './worker-copy.js';
+
+/** Blob URL of the in-memory copy of the worker's scripts, or null if they have not been copied. */
+let copy: string | null = null;
+
+/**
+ * Whether downloading the worker's scripts has failed, because the server is offline or has been upgraded.
+ */
+export const hasWorkerDownloadFailed = signal(false);
+
+/**
+ * Copies the worker's scripts into memory, so that a crashed node can restart without the server. Does
+ * nothing if they are already copied.
+ */
+export function cacheWorkerScripts(): void {
+  // The development server serves unbundled modules, which cannot be copied.
+  if (import.meta.env.DEV || copy !== null) return;
+  copyScriptToBlobUrl(nodeWorkerUrl).then(
+    (address) => {
+      copy = address;
+      hasWorkerDownloadFailed.value = false;
+      performance.mark('worker cached');
+    },
+    (cause: unknown) => {
+      hasWorkerDownloadFailed.value = true;
+      console.warn('Could not copy the worker’s scripts:', cause);
+    },
+  );
+}
+
+/**
+ * Starts the Web Worker that runs this tab's node. It prefers the in-memory copy of the scripts, because the
+ * server may be offline or upgraded.
+ */
+export function startWorker({ onMessage, onError }: NodeWorkerCallbacks): NodeWorkerConnection {
+  const script = copy ?? nodeWorkerUrl;
+  const worker = create(script);
+  if (worker === null) {
+    setTimeout(() => onError('this browser could not start a worker'));
+    return { post: () => undefined, terminate: () => undefined };
+  }
+  worker.onmessage = ({ data }: MessageEvent<Parameters<NodeWorkerCallbacks['onMessage']>[0]>) =>
+    onMessage(data);
+  worker.onerror = (event: Event) => {
+    if (event instanceof ErrorEvent) return onError(event.message);
+    // A plain Event means that the script did not load. A static host's CSP may forbid the copy, so the next start uses the network.
+    if (script === copy) copy = null;
+    else hasWorkerDownloadFailed.value = true;
+    onError('the worker’s script could not be loaded');
+  };
+  return {
+    post: (message, transfer = []) => worker.postMessage(message, transfer),
+    terminate: () => worker.terminate(),
+  };
+}
+
+function create(script: string, triesLeft = 1): Worker | null {
+  try {
+    return new Worker(script, { type: 'module' });
+  } catch (cause) {
+    if (triesLeft > 0) return create(script, triesLeft - 1);
+    console.error('Could not start the node worker:', cause);
+    return null;
+  }
+}

@@ -1,0 +1,44 @@
+import { describeValidationIssues, normaliseRoomCode, RoomCodeSchema } from '@quorate/shared/wire';
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import type { QuorateErrorCode } from '../../api/types.js';
+import { BrowserError } from '../../browser/index.js';
+import { SignalingError } from '../../net/index.js';
+import { isValidHostFingerprint } from '../../room/index.js';
+
+/** Normalises a room code typed by the user. Throws a `QuorateError` if it is not a valid code. */
+export function parseRoomCode(typed: string): string {
+  const code = v.safeParse(RoomCodeSchema, normaliseRoomCode(typed));
+  if (code.success) return code.output;
+  throw new QuorateError('unknown-room', `A ${describeValidationIssues(code.issues, 'code')}.`);
+}
+
+/**
+ * Validates the fingerprint of the host's key from an invitation link. Throws if it is malformed or
+ * truncated, because a short fingerprint could match an impostor.
+ */
+export function validateHostKey(given: string | null): string | null {
+  if (given === null || isValidHostFingerprint(given)) return given;
+  throw new QuorateError('bad-link', 'The host key in this link is incomplete. Copy the link again.');
+}
+
+const knownCodes: { readonly [code: string]: QuorateErrorCode } = {
+  'unknown-room': 'unknown-room',
+  'room-full': 'room-full',
+  'bad-name': 'bad-name',
+  'bad-code': 'unknown-room',
+  'rate-limited': 'busy',
+  'too-many-rooms': 'busy',
+  'too-many-connections': 'busy',
+  'member-busy': 'busy',
+  'version-mismatch': 'version-mismatch',
+  unreachable: 'unreachable',
+};
+
+export function toQuorateError(cause: unknown): QuorateError {
+  if (cause instanceof QuorateError) return cause;
+  if (cause instanceof BrowserError) return new QuorateError(cause.code, cause.message);
+  if (cause instanceof SignalingError)
+    return new QuorateError(knownCodes[cause.code] ?? 'internal', cause.message);
+  return new QuorateError('internal', cause instanceof Error ? cause.message : String(cause));
+}

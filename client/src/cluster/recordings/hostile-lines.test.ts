@@ -1,0 +1,44 @@
+import { seedRandom } from '@quorate/shared/core';
+import { mutateValue } from '@quorate/shared/fuzz';
+import { expect, it } from 'vitest';
+import { runSimulationFromSeed } from '../../app/live/simulated-run.js';
+import { buildFinishedRun } from '../../features/recordings/finished-run.js';
+import { RecordedRunApi } from '../../room/index.js';
+import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
+import { isTraceEvent, type RecordedRun } from './recorded-run.js';
+import { toShiViz } from './shiviz.js';
+
+const rounds = 80;
+
+/** Runs all the processing that a page does when it opens a recording. */
+function show(recorded: RecordedRun): void {
+  const events = recorded.events.filter(isTraceEvent);
+  const quorate = new RecordedRunApi({ ...recorded, id: recorded.run, recoveredFrom: null, events });
+  buildFinishedRun(recorded);
+  quorate.safety();
+  toShiViz(recorded);
+}
+
+it.each(['raft', 'gossip'])(
+  'opening a %s recording with a corrupted line never causes an unexpected error',
+  (protocol) => {
+    const params = new URLSearchParams({ protocol, nodes: '4', seed: '5', steps: '100', until: '900' });
+    const lines = serialiseRecording(runSimulationFromSeed(params).recorded).slice(0, 250);
+    const random = seedRandom(1, protocol);
+    let refused = 0;
+    for (let round = 0; round < rounds; round++) {
+      const changed = [...lines];
+      const at = round % 10 === 0 ? 0 : Math.floor((round / rounds) * lines.length);
+      const other: unknown = JSON.parse(lines.at(-1) ?? '');
+      changed[at] = JSON.stringify(mutateValue(random, JSON.parse(lines[at] ?? ''), other)) ?? '';
+      try {
+        show(parseRecording(changed.join('\n')).recorded);
+      } catch (error) {
+        if (!(error instanceof UnreadableRecordingError)) throw error;
+        refused += 1;
+      }
+    }
+    expect(refused).toBeGreaterThan(rounds / 10);
+    expect(refused).toBeLessThan(rounds);
+  },
+);

@@ -1,0 +1,218 @@
+import type { ByzantineStrategy } from '@quorate/shared/faults';
+import { findManifest } from '@quorate/shared/manifest';
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { ByzantineNodeInfo, RoomInfo } from '../../api/types.js';
+import { getByzantineStrategyChoices } from '../../model/byzantine-strategies.js';
+import type { ClusterMember } from '../../screens/members.js';
+import { type Screen, useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+
+type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
+
+/**
+ * The controls that make a node Byzantine. The node's own user, the room's host and co-hosts can use them.
+ * They start collapsed, so that a projected screen does not reveal which nodes are secretly Byzantine.
+ */
+export function ByzantineControls(props: Props) {
+  const screen = useScreen();
+  const { member, isOwn } = props;
+  const [isOpen, setOpen] = useState(false);
+  const ref = useRef<HTMLDivElement>(null);
+  // Scroll the panel into view, or it would seem not to open when it is below the window's edge.
+  useEffect(() => {
+    if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
+  }, [isOpen]);
+  const text = runStrings.value.byzantine;
+  const room = screen.app.room.value;
+  const canManage = room !== null && (room.host || room.coHost);
+  if (!screen.isRunActive || (!isOwn && !member.isSelf && !canManage)) return null;
+  return (
+    <div class="byzantine-controls" ref={ref}>
+      <div class="buttons">
+        <Button pressed={isOpen} onClick={() => setOpen(!isOpen)}>
+          {isOwn ? text.own : screen.app.playground === null ? text.makeByzantineInClass : text.makeByzantine}
+        </Button>
+      </div>
+      {isOpen && (
+        <StrategyChoices member={member} disabledReason={findDisabledReason(screen, member, canManage)} />
+      )}
+    </div>
+  );
+}
+
+/**
+ * Lists the Byzantine strategies. The status text comes after the checkboxes, so that they do not move when
+ * it changes.
+ */
+function StrategyChoices(props: { readonly member: ClusterMember; readonly disabledReason: string | null }) {
+  const screen = useScreen();
+  const text = runStrings.value.byzantine;
+  const { member, disabledReason } = props;
+  const behaviours = byzantineBehavioursOf(screen, member).filter(({ ended }) => !ended);
+  const { featured, others } = getByzantineStrategyChoices(
+    findManifest(screen.app.status.value.protocol ?? '')?.mutator,
+  );
+  const isOn = (strategy: ByzantineStrategy): boolean =>
+    behaviours.some((behaviour) => behaviour.strategy === strategy);
+  const [isAll] = useState(others.some(isOn));
+  const renderStrategy = (strategy: ByzantineStrategy) => (
+    <StrategyCheckbox
+      key={strategy}
+      member={member}
+      strategy={strategy}
+      isOn={isOn(strategy)}
+      isDisabled={disabledReason !== null}
+    />
+  );
+  return (
+    <div class="strategy-list">
+      <p class="muted">{disabledReason ?? text.choose}</p>
+      {featured.map(renderStrategy)}
+      {others.length > 0 && (
+        <details open={isAll}>
+          <summary>{text.more(others.length)}</summary>
+          {others.map(renderStrategy)}
+        </details>
+      )}
+      <Outcome member={member} disabledReason={disabledReason} behaviours={behaviours} />
+    </div>
+  );
+}
+
+/** A checkbox for one Byzantine strategy, with its description. */
+function StrategyCheckbox(props: {
+  readonly member: ClusterMember;
+  readonly strategy: ByzantineStrategy;
+  readonly isOn: boolean;
+  readonly isDisabled: boolean;
+}) {
+  const screen = useScreen();
+  const text = runStrings.value.byzantine;
+  const { member, strategy, isOn, isDisabled } = props;
+  const { byzantine } = screen.app.quorate;
+  const node = member.id;
+  const { room } = screen.app;
+  /**
+   * The state that the checkbox shows optimistically after a click, until the room's state reflects the
+   * change.
+   * `roomAtCompletion` is the room's state when the request completed, or null while it is in progress.
+   */
+  const [pending, setPending] = useState<{
+    readonly isOn: boolean;
+    readonly roomAtCompletion: RoomInfo | null;
+  } | null>(null);
+  const isPending =
+    pending !== null && (pending.roomAtCompletion === null || pending.roomAtCompletion === room.value);
+  const toggle = async (): Promise<void> => {
+    setPending({ isOn: !isOn, roomAtCompletion: null });
+    try {
+      if (isOn) await byzantine.remove(node, strategy, screen.run);
+      else await byzantine.add(node, strategy, { run: screen.run });
+      setPending({ isOn: !isOn, roomAtCompletion: room.value });
+    } catch (error) {
+      setPending(null);
+      throw error;
+    }
+  };
+  const does = { log: undefined, broadcast: text.broadcasts, decision: text.decisions }[screen.kind]?.[
+    strategy
+  ];
+  return (
+    <label class="strategy">
+      <input
+        type="checkbox"
+        checked={isPending ? pending.isOn : isOn}
+        disabled={isDisabled}
+        onChange={() => screen.act(toggle)}
+      />
+      <span>
+        <strong>{text.strategies[strategy].name}</strong> {does ?? text.strategies[strategy].text}
+      </span>
+    </label>
+  );
+}
+
+/**
+ * Shows a node's current Byzantine behaviour and whether it is secret, with buttons to stop the behaviour or
+ * announce it to the room.
+ */
+function Outcome(props: {
+  readonly member: ClusterMember;
+  readonly disabledReason: string | null;
+  readonly behaviours: readonly ByzantineNodeInfo[];
+}) {
+  const screen = useScreen();
+  const text = runStrings.value.byzantine;
+  const { member, disabledReason, behaviours } = props;
+  const { quorate } = screen.app;
+  const isSuspect = behaviours.length === 0 && suspicion(screen, member) !== null;
+  const isRevealed = behaviours.length > 0 && behaviours.every(({ revealed }) => revealed);
+  const nothing = behaviours.length === 0 && !isSuspect ? text.nothingToReveal : null;
+  return (
+    <>
+      <p class="byzantine-status" role="status">
+        {outcomeText(screen, member, behaviours)}
+      </p>
+      <div class="buttons">
+        <Button
+          kind="main"
+          disabledReason={disabledReason ?? nothing}
+          onClick={() => screen.act(() => quorate.byzantine.remove(member.id, undefined, screen.run))}
+        >
+          {text.stop}
+        </Button>
+        <Button
+          kind="fault"
+          disabledReason={nothing ?? (isRevealed ? text.isRevealed : null)}
+          onClick={() => screen.act(() => quorate.reveal(member.id, screen.run))}
+        >
+          {text.reveal}
+        </Button>
+      </div>
+    </>
+  );
+}
+
+function outcomeText(
+  screen: Screen,
+  member: ClusterMember,
+  behaviours: readonly ByzantineNodeInfo[],
+): string {
+  const text = runStrings.value.byzantine;
+  const named = (strategies: readonly ByzantineStrategy[]): string =>
+    strategies.map((strategy) => text.strategies[strategy].name).join(', ');
+  if (behaviours.length > 0) {
+    const isSecret = behaviours.some(({ revealed }) => !revealed);
+    return `${text.now(named(behaviours.map(({ strategy }) => strategy)))} ${isSecret ? text.secret : text.revealed}`;
+  }
+  if (member.pastStrategies.length > 0) return text.ended(named(member.pastStrategies));
+  return suspicion(screen, member) ?? (member.isSelf ? text.correct : text.correctAsFarAsKnown);
+}
+
+/**
+ * Describes the evidence that a node has equivocated, or returns null if there is none.
+ * Also returns null for this tab's own node, and for a node that everyone already knows was Byzantine.
+ */
+function suspicion(screen: Screen, { id, isSelf, pastStrategies }: ClusterMember): string | null {
+  const text = runStrings.value.byzantine;
+  const against = screen.app.evidence.value.filter(({ run, sender }) => run === screen.run && sender === id);
+  if (isSelf || pastStrategies.length > 0 || against.length === 0) return null;
+  return against.some(({ kind }) => kind === 'signed') ? text.proved : text.contradicted;
+}
+
+/** Returns the current and past Byzantine behaviours of a node that this tab knows about. */
+function byzantineBehavioursOf(screen: Screen, { id }: ClusterMember): readonly ByzantineNodeInfo[] {
+  return screen.app.room.value?.byzantineNodes.filter(({ node }) => node === id) ?? [];
+}
+
+/** Returns why this tab cannot change the node's Byzantine behaviour now, or null if it can. */
+function findDisabledReason(screen: Screen, member: ClusterMember, canManage: boolean): string | null {
+  const text = runStrings.value.byzantine;
+  const room = screen.app.room.value;
+  if (!canManage && room?.studentPermissions === 'nothing') return text.notAllowed;
+  if (!canManage && byzantineBehavioursOf(screen, member).some(({ ended, canEnd }) => !ended && !canEnd))
+    return text.setByHost;
+  if (member.look === 'left') return runStrings.value.faults.hasLeft;
+  return member.tab !== undefined && member.tab.presence !== 'here' ? text.tabClosed : null;
+}

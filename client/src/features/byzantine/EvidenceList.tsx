@@ -1,0 +1,190 @@
+import { useSignal } from '@preact/signals';
+import type { EquivocationEvidence as Piece } from '../../api/types.js';
+import { buildEvidenceRows, type EvidenceRow, parseEquivocationPosition } from '../../model/evidence.js';
+import { getProposalCommands } from '../../model/narration/index.js';
+import { redact } from '../../screens/redaction/redact.js';
+import { useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { saveJson } from '../../ui/save.js';
+
+/** The number of digits of a digest or signature to display, enough to distinguish it from others. */
+const shownDigits = 12;
+
+/** Pages through the evidence of equivocation, showing a node's two conflicting messages side by side. */
+export function EvidenceList() {
+  const { app } = useScreen();
+  const text = runStrings.value.evidence;
+  /** The index of the selected evidence, or null for the newest. */
+  const chosen = useSignal<number | null>(null);
+  const { run } = app.status.value;
+  const pieces = app.evidence.value.filter((each) => each.run === run);
+  const last = pieces.length - 1;
+  const at = Math.min(chosen.value ?? last, last);
+  const piece = pieces[at];
+  return (
+    <section class="evidence-list" aria-label={text.title}>
+      <header>
+        <h2>{text.title}</h2>
+        {pieces.length > 1 && (
+          <div class="evidence-steps">
+            <Step text="‹" label={text.earlier} isDisabled={at === 0} go={() => (chosen.value = at - 1)} />
+            <span>{text.of(at + 1, pieces.length)}</span>
+            <Step
+              text="›"
+              label={text.later}
+              isDisabled={at === last}
+              go={() => (chosen.value = at + 1 === last ? null : at + 1)}
+            />
+          </div>
+        )}
+        {piece !== undefined && (
+          <Button
+            kind="quiet"
+            title={text.saveTitle}
+            onClick={() => saveJson(`evidence-${run}.json`, pieces)}
+          >
+            {text.save}
+          </Button>
+        )}
+      </header>
+      {piece === undefined ? <p class="muted">{text.none}</p> : <Contradiction piece={piece} />}
+    </section>
+  );
+}
+
+function Step(props: {
+  readonly text: string;
+  readonly label: string;
+  readonly isDisabled: boolean;
+  readonly go: () => void;
+}) {
+  const { text, label, isDisabled, go } = props;
+  return (
+    <button type="button" class="button quiet" aria-label={label} disabled={isDisabled} onClick={go}>
+      {text}
+    </button>
+  );
+}
+
+function Contradiction({ piece }: { readonly piece: Piece }) {
+  const screen = useScreen();
+  const text = runStrings.value.evidence;
+  const sender = screen.nameOf(piece.sender);
+  const { kind, a, b } = parseEquivocationPosition(piece.slot);
+  return (
+    <>
+      <p class="evidence-summary" role="status">
+        {kind === 'pre-prepare' || kind === 'prepare'
+          ? text.conflicting(sender, kind.toUpperCase(), a, b)
+          : text.equivocates(sender, text.place(kind, a, b))}
+      </p>
+      <p class="evidence-verdict">
+        {piece.kind === 'signed' ? (
+          <strong class="evidence-holds" title={text.foundBy(screen.nameOf(piece.foundBy))}>
+            ✓ {text.signed(sender)}
+          </strong>
+        ) : (
+          text.unsigned
+        )}
+      </p>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col">
+              <span class="visually-hidden">{piece.slot}</span>
+            </th>
+            {headsOf(piece, (node) => screen.nameOf(node)).map(({ title, note }) => (
+              <th scope="col" key={title}>
+                {title}
+                {note !== null && <small>{note}</small>}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          <RequestRow piece={piece} />
+          {buildEvidenceRows(piece).map((row) => (
+            <Row key={row.name} row={row} />
+          ))}
+          {piece.kind === 'signed' && (
+            <tr>
+              <th scope="row">{text.signature}</th>
+              {piece.statements.map(({ signature }, i) => (
+                <td key={`${i}`} title={signature}>
+                  <span class="evidence-holds" aria-hidden="true">
+                    ✓{' '}
+                  </span>
+                  {shortened(signature)}
+                </td>
+              ))}
+            </tr>
+          )}
+        </tbody>
+      </table>
+    </>
+  );
+}
+
+/**
+ * A table row with the two commands that an equivocating node proposed. The evidence holds only their
+ * digests, so the row appears only if this tab has seen both proposals.
+ */
+function RequestRow({ piece }: { readonly piece: Piece }) {
+  const { proposals } = useScreen().store.panels.value.narration;
+  const text = runStrings.value.evidence;
+  const { a: view, b: sequence } = parseEquivocationPosition(piece.slot);
+  const digests = buildEvidenceRows(piece).find(({ name }) => name === 'digest')?.values ?? [];
+  const requests = digests.flatMap((digest) => {
+    const commands = getProposalCommands(proposals, view, sequence, digest);
+    return commands === null ? [] : [text.commands(commands.map(redact))];
+  });
+  if (requests.length < 2) return null;
+  return (
+    <tr class="evidence-request">
+      <th scope="row">{text.request}</th>
+      {requests.map((request, i) => (
+        <td key={`${i}`}>
+          <strong>{request}</strong>
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function headsOf(piece: Piece, nameOf: (node: string) => string): { title: string; note: string | null }[] {
+  const text = runStrings.value.evidence;
+  if (piece.kind === 'unsigned')
+    return piece.claims.map(({ reportedBy }) => ({ title: text.receivedBy(nameOf(reportedBy)), note: null }));
+  return piece.statements.map(({ from }, i) => ({
+    title: text.statement(i + 1),
+    note: text.passedOn(nameOf(from)),
+  }));
+}
+
+function Row({ row }: { readonly row: EvidenceRow }) {
+  const screen = useScreen();
+  const { name, values, differs } = row;
+  return (
+    <tr class={differs ? 'differs' : ''}>
+      <th scope="row">
+        {runStrings.value.evidence.field(name)}
+        {differs && (
+          <span title={runStrings.value.evidence.differs}>
+            {' '}
+            ≠<span class="visually-hidden">{runStrings.value.evidence.differs}</span>
+          </span>
+        )}
+      </th>
+      {values.map((value, i) => (
+        <td key={`${i}`} title={redact(value)}>
+          {screen.nodes.value.includes(value) ? screen.nameOf(value) : shortened(redact(value))}
+        </td>
+      ))}
+    </tr>
+  );
+}
+
+function shortened(value: string): string {
+  return value.length > shownDigits + 2 ? `${value.slice(0, shownDigits)}…` : value;
+}

@@ -1,0 +1,33 @@
+import { useState } from 'preact/hooks';
+import { useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+
+/**
+ * Shows whether the user's node is Byzantine while the button is held down. Every student has this button, so
+ * its presence reveals nothing.
+ */
+export function SecretRoleButton() {
+  const screen = useScreen();
+  const text = runStrings.value.byzantine;
+  const [isHeld, setHeld] = useState(false);
+  const [hold, release] = [() => setHeld(true), () => setHeld(false)];
+  const strategies = (screen.app.room.value?.byzantineNodes ?? [])
+    .filter(({ node, ended }) => node === screen.self?.id && !ended)
+    .map(({ strategy }) => text.strategies[strategy].name);
+  const secret = strategies.length === 0 ? text.youAreCorrect : text.youAreByzantine(strategies.join(', '));
+  return (
+    <button
+      type="button"
+      class="button secret"
+      onPointerDown={hold}
+      onPointerUp={release}
+      onPointerLeave={release}
+      onPointerCancel={release}
+      onKeyDown={({ key }) => key === 'Enter' && hold()}
+      onKeyUp={release}
+      onBlur={release}
+    >
+      {isHeld ? secret : text.holdToRead}
+    </button>
+  );
+}

@@ -1,0 +1,85 @@
+import type { GroupInfo } from '../../api/types.js';
+import { getEligibleVoterTabs } from '../../model/voters.js';
+import { useScreen } from '../../screens/screen.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { BoltIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
+
+/**
+ * The bar above the cluster view while the room is split into groups that each run a cluster. It switches
+ * between the overview and a single group, and lets the host pause all groups.
+ */
+export function GroupBar() {
+  const screen = useScreen();
+  const text = strings.value.groups;
+  const { groups } = screen;
+  const isOverview = screen.isOverview.value;
+  const members = new Set(groups.flatMap((group) => group.voters));
+  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !members.has(tab.id)).length;
+  return (
+    <div class="group-bar">
+      <nav class="views" aria-label={text.label}>
+        <button
+          type="button"
+          aria-current={isOverview ? 'true' : undefined}
+          onClick={() => screen.showGroup(null)}
+        >
+          {text.overview}
+        </button>
+        {groups.map((group) => (
+          <button
+            key={group.run}
+            type="button"
+            aria-current={!isOverview && group.shown ? 'true' : undefined}
+            onClick={() => screen.showGroup(group.run)}
+          >
+            {text.name(group.number)} <GroupBadges group={group} />
+          </button>
+        ))}
+      </nav>
+      {isOverview && watching > 0 && <p class="muted">{text.watching(watching)}</p>}
+      <span class="space" />
+      {isOverview && screen.canControlCluster && <PauseAll />}
+    </div>
+  );
+}
+
+/** Badges that show whether a group is the user's own, is paused, or has active faults. */
+function GroupBadges(props: { readonly group: GroupInfo }) {
+  const text = strings.value;
+  const { own, paused, faults } = props.group;
+  return (
+    <>
+      {own && <small>{text.groups.yours}</small>}
+      {paused && (
+        <span role="img" aria-label={text.bar.paused} title={text.bar.paused}>
+          <PauseIcon />
+        </span>
+      )}
+      {faults.length > 0 && (
+        <span class="faulty" role="img" aria-label={text.groups.faults(faults.length)}>
+          <BoltIcon />
+        </span>
+      )}
+    </>
+  );
+}
+
+function PauseAll() {
+  const screen = useScreen();
+  const text = strings.value.groups;
+  const { groups } = screen;
+  const { quorate } = screen.app;
+  const isPaused = groups.every((group) => group.paused);
+  const change = (): Promise<unknown> =>
+    Promise.all(
+      groups
+        .filter((group) => group.paused === isPaused)
+        .map(({ run }) => (isPaused ? quorate.resume(run) : quorate.pause(run))),
+    );
+  return (
+    <Button pressed={isPaused} onClick={() => screen.act(change)}>
+      {isPaused ? <PlayIcon /> : <PauseIcon />} {isPaused ? text.resumeAll : text.pauseAll}
+    </Button>
+  );
+}

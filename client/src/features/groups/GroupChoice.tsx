@@ -1,0 +1,87 @@
+import { getEligibleVoterTabs } from '../../model/voters.js';
+import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
+import { useScreen } from '../../screens/screen.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { groupChoice, groupSizes } from './group-choice.js';
+
+/** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
+export function GroupSizeSelector() {
+  const screen = useScreen();
+  const text = strings.value.groups;
+  const able = getEligibleVoterTabs(screen.tabs).length;
+  return (
+    <fieldset class="group-choice" aria-label={text.howMany}>
+      <span aria-hidden="true">{text.howMany}</span>
+      <div class="views">
+        {([null, ...groupSizes] as const).map((size) => {
+          const disabledReason = size !== null && able < size ? text.needs(size) : null;
+          return (
+            <button
+              key={size}
+              type="button"
+              aria-pressed={groupChoice.size === size}
+              aria-disabled={disabledReason !== null}
+              title={disabledReason ?? undefined}
+              onClick={() => {
+                if (disabledReason === null) groupChoice.choose(size);
+              }}
+            >
+              {size === null ? text.one : text.of(size)}
+            </button>
+          );
+        })}
+      </div>
+    </fieldset>
+  );
+}
+
+/** A preview of the planned groups, which replaces the mesh diagram while the host is choosing groups. */
+export function GroupPreview() {
+  const text = strings.value.groups;
+  const { plan } = getVoterChoice(useScreen());
+  if (plan === null) return null;
+  const { groups, observers } = plan;
+  return (
+    <section class="panel mesh" aria-label={text.label}>
+      <header>
+        <h2>{text.plan(groups.length, observers.length)}</h2>
+        {groupChoice.isManual && (
+          <Button kind="quiet" onClick={() => groupChoice.suggest()}>
+            {strings.value.lobby.suggest}
+          </Button>
+        )}
+      </header>
+      <ul class="group-lines">
+        {groups.map((members, i) => (
+          <GroupLine key={i} title={text.name(i + 1)} members={members} />
+        ))}
+        {observers.length > 0 && <GroupLine title={text.watch} members={observers} />}
+      </ul>
+      <p class="hint">{text.byHand}</p>
+    </section>
+  );
+}
+
+function GroupLine(props: { readonly title: string; readonly members: readonly string[] }) {
+  return (
+    <li>
+      <span class="group-title">{props.title}</span>
+      <GroupMemberNames members={props.members} />
+    </li>
+  );
+}
+
+/** Lists the names of the given tabs. */
+export function GroupMemberNames(props: { readonly members: readonly string[] }) {
+  const screen = useScreen();
+  return (
+    <span class="group-members">
+      {props.members.map((id) => (
+        <span key={id} class={screen.tab(id)?.self === true ? 'member self' : 'member'}>
+          {screen.nameOf(id)}
+        </span>
+      ))}
+    </span>
+  );
+}

@@ -1,0 +1,201 @@
+import { findManifest } from '@quorate/shared/manifest';
+import type { GroupInfo } from '../../api/types.js';
+import { findFirstDivergence } from '../../model/digests.js';
+import { getPaxosNodeStates } from '../../model/narration/index.js';
+import { isNodeShownAsRunning } from '../../model/node-appearance.js';
+import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
+import { PaxosOutcome } from '../../screens/parts/PaxosOutcome.js';
+import { protocolName } from '../../screens/parts/protocol-names.js';
+import { getProtocolStrings, getProtocolTerms } from '../../screens/parts/protocol-terms.js';
+import { formatSpeed } from '../../screens/parts/SpeedSlider.js';
+import { getProtocolProfile } from '../../screens/protocol-profiles.js';
+import { redact } from '../../screens/redaction/redact.js';
+import { type Screen, useScreen } from '../../screens/screen.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { GroupRing } from './GroupRing.js';
+
+/** Shows every group as a card that opens the group when clicked. */
+export function GroupOverview() {
+  const screen = useScreen();
+  return (
+    <main class="overview" aria-label={runStrings.value.groups.overview}>
+      {screen.groups.map((group) => (
+        <GroupCard key={group.run} group={group} />
+      ))}
+    </main>
+  );
+}
+
+function GroupCard(props: { readonly group: GroupInfo }) {
+  const screen = useScreen();
+  const text = runStrings.value.groups;
+  const { group } = props;
+  const members = getGroupMembers(screen, group);
+  return (
+    <article class={group.own ? 'panel group-card own' : 'panel group-card'}>
+      <header>
+        <h2>
+          <button type="button" class="group-open" onClick={() => screen.showGroup(group.run)}>
+            {text.name(group.number)}
+          </button>
+          {group.own && <small>{text.yours}</small>}
+        </h2>
+        <p>{protocolName(group.protocol)}</p>
+      </header>
+      <div class="group-diagram">
+        <GroupRing members={members} faults={group.faults} />
+        {group.paused && (
+          <p class="playback-indicator paused">
+            <PauseIcon /> {runStrings.value.bar.paused}
+          </p>
+        )}
+      </div>
+      <footer>
+        <div class="group-text">
+          <GroupDivergence group={group} />
+          <GroupState group={group} members={members} />
+        </div>
+        {screen.canControlCluster && <PauseOne group={group} />}
+      </footer>
+    </article>
+  );
+}
+
+type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMember[] };
+
+/**
+ * Summarises a group's progress (its leader and commit index, its delivery count, or its chosen value) and
+ * any faults.
+ */
+function GroupState({ group, members }: Props) {
+  const screen = useScreen();
+  const text = getProtocolStrings(getProtocolProfile(group.protocol)).groups;
+  const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
+  const problems = <GroupFaults group={group} members={members} />;
+  const kind = findManifest(group.protocol)?.kind;
+  if (kind === 'broadcast' || kind === 'decision') {
+    const delivered = Math.max(0, ...members.map((member) => member.number));
+    return (
+      <>
+        {kind === 'broadcast' ? (
+          <>
+            <p>{text.delivered(delivered)}</p>
+            <RecentCommits group={group} />
+          </>
+        ) : (
+          <p class="outcome">
+            <PaxosOutcome nodeStates={getPaxosNodeStates(members)} />
+          </p>
+        )}
+        <p class="muted">
+          {pace} {problems}
+        </p>
+      </>
+    );
+  }
+  const { leader, epoch, lastIndex, commitIndex } = stateOf(group, members);
+  const progress = text.committed(commitIndex, lastIndex);
+  const labels = getProtocolTerms(getProtocolProfile(group.protocol)).myNode;
+  return (
+    <>
+      <p>
+        {leader === null ? (
+          text.noLeader(epoch === 0 ? '' : labels.epoch(epoch))
+        ) : (
+          <>
+            <CrownIcon epoch={epoch} />{' '}
+            <Sentence text={text.leads(markUpNodeName(screen.nameOf(leader)), labels.epoch(epoch))} />
+          </>
+        )}
+      </p>
+      <RecentCommits group={group} />
+      <p class="muted">
+        {[progress, pace].filter((each) => each !== '').join(' · ')} {problems}
+      </p>
+    </>
+  );
+}
+
+/**
+ * Lists the latest committed commands. The newest comes first, because the card may have space for only one.
+ */
+function RecentCommits({ group }: Pick<Props, 'group'>) {
+  if (group.decided.length === 0) return null;
+  return <p class="group-commits">{group.decided.toReversed().map(redact).join(' · ')}</p>;
+}
+
+/**
+ * Reports where the stores of a group's nodes diverge, based on each node's last applied entry. Renders
+ * nothing if they agree.
+ */
+function GroupDivergence({ group }: Pick<Props, 'group'>) {
+  const screen = useScreen();
+  const stores = Object.entries(group.nodes).map(
+    ([id, { applied }]) => [id, new Map(applied === null ? [] : [applied])] as const,
+  );
+  const first = findFirstDivergence(new Map(stores), group.voters);
+  if (first === null) return null;
+  const who = first.nodes.map((id) => markUpNodeName(screen.nameOf(id)));
+  return (
+    <p class="divergent">
+      ≠ <Sentence text={runStrings.value.divergence.entry(first.position, who)} />
+    </p>
+  );
+}
+
+type State = Pick<GroupInfo, 'leader' | 'epoch' | 'lastIndex' | 'commitIndex'>;
+
+/**
+ * Returns a group's state as its leader reports it. Without a running leader, it uses the highest value that
+ * any node has reported for each field.
+ */
+function stateOf(group: GroupInfo, members: readonly ClusterMember[]): State {
+  const leading = members.find((member) => member.look === 'leader');
+  const observation = leading?.node?.observation;
+  if (leading !== undefined && observation)
+    return {
+      leader: leading.id,
+      epoch: observation.epoch,
+      lastIndex: observation.lastIndex,
+      commitIndex: observation.commitIndex,
+    };
+  const epoch = Math.max(group.epoch, ...members.map((member) => member.number));
+  return { leader: null, epoch, lastIndex: group.lastIndex, commitIndex: group.commitIndex };
+}
+
+/** Shows the number of active faults and of crashed nodes. */
+function GroupFaults({ group, members }: Props) {
+  const text = runStrings.value.groups;
+  const gone = members.filter((member) => !isNodeShownAsRunning(member.look)).length;
+  const problems = [
+    group.faults.length > 0 ? text.faults(group.faults.length) : '',
+    gone > 0 ? text.offline(gone) : '',
+  ].filter((each) => each !== '');
+  if (problems.length === 0) return null;
+  return (
+    <span class="faulty">
+      <BoltIcon /> {problems.join(' · ')}
+    </span>
+  );
+}
+
+function PauseOne(props: { readonly group: GroupInfo }) {
+  const screen: Screen = useScreen();
+  const text = runStrings.value;
+  const { run, paused, number } = props.group;
+  const { quorate } = screen.app;
+  const labels = paused ? text.bar.resume : text.bar.pause;
+  return (
+    <Button
+      pressed={paused}
+      label={`${labels}: ${text.groups.name(number)}`}
+      title={labels}
+      onClick={() => screen.act(() => (paused ? quorate.resume(run) : quorate.pause(run)))}
+    >
+      {paused ? <PlayIcon /> : <PauseIcon />}
+    </Button>
+  );
+}

@@ -1,0 +1,74 @@
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { IceServer } from '@quorate/shared/wire';
+import type { SignalingClient } from '../../net/index.js';
+import type { NetworkCheckAddresses } from './addresses.js';
+import { type NetworkCheckError, toNetworkCheckError } from './check-error.js';
+import { LinkProber } from './link-probes.js';
+import { networkCheckMemberNames } from './members.js';
+import { NetworkCheckChannel } from './messages.js';
+import { PhoneList } from './phone-list.js';
+import { echoRelayPackets } from './relay-probe.js';
+
+/** A running network check that phones can join. */
+export type RunningNetworkCheck = {
+  readonly code: string;
+  readonly addresses: NetworkCheckAddresses;
+  readonly iceServers: readonly IceServer[];
+  readonly hasRelay: boolean;
+};
+
+/**
+ * The host's side of the network check. It opens a dedicated room, acts as the peer for each phone's probes,
+ * and collects the phones' reports.
+ */
+export class HostNetworkCheck {
+  readonly #list = new PhoneList();
+  readonly phones = this.#list.phones;
+  readonly opened = signal<RunningNetworkCheck | null>(null);
+  readonly error = signal<NetworkCheckError | null>(null);
+
+  /**
+   * Creates the host's side of the network check. `found` must resolve once the signaling server's URL has
+   * been configured.
+   */
+  constructor(
+    signaling: SignalingClient,
+    nodeId: string,
+    found: Promise<ReadonlySignal<NetworkCheckAddresses>>,
+  ) {
+    const messages = new NetworkCheckChannel(signaling);
+    new LinkProber(messages, () => signaling.iceServers);
+    echoRelayPackets(signaling.packets(nodeId));
+    messages.on((from, asked, message) => {
+      if (message.kind !== 'report') return;
+      const number = this.#list.recordReport(from, message);
+      const neighbour = this.#list.neighbourOf(from);
+      messages.send(from, asked, { kind: 'ack', nowMs: Date.now(), number, neighbour });
+    });
+    signaling.onMembers((members) => this.#list.setMembers(members.map((member) => member.nodeId)));
+    this.#open(signaling, nodeId, found).catch((cause: unknown) => {
+      this.error.value = toNetworkCheckError(cause);
+    });
+  }
+
+  async #open(
+    signaling: SignalingClient,
+    nodeId: string,
+    found: Promise<ReadonlySignal<NetworkCheckAddresses>>,
+  ): Promise<void> {
+    const addresses = await found;
+    const { code } = await signaling.open(networkCheckMemberNames.host, nodeId);
+    const follow = (): void => {
+      this.error.value = signaling.state === 'online' ? null : 'no-server';
+      // A restarted server may have different options.
+      this.opened.value = {
+        code,
+        addresses: addresses.value,
+        iceServers: signaling.iceServers,
+        hasRelay: signaling.hasRelay,
+      };
+    };
+    signaling.onState(follow);
+    effect(follow);
+  }
+}

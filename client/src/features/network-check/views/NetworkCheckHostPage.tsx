@@ -1,0 +1,125 @@
+import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/parts/invite.js';
+import { networkCheckStrings, strings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { QrCode } from '../../../ui/QrCode.js';
+import {
+  type HostNetworkCheck,
+  isLoopback,
+  listRequiredFirewallRules,
+  type RunningNetworkCheck,
+  summariseChecks,
+} from '../index.js';
+import { formatAddress } from './check-text.js';
+import { PhoneResultsTable } from './PhoneResultsTable.js';
+import { PrintableReport } from './PrintableReport.js';
+import { CheckSummary, TextWithCode } from './parts.js';
+
+/**
+ * The teacher's page of the network check: a QR code, every phone's results, and advice. Printing it produces
+ * a report for network administrators.
+ */
+export function NetworkCheckHostPage({ check }: { readonly check: HostNetworkCheck }) {
+  const text = networkCheckStrings.value.host;
+  const opened = check.opened.value;
+  const phones = check.phones.value;
+  const all = phones.map((phone) => phone.found);
+  if (opened === null)
+    return (
+      <main class="check-phone">
+        <HostSummary check={check} />
+      </main>
+    );
+  return (
+    <>
+      <main class="check-host">
+        <Invitation opened={opened} />
+        <div class="check-results">
+          <HostSummary check={check} />
+          {summariseChecks(all)?.needsSecondPhone && <p class="muted">{text.second}</p>}
+          <div>
+            <Button onClick={() => window.print()}>{text.print}</Button>
+          </div>
+          {phones.length > 0 && <PhoneResultsTable phones={phones} />}
+          <Help opened={opened} />
+        </div>
+      </main>
+      <PrintableReport opened={opened} all={all} />
+    </>
+  );
+}
+
+function HostSummary({ check }: { readonly check: HostNetworkCheck }) {
+  const { host: text, phone, errors } = networkCheckStrings.value;
+  const error = check.error.value;
+  const phones = check.phones.value;
+  const summary = summariseChecks(phones.map(({ found }) => found));
+  if (error !== null) return <CheckSummary headline={errors[error][0]} advice={errors[error][1]} isBad />;
+  if (summary !== null) {
+    const { ready, checked, advice } = summary;
+    return (
+      <CheckSummary
+        headline={text.ready(ready, checked)}
+        advice={text.advice[advice]}
+        isBad={ready < checked}
+      />
+    );
+  }
+  const headline = phones.some(({ isHere }) => isHere) ? phone.checking : text.waiting;
+  return <CheckSummary headline={headline} advice={text.waitingText} isBad={false} />;
+}
+
+function Invitation({ opened: { code, addresses } }: { readonly opened: RunningNetworkCheck }) {
+  const text = networkCheckStrings.value.host;
+  const { orOpen, andType, certificateWarning } = strings.value.lobby;
+  const link = new URL(`?${new URLSearchParams({ room: code })}`, addresses.page).href;
+  return (
+    <section class="check-invite" aria-label={text.scan}>
+      <h2>{text.scan}</h2>
+      <QrCode text={link} label={link} />
+      <p class="muted">{orOpen}</p>
+      <p class="address">{formatAddress(addresses.page)}</p>
+      <p class="muted">{andType}</p>
+      <p class="code">{formatRoomCode(code)}</p>
+      {mayShowCertificateWarning(addresses.page) && <p class="muted">{certificateWarning}</p>}
+      {isLoopback(addresses.page) && (
+        <p class="error">
+          <TextWithCode text={text.noLan} />
+        </p>
+      )}
+    </section>
+  );
+}
+
+function Help({ opened: { addresses } }: { readonly opened: RunningNetworkCheck }) {
+  const text = networkCheckStrings.value.host;
+  const port = listRequiredFirewallRules(addresses, [])[0]?.ports.join() ?? '';
+  const steps = [
+    text.sameWifi,
+    ...(addresses.isLaptop ? [text.firewall(port)] : []),
+    ...(addresses.others.length > 0 ? [text.others(addresses.others.join(', '))] : []),
+    addresses.isLaptop ? text.isolated : text.blocked,
+  ];
+  return (
+    <div class="check-help">
+      <section>
+        <h2>{text.noPage}</h2>
+        <p>{text.noPageText}</p>
+        <ol>
+          {steps.map((step) => (
+            <li key={step}>
+              <TextWithCode text={step} />
+            </li>
+          ))}
+        </ol>
+      </section>
+      {addresses.page.protocol === 'http:' && (
+        <section>
+          <h2>{text.https}</h2>
+          <p>
+            <TextWithCode text={text.httpsText} />
+          </p>
+        </section>
+      )}
+    </div>
+  );
+}

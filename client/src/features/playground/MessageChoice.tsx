@@ -1,0 +1,91 @@
+import { useEffect, useRef, useState } from 'preact/hooks';
+import { isNextMessageOnLink } from '../../model/reduce.js';
+import type { DrawnMessage } from '../../screens/draw/message-markers.js';
+import { useProtocolTerms } from '../../screens/parts/protocol-terms.js';
+import { useScreen } from '../../screens/screen.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import type { Size } from '../../ui/useSize.js';
+import { dropOrDeliverMessage, findMessageAtPoint } from './pressed-message.js';
+
+type DiagramMouseEvent = MouseEvent & { readonly currentTarget: HTMLElement };
+
+/**
+ * Lets the user click an in-flight message in the cluster diagram while the playground is paused. Keyboard
+ * users find the same messages in the receiver's inspector panel.
+ */
+export function useMessagePicker(isPaused: boolean, size: Size) {
+  const { app, store } = useScreen();
+  const { flights } = store.panels.value;
+  const mayPress = isPaused && app.playground?.challenge === null;
+  const drawn = useRef<readonly DrawnMessage[]>([]);
+  const [pressed, setPressed] = useState<DrawnMessage | null>(null);
+  const close = (): void => setPressed(null);
+  // Close the menu when the time or size changes, because the message's marker moves.
+  useEffect(close, [mayPress, store.past.shown.value?.clusterMs, size.width, size.height]);
+  const under = ({ target, currentTarget, clientX, clientY }: DiagramMouseEvent): DrawnMessage | null => {
+    if (!mayPress) return null;
+    const { left, top } = currentTarget.getBoundingClientRect();
+    const inFlight = drawn.current.filter(({ flight }) => flights.has(flight.id));
+    return findMessageAtPoint(inFlight, { x: clientX - left, y: clientY - top }, isIn(target, '.disc .fill'));
+  };
+  return {
+    drawn,
+    hint: mayPress ? ` · ${runStrings.value.branches.message.press}` : '',
+    choice: pressed === null ? null : <MessageChoice message={pressed} height={size.height} close={close} />,
+    point: (event: DiagramMouseEvent): void => {
+      event.currentTarget.style.cursor = under(event) === null ? '' : 'pointer';
+    },
+    press: (event: DiagramMouseEvent): void => {
+      if (isIn(event.target, '.message-choice')) return;
+      const message = under(event);
+      setPressed(message);
+      if (message !== null) event.stopPropagation();
+    },
+  };
+}
+
+function isIn(target: EventTarget | null, selector: string): boolean {
+  return target instanceof Element && target.closest(selector) !== null;
+}
+
+type Props = {
+  readonly message: DrawnMessage;
+  /** The height of the diagram. The menu appears in the half that does not contain the message. */
+  readonly height: number;
+  readonly close: () => void;
+};
+
+/** A menu that offers to drop or deliver the clicked message. */
+function MessageChoice({ message, height, close }: Props) {
+  const screen = useScreen();
+  const text = runStrings.value.branches.message;
+  const { flight, at } = message;
+  const kind = useProtocolTerms().kinds?.[flight.info.kind] ?? flight.info.kind;
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const description = text.between(kind, name(flight.from), name(flight.to));
+  const disabledReason = isNextMessageOnLink(screen.store.panels.value, flight)
+    ? null
+    : runStrings.value.errors['not-first'];
+  const choose = (how: 'lose' | 'deliver') => (): void => {
+    close();
+    screen.act(() => dropOrDeliverMessage(screen, message, how));
+  };
+  return (
+    <>
+      <span class="message-pressed" style={{ left: `${at.x}px`, top: `${at.y}px` }} />
+      <fieldset
+        class={`panel message-choice ${at.y < height / 2 ? 'below' : 'above'}`}
+        aria-label={description}
+      >
+        <strong>{description}</strong>
+        <Button kind="fault" disabledReason={disabledReason} onClick={choose('lose')}>
+          {text.lose}
+        </Button>
+        <Button disabledReason={disabledReason} onClick={choose('deliver')}>
+          {text.deliver}
+        </Button>
+      </fieldset>
+    </>
+  );
+}

@@ -1,0 +1,92 @@
+import type { PlaygroundAction, PlaygroundBranch } from '../../screens/app.js';
+import { protocolName } from '../../screens/parts/protocol-names.js';
+import { getProtocolTerms } from '../../screens/parts/protocol-terms.js';
+import { redact } from '../../screens/redaction/redact.js';
+import type { Screen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+
+const maxLabelLength = 24;
+
+/**
+ * Returns the label of a playground branch: the user action that it added to, or omitted from, its parent's
+ * history.
+ */
+export function getBranchLabel(screen: Screen, { change, from }: PlaygroundBranch): string {
+  const text = runStrings.value.branches;
+  if (from === null) return text.first;
+  if (change === null) return text.another;
+  const description = describeAction(screen, change);
+  return change.isLeftOut ? text.leftOut(description) : description;
+}
+
+/** Returns a short description of a user's action in the playground. */
+export function describeAction(screen: Screen, { action, args: [first, second] }: PlaygroundAction): string {
+  const text = runStrings.value.branches.actions;
+  const name = (id: unknown): string => screen.nameOf(typeof id === 'string' ? id : (screen.self?.id ?? ''));
+  switch (action) {
+    case 'crash':
+    case 'restart':
+      return text[action](name(first));
+    case 'transferLeadership':
+      return text.leads(name(first));
+    case 'byzantine.add':
+      // Do not name the node, because it may have been chosen secretly for the learner to find.
+      return text.byzantine;
+    case 'clearFaults':
+      return text.clearFaults;
+    case 'faults.remove':
+    case 'faults.clear':
+      return text.noFault;
+    case 'start':
+      return text.starts(protocolName(String(fieldOf(first, 'protocol'))));
+    case 'step':
+      return describeStep(screen, first) ?? text.other;
+    case 'faults.add':
+    case 'faults.set':
+      return describeFault(screen, Array.isArray(first) ? first[0] : first) ?? text.other;
+    case 'broadcast':
+    case 'propose':
+    case 'submit':
+    case 'submitAt':
+      return describeValue(action === 'submitAt' ? second : first) ?? text.other;
+    default:
+      return text.other;
+  }
+}
+
+function describeStep(screen: Screen, step: unknown): string | null {
+  const text = runStrings.value.branches.actions;
+  const node = screen.nameOf(String(fieldOf(step, 'node')));
+  if (fieldOf(step, 'fire') !== undefined) return text.fire(node);
+  const how = (['deliver', 'lose'] as const).find((each) => fieldOf(step, each) !== undefined);
+  if (how === undefined) return null;
+  // A message id starts with the id of its sender.
+  const [from = ''] = String(fieldOf(step, how)).split(':');
+  const kind = fieldOf(step, 'kind');
+  const message =
+    typeof kind === 'string'
+      ? (getProtocolTerms(screen.profile).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
+      : text.message;
+  return text[how](message, screen.nameOf(from), node);
+}
+
+function describeFault(screen: Screen, fault: unknown): string | null {
+  const kind = fieldOf(fault, 'kind');
+  const { marks } = runStrings.value.faults;
+  if (kind !== 'cut' && kind !== 'delay' && kind !== 'drop') return null;
+  const ends = [fieldOf(fault, 'from'), fieldOf(fault, 'to')];
+  const names = screen.tabs.filter(({ id }) => ends.includes(id)).map(({ id }) => screen.nameOf(id));
+  return names.length === 0 ? marks[kind] : `${marks[kind]}: ${names.join(', ')}`;
+}
+
+function describeValue(given: unknown): string | null {
+  const value = typeof given === 'object' ? (fieldOf(given, 'value') ?? fieldOf(given, 'path')) : given;
+  return typeof value === 'string' || typeof value === 'number'
+    ? `“${redact(String(value)).slice(0, maxLabelLength)}”`
+    : null;
+}
+
+/** Reads a field from an untrusted value. Actions are decoded from the URL, which can contain anything. */
+function fieldOf(given: unknown, field: string): unknown {
+  return typeof given === 'object' && given !== null ? Reflect.get(given, field) : undefined;
+}

@@ -1,0 +1,84 @@
+import { useState } from 'preact/hooks';
+import type { PollInfo } from '../../api/types.js';
+import { useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { closePollAndResume } from './close-poll.js';
+import { getPollText } from './poll-text.js';
+import { findUnresponsiveNodes } from './poll-validity.js';
+
+/**
+ * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
+ * Response counts are hidden by default, because this screen may be projected.
+ */
+export function PollControls(props: { readonly question: PollInfo }) {
+  const { question } = props;
+  const screen = useScreen();
+  const text = runStrings.value.polls;
+  const { polls } = screen.app.quorate;
+  const [isOpen, setIsOpen] = useState(false);
+  const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
+  /**
+   * Closes the poll. A built-in poll then resumes the cluster, whose behaviour reveals the correct answer. A
+   * custom poll only publishes the response counts.
+   */
+  const close = async (): Promise<void> => {
+    if (question.topic === 'own') return polls.reveal(null);
+    if (question.topic === 'warm-up') return polls.reveal(question.choices.indexOf(question.about[0] ?? ''));
+    return closePollAndResume(screen, question);
+  };
+  const isOver = question.phase === 'revealed';
+  const asleep = takesAnswers ? findUnresponsiveNodes(question, screen.tabs) : [];
+  return (
+    <div class="buttons time-controls">
+      {asleep.length > 0 && (
+        <p class="unresponsive" role="status">
+          {text.asleep(asleep.map((node) => screen.nameOf(node)))}
+        </p>
+      )}
+      {question.counts !== null && (
+        <Button kind="quiet" onClick={() => setIsOpen(!isOpen)}>
+          {isOpen ? text.hideAnswers : text.showAnswers}
+        </Button>
+      )}
+      {question.phase === 'open' && (
+        <Button title={text.discussTitle} onClick={() => screen.act(() => polls.discuss())}>
+          {text.discuss}
+        </Button>
+      )}
+      {takesAnswers && (
+        <Button kind="main" onClick={() => screen.act(close)}>
+          {question.topic === 'own' || question.topic === 'warm-up' ? text.close : text.resumeAndReveal}
+        </Button>
+      )}
+      {!takesAnswers && (
+        <Button kind={isOver ? 'main' : 'plain'} onClick={() => screen.act(() => polls.withdraw())}>
+          {isOver ? text.done : text.closePoll}
+        </Button>
+      )}
+      {isOpen && <Counts question={question} />}
+    </div>
+  );
+}
+
+/** Shows how many students picked each choice, before and after the discussion. */
+function Counts({ question }: { readonly question: PollInfo }) {
+  const screen = useScreen();
+  const { choices } = getPollText(screen, question);
+  const { first, last } = question.counts ?? { first: null, last: [] };
+  const most = Math.max(1, ...last, ...(first ?? []));
+  return (
+    <ul class="counts">
+      {choices.map(({ letter, text }, i) => (
+        <li key={letter} class={question.correctChoice === i ? 'right' : ''}>
+          <span>{text}</span>
+          <span class="count-bar" style={{ '--fraction': (last[i] ?? 0) / most }} />
+          <span>
+            {first !== null && `${first[i] ?? 0} → `}
+            <strong>{last[i] ?? 0}</strong>
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}

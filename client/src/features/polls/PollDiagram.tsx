@@ -1,0 +1,87 @@
+import type { PollInfo } from '../../api/types.js';
+import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/geometry.js';
+import { redact } from '../../screens/redaction/redact.js';
+import { useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+import { fitTextParts } from '../../ui/fit-text.js';
+import { rootFontPx } from '../../ui/font.js';
+import { useSize } from '../../ui/useSize.js';
+import type { PollText } from './poll-text.js';
+
+type Props = { readonly question: PollInfo; readonly texts: PollText };
+
+/**
+ * Draws the cluster state that students need to answer a poll: which nodes are running, their election
+ * timeouts and their missing entries. Every tab shows the same diagram.
+ */
+export function PollDiagram({ question, texts }: Props) {
+  const screen = useScreen();
+  const text = runStrings.value.polls;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const fontPx = rootFontPx() * (screen.isProjector ? 1.3 : 1);
+  const { nodeStates } = question;
+  if (nodeStates.length === 0) return null;
+  const ring = layOutRing(nodeStates.length, size.width, size.height, fontPx);
+  const { disc } = ring;
+  const reach = disc * 1.22;
+  return (
+    <div class="poll-diagram" ref={ref}>
+      {size.width > 0 && (
+        <svg
+          width={size.width}
+          height={size.height}
+          role="img"
+          aria-label={texts.hint === '' ? texts.ask : texts.hint}
+        >
+          {nodeStates.map((fact, i) => {
+            const at = ring.places[i];
+            if (at === undefined) return null;
+            const choice = texts.choices.find(({ node }) => node === fact.node);
+            const isBeside = at.label === 'left' || at.label === 'right';
+            const x = isBeside ? computeLabelOffset(disc) * (at.label === 'left' ? -1 : 1) : 0;
+            const y = isBeside ? 0 : computeLabelOffset(disc);
+            const more = fact.isUp
+              ? fact.missingCommand === null
+                ? ''
+                : text.lacks(redact(fact.missingCommand))
+              : text.crashed;
+            const arm = disc * 0.3;
+            return (
+              <g key={fact.node} transform={`translate(${at.x} ${at.y})`} class={fact.isUp ? '' : 'gone'}>
+                <circle class="disc" r={disc} />
+                {fact.isUp ? (
+                  <text class="letter" style={{ fontSize: `${disc * 0.95}px` }}>
+                    {choice?.letter ?? ''}
+                  </text>
+                ) : (
+                  <path class="cross" d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />
+                )}
+                {/* Draw the timeout ring only if the poll has a hint that explains it. */}
+                {fact.timeoutRemaining !== null && texts.hint !== '' && (
+                  <>
+                    <circle class="whole" r={reach} />
+                    <circle
+                      class="left"
+                      r={reach}
+                      pathLength={1}
+                      stroke-dasharray={`${fact.timeoutRemaining} 1`}
+                      transform="rotate(-90)"
+                    />
+                  </>
+                )}
+                <g text-anchor={labelAnchors[at.label]} style={{ fontSize: `${fontPx}px` }}>
+                  <text class="name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
+                    {fitTextParts([screen.nameOf(fact.node)], at.labelWidth, fontPx, 600)}
+                  </text>
+                  <text class="poll-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
+                    {fitTextParts([more], at.labelWidth, fontPx * 0.9, 400)}
+                  </text>
+                </g>
+              </g>
+            );
+          })}
+        </svg>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,152 @@
+import type { PollInfo } from '../../api/types.js';
+import { useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { useSustainedCondition } from '../../ui/useSustained.js';
+import { PollDiagram } from './PollDiagram.js';
+import { ProjectorPoll } from './ProjectorPoll.js';
+import { explainPollResult, getPollText, type PollText } from './poll-text.js';
+
+/** How long a student's poll answer may stay unconfirmed before the page says that it is delayed, in ms. */
+const delayNoticeMs = 1_000;
+
+/** The full-screen page that students and projector views see during a poll. */
+export function PollPage() {
+  const screen = useScreen();
+  const question = screen.poll.value;
+  if (question === null) return null;
+  const texts = getPollText(screen, question);
+  if (screen.isProjector) return <ProjectorPoll question={question} texts={texts} />;
+  return (
+    <>
+      <Step question={question} texts={texts} />
+      {/* A co-host can withdraw the poll, because its owner may have left. */}
+      {screen.canManageRoom && (
+        <Button kind="quiet" onClick={() => screen.act(() => screen.app.quorate.polls.withdraw())}>
+          {runStrings.value.polls.closePoll}
+        </Button>
+      )}
+    </>
+  );
+}
+
+function Step({ question, texts }: Props) {
+  switch (question.phase) {
+    case 'open':
+    case 'discuss':
+      return <OpenPoll question={question} texts={texts} />;
+    case 'closed':
+      return <ClosedPoll question={question} texts={texts} />;
+    case 'revealed':
+      return <PollResult question={question} texts={texts} />;
+  }
+}
+
+type Props = { readonly question: PollInfo; readonly texts: PollText };
+
+function OpenPoll({ question, texts }: Props) {
+  const screen = useScreen();
+  const text = runStrings.value.polls;
+  const { pending } = question;
+  const chosen = pending ?? question.ownAnswer;
+  const isDelayed = useSustainedCondition(pending !== null, delayNoticeMs);
+  const answer = (choice: number): void => screen.act(() => screen.app.quorate.polls.answer(choice));
+  return (
+    <main class="my-node poll-page">
+      <p class="poll-before">
+        <Sentence text={texts.before} />
+      </p>
+      <h1>
+        <Sentence text={texts.ask} />
+      </h1>
+      <PollDiagram question={question} texts={texts} />
+      {texts.hint !== '' && <p class="muted">{texts.hint}</p>}
+      <ul class="answer-list">
+        {texts.choices.map(({ letter, text: choice, node }, i) => (
+          <li key={letter}>
+            <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
+              <span class="letter">{letter}</span>
+              <span>{node !== null && screen.tab(node)?.self === true ? text.you(choice) : choice}</span>
+              <span class="tick">{chosen === i ? (pending === null ? '✓' : '…') : ''}</span>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {isDelayed && (
+        <p class="poll-discussion" role="status">
+          {text.stillSending}
+        </p>
+      )}
+      {question.phase === 'discuss' && <p class="poll-discussion">{text.discussNow}</p>}
+      <p class="muted">{text.canChange}</p>
+    </main>
+  );
+}
+
+/** Asks the student to watch the projector while the run continues. */
+function ClosedPoll({ question, texts }: Props) {
+  const text = runStrings.value.polls;
+  const own = question.ownAnswer === null ? undefined : texts.choices[question.ownAnswer];
+  return (
+    <main class="my-node poll-page poll-waiting">
+      <h1>{text.watchProjector}</h1>
+      <p>{own === undefined ? text.notAnswered : text.yourAnswer(own.text)}</p>
+    </main>
+  );
+}
+
+function PollResult({ question, texts }: Props) {
+  const screen = useScreen();
+  const text = runStrings.value.polls;
+  const { ownAnswer, correctChoice } = question;
+  const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
+  const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
+  const why = explainPollResult(screen, question);
+  return (
+    <main class="my-node poll-page poll-waiting">
+      <p class="poll-before">
+        <Sentence text={texts.ask} />
+      </p>
+      <h1>
+        {correct === undefined
+          ? question.topic === 'own'
+            ? text.noneIsRight
+            : text.isVoid
+          : chosen === undefined
+            ? correct.text
+            : ownAnswer === correctChoice
+              ? text.isRight
+              : text.isWrong}
+      </h1>
+      <dl>
+        {/* For a student who did not answer, the heading already shows the correct choice. */}
+        {correct !== undefined && chosen !== undefined && (
+          <div>
+            <dt>{text.answer}</dt>
+            <dd>{correct.text}</dd>
+          </div>
+        )}
+        {chosen !== undefined && ownAnswer !== correctChoice && (
+          <div>
+            <dt>{text.yours}</dt>
+            <dd>{chosen.text}</dd>
+          </div>
+        )}
+      </dl>
+      {why !== '' && (
+        <p>
+          <Sentence text={why} />
+        </p>
+      )}
+      <Button
+        kind="main"
+        onClick={() => {
+          screen.dismissedPoll.value = question.serial;
+        }}
+      >
+        {text.back}
+      </Button>
+    </main>
+  );
+}

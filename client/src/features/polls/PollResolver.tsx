@@ -1,0 +1,63 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { findCorrectPollChoice } from '../../model/narration/index.js';
+import { type Screen, useScreen } from '../../screens/screen.js';
+import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { getPollContext } from './poll-context.js';
+import { isPollVoid } from './poll-validity.js';
+import { secretByzantinePollTopics } from './scenario-pauses.js';
+
+/**
+ * Publishes the correct answer of a poll in which students predict what the cluster will do.
+ * Once the poll has closed, it watches the cluster until the outcome is known. It acts only in the tab that
+ * started the poll, and renders nothing.
+ */
+export function PollResolver() {
+  const screen = useScreen();
+  const closed = useRef<{
+    readonly serial: number;
+    watchedMs: number;
+    atMs: number;
+    isPublished: boolean;
+  } | null>(null);
+  usePeriodicRerender(500);
+  const question = screen.poll.value;
+  const context = getPollContext(screen);
+  useEffect(() => {
+    // Events in another group's run cannot resolve the poll.
+    if (question?.phase !== 'closed' || question.run !== (screen.run ?? null)) return;
+    const atMs = performance.now();
+    if (closed.current?.serial !== question.serial)
+      closed.current = { serial: question.serial, watchedMs: 0, atMs, isPublished: false };
+    const { current } = closed;
+    // Time spent paused does not count as watching.
+    if (!screen.app.status.value.paused) current.watchedMs += atMs - current.atMs;
+    current.atMs = atMs;
+    const right = findCorrectPollChoice(question, { ...context, watchedMs: current.watchedMs });
+    if (right === null || current.isPublished) return;
+    current.isPublished = true;
+    screen.act(async () => {
+      try {
+        const isNone = right === 'none' || isPollVoid(question, right, context.narration, screen.tabs);
+        await screen.app.quorate.polls.reveal(isNone ? null : right);
+        if (secretByzantinePollTopics.has(question.topic)) screen.setScenario(null);
+        // Reveal the Byzantine node, so that it stays marked after the poll is dismissed.
+        const byzantineNode =
+          question.topic === 'who-is-byzantine' && right !== 'none' ? question.choices[right] : undefined;
+        if (byzantineNode !== undefined && isSecret(screen, byzantineNode))
+          await screen.app.quorate.reveal(byzantineNode);
+      } catch (error) {
+        current.isPublished = false;
+        throw error;
+      }
+    });
+  });
+  return null;
+}
+
+/** Returns whether this tab knows that the node is Byzantine and the room does not. */
+function isSecret(screen: Screen, node: string): boolean {
+  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+  return byzantineNodes.some(
+    (byzantineNode) => byzantineNode.node === node && !byzantineNode.revealed && !byzantineNode.ended,
+  );
+}

@@ -1,0 +1,39 @@
+import type { NodeId } from '@quorate/shared/core';
+import { findFirstDivergence } from '../../model/digests.js';
+import type { KnownByzantineNodes } from '../../model/narration/index.js';
+import { findAgreementViolation } from '../../screens/cluster/violation.js';
+import type { Screen } from '../../screens/screen.js';
+
+/**
+ * The scripted scenarios that secretly make some nodes Byzantine.
+ * Only during these may a button hint that such nodes exist, because students may see the screen on the
+ * projector.
+ */
+const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 'collusion']);
+
+/**
+ * Returns what this tab knows about the Byzantine nodes in the displayed run. It reads signals, so a calling
+ * component renders again on changes.
+ */
+export function getByzantineKnowledge(screen: Screen): KnownByzantineNodes {
+  const { run } = screen.app.status.value;
+  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+  const secret = new Map<NodeId, readonly string[]>();
+  for (const { node, strategy, revealed, ended } of byzantineNodes)
+    if (!revealed && !ended && secretByzantineScenarios.has(screen.scenarioName.value))
+      secret.set(node, [...(secret.get(node) ?? []), strategy]);
+  const evidence = screen.app.evidence.value.filter((each) => each.run === run);
+  return {
+    secret,
+    revealed: new Set(byzantineNodes.flatMap(({ node, revealed }) => (revealed ? [node] : []))),
+    proved: new Set(evidence.flatMap(({ kind, sender }) => (kind === 'signed' ? [sender] : []))),
+    unsignedClaims: evidence.flatMap((each) => {
+      if (each.kind === 'signed') return [];
+      const [first, second] = each.claims;
+      return [[each.sender, first.reportedBy, second.reportedBy] as const];
+    }),
+    hasDiverged:
+      findFirstDivergence(screen.store.now.value.stores, screen.nodes.value) !== null ||
+      findAgreementViolation(screen) !== null,
+  };
+}

@@ -1,0 +1,46 @@
+import type { NodeId } from '@quorate/shared/core';
+import { findPartitions, type PollSuggestionInput } from '../../model/narration/index.js';
+import { findNextTimer } from '../../model/node-appearance.js';
+import { getQuorumConfig } from '../../screens/quorum.js';
+import type { Screen } from '../../screens/screen.js';
+import { getByzantineKnowledge } from './byzantine-knowledge.js';
+
+/**
+ * Collects the live state of the displayed run that classroom polls depend on. It reads signals, so a calling
+ * component renders again on changes.
+ */
+export function getPollContext(screen: Screen): PollSuggestionInput {
+  const view = screen.store.now.value;
+  const nowMs = screen.store.displayedClusterMs();
+  const electionTimeouts = new Map<NodeId, number>();
+  for (const [id, node] of view.nodes) {
+    const timer = findNextTimer(node, screen.profile.arcTimer);
+    // Only in log-based protocols do the timers predict the next leader.
+    if (timer !== null && screen.kind === 'log') electionTimeouts.set(id, Math.max(0, timer.dueMs - nowMs));
+  }
+  const sendersInFlight = new Set([...view.flights.values()].map(({ from }) => from));
+  const { narration } = view;
+  const quorum = getQuorumConfig(screen);
+  const topology = {
+    nodes: screen.nodes.value,
+    clients: [],
+    isUp: (node: NodeId) => narration.members.get(node)?.isUp === true,
+    faults: screen.faults.value.map(({ fault }) => fault),
+  };
+  const slow = new Set(
+    topology.faults.flatMap((fault) => (fault.kind === 'clock' && fault.rate < 1 ? fault.node : [])),
+  );
+  const partitions = findPartitions(topology, quorum);
+  const isStuck = partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum);
+  const { protocol } = screen.app.status.value;
+  return {
+    narration,
+    protocol,
+    quorum,
+    electionTimeouts,
+    sendersInFlight,
+    slow,
+    isStuck,
+    byzantine: getByzantineKnowledge(screen),
+  };
+}

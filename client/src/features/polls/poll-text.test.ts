@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import type { PollInfo } from '../../api/types.js';
+import type { Screen } from '../../screens/screen.js';
+import { parseSentenceMarkup } from '../../strings/index.js';
+import { explainPollResult, getPollText } from './poll-text.js';
+
+test('shows a custom poll’s own text even if its topic is named `constructor`', () => {
+  const screen = {
+    profile: { terminology: 'raft' },
+    tab: () => undefined,
+    nameOf: (id: string) => id,
+  } as unknown as Screen;
+  for (const topic of ['own', 'constructor', 'toString']) {
+    const pollText = getPollText(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
+    expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
+    expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
+  }
+  const ready = getPollText(screen, { topic: 'next-leader', about: ['a'], choices: ['constructor', 'b'] });
+  expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
+});
+
+test('explains the outcome of an election with a reason specific to each protocol', () => {
+  const tabs = ['lea', 'jun', 'ada'];
+  const why = (terminology: string, ownAnswer: number | null): string => {
+    const screen = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };
+    const fact = { isUp: true, missingCommand: null };
+    const poll: Partial<PollInfo> = {
+      topic: 'next-leader',
+      about: ['ada', '1'],
+      choices: ['lea', 'jun', 'nobody'],
+      nodeStates: [
+        { ...fact, node: 'lea', timeoutRemaining: 0.2, missingCommand: 'tea' },
+        { ...fact, node: 'jun', timeoutRemaining: 0.6 },
+      ],
+      correctChoice: 1,
+      ownAnswer,
+    };
+    const description = explainPollResult(
+      { ...screen, profile: { terminology } } as unknown as Screen,
+      poll as PollInfo,
+    );
+    return parseSentenceMarkup(description)
+      .map(({ text }) => text)
+      .join('');
+  };
+  expect(why('raft', null)).toBe('lea’s log was behind: it lacked tea.');
+  expect(why('zab', 0)).toBe('lea’s log was behind: it lacked tea.');
+  expect(why('pbft', 0)).toBe('Each view change rotates the primary, and jun was next.');
+  expect(why('multi-paxos', 0)).toBe('jun got promises from a quorum in phase 1.');
+});

@@ -1,0 +1,97 @@
+import type { PollInfo, PollInput } from '../../api/types.js';
+import { redact } from '../../screens/redaction/redact.js';
+import type { Screen } from '../../screens/screen.js';
+import { markUpNodeName, type PollTopicText, runStrings } from '../../strings/index.js';
+
+/** The text of a poll in the UI's language. */
+export type PollText = {
+  /** An introduction that describes the situation. Empty for a custom poll. */
+  readonly before: string;
+  readonly ask: string;
+  readonly hint: string;
+  readonly choices: readonly {
+    readonly letter: string;
+    readonly text: string;
+    readonly node: string | null;
+  }[];
+};
+
+/** Returns the localised text of a poll. It may contain markup, which the `Sentence` component renders. */
+export function getPollText(
+  screen: Screen,
+  { topic, about, choices }: Pick<PollInput, 'topic' | 'about' | 'choices'>,
+): PollText {
+  const words = topicOf(screen, topic);
+  const named = about.map((each) =>
+    markUpNodeName(screen.tab(each) === undefined ? redact(each) : screen.nameOf(each)),
+  );
+  const textOf = (choice: string): string =>
+    screen.tab(choice) !== undefined
+      ? screen.nameOf(choice)
+      : words !== undefined && Object.hasOwn(words.choices, choice)
+        ? (words.choices[choice] ?? choice)
+        : redact(choice);
+  return {
+    before: words?.before(named) ?? '',
+    ask: words?.ask(named) ?? redact(about[0] ?? ''),
+    hint: words?.hint?.(screen.profile.terminology) ?? '',
+    choices: choices.map((choice, i) => ({
+      letter: getChoiceLetter(i),
+      text: textOf(choice),
+      node: screen.tab(choice) === undefined ? null : choice,
+    })),
+  };
+}
+
+/** Returns the explanation of a poll's correct answer, or an empty string if there is none. */
+export function explainPollResult(screen: Screen, poll: PollInfo): string {
+  const { topic, choices, correctChoice } = poll;
+  const choice = choices[correctChoice ?? -1];
+  if (choice === undefined) return '';
+  const text = markUpNodeName(screen.tab(choice) === undefined ? redact(choice) : screen.nameOf(choice));
+  const { terminology } = screen.profile;
+  return (
+    topicOf(screen, topic)?.why({
+      choice,
+      text,
+      protocol: terminology,
+      lacking: findOutdatedElectionLoser(screen, poll, choice),
+    }) ?? ''
+  );
+}
+
+/**
+ * Finds a node that lost the election with an outdated log, as an example for the poll's explanation. Returns
+ * the node and the command that it lacked, or null.
+ * It prefers the node that this user predicted would win, and then the one closest to its election timeout.
+ */
+function findOutdatedElectionLoser(
+  screen: Screen,
+  { nodeStates, ownAnswer, choices }: PollInfo,
+  correct: string,
+): { readonly node: string; readonly word: string } | null {
+  if (nodeStates.find(({ node }) => node === correct)?.missingCommand !== null) return null;
+  const byTimeout = nodeStates.toSorted((a, b) => (a.timeoutRemaining ?? 1) - (b.timeoutRemaining ?? 1));
+  const chosen = byTimeout.filter(({ node }) => node === choices[ownAnswer ?? -1]);
+  const found = [...chosen, ...byTimeout].find(({ isUp, missingCommand }) => isUp && missingCommand !== null);
+  if (found === undefined) return null;
+  return {
+    node: markUpNodeName(screen.nameOf(found.node)),
+    word: markUpNodeName(redact(found.missingCommand ?? '')),
+  };
+}
+
+/**
+ * Looks up a topic's texts. The topic comes from another tab, so inherited keys such as `constructor` must
+ * not match.
+ */
+function topicOf({ profile }: Screen, topic: string): PollTopicText | undefined {
+  const { polls, variants } = runStrings.value;
+  const shared = Object.hasOwn(polls.topics, topic) ? polls.topics[topic] : undefined;
+  return shared && { ...shared, ...variants[profile.terminology]?.pollTopics?.[topic] };
+}
+
+/** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */
+export function getChoiceLetter(index: number): string {
+  return String.fromCharCode(65 + index);
+}

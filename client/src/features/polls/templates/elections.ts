@@ -1,0 +1,62 @@
+import { findLeaders } from '../../../model/narration/headline.js';
+import { isActingAsLeader } from '../../../model/narration/narration.js';
+import { countRunningVoters, filterNodesByState, findLastCommandMissingFromNode } from './lookups.js';
+import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
+
+/** Poll templates about the next leader. */
+export const electionPollTemplates = {
+  /**
+   * Asks the class who will win the election. Offered when at least two nodes are candidates in the same
+   * term.
+   */
+  'split-vote-winner': {
+    offer: ({ narration }) => {
+      const asking = filterNodesByState(narration, ({ isUp, role }) => isUp && role === 'candidate');
+      const epoch = Math.max(...asking.map(([, member]) => member.epoch));
+      const rivals = asking.filter(([, member]) => member.epoch === epoch).map(([node]) => node);
+      if (rivals.length < 2 || findLeaders(narration).length > 0) return null;
+      return { about: [String(epoch)], choices: [...rivals, 'nobody'] };
+    },
+    answer: ({ about: [epoch], choices }, { narration }) => {
+      const [leader] = filterNodesByState(
+        narration,
+        (member) => isActingAsLeader(member) && member.epoch === Number(epoch),
+      );
+      if (leader !== undefined) return findChoiceIndex(choices, leader[0]);
+      const isOver =
+        filterNodesByState(narration, (member) => member.isUp && member.epoch > Number(epoch)).length > 0;
+      return isOver ? findChoiceIndex(choices, 'nobody') : null;
+    },
+  },
+  /** Asks the class which node will be the next leader. Offered when the leader has crashed. */
+  'next-leader': {
+    offer: ({ narration, protocol, quorum, electionTimeouts, sendersInFlight, isStuck }) => {
+      const last = narration.events.findLast(({ kind }) => kind === 'elected');
+      if (last?.kind !== 'elected' || findLeaders(narration).length > 0 || isStuck === true) return null;
+      // Wait for the leader's last heartbeat: it resets the election timeouts, which determine the first
+      // candidate.
+      if (sendersInFlight.has(last.node) && narration.members.get(last.node)?.isUp === false) return null;
+      const up = quorum.voters.filter((node) => narration.members.get(node)?.isUp);
+      const isEven = up.every(
+        (node) => findLastCommandMissingFromNode(narration, { ...quorum, voters: up }, node) === null,
+      );
+      // ZAB elects the node with the most complete log. If all logs are equal, students cannot predict the
+      // winner.
+      if (protocol === 'zab' && isEven) return null;
+      // PBFT backups run their view-change timer only while a request is pending.
+      return !up.some((node) => electionTimeouts.has(node))
+        ? null
+        : { about: [last.node, String(last.epoch)], choices: [...up, 'nobody'] };
+    },
+    answer: ({ about: [, epoch], choices }, { narration, quorum, watchedMs }) => {
+      const [leader] = findLeaders(narration);
+      if (leader !== undefined)
+        return (narration.members.get(leader)?.epoch ?? 0) > Number(epoch)
+          ? findChoiceIndex(choices, leader)
+          : null;
+      return countRunningVoters(narration, quorum) < quorum.needed && watchedMs >= pollNoProgressTimeoutMs
+        ? findChoiceIndex(choices, 'nobody')
+        : null;
+    },
+  },
+} satisfies PollTemplates;

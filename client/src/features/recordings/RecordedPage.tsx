@@ -1,0 +1,152 @@
+import type { ReadonlySignal } from '@preact/signals';
+import { useEffect, useRef } from 'preact/hooks';
+import type { RecordedFailure } from '../../cluster/recordings/index.js';
+import { RunLayout } from '../../screens/cluster/ClusterView.js';
+import { protocolName } from '../../screens/parts/protocol-names.js';
+import { PreferenceButtons } from '../../screens/parts/TopBar.js';
+import { ScreenProvider } from '../../screens/screen.js';
+import { language, runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { onFileDropped } from '../../ui/file-drop.js';
+import { Overlay } from '../../ui/Overlay.js';
+import type { RecordedScreen } from './recorded-screen.js';
+
+/** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
+export interface RecordingLoader {
+  readonly screen: ReadonlySignal<RecordedScreen>;
+  /** True while a scenario is being simulated to reproduce its run. */
+  readonly isPlaying: ReadonlySignal<boolean>;
+  /** Why the requested run could not be opened or differs from what was requested, or null. */
+  readonly error: ReadonlySignal<string | null>;
+  /**
+   * Opens a recording or a scenario file. Resolves to false on failure, in which case the current run stays
+   * displayed.
+   */
+  open(file: File): Promise<boolean>;
+}
+
+type Props = { readonly runs: RecordingLoader };
+
+/** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
+export function RecordedPage({ runs }: Props) {
+  const screen = runs.screen.value;
+  const text = runStrings.value.recordings;
+  const { recorded = null } = screen.app;
+  const error = runs.error.value;
+  useEffect(() => {
+    document.documentElement.lang = language.value;
+  }, [language.value]);
+  useEffect(() => {
+    document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
+  }, [recorded]);
+  useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
+  return (
+    <ScreenProvider value={screen}>
+      <header class="bar">
+        <span class="brand">Quorate</span>
+        {recorded !== null && (
+          <span class="chip run">
+            <strong>{protocolName(recorded.protocol)}</strong>{' '}
+            <span>{runStrings.value.bar.voters(recorded.voters.length)}</span>
+          </span>
+        )}
+        <span class="space" />
+        {recorded !== null && <OpenFileButton runs={runs} text={text.another} />}
+        <a class="button" href="?tabs">
+          {text.toPlayground}
+        </a>
+        <PreferenceButtons />
+      </header>
+      {error !== null && (
+        <p class="error notice" role="alert">
+          {error}
+        </p>
+      )}
+      {runs.isPlaying.value ? (
+        <main class="home">
+          <h1>{text.title}</h1>
+          <p class="intro" role="status">
+            {text.replaying}
+          </p>
+        </main>
+      ) : recorded === null ? (
+        <main class="home">
+          <h1>{text.title}</h1>
+          <p class="intro">{text.about}</p>
+          <div class="buttons">
+            <OpenFileButton runs={runs} text={text.choose} isMain />
+          </div>
+          <p class="muted">{text.drop}</p>
+        </main>
+      ) : (
+        <>
+          {recorded.failure !== null && <FailureBanner {...{ screen }} failure={recorded.failure} />}
+          <RunLayout key={recorded.run} />
+        </>
+      )}
+      <Overlay />
+    </ScreenProvider>
+  );
+}
+
+/** Describes the failure that the simulator found: the violated invariant and its cause. */
+function FailureBanner({
+  screen,
+  failure,
+}: {
+  readonly screen: RecordedScreen;
+  readonly failure: RecordedFailure;
+}) {
+  const text = runStrings.value.recordings;
+  const { safety } = runStrings.value;
+  const { invariant, description, reason, atMs } = failure;
+  const isUnreported =
+    invariant !== null &&
+    screen.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
+  return (
+    <section class="failure-banner" role="alert">
+      <div>
+        <h2>{invariant === null ? text.unexpected : text.violated(safety.nameOf(invariant))}</h2>
+        <p>{invariant === null ? description : safety.sentenceOf(invariant, description)}</p>
+        <p class="muted">{reason}</p>
+        {atMs === null && <p class="muted">{text.whole}</p>}
+        {isUnreported && <p class="muted">{text.unreported}</p>}
+      </div>
+      {atMs !== null && (
+        <div class="buttons">
+          <Button onClick={() => screen.showFailure()}>{text.showViolation}</Button>
+          <Button onClick={() => screen.replayFailure()}>{text.replayViolation}</Button>
+        </div>
+      )}
+    </section>
+  );
+}
+
+/** A button that opens the browser's file picker. */
+function OpenFileButton({
+  runs,
+  text,
+  isMain = false,
+}: Props & { readonly text: string; readonly isMain?: boolean }) {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <Button kind={isMain ? 'main' : 'plain'} onClick={() => input.current?.click()}>
+        {text}
+      </Button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        accept=".jsonl,.scenario,.txt"
+        onChange={({ currentTarget }) => {
+          const [file] = currentTarget.files ?? [];
+          if (file !== undefined) void runs.open(file);
+          // Reset the input, so that choosing the same file again after editing it fires another change
+          // event.
+          currentTarget.value = '';
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,62 @@
+import { quorateVersion } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
+import { type Screen, useScreen } from '../../screens/screen.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { saveLines } from '../../ui/save.js';
+import { useTransientText } from '../../ui/useTransientText.js';
+
+/** Buttons that download the displayed run as a recording or as a ShiViz log. */
+export function SaveRunButtons() {
+  const screen = useScreen();
+  const text = runStrings.value.recordings;
+  const [feedback, setFeedback] = useTransientText();
+  if (!screen.isRunActive) return null;
+  const save = (ending: string, linesOf: (run: RecordedRun) => readonly string[]): void => {
+    const run = buildRecording(screen);
+    saveLines(`quorate-${run.protocol}.${ending}`, linesOf(run));
+    // Messages are not recorded at real-time speed, because there are too many.
+    const hasMessages = run.events.some(({ type }) => type === 'delivered');
+    if (linesOf === toShiViz && !hasMessages) setFeedback(text.noMessages);
+  };
+  return (
+    <div class="buttons save-run">
+      <span class="muted">{text.save}</span>
+      <Button title={text.saveRunTitle} onClick={() => save('jsonl', serialiseRecording)}>
+        {text.saveRun}
+      </Button>
+      <Button title={text.saveLogTitle} onClick={() => save('log', toShiViz)}>
+        {text.saveLog}
+      </Button>
+      {feedback !== null && (
+        <p class="hint" role="status">
+          {feedback}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Builds a recording of the displayed run from its events and the metadata needed to view it elsewhere. */
+function buildRecording({ app, store, tabs, safety }: Screen): RecordedRun {
+  if (app.recorded) return app.recorded;
+  const { run, protocol, options, voters } = app.status.peek();
+  const manifest = findManifest(protocol ?? '');
+  return {
+    version: quorateVersion,
+    run: run ?? '',
+    protocol: protocol ?? '',
+    options: options ?? manifest?.parseOptions({}),
+    voters,
+    names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
+    hiddenWords: app.room.peek()?.hiddenWords ?? [],
+    byzantineNodes: safety.peek()?.excluded ?? [],
+    failure: null,
+    events: store.past.receivedEvents.map(({ localMs: wallMs, what }) =>
+      'event' in what
+        ? { ...what.event, wallMs }
+        : { type: what.isGone ? 'gone' : 'back', node: what.node, wallMs },
+    ),
+  };
+}

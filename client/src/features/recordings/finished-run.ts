@@ -1,0 +1,29 @@
+import { isTraceEvent, type RecordedRun } from '../../cluster/recordings/index.js';
+import { createDisplayClock, localToClusterTime } from '../../model/clock.js';
+import { TraceRecording } from '../../model/recording.js';
+import { applyEventsToViewState } from '../../model/reduce.js';
+import { emptyViewState } from '../../model/state.js';
+import type { FinishedRun } from '../../screens/time-travel.js';
+
+/** Reduces a recording's events to the view state that the screens draw. */
+export function buildFinishedRun({ run, events }: RecordedRun): FinishedRun {
+  const localMs = events.at(-1)?.wallMs ?? 0;
+  // Reconstructing the clock needs only the first event and the changes of speed.
+  const clockEvents = events
+    .filter(isTraceEvent)
+    .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
+  const { clock } = applyEventsToViewState(emptyViewState(run), {
+    run,
+    events: clockEvents,
+    nowMs: localMs,
+    clock: createDisplayClock(),
+  });
+  const recording = new TraceRecording(
+    run,
+    events.map((each) => ({
+      localMs: each.wallMs,
+      what: isTraceEvent(each) ? { event: each } : { node: each.node, isGone: each.type === 'gone' },
+    })),
+  );
+  return { view: recording.viewAt(clock, localMs), endMs: localToClusterTime(clock, localMs), recording };
+}

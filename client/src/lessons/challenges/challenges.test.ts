@@ -1,0 +1,73 @@
+import { expect, test } from 'vitest';
+import { playChallenge, referenceSolutions } from '../../../testing/challenges/solutions.js';
+import { challengesEn } from '../../strings/challenges.en.js';
+import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
+
+test.each(challengeNames)('the challenge %s is solved by its reference solution', async (name) => {
+  const { state, reason } = await playChallenge(name, referenceSolutions[name]);
+  expect(state).toBe('solved');
+  const strings = challengesEn.all[name];
+  expect(strings?.reasons).toHaveProperty(reason ?? '');
+  const { moves } = challenges[name];
+  expect(moves.length).toBeLessThanOrEqual(4);
+  expect(Object.keys(strings?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
+});
+
+test('the same moves in a challenge produce the same trace, whatever the size of the time steps', async () => {
+  const attempts = [0.7, 1_000].map(async (piece) => {
+    const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges.lostEntry, 'Minji'));
+    for (const move of [0, 1, 3]) {
+      const untilMs = await attempt.makeMove(move);
+      const { clock } = attempt.sim;
+      while (clock.now() < untilMs) clock.advanceTo(Math.min(clock.now() + piece, untilMs));
+      await attempt.finishMove();
+    }
+    return attempt.sim.host.quorate.trace().map(({ node, type, atMs }) => `${node} ${type} ${atMs}`);
+  });
+  const [pieces = [], whole] = await Promise.all(attempts);
+  expect(pieces.length).toBeGreaterThan(100);
+  expect(pieces).toEqual(whole);
+});
+
+test('the trace shows the cluster as paused when an attempt begins', async () => {
+  const { sim } = await ChallengeAttempt.begin(createChallengeSetup(challenges.staleRead, 'Minji'));
+  expect(sim.host.quorate.trace().findLast(({ type }) => type === 'pace')).toMatchObject({ paused: true });
+});
+
+test.each([
+  ['lost', 'delivery', ['broadcast', 'crash']],
+  ['open', 'delivery', ['broadcast']],
+  ['lost', 'peer', ['crash']],
+])(
+  'when an attempt fails for the reason `%s`, a `%s` trace event is given as the cause',
+  async (state, type, moves) => {
+    const verdict = await playChallenge('partialBroadcast', moves);
+    expect([verdict.state, verdict.decisiveEvent?.event.type]).toEqual([state, type]);
+  },
+);
+
+test('randomises a challenge differently for each student name, and identically for the same name', () => {
+  const setupFor = (name: string): string => {
+    const { challenge, sim } = createChallengeSetup(challenges.lostEntry, name);
+    return [...sim.tabs, ...challenge.moves].map((each) => each.name).join();
+  };
+  expect(setupFor('Minji')).toBe(setupFor('Minji'));
+  expect(new Set(['Minji', 'Tom', 'Zoe', '하준'].map(setupFor)).size).toBe(4);
+});
+
+test.each([
+  ['rescuedEntry', 'isolateOne'],
+  ['adoptedValue', 'isolate'],
+  ['lostEntry', 'isolate'],
+  ['staleRead', 'slowClock'],
+  ['underdogElection', 'slowRival'],
+  ['splitVote', 'delayCrosswise'],
+] as const)('in the challenge %s, repeating the move %s injects no additional faults', async (name, move) => {
+  const attempt = await ChallengeAttempt.begin(createChallengeSetup(challenges[name], 'S0'));
+  const index = attempt.challenge.moves.findIndex((each) => each.name === move);
+  await attempt.replay([index]);
+  const faults = attempt.sim.host.room.runInView?.faults;
+  await attempt.replay([index]);
+  expect(faults).not.toHaveLength(0);
+  expect(attempt.sim.host.room.runInView?.faults).toEqual(faults);
+});

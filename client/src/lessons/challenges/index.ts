@@ -1,0 +1,38 @@
+import { nextFloat, nextUint32, type RandomState, seedRandom } from '@quorate/shared/core';
+import { createSimulatedRoom, type SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { toStudentNameKey } from './answers.js';
+import type { Challenge } from './challenge.js';
+
+export { type ChallengeName, challengeNames, challenges } from './all.js';
+export {
+  type ChallengeAnswer,
+  formatStudentAnswer,
+  maxMovesPerAttempt,
+  normaliseStudentName,
+  parseStudentAnswers,
+} from './answers.js';
+export { ChallengeAttempt } from './attempt.js';
+export type { Challenge, ChallengeVerdict } from './challenge.js';
+
+const seed = 1;
+const teacher = 'Kim';
+const students = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'];
+
+/** A challenge and a fresh simulated room in which to attempt it. */
+export type ChallengeSetup = { readonly challenge: Challenge; readonly sim: SimulatedRoom };
+
+/**
+ * Creates a randomised version of a challenge, using the student's name as the seed. Node roles and the order
+ * of the offered moves vary, so a copied solution rarely works.
+ */
+export function createChallengeSetup(challenge: Challenge, name: string): ChallengeSetup {
+  const rng = seedRandom(seed, toStudentNameKey(name));
+  const names = [teacher, ...shuffled(rng, students)];
+  const sim = createSimulatedRoom(challenge.tabs, nextUint32(rng), { names, isFast: true });
+  return { challenge: { ...challenge, moves: shuffled(rng, challenge.moves) }, sim };
+}
+
+function shuffled<Item>(rng: RandomState, items: readonly Item[]): readonly Item[] {
+  const keyed = items.map((item) => ({ item, at: nextFloat(rng) }));
+  return keyed.sort((a, b) => a.at - b.at).map(({ item }) => item);
+}

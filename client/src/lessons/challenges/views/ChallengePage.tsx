@@ -1,0 +1,213 @@
+import type { TraceEvent } from '@quorate/shared/trace';
+import { useEffect, useRef } from 'preact/hooks';
+import { localToClusterTime } from '../../../model/clock.js';
+import type { ChallengeControls, ChallengeState } from '../../../screens/app.js';
+import { ClusterPanel } from '../../../screens/cluster/ClusterPanel.js';
+import { LeasesPanel } from '../../../screens/cluster/LeasesPanel.js';
+import { ProtocolResults } from '../../../screens/cluster/ResultsPane.js';
+import { PreferenceButtons } from '../../../screens/parts/TopBar.js';
+import { useScreen } from '../../../screens/screen.js';
+import { markUpNodeName, runStrings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { Sentence } from '../../../ui/Sentence.js';
+import { Tabs } from '../../../ui/Tabs.js';
+import { ChallengeHint } from './ChallengeHint.js';
+import { DeliveredCommands } from './DeliveredCommands.js';
+import { StudentNameForm } from './StudentNameForm.js';
+import { SubmissionsTable } from './SubmissionsTable.js';
+import { SubmitSolution } from './SubmitSolution.js';
+
+/**
+ * The time span of the lease chart in ms of cluster time, enough for a few of the user's moves. Longer leases
+ * extend beyond the chart.
+ */
+const leaseChartSpanMs = 4_800;
+
+/**
+ * The page of a challenge (a puzzle in a simulated cluster): its goal, the cluster diagram and buttons for up
+ * to four moves.
+ */
+export function ChallengePage() {
+  const { playground } = useScreen().app;
+  if (playground === null || playground.challenge === null) return null;
+  const challenge = playground.challenge.value;
+  return challenge === null ? null : <ChallengeLayout playground={playground} challenge={challenge} />;
+}
+
+type Props = { readonly playground: ChallengeControls; readonly challenge: ChallengeState };
+
+function ChallengeLayout({ playground, challenge }: Props) {
+  const screen = useScreen();
+  const text = runStrings.value.challenges;
+  const texts = text.all[challenge.name];
+  const actors = challenge.actors.map((id) => markUpNodeName(screen.nameOf(id)));
+  useEffect(() => {
+    if (challenge.isPlaying) screen.goToNow();
+  }, [challenge.isPlaying]);
+  if (texts === undefined) return null;
+  const disabledReason = challenge.isPlaying ? text.watch : null;
+  const answers = playground.answers?.value ?? null;
+  return (
+    <>
+      <header class="bar">
+        <span class="brand">Quorate</span>
+        <Tabs
+          label={text.title}
+          of={challenge.all.map((name, i) => [name, String(i + 1)])}
+          shown={answers === null ? challenge.name : ''}
+          show={(name) => screen.act(() => playground.open(name))}
+          arePages
+        />
+        <span class="space" />
+        {import.meta.env.MODE !== 'file' && (
+          <a
+            class="button"
+            href="../file/playground/index.html"
+            download="quorate-playground.html"
+            title={text.saveTitle}
+          >
+            {text.save}
+          </a>
+        )}
+        <Button
+          title={runStrings.value.quiz.buttonTitle}
+          onClick={() => screen.act(() => playground.openQuiz())}
+        >
+          {runStrings.value.quiz.title}
+        </Button>
+        <Button title={text.playgroundTitle} onClick={() => screen.act(() => playground.openPlayground())}>
+          {text.playground}
+        </Button>
+        <PreferenceButtons />
+      </header>
+      {answers === null ? (
+        <main class="challenge">
+          <section class="challenge-goal" aria-label={text.goal}>
+            <h1>
+              <Sentence text={texts.goal(actors)} />
+            </h1>
+            <p>
+              <Sentence text={texts.now(actors)} />
+            </p>
+            <StudentNameForm submissions={playground} />
+          </section>
+          <ClusterPanel />
+          <section class="panel challenge-moves" aria-label={text.moves}>
+            {challenge.moves.map((move, i) => (
+              <Button
+                key={move}
+                disabledReason={disabledReason}
+                onClick={() => screen.act(() => playground.playMove(i))}
+              >
+                <span>
+                  <Sentence text={texts.moves[move]?.(actors) ?? move} />
+                </span>
+                <kbd>{i + 1}</kbd>
+              </Button>
+            ))}
+            <Outcome {...{ playground, challenge, actors }} />
+            <div class="challenge-results">{challenge.shows !== 'deliveries' && <ProtocolResults />}</div>
+            <ol class="challenge-done" aria-label={text.done}>
+              {challenge.done.map((move, i) => (
+                <li key={i}>
+                  <kbd>{move + 1}</kbd>
+                </li>
+              ))}
+            </ol>
+            <div class="buttons">
+              <Button
+                disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
+                onClick={() => screen.act(() => playground.undo())}
+              >
+                {text.undo} <kbd>Z</kbd>
+              </Button>
+              <Button
+                disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
+                onClick={() => screen.act(() => playground.restart())}
+              >
+                {text.again}
+              </Button>
+            </div>
+          </section>
+          {challenge.shows === 'leases' && <LeasesPanel maxSpanMs={leaseChartSpanMs} />}
+          {challenge.shows === 'deliveries' && <DeliveredCommands />}
+        </main>
+      ) : (
+        <SubmissionsTable
+          table={answers}
+          onPaste={(pasted) => screen.act(() => playground.readAnswers(pasted))}
+        />
+      )}
+    </>
+  );
+}
+
+/** Shows whether the challenge is solved or failed, and why. */
+function Outcome({ playground, challenge, actors }: Props & { readonly actors: readonly string[] }) {
+  const screen = useScreen();
+  const text = runStrings.value.challenges;
+  const texts = text.all[challenge.name];
+  const { state, reason, decisiveEvent } = challenge.verdict;
+  const others = decisiveEvent?.nodes.map((id) => markUpNodeName(screen.nameOf(id))) ?? [];
+  const why = reason === null ? '' : (texts?.reasons[reason]?.(actors, others) ?? '');
+  const next = challenge.all[challenge.all.indexOf(challenge.name) + 1];
+  const failures = challenge.attempts - (state === 'lost' ? 0 : 1);
+  const verdict = useRef<HTMLDivElement>(null);
+  const hasVerdict = !challenge.isPlaying && reason !== null;
+  // On a phone the verdict is below the moves and may be off screen.
+  useEffect(() => {
+    if (hasVerdict) verdict.current?.scrollIntoView({ block: 'nearest' });
+  }, [hasVerdict, challenge.verdict]);
+  return (
+    <div class="challenge-verdict" role="status" ref={verdict}>
+      {challenge.isPlaying ? (
+        <p class="muted">{text.watch}</p>
+      ) : (
+        <>
+          {state === 'solved' && <p class="solved">{text.solved}</p>}
+          <p>
+            <Sentence text={state === 'lost' ? `${why} ${text.lost}` : why} />
+          </p>
+          {decisiveEvent !== undefined && <ReplayDecisiveEventButton event={decisiveEvent.event} />}
+          {state === 'solved' && next !== undefined && (
+            <Button kind="main" onClick={() => screen.act(() => playground.open(next))}>
+              {text.next}
+            </Button>
+          )}
+          {state === 'solved' && <SubmitSolution submissions={playground} />}
+        </>
+      )}
+      {state !== 'solved' && (
+        <ChallengeHint text={texts?.hint(actors) ?? ''} failures={failures} moves={challenge.done.length} />
+      )}
+    </div>
+  );
+}
+
+/** Maximum delay between an event and the node's report of its new state, in ms. */
+const stateReportDelayMs = 50;
+
+/** The span of cluster time, in ms, that a slow-motion replay covers. It is enough for a few round trips. */
+const replaySpanMs = 100;
+const replayDurationMs = 5_000;
+
+/**
+ * A button that replays the moments before the challenge was solved or lost. During the replay, it returns to
+ * the live view instead.
+ */
+function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
+  const screen = useScreen();
+  const { past, panels } = screen.store;
+  if (past.shown.value !== null)
+    return <Button onClick={() => screen.goToNow()}>{runStrings.value.safety.toNow}</Button>;
+  const goThere = (): void => {
+    const numberOf = ({ node, incarnation, seq }: TraceEvent): string => `${node} ${incarnation} ${seq}`;
+    const received = past.receivedEvents.find(
+      ({ what }) => 'event' in what && numberOf(what.event) === numberOf(event),
+    );
+    if (received === undefined) return;
+    const toMs = localToClusterTime(panels.peek().clock, received.localMs + stateReportDelayMs);
+    screen.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
+  };
+  return <Button onClick={goThere}>{runStrings.value.challenges.showTurn}</Button>;
+}

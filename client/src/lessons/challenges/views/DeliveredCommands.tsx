@@ -1,0 +1,53 @@
+import { NodeRowHeader } from '../../../screens/cluster/NodeRowHeader.js';
+import { useClusterMembers } from '../../../screens/members.js';
+import { useScreen } from '../../../screens/screen.js';
+import { runStrings } from '../../../strings/index.js';
+
+/** The number of columns that fit on a phone. */
+const maxColumns = 4;
+
+/**
+ * Shows the latest commands that each node has delivered, in order, and highlights the positions at which
+ * correct nodes disagree.
+ */
+export function DeliveredCommands() {
+  const { deliveries } = useScreen().store.panels.value;
+  const text = runStrings.value.challenges;
+  const rows = useClusterMembers().map((member) => ({
+    member,
+    commands: deliveries.get(member.id)?.shown.map(({ preview }) => preview) ?? [],
+  }));
+  const correctRows = rows.filter(({ member }) => member.byzantineStrategies === null);
+  const positions = [...Array(Math.max(0, ...rows.map(({ commands }) => commands.length))).keys()];
+  const hasDiverged = (position: number): boolean =>
+    new Set(correctRows.flatMap(({ commands }) => commands[position] ?? [])).size > 1;
+  const first = Math.min(positions.find(hasDiverged) ?? Infinity, Math.max(0, positions.length - maxColumns));
+  return (
+    <section class="panel delivered-commands" aria-label={text.delivered}>
+      <header>
+        <h2>{text.delivered}</h2>
+      </header>
+      <div class="strips">
+        <table>
+          <tbody>
+            {rows.map(({ member, commands }) => (
+              <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
+                <NodeRowHeader member={member} isLeader={member.look === 'leader'} />
+                {positions.slice(first, first + maxColumns).map((position) => (
+                  <td key={position}>
+                    {commands[position] !== undefined &&
+                      (member.byzantineStrategies === null && hasDiverged(position) ? (
+                        <mark>{commands[position]}</mark>
+                      ) : (
+                        <span>{commands[position]}</span>
+                      ))}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}

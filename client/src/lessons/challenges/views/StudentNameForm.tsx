@@ -1,0 +1,48 @@
+import { useState } from 'preact/hooks';
+import type { ChallengeSubmissions } from '../../../screens/app.js';
+import { useScreen } from '../../../screens/screen.js';
+import { markUpNodeName, runStrings, strings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { Sentence } from '../../../ui/Sentence.js';
+
+/**
+ * Shows or asks for the student's name. Each name gets a slightly different version of a challenge, so that
+ * students cannot share solutions.
+ */
+export function StudentNameForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
+  const screen = useScreen();
+  const text = runStrings.value.challenges;
+  const [name, setName] = useState('');
+  if (submissions.name !== '')
+    return (
+      <p class="student-name">
+        <span>
+          <Sentence text={text.clusterOf(markUpNodeName(submissions.name))} />
+        </span>
+        <Button kind="quiet" onClick={() => screen.act(() => submissions.playAs(''))}>
+          {text.otherName}
+        </Button>
+      </p>
+    );
+  const begin = (): void => {
+    if (name.trim() !== '') screen.act(() => submissions.playAs(name));
+  };
+  // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
+  return (
+    <div class="student-name">
+      <label>
+        {strings.value.home.name}
+        <input
+          value={name}
+          maxLength={60}
+          onInput={(event) => setName(event.currentTarget.value)}
+          onKeyDown={({ key, isComposing }) => key === 'Enter' && !isComposing && begin()}
+        />
+      </label>
+      <Button disabledReason={name.trim() === '' ? text.nameFirst : null} onClick={begin}>
+        {text.playAs}
+      </Button>
+      <span>{text.nameHint}</span>
+    </div>
+  );
+}

@@ -1,0 +1,72 @@
+import type { GradedSubmissions, SubmissionRow } from '../../../screens/app.js';
+import { runStrings } from '../../../strings/index.js';
+
+type Props = { readonly table: GradedSubmissions; readonly onPaste: (text: string) => void };
+
+/** The teacher's table of pasted challenge solutions, each with its grade and a link to its replay. */
+export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
+  const text = runStrings.value.challenges;
+  return (
+    <main class="home answers">
+      <h1>{text.answers}</h1>
+      <label>
+        {text.paste}
+        <textarea rows={5} onInput={({ currentTarget }) => onPaste(currentTarget.value)} />
+      </label>
+      {omitted > 0 && (
+        <p class="error" role="alert">
+          {text.omitted(omitted)}
+        </p>
+      )}
+      {rows.length > 0 && (
+        <table>
+          <thead>
+            <tr>
+              {text.columns.map((column) => (
+                <th key={column} scope="col">
+                  {column}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map((row, i) => (
+              <Row key={i} row={row} />
+            ))}
+          </tbody>
+        </table>
+      )}
+    </main>
+  );
+}
+
+function Row({ row }: { readonly row: SubmissionRow }) {
+  const text = runStrings.value.challenges;
+  if ('problem' in row)
+    return (
+      <tr>
+        <td class="typed">{row.name === '' ? '?' : row.name}</td>
+        <td colSpan={text.columns.length - 1}>
+          <p class="error">{text.problems[row.problem]}</p>
+          <code class="hint typed">{row.excerpt}</code>
+        </td>
+      </tr>
+    );
+  const { name, challenge, link, grade, why } = row;
+  return (
+    <tr>
+      <td class="typed">{name}</td>
+      <td>
+        <a href={link} target="_blank" rel="noreferrer">
+          {text.titles[challenge]}
+        </a>
+      </td>
+      <td>
+        {grade === 'pending' && '…'}
+        {grade === 'solved' && <strong class="is-solved">{text.isSolved}</strong>}
+        {(grade === 'mismatch' || grade === 'error') && <p class="error">{text.problems[grade]}</p>}
+      </td>
+      <td class="typed">{why}</td>
+    </tr>
+  );
+}

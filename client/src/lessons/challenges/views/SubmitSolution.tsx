@@ -1,0 +1,64 @@
+import { useState } from 'preact/hooks';
+import type { ChallengeSubmissions } from '../../../screens/app.js';
+import { useScreen } from '../../../screens/screen.js';
+import { runStrings, strings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { CopyField } from '../../../ui/CopyField.js';
+import { copyText } from '../../../ui/copy-text.js';
+import { useTransientText } from '../../../ui/useTransientText.js';
+import { StudentNameForm } from './StudentNameForm.js';
+
+/**
+ * Lets a student copy their moves and an explanation to send to the teacher. The student must enter a name
+ * first.
+ */
+export function SubmitSolution({ submissions }: { readonly submissions: ChallengeSubmissions }) {
+  const text = runStrings.value.challenges;
+  return (
+    <details class="submit-solution">
+      <summary>{text.handIn}</summary>
+      {submissions.name === '' ? (
+        <>
+          <p>{text.ownFirst}</p>
+          <StudentNameForm submissions={submissions} />
+        </>
+      ) : (
+        <ExplanationForm submissions={submissions} />
+      )}
+    </details>
+  );
+}
+
+function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
+  const screen = useScreen();
+  const text = runStrings.value.challenges;
+  const [why, setWhy] = useState('');
+  const [feedback, setFeedback] = useTransientText();
+  const [hasFailed, setFailed] = useState(false);
+  const disabledReason = why.trim() === '' ? text.handInFirst : null;
+  const copy = async (): Promise<void> => {
+    const isCopied = await copyText(submissions.encodeSubmission(why));
+    setFailed(!isCopied);
+    setFeedback(isCopied ? strings.peek().common.copied : null);
+  };
+  // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
+  return (
+    <div class="submit-solution-line">
+      <label>
+        {text.why}
+        <textarea
+          rows={2}
+          maxLength={400}
+          value={why}
+          onInput={(event) => setWhy(event.currentTarget.value)}
+        />
+      </label>
+      <Button disabledReason={disabledReason} onClick={() => screen.act(copy)}>
+        {feedback ?? text.copy}
+      </Button>
+      {disabledReason === null && (
+        <CopyField label={text.line} text={submissions.encodeSubmission(why)} hasFailed={hasFailed} />
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+import type { Observation, SequenceNumberPhase } from '@quorate/shared/core';
+import { expect, test } from 'vitest';
+import { checkNarrationInSimulations } from '../../../testing/narration/simulated.js';
+import { getClusterPhase, getNodePhase, protocolPhases } from './protocol-phase.js';
+
+function observed(role: string, epoch: number, rest: object = {}): Observation {
+  return { role, epoch, leader: null, detail: { f: 1 }, ...rest } as unknown as Observation;
+}
+
+/** Returns a PBFT replica in view 0 that has sequence number 1 in the given phase. */
+function replica(role: string, phase: SequenceNumberPhase, prepares: number): Observation {
+  const slots = { executed: phase === 'executed' ? 1 : 0, shown: [{ sequence: 1, phase, prepares }] };
+  return observed(role, 0, { slots });
+}
+
+test('PBFT: follows a request through pre-prepare, prepare and commit', () => {
+  const primary = replica('primary', 'pre-prepared', 1);
+  expect(getClusterPhase('pbft', [primary, observed('backup', 0)])).toBe('pre-prepare');
+  expect(getClusterPhase('pbft', [primary, replica('backup', 'pre-prepared', 2)])).toBe('prepare');
+  expect(getClusterPhase('pbft', [primary, replica('backup', 'prepared', 3)])).toBe('commit');
+});
+
+test('PBFT: a lagging replica does not keep the cluster shown as busy after the primary has executed the request', () => {
+  const behind = replica('backup', 'pre-prepared', 2);
+  expect(getNodePhase('pbft', behind)).toBe('prepare');
+  expect(getClusterPhase('pbft', [replica('primary', 'executed', 3), behind])).toBeNull();
+});
+
+test('PBFT: the cluster is shown as changing view once it has no primary or more than f replicas have left the view', () => {
+  const [primary, changing] = [observed('primary', 0), observed('view-change', 1)];
+  expect(getClusterPhase('pbft', [primary, changing])).toBeNull();
+  expect(getClusterPhase('pbft', [primary, changing, changing])).toBe('view-change');
+  expect(getClusterPhase('pbft', [observed('backup', 0), changing])).toBe('view-change');
+  expect(getClusterPhase('pbft', [observed('primary', 1), changing, changing])).toBeNull();
+});
+
+test('ZAB: the phase shown for the cluster ignores partitioned nodes and followers of a crashed leader', () => {
+  const node = (role: string, phase: string): Observation => observed(role, 1, { detail: { phase } });
+  const looking = node('looking', 'election');
+  expect(getClusterPhase('zab', [looking, node('leading', 'broadcast')])).toBe('broadcast');
+  expect(getClusterPhase('zab', [node('following', 'broadcast'), looking])).toBe('election');
+});
+
+test.each(['paxos', 'multi-paxos', 'zab', 'pbft'])(
+  '%s: every phase shown during a simulated run is listed in `protocolPhases`',
+  (name) => {
+    const seen = new Set<string | null>();
+    checkNarrationInSimulations(name, 1, ({ recent }) => {
+      const running = [...(recent.at(-1)?.nodes.values() ?? [])].filter((state) => state !== null);
+      seen.add(getClusterPhase(name, running));
+    });
+    seen.delete(null);
+    expect(seen.size).toBeGreaterThan(1);
+    expect(protocolPhases[name]).toEqual(expect.arrayContaining([...seen]));
+  },
+);

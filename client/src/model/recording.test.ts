@@ -1,0 +1,173 @@
+import { serverInstanceName } from '@quorate/shared/core';
+import {
+  faultKinds,
+  findSimulatedProtocol,
+  runSeedSimulation,
+  simulatedRunId,
+} from '@quorate/shared/simulator';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { beforeAll, expect, test } from 'vitest';
+import { refineOffsetsFromMessages } from './clock.js';
+import { TraceRecording } from './recording.js';
+import { applyEventsToViewState } from './reduce.js';
+import { emptyViewState, type ViewState } from './state.js';
+
+/** Extracts the parts of a view state that the panels display. */
+const shownOf = ({ nodes, narration, eventLog, completed }: ViewState) => ({
+  nodes: [...nodes.values()].map(({ id, nodeState, observation }) => ({ id, nodeState, observation })),
+  events: narration.events,
+  eventLog: eventLog.map(({ node, code }) => ({ node, code })),
+  seen: completed.slice(-50).map(({ id, seenMs }) => ({ id, seenMs })),
+});
+
+let events: readonly TraceEvent[] = [];
+
+beforeAll(() => {
+  const protocol = findSimulatedProtocol('raft');
+  if (protocol === null) throw new Error('The simulator has no protocol named raft.');
+  const traced: TraceEvent[] = [];
+  const faults = new Set(faultKinds);
+  runSeedSimulation({
+    protocol,
+    nodes: 5,
+    seed: 7,
+    steps: 1_500,
+    faults,
+    onTrace: (batch) => traced.push(...batch),
+  });
+  events = traced.toSorted((a, b) => a.wallMs - b.wallMs);
+});
+
+/** Returns the live view state at each tenth of the run. */
+function live(): readonly { readonly atMs: number; readonly view: ViewState }[] {
+  const endMs = events.at(-1)?.wallMs ?? 0;
+  const shown: { atMs: number; view: ViewState }[] = [];
+  let view = emptyViewState(simulatedRunId);
+  let taken = 0;
+  for (let tenth = 1; tenth <= 10; tenth++) {
+    const atMs = (endMs * tenth) / 10;
+    for (; (events[taken]?.wallMs ?? Number.POSITIVE_INFINITY) <= atMs; taken++) {
+      const event = events[taken];
+      if (event !== undefined)
+        view = applyEventsToViewState(view, { run: simulatedRunId, events: [event], nowMs: event.wallMs });
+    }
+    shown.push({ atMs, view });
+  }
+  return shown;
+}
+
+test('rebuilds the same view state as was shown live, in whichever order the nodes’ traces arrive', () => {
+  const shown = live();
+  const { clock } = shown.at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRunId);
+  // Add the events as a late joiner receives them: one node's whole history after another's.
+  for (const node of new Set(events.map((event) => event.node)))
+    recording.add(
+      clock,
+      events.filter((event) => event.node === node),
+    );
+  for (const { atMs, view } of [...shown, ...shown.toReversed()])
+    expect(shownOf(recording.viewAt(clock, atMs))).toEqual(shownOf(view));
+});
+
+test('shows a node as running before it went down and as crashed afterwards', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRunId);
+  recording.add(clock, events);
+  const endMs = events.at(-1)?.wallMs ?? 0;
+  const node = events.at(-1)?.node ?? '';
+  recording.addDown(clock, endMs + 1, new Set([node]));
+  expect(recording.viewAt(clock, endMs - 1).nodes.get(node)?.nodeState).toBe('running');
+  expect(recording.viewAt(clock, endMs + 2).nodes.get(node)?.nodeState).toBe('crashed');
+  recording.addDown(clock, endMs + 5, new Set());
+  expect(recording.viewAt(clock, endMs + 6).down.size).toBe(0);
+});
+
+test('dates a crash at the node’s last trace event, even if that event arrives late', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRunId);
+  const endMs = events.at(-1)?.wallMs ?? 0;
+  const node = events[0]?.node ?? '';
+  const isBefore = (event: TraceEvent): boolean => event.node !== node || event.wallMs < endMs / 2;
+  recording.addDown(clock, endMs, new Set([node]));
+  for (const half of [
+    events.filter((event) => event.node !== node),
+    events.filter((event) => event.node === node),
+  ])
+    recording.add(clock, half.filter(isBefore));
+  const { events: timelineEvents } = recording.viewAt(clock, endMs + 1).narration;
+  const gone = timelineEvents.findLast(
+    (timelineEvent) => timelineEvent.kind === 'crashed' && timelineEvent.nodes.includes(node),
+  );
+  expect(gone?.seenMs).toBeLessThanOrEqual(endMs / 2);
+});
+
+test('records only one crash when a node’s restart is reported while it is still listed as down', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRunId);
+  recording.add(clock, events);
+  const last = events.at(-1);
+  if (last === undefined) throw new Error('The simulation produced no events.');
+  const { node, wallMs, incarnation } = last;
+  recording.addDown(clock, wallMs + 1, new Set([node]));
+  recording.add(clock, [
+    {
+      ...last,
+      type: 'started',
+      recovered: true,
+      instance: serverInstanceName,
+      incarnation: incarnation + 1,
+      wallMs: wallMs + 50,
+    },
+  ]);
+  recording.addDown(clock, wallMs + 60, new Set());
+  const { members, events: timelineEvents } = recording.viewAt(clock, wallMs + 100).narration;
+  expect(members.get(node)?.isUp).toBe(true);
+  expect(timelineEvents.slice(-2).map(({ kind }) => kind)).toEqual(['crashed', 'restarted']);
+});
+
+test('dates the crash of a mostly idle node at the moment when a peer lost its connection', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const recording = new TraceRecording(simulatedRunId);
+  recording.add(clock, events);
+  const last = events.at(-1);
+  const other = events.findLast((event) => event.node !== last?.node);
+  if (last === undefined || other === undefined)
+    throw new Error('The simulation produced no events from two different nodes.');
+  const { node: peer, wallMs } = last;
+  recording.addDown(clock, wallMs + 2_000, new Set([peer]));
+  recording.add(clock, [{ ...other, type: 'peer', peer, up: false, wallMs: wallMs + 1_000 }]);
+  expect(recording.viewAt(clock, wallMs + 3_000).narration.events.at(-1)).toMatchObject({
+    kind: 'crashed',
+    nodes: [peer],
+    seenMs: wallMs + 1_000,
+  });
+});
+
+test('estimates a departed node’s clock offset from message timings when its events arrive late', () => {
+  const recording = new TraceRecording(simulatedRunId);
+  const endMs = events.at(-1)?.wallMs ?? 0;
+  const gone = events[0]?.node ?? '';
+  const theirs = events.filter(({ node, wallMs }) => node === gone && wallMs < endMs / 2);
+  const others = events.filter(({ node }) => node !== gone);
+  // The other nodes' events are current. The departed node's last events also arrived just now, but they are
+  // old.
+  const offsets = new Map(others.map(({ node }) => [node, 0]));
+  offsets.set(gone, endMs - (theirs.at(-1)?.wallMs ?? 0));
+  const initialClock = { ...(live().at(-1)?.view ?? emptyViewState(null)).clock, offsets };
+  recording.add(initialClock, others);
+  const clock = recording.add(initialClock, theirs);
+  expect(clock?.offsets.get(gone)).toBeLessThan(50);
+});
+
+test('keeps the other nodes’ clock offsets stable when one node’s clock was adjusted during the run', () => {
+  const { clock } = live().at(-1)?.view ?? emptyViewState(null);
+  const halfMs = (events.at(-1)?.wallMs ?? 0) / 2;
+  const node = events[0]?.node ?? '';
+  const set = events.map((event) =>
+    event.node === node && event.wallMs > halfMs ? { ...event, wallMs: event.wallMs - 2_000 } : event,
+  );
+  const once = refineOffsetsFromMessages(clock, set);
+  expect(refineOffsetsFromMessages(once, set).offsets).toEqual(once.offsets);
+  for (const [other, ms] of once.offsets) if (other !== node) expect(ms).toBe(clock.offsets.get(other));
+});

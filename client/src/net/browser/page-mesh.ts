@@ -1,0 +1,32 @@
+import type { MeshIdentityProvider } from '../mesh/identity.js';
+import { createMesh, type MeshDependencies } from '../mesh/mesh.js';
+import { MultipathMesh } from '../paths/multipath-mesh.js';
+import type { Mesh } from '../types.js';
+import type { SignalingClient } from './signaling.js';
+
+/**
+ * Creates the object that manages this tab's connections to other tabs. It uses WebRTC where possible, and
+ * otherwise relays through the signaling server.
+ */
+export function createWebRtcMeshWithRelayFallback(
+  signaling: SignalingClient,
+  identity: MeshIdentityProvider,
+  ports: MeshDependencies,
+): Mesh {
+  const self = identity.nodeIdOf(identity.publicKey);
+  const shared = { ...ports, identity };
+  const hasWebRtc = typeof RTCPeerConnection !== 'undefined';
+  const paths = new MultipathMesh({
+    ...shared,
+    webrtc: hasWebRtc ? createMesh({ ...shared, signal: signaling.port(self) }) : null,
+    hasRelay: () => signaling.hasRelay,
+  });
+  // The relay code loads during WebRTC's head start.
+  import('./browser-relay.js').then(
+    ({ createBrowserRelayMesh }) =>
+      paths.addRelay(createBrowserRelayMesh({ ...shared, packets: signaling.packets(self) })),
+    (error: unknown) =>
+      console.warn('mesh: the relay code failed to load; reload this tab to use the relay', error),
+  );
+  return paths;
+}

@@ -1,0 +1,26 @@
+export { createWebRtcMeshWithRelayFallback } from './browser/page-mesh.js';
+export { createBrowserMeshDependencies } from './browser/ports.js';
+export { browserScheduler } from './browser/scheduler.js';
+export { SignalingClient } from './browser/signaling.js';
+export { SignalingError, type SignalingErrorCode, transientErrorCodes } from './browser/signaling-error.js';
+export { createSimplePeerConnectionFactory } from './browser/simple-peer-connection.js';
+export type { FrameLane } from './framing/index.js';
+export type { Connection, ConnectionEvents } from './mesh/connection.js';
+export type { MeshIdentityProvider } from './mesh/identity.js';
+export { Listeners } from './mesh/listeners.js';
+export { createMesh } from './mesh/mesh.js';
+export { PeerRateLimiter } from './mesh/peer-rate-limiter.js';
+export type { RelayPacketTransport } from './relay/ports.js';
+export { parseConnectionSignal } from './signaling/signals.js';
+export type {
+  AuthFailureReason,
+  LinkInfo,
+  LinkState,
+  Mesh,
+  MeshListener,
+  PacketTamperingKind,
+  Scheduler,
+  SendOutcome,
+  SignalingTransport,
+  SignalRoute,
+} from './types.js';

@@ -1,0 +1,310 @@
+import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
+import { isForwardingFrame } from '../signaling/forwarding-messages.js';
+import { SignalForwarder } from '../signaling/signal-forwarder.js';
+import {
+  invalidSignalReply,
+  isInvalidSignalReply,
+  type MeshSignalingMessage,
+  parseSignal,
+} from '../signaling/signals.js';
+import type {
+  LinkDownReason,
+  LinkInfo,
+  LinkState,
+  Mesh,
+  MeshListener,
+  Scheduler,
+  SignalingTransport,
+  SignalRoute,
+  SingleTransportMesh,
+} from '../types.js';
+import type { ConnectionFactory } from './connection.js';
+import type { MeshIdentityProvider } from './identity.js';
+import { combineListeners } from './mesh-listeners.js';
+import { PeerConnector } from './peer-connector.js';
+import type { PeerConnectorDependencies } from './peer-context.js';
+import { PeerRateLimiter } from './peer-rate-limiter.js';
+
+const TICK_MS = 1_000;
+/**
+ * A gap between ticks longer than this means that the page was frozen or the machine was asleep. Timer
+ * throttling in hidden tabs causes only shorter gaps.
+ */
+const SUSPENDED_AFTER_MS = 3_000;
+/**
+ * Maximum number of peers to track. Beyond it, signaling messages from new peers are rejected, unless this
+ * tab has requested a link to them.
+ */
+const MAX_PEERS = 256;
+const SESSION_BYTES = 12;
+/**
+ * Rate limits for error replies to invalid signaling messages. Without them, a peer that sends garbage could
+ * make this tab exhaust its own quota on the signaling server.
+ */
+const REFUSAL_LIMIT_PER_PEER = { maxMessages: 1, messagesPerSecond: 1 } as const;
+const REFUSAL_LIMIT_TOTAL = { maxMessages: 32, messagesPerSecond: 32 } as const;
+const initiatingKinds: ReadonlySet<unknown> = new Set<MeshSignalingMessage['kind']>([
+  'offer',
+  'request-offer',
+  'probe',
+]);
+
+/** The source of page lifecycle events; `window` in a browser. */
+export type PageLifecycleEventTarget = Pick<EventTarget, 'addEventListener' | 'removeEventListener'>;
+
+/** The environment that a mesh depends on. `createBrowserMeshDependencies` provides it in a browser. */
+export type MeshDependencies = {
+  readonly connect: ConnectionFactory;
+  readonly scheduler: Scheduler;
+  /** Returns a random number from 0 to 1. */
+  readonly random: () => number;
+  readonly page: PageLifecycleEventTarget;
+};
+
+export type MeshOptions = MeshDependencies & {
+  readonly signal: SignalingTransport;
+  /**
+   * This tab's public key and signing functions. The tab's id (`signal.self`) must be derived from that key.
+   */
+  readonly identity: MeshIdentityProvider;
+};
+
+/**
+ * Creates the mesh, which manages this tab's links to other tabs. When the page is closed, it tells peers
+ * that this tab has crashed. If the page returns from the back/forward cache, it reconnects.
+ */
+export function createMesh(options: MeshOptions): SingleTransportMesh {
+  return new PeerMesh(options);
+}
+
+class PeerMesh implements SingleTransportMesh {
+  readonly #pairs = new Map<string, PeerConnector>();
+  readonly #listeners = new Set<MeshListener>();
+  readonly #events: Required<MeshListener>;
+  readonly #context: PeerConnectorDependencies;
+  readonly #refusals = new PeerRateLimiter(REFUSAL_LIMIT_PER_PEER);
+  readonly #allRefusals = new PeerRateLimiter(REFUSAL_LIMIT_TOTAL);
+  readonly #refuse: (to: string) => void;
+  readonly #forwarder: SignalForwarder;
+  readonly #page: PageLifecycleEventTarget;
+  #generation = 0;
+  #presence: 'awake' | 'crashed' | 'left' = 'awake';
+  #closed = false;
+  #tickedAtMs: number;
+  #cancelTick: () => void;
+
+  constructor(options: MeshOptions) {
+    const { signal, identity, page } = options;
+    const session = newSession(identity);
+    this.#events = combineListeners(this.#listeners, options.scheduler);
+    this.#context = {
+      ...options,
+      self: signal.self,
+      session,
+      isAwake: () => this.#presence === 'awake',
+      nextGeneration: () => {
+        this.#generation += 1;
+        return this.#generation;
+      },
+      sendSignal: (to, generation, data: MeshSignalingMessage, viaPeers) => {
+        if (viaPeers && this.#neighbours().length > 0)
+          this.#forwarder.send(to, generation, data, startsAttempt(data));
+        else signal.send(to, generation, data);
+      },
+      writer: new MessageWriter(),
+      events: {
+        ...this.#events,
+        onFrame: (peer, lane, frame) => this.#onFrame(peer, lane, frame),
+        onAuthFailed: (peer, problem, route) => {
+          if (route.by === 'tab') this.#forwarder.avoid(peer, route.tab);
+          this.#events.onAuthFailed(peer, problem, route);
+        },
+      },
+    };
+    this.#refuse = (to) => signal.send(to, 0, invalidSignalReply);
+    this.#page = page;
+    this.#page.addEventListener('pagehide', this.#onPageHide);
+    this.#page.addEventListener('pageshow', this.#onPageShow);
+    this.#forwarder = this.#createForwarder(signal.self, session);
+    signal.onSignal((from, generation, data) => this.#onSignal(from, generation, data, { by: 'server' }));
+    signal.onUndelivered?.((to, generation, data) => {
+      if (this.#presence === 'awake') this.#forwarder.send(to, generation, data, startsAttempt(data));
+    });
+    this.#tickedAtMs = this.#context.scheduler.now();
+    this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
+  }
+
+  want(peer: string, owner: string): void {
+    if (this.#closed || peer === this.#context.self) return;
+    // Wake only after `leave`. An unloading page must not reconnect just because a listener reacts to its
+    // links going down.
+    if (this.#presence === 'left') this.#wake();
+    this.#pair(peer).want(owner);
+  }
+
+  release(peer: string, owner: string): void {
+    this.#pairs.get(peer)?.release(owner);
+  }
+
+  stateOf(peer: string): LinkState {
+    return this.#pairs.get(peer)?.info.state ?? 'closed';
+  }
+
+  drop(peer: string, reason: LinkDownReason): void {
+    this.#pairs.get(peer)?.drop(reason);
+  }
+
+  handleViolation(peer: string, violation: PeerProtocolViolation): boolean {
+    const pair = this.#pairs.get(peer);
+    if (pair?.isUp !== true) return false;
+    pair.handleViolation(violation);
+    return true;
+  }
+
+  send(peer: string, lane: Parameters<Mesh['send']>[1], frame: Uint8Array): ReturnType<Mesh['send']> {
+    return this.#pairs.get(peer)?.send(lane, frame) ?? 'no-link';
+  }
+
+  openChannel(peer: string, id: number): RTCDataChannel | null {
+    return this.#pairs.get(peer)?.openChannel(id) ?? null;
+  }
+
+  links(): ReadonlyMap<string, LinkInfo> {
+    const links = new Map<string, LinkInfo>();
+    for (const [peer, pair] of this.#pairs) {
+      if (!pair.isIdle) links.set(peer, pair.info);
+    }
+    return links;
+  }
+
+  on(listener: MeshListener): () => void {
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  goodbye(kind: 'crash' | 'leave'): void {
+    const reason = kind === 'leave' ? 'left' : 'crashed';
+    this.#presence = reason;
+    for (const pair of this.#pairs.values()) pair.stop(reason);
+  }
+
+  close(): void {
+    this.#closed = true;
+    this.#presence = 'left';
+    this.#cancelTick();
+    this.#page.removeEventListener('pagehide', this.#onPageHide);
+    this.#page.removeEventListener('pageshow', this.#onPageShow);
+    for (const pair of this.#pairs.values()) pair.destroy();
+    this.#pairs.clear();
+    this.#listeners.clear();
+  }
+
+  readonly #onPageHide = (): void => this.goodbye('crash');
+
+  readonly #onPageShow = (event: Event): void => {
+    if ('persisted' in event && event.persisted === true) this.#wake();
+  };
+
+  #wake(): void {
+    if (this.#presence === 'awake' || this.#closed) return;
+    this.#presence = 'awake';
+    for (const pair of this.#pairs.values()) pair.start();
+  }
+
+  #createForwarder(self: string, session: string): SignalForwarder {
+    return new SignalForwarder({
+      self,
+      session,
+      now: () => this.#context.scheduler.now(),
+      neighbours: () => this.#neighbours(),
+      send: (neighbour, frame) => this.#pairs.get(neighbour)?.send('control', frame),
+      onSignal: (from, generation, data, tab) => {
+        // Any forwarding tab could have forged the signal, so ignore it while the direct link to the peer is
+        // responsive.
+        if (this.#pairs.get(from)?.isResponsive !== true)
+          this.#onSignal(from, generation, data, { by: 'tab', tab });
+      },
+    });
+  }
+
+  #neighbours(): readonly string[] {
+    return [...this.#pairs].flatMap(([peer, pair]) => (pair.isResponsive ? [peer] : []));
+  }
+
+  #onFrame(peer: string, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
+    if (lane !== 'control' || !isForwardingFrame(frame)) return this.#events.onFrame(peer, lane, frame);
+    const violation = this.#forwarder.receive(peer, frame);
+    if (violation === null) return;
+    // A neighbour that forwards too many signals is throttled rather than disconnected.
+    if (violation.code === 'too-often') this.#refuseSignal(peer, violation);
+    else this.handleViolation(peer, violation);
+  }
+
+  #pair(peer: string): PeerConnector {
+    const known = this.#pairs.get(peer);
+    if (known !== undefined) return known;
+    this.#evictIdlePair();
+    const pair = new PeerConnector(peer, this.#context);
+    this.#pairs.set(peer, pair);
+    return pair;
+  }
+
+  /**
+   * Evicts one idle peer if the peer table is full. Records of idle peers are normally kept, in order to
+   * recognise stale messages sent before the peer reloaded its page.
+   */
+  #evictIdlePair(): void {
+    if (this.#pairs.size < MAX_PEERS) return;
+    for (const [peer, pair] of this.#pairs) {
+      if (!pair.isIdle) continue;
+      this.#pairs.delete(peer);
+      return;
+    }
+  }
+
+  #onSignal(from: string, generation: number, data: unknown, route: SignalRoute): void {
+    if (this.#presence !== 'awake' || from === this.#context.self) return;
+    if (isInvalidSignalReply(data))
+      return this.#context.events.onViolationReported(from, invalidSignalReply.code);
+    const signal = parseSignal(generation, data);
+    if (signal instanceof PeerProtocolViolation) return this.#refuseSignal(from, signal);
+    this.#evictIdlePair();
+    if (!this.#pairs.has(from) && this.#pairs.size >= MAX_PEERS)
+      return this.#refuseSignal(
+        from,
+        new PeerProtocolViolation('bad-signal', `more than ${MAX_PEERS} peers`),
+      );
+    if (this.#pair(from).onSignal(generation, signal, route)) return;
+    const text = `${signal.kind} came from the wrong side; the node with the smaller id sends the offers`;
+    this.#refuseSignal(from, new PeerProtocolViolation('bad-signal', text));
+  }
+
+  /**
+   * Reports an invalid signaling message to local listeners and notifies its sender, over the link if there
+   * is one and otherwise by signaling.
+   */
+  #refuseSignal(from: string, violation: PeerProtocolViolation): void {
+    this.#context.events.onViolation(from, violation);
+    const now = this.#context.scheduler.now();
+    if (!this.#refusals.tryConsume(from, now) || !this.#allRefusals.tryConsume('', now)) return;
+    if (this.#pairs.get(from)?.reportViolation(violation.code) !== true) this.#refuse(from);
+  }
+
+  #tick(): void {
+    const now = this.#context.scheduler.now();
+    const wasSuspended = now - this.#tickedAtMs > SUSPENDED_AFTER_MS;
+    this.#tickedAtMs = now;
+    this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
+    for (const pair of this.#pairs.values()) pair.tick(wasSuspended);
+  }
+}
+
+/** Returns true if the signaling message starts a new connection attempt rather than continuing one. */
+function startsAttempt(data: unknown): boolean {
+  return typeof data === 'object' && data !== null && 'kind' in data && initiatingKinds.has(data.kind);
+}
+
+/** Generates a random session id that distinguishes this page load from all others of the same tab. */
+function newSession({ randomBytes }: MeshIdentityProvider): string {
+  return [...randomBytes(SESSION_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+}

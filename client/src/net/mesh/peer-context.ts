@@ -1,0 +1,29 @@
+import type { MessageWriter } from '../framing/index.js';
+import type { MeshSignalingMessage } from '../signaling/signals.js';
+import type { MeshListener } from '../types.js';
+import type { MeshOptions } from './mesh.js';
+
+/** The state and dependencies that all `PeerConnector` instances of a mesh share. */
+export type PeerConnectorDependencies = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
+  readonly self: string;
+  /** A random id for this page load, which lets peers recognise messages from before a reload. */
+  readonly session: string;
+  /**
+   * Returns false after this tab has told its peers that it is leaving or closing. Link requests are then
+   * recorded but not acted on.
+   */
+  readonly isAwake: () => boolean;
+  readonly nextGeneration: () => number;
+  /**
+   * Sends a signal. If `viaPeers` is true, it goes through linked tabs when there are any, even if the server
+   * is available.
+   */
+  readonly sendSignal: (
+    to: string,
+    generation: number,
+    signal: MeshSignalingMessage,
+    viaPeers: boolean,
+  ) => void;
+  readonly writer: MessageWriter;
+  readonly events: Required<MeshListener>;
+};

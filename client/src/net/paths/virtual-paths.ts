@@ -1,0 +1,139 @@
+import { x25519 } from '@noble/curves/ed25519.js';
+import type { FrameLane } from '../framing/index.js';
+import { createMesh } from '../mesh/mesh.js';
+import type { EphemeralKeyPair, EphemeralKeyPairFactory, RelayPacketTransport } from '../relay/ports.js';
+import { createRelayMesh } from '../relay/relay-mesh.js';
+import type { Mesh } from '../types.js';
+import { createFakeIdentityProvider } from '../virtual/virtual-identity.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../virtual/virtual-network.js';
+import { MultipathMesh } from './multipath-mesh.js';
+
+/* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
+
+export type RelayedPacket = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
+
+/** A fake of the signaling server's packet relay. */
+export class VirtualRelayServer {
+  readonly #clock: VirtualClock;
+  readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
+  readonly #onBack: (() => void)[] = [];
+  readonly sent: RelayedPacket[] = [];
+  latencyMs = 2;
+  /**
+   * Maps each incoming packet to the packets that the server delivers. Tests override it to drop, duplicate
+   * or modify packets.
+   */
+  forward: (packet: RelayedPacket) => readonly RelayedPacket[] = (packet) => [packet];
+
+  constructor(clock: VirtualClock) {
+    this.#clock = clock;
+  }
+
+  join(self: string): RelayPacketTransport {
+    return {
+      self,
+      send: (to, bytes) => {
+        this.sent.push({ from: self, to, bytes });
+        for (const packet of this.forward({ from: self, to, bytes })) this.deliver(packet);
+      },
+      onPacket: (handler) => this.#handlers.set(self, handler),
+      onReconnect: (handler) => this.#onBack.push(handler),
+    };
+  }
+
+  /** Simulates every page reconnecting to the server, and restores normal forwarding. */
+  reconnectAll(): void {
+    this.forward = (packet) => [packet];
+    for (const handler of this.#onBack) handler();
+  }
+
+  deliver({ from, to, bytes }: RelayedPacket): void {
+    this.#clock.after(this.latencyMs, () => this.#handlers.get(to)?.(from, bytes));
+  }
+}
+
+export function createKeyPairFromSecretKey(secretKey: Uint8Array): EphemeralKeyPair {
+  return {
+    publicKey: x25519.getPublicKey(secretKey),
+    agree: (otherKey, done) => done(x25519.getSharedSecret(secretKey, otherKey)),
+  };
+}
+
+export type VirtualMultipathPage = {
+  readonly mesh: Mesh;
+  readonly events: EventTarget;
+  readonly log: string[];
+  /** The numbers of the test frames that this page has received from any peer, by priority class. */
+  readonly received: Record<FrameLane, number[]>;
+  /** Sends a frame of the given size that starts with `number`. */
+  send(peer: string, lane: FrameLane, number: number, bytes?: number): ReturnType<Mesh['send']>;
+  stateOf(peer: string): string;
+};
+
+export function createMultipathHarness() {
+  const clock = new VirtualClock();
+  const signals = new VirtualSignalingServer(clock);
+  const network = new VirtualNetwork(clock);
+  const packets = new VirtualRelayServer(clock);
+  const open = (id: string, { hasWebRtc = true, hasRelay = true } = {}): VirtualMultipathPage => {
+    const events = new EventTarget();
+    const identity = createFakeIdentityProvider(id, (run) => clock.soon(run));
+    const ports = { identity, scheduler: clock, random: () => 0.5, page: events };
+    const mesh = new MultipathMesh({
+      ...ports,
+      webrtc: hasWebRtc ? createMesh({ ...ports, signal: signals.join(id), connect: network.connect }) : null,
+      hasRelay: () => hasRelay,
+    });
+    const newKeyShare: EphemeralKeyPairFactory = (done) =>
+      clock.soon(() => done(createKeyPairFromSecretKey(identity.randomBytes(32))));
+    clock.soon(() => mesh.addRelay(createRelayMesh({ ...ports, packets: packets.join(id), newKeyShare })));
+    return watch(mesh, events);
+  };
+  return { clock, signals, network, packets, open };
+}
+
+function watch(mesh: Mesh, events: EventTarget): VirtualMultipathPage {
+  const log: string[] = [];
+  const received: VirtualMultipathPage['received'] = { control: [], protocol: [], bulk: [] };
+  mesh.on({
+    onUp: (peer) => log.push(`up ${peer}`),
+    onDown: (peer, reason) => log.push(`down ${peer} ${reason}`),
+    onPath: (peer, isRelayed) => log.push(`${isRelayed ? 'relay' : 'webrtc'} ${peer}`),
+    onTampered: (peer, tampering) => log.push(`${tampering} ${peer}`),
+    onViolation: (peer, { code }) => log.push(`violation ${peer} ${code}`),
+    onAuthFailed: (peer, problem, route) => log.push(`auth-failed ${peer} ${problem} by ${route.by}`),
+    onFrame: (_, lane, frame) => received[lane].push(new DataView(frame.buffer).getUint32(0)),
+  });
+  return {
+    mesh,
+    events,
+    log,
+    received,
+    send: (peer, lane, number, bytes = 8) => {
+      const frame = new Uint8Array(bytes).fill(0x51);
+      new DataView(frame.buffer).setUint32(0, number);
+      return mesh.send(peer, lane, frame);
+    },
+    stateOf: (peer) => mesh.links().get(peer)?.state ?? 'none',
+  };
+}
+
+/**
+ * Creates two pages that request a link to each other, then advances time by one second. If `isWebRtcBlocked`
+ * is true, WebRTC connections never come up.
+ */
+export function createMultipathPagePair(
+  isWebRtcBlocked: boolean,
+  prepare?: (world: ReturnType<typeof createMultipathHarness>) => void,
+) {
+  const world = createMultipathHarness();
+  world.network.stuck = isWebRtcBlocked;
+  prepare?.(world);
+  const [a, b] = [world.open('a'), world.open('b')];
+  a.mesh.want('b', 'test');
+  b.mesh.want('a', 'test');
+  world.clock.advance(1_000);
+  return { ...world, a, b };
+}
+
+export const range = (count: number): number[] => Array.from({ length: count }, (_, number) => number);

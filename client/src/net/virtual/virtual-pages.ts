@@ -1,0 +1,89 @@
+import type { FrameLane, LinkViolationCode } from '../framing/index.js';
+import type { MeshIdentityProvider } from '../mesh/identity.js';
+import { createMesh } from '../mesh/mesh.js';
+import type { LinkDownReason, Mesh } from '../types.js';
+import { ScriptedPeer } from './virtual-attackers.js';
+import { createFakeIdentityProvider } from './virtual-identity.js';
+import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
+
+/** A simulated page: its mesh and a record of the events that the mesh emitted. */
+export type VirtualPage = {
+  readonly mesh: Mesh;
+  readonly events: EventTarget;
+  readonly log: string[];
+  readonly frames: { readonly peer: string; readonly lane: FrameLane; readonly frame: Uint8Array }[];
+};
+
+/** Creates a virtual clock, signaling server and network on which tests can open pages. */
+export function createMeshHarness() {
+  const clock = new VirtualClock();
+  const relay = new VirtualSignalingServer(clock);
+  const network = new VirtualNetwork(clock);
+  const open = (
+    id: string,
+    identity = createFakeIdentityProvider(id, (run) => clock.soon(run)),
+  ): VirtualPage => {
+    const events = new EventTarget();
+    const mesh = createMesh({
+      signal: relay.join(id),
+      identity,
+      connect: network.connect,
+      scheduler: clock,
+      random: () => 0.5,
+      page: events,
+    });
+    const page: VirtualPage = { mesh, events, log: [], frames: [] };
+    mesh.on({
+      onUp: (peer) => page.log.push(`up ${peer}`),
+      onDown: (peer, reason: LinkDownReason) => page.log.push(`down ${peer} ${reason}`),
+      onViolation: (peer, { code }) => page.log.push(`violation ${peer} ${code}`),
+      onViolationReported: (peer, code: LinkViolationCode) => page.log.push(`reported-by ${peer} ${code}`),
+      onAuthFailed: (peer, problem, route) =>
+        page.log.push(`auth-failed ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
+      onFrame: (peer, lane, frame) => page.frames.push({ peer, lane, frame }),
+    });
+    return page;
+  };
+  return { clock, relay, network, open };
+}
+
+/** Creates two linked pages, with `a` as the initiator. */
+export function createLinkedPagePair() {
+  const world = createMeshHarness();
+  const a = world.open('a');
+  const b = world.open('b');
+  a.mesh.want('b', 'test');
+  b.mesh.want('a', 'test');
+  world.clock.run();
+  return { ...world, a, b };
+}
+
+/**
+ * Creates page `a` and a scripted peer that answers as `b`. `cryptoOps` counts the signatures that `a`
+ * creates and verifies.
+ */
+export function createPageWithScriptedPeer(onReady?: (puppet: ScriptedPeer) => void) {
+  const world = createMeshHarness();
+  const identity = createFakeIdentityProvider('a', (run) => world.clock.soon(run));
+  const cryptoOps = { verified: 0, signed: 0 };
+  const counting: MeshIdentityProvider = {
+    ...identity,
+    sign: (...given) => {
+      cryptoOps.signed += 1;
+      identity.sign(...given);
+    },
+    verify: (...given) => {
+      cryptoOps.verified += 1;
+      identity.verify(...given);
+    },
+  };
+  const a = world.open('a', counting);
+  const puppet = new ScriptedPeer(world.network, 'b', onReady);
+  puppet.join(world.relay);
+  a.mesh.want('b', 'test');
+  world.clock.run();
+  return { ...world, a, puppet, cryptoOps };
+}
+
+export const getLinkState = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer)?.state ?? 'none';
+export const getLinkInfo = ({ mesh }: VirtualPage, peer: string) => mesh.links().get(peer);

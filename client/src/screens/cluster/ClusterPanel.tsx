@@ -1,0 +1,124 @@
+import { useMemo } from 'preact/hooks';
+import { useMessagePicker } from '../../features/playground/MessageChoice.js';
+import { layOutRing } from '../../model/geometry.js';
+import { type LayoutArea, layOutPartitions, type PartitionLayout } from '../../model/partition-layout.js';
+import { runStrings } from '../../strings/index.js';
+import { Canvas } from '../../ui/Canvas.js';
+import { rootFontPx } from '../../ui/font.js';
+import { reducedMotion } from '../../ui/motion.js';
+import { getCurrentPalette } from '../../ui/theme.js';
+import { useSize } from '../../ui/useSize.js';
+import { isTrafficDense, paintRingAnimations } from '../draw/message-markers.js';
+import { type ClusterMember, useClusterMembers } from '../members.js';
+import { getProtocolTerms } from '../parts/protocol-terms.js';
+import { useScreen } from '../screen.js';
+import { ClusterTable } from './ClusterTable.js';
+import { Legend } from './Legend.js';
+import { LoneViewChangeNote } from './LoneViewChangeNote.js';
+import { UnsafeRecoveryWarning } from './MembershipPanel.js';
+import { PlaybackIndicator } from './PlaybackIndicator.js';
+import { RejoinedVotersNotice } from './RejoinedVotersNotice.js';
+import { RingDiagram } from './RingDiagram.js';
+import { SecretFaultNote } from './SecretFaultNote.js';
+import { useAnimatedPositions } from './use-animated-positions.js';
+import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
+
+/** The panel that draws the ring of nodes, the messages between them and the legend. */
+export function ClusterPanel() {
+  const screen = useScreen();
+  const text = runStrings.value;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const all = useClusterMembers();
+  // In single-decree Paxos, show only the voters, because learners would take up their space.
+  const isShown = ({ id }: ClusterMember): boolean =>
+    screen.kind !== 'decision' || screen.app.status.value.voters.includes(id);
+  const members = all.filter(isShown);
+  const fontPx = rootFontPx();
+  const crowned = members.flatMap(({ look }, i) => (look === 'leader' || look === 'stale-leader' ? [i] : []));
+  const { steady: partitions, moved } = useFrozenWhilePointerMoves(usePartitions(members));
+  const groups = partitions.map(({ nodes }) =>
+    nodes.map((id) => members.findIndex((member) => member.id === id)),
+  );
+  const { ring: target, boxes } = useMemo(
+    () => layOutCluster(groups, members.length, { ...size, fontPx }, new Set(crowned)),
+    [groups.join('|'), members.length, size, fontPx, crowned.join()],
+  );
+  const ring = { ...target, places: useAnimatedPositions(target.places, groups.join('|')) };
+  const places = new Map(
+    members.flatMap((member, i) => {
+      const place = ring.places[i];
+      return place === undefined ? [] : [[member.id, place] as const];
+    }),
+  );
+  const view = screen.store.panels.value;
+  const isFrozen = screen.app.status.value.paused || screen.store.past.shown.value !== null;
+  const messages = useMessagePicker(isFrozen, size);
+  return (
+    <section class="panel cluster" aria-label={text.cluster.title}>
+      <h2 class="visually-hidden">{text.cluster.title}</h2>
+      <UnsafeRecoveryWarning />
+      <LoneViewChangeNote members={members} />
+      <RejoinedVotersNotice />
+      <SecretFaultNote />
+      <div
+        class="diagram"
+        ref={ref}
+        onPointerMove={(event) => {
+          if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();
+          messages.point(event);
+        }}
+        onClickCapture={messages.press}
+      >
+        {members.length === 0 && <p class="empty">{text.cluster.waitingFirst}</p>}
+        {size.width > 0 && members.length > 0 && (
+          <RingDiagram {...{ members, ring, partitions, boxes }}>
+            <Canvas
+              class="over"
+              size={size}
+              paint={(context, frame) => {
+                messages.drawn.current = paintRingAnimations(context, frame, {
+                  ring,
+                  places,
+                  colours: getCurrentPalette(),
+                  profile: screen.profile,
+                  isReducedMotion: reducedMotion.value,
+                  // Omit the reason in the projector view, where it is too small to read.
+                  lostText: (reason) => (screen.isProjector ? '' : text.cluster.lost[reason]),
+                  fontPx,
+                });
+              }}
+            />
+          </RingDiagram>
+        )}
+        {messages.choice}
+      </div>
+      <footer>
+        <Legend />
+        {/* The pause indicator replaces the usual note, so that the layout does not shift on pausing. */}
+        {isFrozen ? (
+          <PlaybackIndicator hint={messages.hint} />
+        ) : (
+          <p>
+            {isTrafficDense(view)
+              ? `${text.cluster.perSecond(view.traffic.perSecond)}, ${text.cluster.summarised}`
+              : screen.kind === 'broadcast'
+                ? text.cluster.noteBroadcast
+                : getProtocolTerms(screen.profile).note}
+          </p>
+        )}
+      </footer>
+      <ClusterTable members={members} />
+    </section>
+  );
+}
+
+/** Lays out a single ring or, if the network is partitioned, one ring per partition. */
+function layOutCluster(
+  partitions: readonly (readonly number[])[],
+  count: number,
+  area: LayoutArea,
+  crowned: ReadonlySet<number>,
+): PartitionLayout {
+  if (partitions.length > 0) return layOutPartitions(partitions, area, crowned);
+  return { ring: layOutRing(count, area.width, area.height, area.fontPx, crowned), boxes: [] };
+}

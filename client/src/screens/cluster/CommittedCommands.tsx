@@ -1,0 +1,46 @@
+import { elideCommonPrefix } from '../../ui/abbreviate.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
+import { epochColourIndex } from '../protocol-profiles.js';
+import { redact } from '../redaction/redact.js';
+import { UserText } from '../redaction/UserText.js';
+import { useScreen } from '../screen.js';
+
+/** The number of recent commands to display. */
+const maxShown = 12;
+
+/** Lists the most recently committed commands in log order. */
+export function CommittedCommands() {
+  const screen = useScreen();
+  const text = getProtocolStrings(screen.profile).narration;
+  const { committed } = screen.store.panels.value.narration;
+  const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
+  const texts = inOrder.map((entry) => entry.text);
+  return (
+    <section class="committed-commands" aria-label={text.committedSoFar}>
+      <h3>
+        {text.committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
+      </h3>
+      {inOrder.length === 0 ? (
+        <p class="empty">{text.nothingCommitted}</p>
+      ) : (
+        <ul class="command-list">
+          {inOrder.map((entry, place) => (
+            <li
+              key={entry.index}
+              style={{
+                order: -place,
+                '--epoch': getEpochColourCssVar(epochColourIndex(screen.profile, entry.epoch)),
+              }}
+            >
+              <strong title={redact(entry.text)}>
+                <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} isRepeat />
+              </strong>{' '}
+              <small>{screen.nameOf(entry.author)}</small>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}

@@ -1,0 +1,85 @@
+import { SaveRunButtons } from '../../features/recordings/SaveRunButtons.js';
+import type { EventLogItem } from '../../model/state.js';
+import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { redact } from '../redaction/redact.js';
+import { type TraceJump, useScreen } from '../screen.js';
+import { JumpBanner } from './JumpBanner.js';
+import { MissingEventsNote } from './MissingEventsNote.js';
+
+const shown = 14;
+
+/** Lists the latest events of the run as sentences, newest first. */
+export function EventLogPanel() {
+  const screen = useScreen();
+  const text = runStrings.value.events;
+  const view = screen.store.panels.value;
+  const jump = screen.jumpedTo.value;
+  // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.
+  const digits = screen.app.recorded === undefined ? 2 : 3;
+  const items = view.eventLog.slice(-shown).reverse();
+  return (
+    <section class="panel event-log" aria-label={text.title}>
+      <header>
+        <h2>{text.title}</h2>
+        <MissingEventsNote />
+      </header>
+      <JumpBanner />
+      {items.length === 0 && <p class="empty">{text.empty}</p>}
+      <ol>
+        {items.map((item) => (
+          <li key={item.key} class={isAt(item, jump) ? 'jumped' : ''}>
+            <time>{(Math.max(0, item.atMs) / 1000).toFixed(digits)} s</time>
+            <span>
+              <Sentence text={describeEventLogItem(item, (id) => screen.nameOf(id))} />
+              {isRepeated(item) && <small> {text.times(item.count)}</small>}
+            </span>
+          </li>
+        ))}
+      </ol>
+      <SaveRunButtons />
+    </section>
+  );
+}
+
+/** Returns whether this line of the event log includes the event that the user has navigated to. */
+function isAt({ node, atMs, lastMs }: EventLogItem, jump: TraceJump | null): boolean {
+  return node === jump?.node && jump.atMs > atMs - 1 && jump.atMs < lastMs + 1;
+}
+
+/**
+ * Returns the localised sentence for an event log item. An item with an unknown code is shown as its raw code
+ * and data.
+ */
+export function describeEventLogItem(item: EventLogItem, nameOf: (id: string) => string): string {
+  const { sentences: description, unknown } = runStrings.value.events;
+  const name = (id: string): string => markUpNodeName(nameOf(id));
+  const me = name(item.node);
+  const code = item.code.startsWith('note:') ? item.code.slice('note:'.length) : null;
+  const sentence = code === null ? description[item.code] : noteSentences.value[code];
+  const { value } = item.data;
+  // In Paxos notes, `value` is user-written text and must be redacted.
+  const data = typeof value === 'string' ? { ...item.data, value: redact(value) } : item.data;
+  if (sentence !== undefined) return sentence(me, data, name);
+  const fields = Object.entries(data)
+    .map(
+      ([key, value]) =>
+        `${key} ${typeof value === 'number' ? formatNumber(value) : nameIfNode(value, nameOf)}`,
+    )
+    .join(', ');
+  return unknown(me, code ?? item.code, fields);
+}
+
+function nameIfNode(value: string | boolean | null, nameOf: (id: string) => string): string {
+  return typeof value === 'string' && value.length === 26 ? nameOf(value) : String(value);
+}
+
+/**
+ * Returns whether a line of the event log needs a repeat count. It does not if a range of entries or a list
+ * of nodes in the line already accounts for the repeats.
+ */
+function isRepeated(item: EventLogItem): boolean {
+  if (item.data['first'] !== undefined) return false;
+  const nodes = item.data['nodes'];
+  return item.count > (typeof nodes === 'string' ? nodes.split(' ').length : 1);
+}

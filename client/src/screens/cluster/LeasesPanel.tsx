@@ -1,0 +1,82 @@
+import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/lease-spans.js';
+import { findCurrentLeader } from '../../model/node-appearance.js';
+import { runStrings } from '../../strings/index.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { useClusterMembers } from '../members.js';
+import { useScreen } from '../screen.js';
+import { NodeRowHeader } from './NodeRowHeader.js';
+
+/** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
+const minSpanMs = 1_200;
+const passedShare = 0.6;
+
+/**
+ * Charts the leases that each node holds and has granted. The time axis shows true time, not the nodes'
+ * possibly skewed clocks.
+ */
+export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
+  const screen = useScreen();
+  const text = runStrings.value.leases;
+  const members = useClusterMembers();
+  const leader = findCurrentLeader(screen.store.panels.value);
+  usePeriodicRerender(100);
+  const spansOf = members.map(({ node }) => node?.leases ?? noLeases);
+  const both = findLeaseOverlaps(spansOf.map(({ held }) => held));
+  const nowMs = screen.store.displayedClusterMs();
+  const aheadMs = Math.max(0, ...spansOf.map(({ held }) => (held.at(-1)?.untilMs ?? 0) - nowMs));
+  // Scale in powers of two. Otherwise all bars would continually resize with the longest one.
+  const doublings = Math.max(0, Math.ceil(Math.log2(aheadMs / (minSpanMs * (1 - passedShare)))));
+  const spanMs = Math.min(maxSpanMs, minSpanMs * 2 ** doublings);
+  const place = ({ fromMs, untilMs }: TimeSpan): { left: string; width: string } => {
+    const share = (ms: number): number => Math.min(1, Math.max(0, (ms - nowMs) / spanMs + passedShare));
+    return { left: `${100 * share(fromMs)}%`, width: `${100 * (share(untilMs) - share(fromMs))}%` };
+  };
+  // A node that considers its lease valid while another node is leader may serve stale reads.
+  const stale =
+    leader === null
+      ? undefined
+      : members.find(({ id }, i) => id !== leader && (spansOf[i]?.held.at(-1)?.untilMs ?? 0) > nowMs);
+  const bars = (kind: string, spans: readonly TimeSpan[]) =>
+    spans
+      .filter(({ untilMs }) => untilMs > nowMs - spanMs * passedShare)
+      .map((span) => <i key={`${kind} ${span.fromMs}`} class={kind} style={place(span)} />);
+  return (
+    <section class="panel leases" aria-label={text.title}>
+      <header>
+        <h2>{text.title}</h2>
+        <ul class="legend">
+          <li>
+            <i class="held" /> {text.held}
+          </li>
+          <li>
+            <i class="granted" /> {text.granted}
+          </li>
+          {both.some((spans) => spans.length > 0) && (
+            <li>
+              <i class="both" /> {text.both}
+            </li>
+          )}
+        </ul>
+      </header>
+      {stale !== undefined && <p class="lease-now">{text.now(stale.name)}</p>}
+      <div class="strips">
+        <table>
+          <tbody>
+            {members.map((member, i) => (
+              <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
+                <NodeRowHeader member={member} isLeader={member.id === leader} />
+                <td class="lease-track" style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
+                  {bars('granted', spansOf[i]?.granted ?? [])}
+                  {bars('held', spansOf[i]?.held ?? [])}
+                  {bars('both', both[i] ?? [])}
+                  <i class="now" style={{ left: `${100 * passedShare}%` }} />
+                </td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </div>
+    </section>
+  );
+}

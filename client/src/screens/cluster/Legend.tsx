@@ -1,0 +1,126 @@
+import { getLinkPathBetween } from '../../api/link-path.js';
+import type { LinkPath } from '../../api/types.js';
+import type { OverlayLink } from '../../model/overlay.js';
+import { runStrings, strings } from '../../strings/index.js';
+import { useClusterMembers } from '../members.js';
+import { ByzantineIcon } from '../parts/byzantine-marks.js';
+import { MessageMarker } from '../parts/MessageMarker.js';
+import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { useScreen } from '../screen.js';
+import { usePassiveView } from './passive-view.js';
+
+const base = { epoch: 0, entries: 0, summary: {} };
+
+/** The legend for the markers in the cluster diagram. */
+export function Legend() {
+  const { kind, profile, isProjector } = useScreen();
+  const terms = useProtocolTerms();
+  if (kind === 'broadcast') return <BroadcastLegend />;
+  return (
+    <ul class="legend">
+      {profile.legend
+        .filter(({ isMinor }) => !(isProjector && isMinor))
+        .map(({ text, info }) => (
+          <li key={text}>
+            <MessageMarker info={info} isExample />
+            {terms.legend[text] ?? text}
+          </li>
+        ))}
+      <Lost />
+      <ByzantineItem />
+      <IndirectLinkItems />
+    </ul>
+  );
+}
+
+function BroadcastLegend() {
+  const { legend } = runStrings.value.cluster;
+  return (
+    <ul class="legend">
+      <li>
+        <MessageMarker info={{ ...base, kind: 'entries', entries: 1 }} isExample />
+        {legend.broadcast}
+      </li>
+      <li>
+        <MessageMarker info={{ ...base, kind: 'entries' }} isExample />
+        {legend.control}
+      </li>
+      {useScreen().app.status.value.protocol === 'gossip' && (
+        <>
+          <li>
+            <LinkMark look="eager" />
+            {legend.eager}
+          </li>
+          <li>
+            <LinkMark look="lazy" />
+            {legend.lazy}
+          </li>
+          <PassiveMark />
+        </>
+      )}
+      <Lost />
+      <ByzantineItem />
+      <IndirectLinkItems />
+    </ul>
+  );
+}
+
+function PassiveMark() {
+  const passive = usePassiveView(useClusterMembers());
+  if (passive === null) return null;
+  return (
+    <li>
+      <svg class="mark passive-view" viewBox="0 0 24 12" aria-hidden="true">
+        <circle cx="12" cy="6" r="4" />
+      </svg>
+      {runStrings.value.cluster.legend.passive(passive.name)}
+    </li>
+  );
+}
+
+function LinkMark(props: { readonly look: OverlayLink | LinkPath }) {
+  return (
+    <svg class="mark" viewBox="0 0 24 12" aria-hidden="true">
+      <line class={`link ${props.look}`} x1="1" y1="6" x2="23" y2="6" />
+    </svg>
+  );
+}
+
+function Lost() {
+  return (
+    <li>
+      <span class="lost-mark" aria-hidden="true">
+        ×
+      </span>
+      {runStrings.value.cluster.legend.lost}
+    </li>
+  );
+}
+
+/** The legend item for Byzantine nodes, shown only while a node is publicly known to be Byzantine. */
+function ByzantineItem() {
+  const byzantineNodes = useScreen().app.room.value?.byzantineNodes ?? [];
+  if (!byzantineNodes.some(({ revealed, ended }) => revealed && !ended)) return null;
+  return (
+    <li>
+      <ByzantineIcon />
+      {runStrings.value.cluster.legend.byzantine}
+    </li>
+  );
+}
+
+/** The legend items for relayed and TURN links, shown if the diagram contains any. */
+function IndirectLinkItems() {
+  const tabs = useClusterMembers().map(({ tab }) => tab);
+  const taken = new Set(
+    tabs.flatMap((a) => (a?.indirectLinks ? tabs.map((b) => getLinkPathBetween(a, b)) : [])),
+  );
+  return (['relayed', 'turn'] as const)
+    .filter((by) => taken.has(by))
+    .map((by) => (
+      <li key={by}>
+        <LinkMark look={by} />
+        {strings.value.link[by]}
+      </li>
+    ));
+}

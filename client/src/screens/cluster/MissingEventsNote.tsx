@@ -1,0 +1,19 @@
+import { countMissingEvents } from '../../model/trace-counts.js';
+import { runStrings } from '../../strings/index.js';
+import { useScreen } from '../screen.js';
+
+/** Shows how many trace events never reached this page. Renders nothing if none are missing. */
+export function MissingEventsNote() {
+  const text = runStrings.value.notShown;
+  const { store } = useScreen();
+  const { events, reports } = countMissingEvents(store.panels.value.tallies);
+  // Hide the note for an earlier time, because the recording omits some events on purpose.
+  if (store.past.shown.value !== null || (events === 0 && reports === 0)) return null;
+  return (
+    <p class="missing-events" title={text.hint}>
+      {events > 0 && text.events(events)}
+      {events > 0 && reports > 0 && ' · '}
+      {reports > 0 && <strong>{text.verdict}</strong>}
+    </p>
+  );
+}

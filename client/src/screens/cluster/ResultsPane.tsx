@@ -1,0 +1,116 @@
+import { findFirstDivergence } from '../../model/digests.js';
+import { runStrings } from '../../strings/index.js';
+import { Tabs } from '../../ui/Tabs.js';
+import { CoordinationPanel } from '../parts/CoordinationPanel.js';
+import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../parts/MessageControls.js';
+import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
+import { ProtocolInput } from '../parts/ProtocolInput.js';
+import { type ResultsView, resultsViews, useScreen } from '../screen.js';
+import { BallotsPanel } from './BallotsPanel.js';
+import { CommittedCommands } from './CommittedCommands.js';
+import { DeliveriesPanel } from './DeliveriesPanel.js';
+import { LogsPanel } from './LogsPanel.js';
+import { MergedLogView } from './MergedLogView.js';
+import { PbftSequencesPanel } from './Sequences.js';
+import { findAgreementViolation } from './violation.js';
+
+/** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
+export function ResultsPane() {
+  const screen = useScreen();
+  const text = runStrings.value;
+  const views = useViews();
+  const ask = text.command.title(screen.self?.name ?? text.common.you);
+  const title = screen.kind === 'log' ? text.results.title : null;
+  return (
+    <div class="panel results-pane">
+      {title !== null && (
+        <header>
+          <h2>{title}</h2>
+          {views.length > 1 && (
+            <Tabs
+              label={title}
+              of={views.map((view) => [view, text.results[view]])}
+              shown={shownOf(views, screen.resultsView.value)}
+              show={(view) => screen.showResults(view)}
+            />
+          )}
+        </header>
+      )}
+      <ClusterPhaseIndicator />
+      <ProtocolResults />
+      {screen.kind === 'log' && <CommittedCommands />}
+      {screen.app.recorded === undefined && <CommandInput title={ask} />}
+    </div>
+  );
+}
+
+/** Renders the input that suits the protocol and this tab's permissions. */
+function CommandInput(props: { readonly title: string }) {
+  const { kind, canTypeFreely } = useScreen();
+  return kind === 'log' || !canTypeFreely ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
+}
+
+/**
+ * An input for submitting a preset or typed message. Key-value commands such as `put` have a second input,
+ * which is collapsed by default.
+ */
+function MessageInput(props: { readonly title: string }) {
+  const screen = useScreen();
+  return (
+    <div class="results-input">
+      {screen.canTypeFreely ? <CustomMessageInput /> : <PresetButtons />}
+      <MessageStatusLine />
+      {screen.canTypeFreely && (
+        <details>
+          <summary>{runStrings.value.submit.typed}</summary>
+          <ProtocolInput {...props} />
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
+export function ProtocolResults() {
+  const screen = useScreen();
+  const view = shownOf(useViews(), screen.resultsView.value);
+  if (screen.kind === 'broadcast' || view === 'deliveries') return <DeliveriesPanel />;
+  if (view === 'coordination') return <CoordinationPanel />;
+  if (view === 'history') return <MergedLogView />;
+  switch (screen.profile.stateKind) {
+    case 'log':
+      return <LogsPanel />;
+    case 'slots':
+      return <PbftSequencesPanel />;
+    case 'ballots':
+      return <BallotsPanel />;
+  }
+}
+
+/**
+ * Returns the views that the results pane can show for the current run, such as the merged log or each node's
+ * log.
+ */
+function useViews(): readonly ResultsView[] {
+  const screen = useScreen();
+  const { kind, store, app, nodes } = screen;
+  if (kind !== 'log') return ['nodes'];
+  // There is no single merged log once Byzantine nodes have made the stores diverge.
+  const isOne =
+    findFirstDivergence(store.panels.value.stores, nodes.value) === null &&
+    findAgreementViolation(screen) === null;
+  return resultsViews.filter(
+    (view) =>
+      ({
+        history: isOne,
+        nodes: true,
+        deliveries: store.panels.value.deliveries.size > 0,
+        // This tab shows the live store, so it is unavailable for an earlier time.
+        coordination: app.status.value.isMember && store.past.shown.value === null,
+      })[view],
+  );
+}
+
+function shownOf(views: readonly ResultsView[], chosen: ResultsView): ResultsView {
+  return views.includes(chosen) ? chosen : (views[0] ?? 'nodes');
+}

@@ -1,0 +1,150 @@
+import {
+  computeLeadershipSpans,
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+  type LeadershipSpan,
+  type TimelineEvent,
+} from '../../model/narration/index.js';
+import { runStrings } from '../../strings/index.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { getProtocolStrings } from '../parts/protocol-terms.js';
+import { epochColourIndex } from '../protocol-profiles.js';
+import { redact } from '../redaction/redact.js';
+import { type Screen, useScreen } from '../screen.js';
+import { getPartitionLabel } from './describe-partition.js';
+
+/** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
+const maxLabels = { wide: 6, projector: 4, narrow: 2 } as const;
+const narrowPx = 720;
+
+/**
+ * A timeline of the run's events, on which the user can go back to any time. `differsAt` marks where a
+ * simulated branch first differs from the run that it was copied from.
+ */
+export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
+  const screen = useScreen();
+  const text = runStrings.value.narration;
+  const { narration } = screen.store.timelineView.value;
+  const { events: timelineEvents } = narration;
+  const past = screen.store.past.shown.value;
+  if (timelineEvents.length === 0) return <div class="timeline" />;
+  const maxShown = maxLabels[innerWidth < narrowPx ? 'narrow' : screen.isProjector ? 'projector' : 'wide'];
+  const nowMs = screen.store.liveMs();
+  const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
+  const position =
+    past === null
+      ? timelineEvents.length
+      : convertTimeToTimelinePosition(timelineEvents, past.clusterMs, nowMs);
+  const at = Math.floor(position);
+  // Keep the displayed event and the one before it among the labelled ones.
+  const first = Math.max(0, Math.min(timelineEvents.length - maxShown, at - 1));
+  const shown = timelineEvents.slice(first, first + maxShown);
+  const end = first + shown.length;
+  const go = (to: number, isSearching = false): void =>
+    to >= timelineEvents.length
+      ? screen.goToNow()
+      : screen.showTime(convertTimelinePositionToTime(timelineEvents, to, nowMs), isSearching);
+  const rest = timelineEvents.length - end;
+  return (
+    <div
+      class="timeline"
+      inert={screen.isProjector}
+      style={{
+        '--steps': shown.length,
+        ...lanesOf(screen, computeLeadershipSpans(timelineEvents, nowMs, first, end)),
+      }}
+    >
+      {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
+      <input
+        type="range"
+        min={first}
+        max={end}
+        step="any"
+        value={position}
+        aria-label={text.time}
+        aria-valuetext={past === null ? now : getTimelineEventLabel(screen, timelineEvents[at])}
+        onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
+      />
+      {differsAt !== null && differsAt >= first && differsAt <= end && (
+        <span
+          class="branch-difference"
+          aria-hidden="true"
+          style={{ '--fraction': (differsAt - first) / shown.length }}
+        >
+          ≠
+        </span>
+      )}
+      <ol>
+        {shown.map((timelineEvent, i) => (
+          <li key={first + i} class={at === first + i ? 'shown' : ''}>
+            <button type="button" onClick={() => go(first + i)}>
+              {getTimelineEventLabel(screen, timelineEvent)}
+            </button>
+          </li>
+        ))}
+        <li class={past === null ? 'shown' : ''}>
+          <button type="button" onClick={() => screen.goToNow()}>
+            {rest > 0 ? text.later(rest) : now}
+          </button>
+        </li>
+      </ol>
+    </div>
+  );
+}
+
+/** Returns a label of two or three words for a timeline event. */
+export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEvent | undefined): string {
+  const text = getProtocolStrings(screen.profile).narration.timeline;
+  const ofDecision = runStrings.value.paxosNarration.timeline;
+  if (timelineEvent === undefined) return '';
+  switch (timelineEvent.kind) {
+    case 'committed':
+      return timelineEvent.count === 1
+        ? redact(timelineEvent.entry.text)
+        : text.commands(timelineEvent.count);
+    case 'overwritten':
+      return text.overwritten(redact(timelineEvent.entry.text));
+    case 'prepare':
+      return ofDecision.prepares(screen.nameOf(timelineEvent.node));
+    case 'proposes':
+      return timelineEvent.isBound
+        ? ofDecision.bound(redact(timelineEvent.value))
+        : ofDecision.proposes(redact(timelineEvent.value));
+    case 'chosen':
+      return ofDecision.chosen(redact(timelineEvent.value));
+    case 'equivocation':
+      return text.equivocation;
+    case 'crashed':
+      return text.crashed(timelineEvent.nodes.map((node) => screen.nameOf(node)));
+    case 'cut':
+      return getPartitionLabel(screen, timelineEvent.links);
+    case 'broadcast':
+      return timelineEvent.count === 1 ? redact(timelineEvent.text) : text.commands(timelineEvent.count);
+    case 'delivered-by-all':
+      return runStrings.value.broadcastNarration.allDeliveredShort(redact(timelineEvent.text));
+    default:
+      return text[timelineEvent.kind](screen.nameOf(timelineEvent.node));
+  }
+}
+
+/**
+ * Returns the CSS gradients for the timeline's two stripes, which show the newest and the oldest leader at
+ * each time. They look the same unless two nodes act as leader at once.
+ */
+function lanesOf(
+  screen: Screen,
+  spans: readonly LeadershipSpan[],
+): { '--newest': string; '--oldest': string } {
+  const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
+  const percent = (position: number): string => `${((position - first) / (end - first)) * 100}%`;
+  const lane = (epochOf: (epochs: readonly number[]) => number | undefined): string => {
+    const stops = spans.map(({ from, to, epochs }) => {
+      const epoch = epochOf(epochs);
+      const colour =
+        epoch === undefined ? 'var(--line)' : getEpochColourCssVar(epochColourIndex(screen.profile, epoch));
+      return `${colour} ${percent(from)} ${percent(to)}`;
+    });
+    return `linear-gradient(to right, ${stops.join(', ')})`;
+  };
+  return { '--newest': lane((epochs) => epochs[0]), '--oldest': lane((epochs) => epochs.at(-1)) };
+}

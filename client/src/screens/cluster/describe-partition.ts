@@ -1,0 +1,58 @@
+import { type CutLinks, classifyPartition } from '../../model/narration/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { getQuorumConfig } from '../quorum.js';
+import type { Screen } from '../screen.js';
+
+/**
+ * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
+ * if no link is cut.
+ */
+export function describePartition(
+  screen: Screen,
+  links: CutLinks,
+): { readonly text: string; readonly why: string } | null {
+  const text = runStrings.value.narration.cut;
+  const { voters } = getQuorumConfig(screen);
+  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const shape = classifyPartition(links, voters);
+  switch (shape.kind) {
+    case 'none':
+      return null;
+    case 'minority':
+      return { text: text.partitioned(shape.nodes.map(name)), why: text.partitionedWhy };
+    case 'split':
+      return { text: text.parts(shape.count), why: text.partsWhy };
+    case 'link': {
+      const ends = [name(shape.from), name(shape.to)] as const;
+      return shape.isBidirectional
+        ? { text: text.link(...ends), why: text.linkWhy }
+        : { text: text.oneWay(...ends), why: text.oneWayWhy(...ends) };
+    }
+    case 'links': {
+      const from = links[0]?.[0] ?? '';
+      const others = voters.filter((node) => node !== from);
+      const reached = others.filter((node) => !links.some(([, to]) => to === node)).length;
+      return voters.includes(from) && links.every(([each]) => each === from)
+        ? { text: text.from(name(from), reached, others.length), why: text.fromWhy }
+        : { text: text.links, why: text.linksWhy };
+    }
+  }
+}
+
+/** Returns a label of two or three words for a set of cut links. */
+export function getPartitionLabel(screen: Screen, links: CutLinks): string {
+  const text = runStrings.value.narration.timeline;
+  const shape = classifyPartition(links, getQuorumConfig(screen).voters);
+  switch (shape.kind) {
+    case 'none':
+      return text.connected;
+    case 'minority':
+      return text.partitioned(shape.nodes.map((node) => screen.nameOf(node)));
+    case 'split':
+      return text.parts(shape.count);
+    case 'link':
+      return text.link(screen.nameOf(shape.from), screen.nameOf(shape.to), shape.isBidirectional);
+    case 'links':
+      return text.links;
+  }
+}

@@ -1,0 +1,53 @@
+import type { TraceViolation } from '@quorate/shared/check';
+import { getProposalCommands } from '../../model/narration/index.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../redaction/redact.js';
+import type { Screen } from '../screen.js';
+import { describeFirstConflict } from './InvariantsPanel.js';
+import { findAgreementViolation } from './violation.js';
+
+/**
+ * Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine.
+ * Null without a violation.
+ */
+export function describeViolation(screen: Screen): { readonly text: string; readonly why: string } | null {
+  const violation = findAgreementViolation(screen);
+  if (violation === null) return null;
+  const text = runStrings.value.safety.violation;
+  const { invariant, safety } = violation;
+  const descriptions =
+    invariant.kind === 'prepared'
+      ? invariant.violations.flatMap((each) => describeConflict(screen, each) ?? [])
+      : [];
+  const conflict = descriptions[0] ?? describeFirstConflict(invariant, screen);
+  if (safety.excluded.length === 0) return { text: text.title, why: conflict };
+  const byzantine = namesOf(screen, safety.excluded);
+  const { voters } = screen.app.status.value;
+  return {
+    text: text.title,
+    why: `${conflict} ${text.byzantine(byzantine, voters.length, safety.byzantineTolerated)}`,
+  };
+}
+
+/** Names the commands on both sides of a conflict. Returns null if the trace no longer has them. */
+function describeConflict(screen: Screen, { subject, sides }: TraceViolation): string | null {
+  const [view = 0, sequence = 0] = subject.split(' ').map(Number);
+  const { proposals } = screen.store.panels.value.narration;
+  const [first, second] = sides
+    .flatMap(({ nodes, value }) => {
+      const commands = getProposalCommands(proposals, view, sequence, value);
+      return commands === null
+        ? []
+        : [{ nodes: namesOf(screen, nodes), commands: commands.map(quoteUserText) }];
+    })
+    .sort((a, b) => b.commands.length - a.commands.length);
+  if (first === undefined || second === undefined) return null;
+  return runStrings.value.safety.violation.conflict(sequence, first, second);
+}
+
+function namesOf(screen: Screen, nodes: readonly string[]): readonly string[] {
+  return nodes
+    .map((node) => screen.nameOf(node))
+    .sort()
+    .map(markUpNodeName);
+}

@@ -1,0 +1,46 @@
+import type { QuorateApi } from '../../api/types.js';
+import { type CommandCost, measureCommandCost } from '../../model/costs.js';
+
+export const measuredCommandCount = 10;
+/** The pause between two measured commands, in cluster ms, so that they do not overlap. */
+const gapMs = 20;
+/** How long to wait for all nodes' traces to arrive, in real-time ms. */
+const traceDelayMs = 1_500;
+
+/**
+ * Why measuring the cost of a command failed: `incomplete` if trace events were missing, or `disturbed` if
+ * other clients wrote to the log meanwhile.
+ */
+export type MeasurementFailure = 'incomplete' | 'disturbed';
+
+/**
+ * Measures the cost of one command by submitting several in sequence and analysing the nodes' traces. Set
+ * `isViaFollower` if this tab's node is not the leader.
+ */
+export async function measureCommandCostInRoom(
+  quorate: QuorateApi,
+  isViaFollower: boolean,
+  onDone: (count: number) => void,
+): Promise<CommandCost | MeasurementFailure> {
+  const { run, pace } = quorate.status();
+  /** Submits one command and resolves to its log index. */
+  const put = async (): Promise<number> => {
+    const result = await quorate.submit({ op: 'put', path: '/cost', value: 'one' });
+    await sleep(gapMs / pace);
+    return 'index' in result ? result.index : 0;
+  };
+  // Do not measure the first command, because it may open a session.
+  const before = await put();
+  const { traceCursor } = quorate.status();
+  for (let count = 1; count <= measuredCommandCount; count += 1) {
+    if ((await put()) !== before + count) return 'disturbed';
+    onDone(count);
+  }
+  await sleep(traceDelayMs);
+  const events = quorate.trace(traceCursor).filter((event) => event.run === run);
+  return measureCommandCost(events, measuredCommandCount, quorate.nodeId(), isViaFollower) ?? 'incomplete';
+}
+
+function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => setTimeout(resolve, ms));
+}

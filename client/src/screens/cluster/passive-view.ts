@@ -1,0 +1,18 @@
+import type { NodeId } from '@quorate/shared/core';
+import { getPassiveView } from '../../model/overlay.js';
+import type { ClusterMember } from '../members.js';
+import { useScreen } from '../screen.js';
+
+/**
+ * Returns the selected node's name and passive view (its backup gossip peers). Returns null if no node is
+ * selected or it has no such peers.
+ */
+export function usePassiveView(
+  members: readonly ClusterMember[],
+): { readonly name: string; readonly nodes: ReadonlySet<NodeId> } | null {
+  const screen = useScreen();
+  const chosen = members.find(({ id }) => id === screen.inspectedNode.value);
+  if (chosen === undefined) return null;
+  const nodes = getPassiveView(chosen);
+  return nodes.size === 0 ? null : { name: chosen.name, nodes };
+}

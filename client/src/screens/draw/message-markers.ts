@@ -1,0 +1,408 @@
+import { isBackgroundProcess } from '../../model/auxiliary.js';
+import type { RingLayout } from '../../model/geometry.js';
+import { type Box, type Point, pointAlongLink } from '../../model/geometry.js';
+import { didMessageContributeToEvent } from '../../model/message-relevance.js';
+import { findNextTimer } from '../../model/node-appearance.js';
+import type { TrackedMessage, ViewState } from '../../model/state.js';
+import type { RenderFrame } from '../../ui/store.js';
+import { epochColour, type Palette } from '../../ui/theme.js';
+import {
+  getMessageShape,
+  type MessageShape,
+  messageColourIndex,
+  type ProtocolDisplayProfile,
+} from '../protocol-profiles.js';
+import { paintDropLabel } from './drop-labels.js';
+import { isMessageSampled } from './lines.js';
+
+/** Minimum time for which a message is animated, in ms, so that fast messages are still visible. */
+const minVisibleMs = 260;
+/** How long the cross that marks a dropped message stays visible, in ms. */
+const lostFadeMs = 1100;
+const maxMarkers = 140;
+/** Maximum number of markers drawn for background messages, such as the failure detector's heartbeats. */
+const maxAuxiliaryMarkers = 60;
+const auxiliaryOpacity = 0.4;
+/** The opacity, while an event is replayed, of the messages that did not contribute to that event. */
+const unrelatedOpacity = 0.2;
+/** A message is no longer drawn if no update about it has arrived this many ms after it was first seen. */
+const staleAfterMs = 2000;
+/**
+ * Above this many messages per second, the ring draws only a sample of the messages and shows the rate as a
+ * number.
+ */
+export const denseTrafficThreshold = 400;
+/** In dense traffic, one in this many messages is drawn. */
+const denseSampleStep = 8;
+
+export type RingScene = {
+  readonly ring: RingLayout;
+  readonly places: ReadonlyMap<string, Point>;
+  readonly colours: Palette;
+  readonly isReducedMotion: boolean;
+  readonly lostText: (reason: NonNullable<TrackedMessage['reason']>) => string;
+  readonly fontPx: number;
+  readonly profile: ProtocolDisplayProfile;
+};
+
+/** A message and the position at which it was drawn. */
+export type DrawnMessage = { readonly flight: TrackedMessage; readonly at: Point };
+
+/**
+ * Draws the animated parts of the cluster ring: timer arcs and in-flight messages. Returns the messages that
+ * it drew.
+ */
+export function paintRingAnimations(
+  context: CanvasRenderingContext2D,
+  frame: RenderFrame,
+  scene: RingScene,
+): readonly DrawnMessage[] {
+  paintTimers(context, frame, scene);
+  const thinned = frame.view.traffic.perSecond > denseTrafficThreshold;
+  // At real-time speed, one marker per link and direction is enough for messages without entries.
+  const directions = new Set<string>();
+  const tags: Box[] = [];
+  const drawn: DrawnMessage[] = [];
+  const left = { own: maxMarkers, aside: maxAuxiliaryMarkers };
+  for (const flight of recent(frame)) {
+    const whose = isBackgroundProcess(flight.instance) ? 'aside' : 'own';
+    if (left[whose] === 0) continue;
+    const share = progressOf(flight, frame);
+    if (share === null) continue;
+    if (share < 1 && isQuick(flight, frame)) {
+      const way = `${flight.from} ${flight.to} ${flight.info.answer} ${whose}`;
+      if (directions.has(way) && flight.info.entries === 0) continue;
+      directions.add(way);
+    }
+    if (thinned && flight.reason === null && !isMessageSampled(flight, denseSampleStep)) continue;
+    left[whose] -= 1;
+    paintFlight(context, flight, share, {
+      ...scene,
+      tags,
+      drawn,
+      opacity: opacityOf(flight, frame, scene),
+    });
+  }
+  return drawn;
+}
+
+function opacityOf(flight: TrackedMessage, { view, outcome }: RenderFrame, { profile }: RingScene): number {
+  if (outcome !== null && !didMessageContributeToEvent(outcome, flight, view.completed, profile))
+    return unrelatedOpacity;
+  return isBackgroundProcess(flight.instance) ? auxiliaryOpacity : 1;
+}
+
+/** Yields the messages that may be visible in this frame, newest first. */
+function* recent(frame: RenderFrame): Generator<TrackedMessage> {
+  const { completed, flights, clock } = frame.view;
+  const since = frame.nowMs - Math.max(minVisibleMs, lostFadeMs) - 200;
+  for (let i = completed.length - 1; i >= 0 && i >= completed.length - 600; i--) {
+    const flight = completed[i];
+    if (flight === undefined) break;
+    const isFresh =
+      flight.seenMs > since ||
+      (flight.endMs ?? 0) > frame.clusterMs - lostFadeMs * (clock.paused ? 1 : clock.timeScale);
+    if (isFresh) yield flight;
+  }
+  yield* [...flights.values()].reverse();
+}
+
+/**
+ * Returns a message's progress along its link from 0 to 1, or null if it is invisible. Values above 1 mean
+ * that a dropped message is fading out.
+ */
+function progressOf(flight: TrackedMessage, frame: RenderFrame): number | null {
+  const { clock } = frame.view;
+  const seenForMs = frame.nowMs - flight.seenMs;
+  if (flight.endMs === null) {
+    return seenForMs > staleAfterMs && !clock.paused ? null : 0.12 * (1 - Math.exp(-seenForMs / 400));
+  }
+  const quick = isQuick(flight, frame);
+  const share = quick
+    ? seenForMs / minVisibleMs
+    : (frame.clusterMs - flight.sentMs) / (flight.endMs - flight.sentMs);
+  if (flight.end !== 'lost') {
+    if (share < 1) return Math.max(0, share);
+    const isLate = flight.end === 'waiting' && (seenForMs < staleAfterMs || clock.paused);
+    return isLate ? 1 : null;
+  }
+  const sinceMs = quick ? seenForMs - minVisibleMs : (frame.clusterMs - flight.endMs) / clock.timeScale;
+  return sinceMs > lostFadeMs ? null : 1 + Math.max(0, sinceMs) / lostFadeMs;
+}
+
+/** Returns whether a message travels too fast to be seen at the current speed. */
+function isQuick(flight: TrackedMessage, frame: RenderFrame): boolean {
+  return flight.endMs !== null && (flight.endMs - flight.sentMs) / frame.view.clock.timeScale < minVisibleMs;
+}
+
+function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scene: RingScene): void {
+  const { ring, colours } = scene;
+  const radius = ring.disc + Math.max(4, ring.disc * 0.17);
+  context.lineWidth = Math.max(2, ring.disc * 0.085);
+  context.lineCap = 'round';
+  const timers = [...scene.places].flatMap(([id, at]) => {
+    const node = frame.view.nodes.get(id);
+    const isShown = node?.nodeState === 'running' && node.observation?.leader !== node.id;
+    const timer = isShown ? findNextTimer(node, scene.profile.arcTimer) : null;
+    return timer === null ? [] : [{ ...timer, at }];
+  });
+  // All arcs share one scale, so that the node with the shortest arc times out first.
+  const longestMs = Math.max(1, ...timers.map(({ dueMs, setMs }) => dueMs - setMs));
+  for (const { at, dueMs } of timers) {
+    const share = (dueMs - frame.clusterMs) / longestMs;
+    const shown = Math.min(1, Math.max(0, scene.isReducedMotion ? Math.ceil(share * 8) / 8 : share));
+    context.strokeStyle = colours.line;
+    context.beginPath();
+    context.arc(at.x, at.y, radius, 0, 2 * Math.PI);
+    context.stroke();
+    if (shown === 0) continue;
+    context.strokeStyle = colours.muted;
+    context.beginPath();
+    context.arc(at.x, at.y, radius, -Math.PI / 2, -Math.PI / 2 + shown * 2 * Math.PI);
+    context.stroke();
+  }
+}
+
+/**
+ * What is needed to draw one frame of the cluster diagram. `tags` holds the boxes of the labels drawn so far,
+ * which later labels must not overlap.
+ */
+type Drawing = RingScene & { readonly tags: Box[]; readonly drawn: DrawnMessage[]; readonly opacity: number };
+
+function paintFlight(
+  context: CanvasRenderingContext2D,
+  flight: TrackedMessage,
+  share: number,
+  scene: Drawing,
+): void {
+  const from = scene.places.get(flight.from);
+  const to = scene.places.get(flight.to);
+  if (from === undefined || to === undefined) return;
+  const isLost = flight.end === 'lost';
+  const rim = scene.ring.disc * 1.3;
+  const way = isLost ? Math.min(1, share) * 0.55 : scene.isReducedMotion ? 0.5 : share;
+  const at = pointAlongLink(from, to, rim, way);
+  const colour = epochColour(scene.colours, messageColourIndex(scene.profile, flight.info));
+  if (isLost && share >= 1) {
+    paintLost(context, flight, at, 2 - share, scene);
+    return;
+  }
+  scene.drawn.push({ flight, at });
+  const size = Math.max(4, Math.min(10, scene.ring.disc * 0.24));
+  const tail = pointAlongLink(from, to, rim, Math.max(0, way - 0.16));
+  context.strokeStyle = colour;
+  context.globalAlpha = 0.55 * scene.opacity;
+  context.lineWidth = 1.5;
+  context.beginPath();
+  context.moveTo(tail.x, tail.y);
+  context.lineTo(at.x, at.y);
+  context.stroke();
+  context.globalAlpha = scene.opacity;
+  paintMessageMarker(
+    context,
+    flight.info,
+    getMessageShape(scene.profile, flight.info.kind),
+    { at, angle: Math.atan2(to.y - from.y, to.x - from.x), size },
+    {
+      colour,
+      back: scene.colours.panel,
+      on: scene.colours.onEpoch,
+    },
+  );
+  context.globalAlpha = 1;
+}
+
+function paintLost(
+  context: CanvasRenderingContext2D,
+  flight: TrackedMessage,
+  at: Point,
+  alpha: number,
+  scene: Drawing,
+): void {
+  const size = Math.max(4, scene.ring.disc * 0.16);
+  context.globalAlpha = Math.min(1, alpha * 1.5) * scene.opacity;
+  context.strokeStyle = scene.colours.fault;
+  context.lineWidth = 2;
+  context.beginPath();
+  context.moveTo(at.x - size, at.y - size);
+  context.lineTo(at.x + size, at.y + size);
+  context.moveTo(at.x + size, at.y - size);
+  context.lineTo(at.x - size, at.y + size);
+  context.stroke();
+  const why = flight.reason === null || scene.ring.isCrowded ? '' : scene.lostText(flight.reason);
+  if (why !== '') paintDropLabel(context, why, { at, beside: size + 4 }, scene);
+  context.globalAlpha = 1;
+}
+
+type Place = { readonly at: Point; readonly angle: number; readonly size: number };
+type Ink = { readonly colour: string; readonly back: string; readonly on: string };
+
+/** Draws the marker of one message. The legend and the lists of queued messages use it too. */
+export function paintMessageMarker(
+  context: CanvasRenderingContext2D,
+  info: TrackedMessage['info'],
+  shape: MessageShape,
+  place: Place,
+  ink: Ink,
+): void {
+  const { size } = place;
+  context.save();
+  context.translate(place.at.x, place.at.y);
+  context.strokeStyle = ink.colour;
+  context.fillStyle = ink.back;
+  context.lineWidth = 1.8;
+  context.lineJoin = 'round';
+  if (info.answer !== undefined) paintAnswer(context, info.answer, size, shape === 'vote');
+  else if (shape === 'request') {
+    path(context, [
+      [0, -size * 0.6],
+      [size * 0.6, 0],
+      [0, size * 0.6],
+      [-size * 0.6, 0],
+    ]);
+    context.fillStyle = ink.colour;
+    context.fill();
+  } else if (isSolid(shape)) {
+    // These shapes are always filled and upright, regardless of the message's payload and direction.
+    polygon(context, shape, size);
+    context.fillStyle = ink.colour;
+    context.fill();
+    context.stroke();
+  } else {
+    context.rotate(shape === 'vote' ? 0 : uprightAngle(place.angle));
+    outline(context, shape, size);
+    if (info.entries > 0 || shape !== 'entries') context.fillStyle = ink.colour;
+    context.fill();
+    context.stroke();
+    if (info.entries > 0) paintBars(context, size, Math.min(3, info.entries), ink.on);
+  }
+  context.restore();
+}
+
+type Solid = Exclude<MessageShape, 'entries' | 'vote' | 'snapshot' | 'request'>;
+
+function isSolid(shape: MessageShape): shape is Solid {
+  return Object.hasOwn(corners, shape) || shape === 'circle';
+}
+
+/** The vertices of each polygonal shape, in units of the marker's size. */
+const corners: { readonly [S in Exclude<Solid, 'circle'>]: readonly (readonly [number, number])[] } = {
+  // A trapezium that is wide at the top and narrow at the bottom.
+  proposal: [
+    [-1.05, -0.8],
+    [1.05, -0.8],
+    [0.6, 0.8],
+    [-0.6, 0.8],
+  ],
+  square: [
+    [-0.75, -0.75],
+    [0.75, -0.75],
+    [0.75, 0.75],
+    [-0.75, 0.75],
+  ],
+  triangle: [
+    [0, -1],
+    [1, 0.8],
+    [-1, 0.8],
+  ],
+  flag: [
+    [-0.8, -0.95],
+    [0.95, -0.35],
+    [-0.5, 0.15],
+    [-0.5, 0.95],
+    [-0.8, 0.95],
+  ],
+};
+
+function polygon(context: CanvasRenderingContext2D, shape: Solid, size: number): void {
+  if (shape === 'circle') {
+    context.beginPath();
+    context.arc(0, 0, size * 0.8, 0, 2 * Math.PI);
+    return;
+  }
+  path(
+    context,
+    corners[shape].map(([x, y]) => [x * size, y * size] as const),
+  );
+}
+
+function uprightAngle(angle: number): number {
+  return Math.abs(angle) > Math.PI / 2 ? angle + Math.PI : angle;
+}
+
+function outline(
+  context: CanvasRenderingContext2D,
+  shape: 'entries' | 'vote' | 'snapshot',
+  size: number,
+): void {
+  context.beginPath();
+  if (shape === 'vote') {
+    path(context, [
+      [0, -size],
+      [size, 0],
+      [0, size],
+      [-size, 0],
+    ]);
+    return;
+  }
+  const height = shape === 'snapshot' ? size * 1.1 : size * 0.72;
+  context.roundRect(-size * 1.2, -height, size * 2.4, height * 2, shape === 'snapshot' ? 1 : size * 0.4);
+}
+
+function path(context: CanvasRenderingContext2D, points: readonly (readonly [number, number])[]): void {
+  context.beginPath();
+  for (const [x, y] of points) context.lineTo(x, y);
+  context.closePath();
+}
+
+function paintBars(context: CanvasRenderingContext2D, size: number, count: number, colour: string): void {
+  context.strokeStyle = colour;
+  context.lineWidth = Math.max(1, size * 0.18);
+  context.beginPath();
+  for (let i = 0; i < count; i++) {
+    const x = (i - (count - 1) / 2) * size * 0.55;
+    context.moveTo(x, -size * 0.35);
+    context.lineTo(x, size * 0.35);
+  }
+  context.stroke();
+}
+
+/** Draws a response as a circle with a tick or a cross, or as a diamond if it answers a vote request. */
+function paintAnswer(
+  context: CanvasRenderingContext2D,
+  answer: 'yes' | 'no',
+  size: number,
+  isVote: boolean,
+): void {
+  if (isVote)
+    path(context, [
+      [0, -size],
+      [size, 0],
+      [0, size],
+      [-size, 0],
+    ]);
+  else {
+    context.beginPath();
+    context.arc(0, 0, size * 0.8, 0, 2 * Math.PI);
+  }
+  context.fill();
+  context.stroke();
+  const arm = size * 0.34;
+  context.beginPath();
+  if (answer === 'yes') {
+    context.moveTo(-arm, 0);
+    context.lineTo(-arm * 0.2, arm * 0.8);
+    context.lineTo(arm, -arm * 0.7);
+  } else {
+    context.moveTo(-arm, -arm);
+    context.lineTo(arm, arm);
+    context.moveTo(arm, -arm);
+    context.lineTo(-arm, arm);
+  }
+  context.stroke();
+}
+
+/** Returns whether there are too many messages per second to draw each one. */
+export function isTrafficDense(view: ViewState): boolean {
+  return view.traffic.perSecond > denseTrafficThreshold;
+}

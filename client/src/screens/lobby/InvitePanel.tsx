@@ -1,0 +1,113 @@
+import { useState } from 'preact/hooks';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { CopyField } from '../../ui/CopyField.js';
+import { copyText } from '../../ui/copy-text.js';
+import { QrCode } from '../../ui/QrCode.js';
+import { useTransientText } from '../../ui/useTransientText.js';
+import { HostKey } from '../parts/HostKey.js';
+import { formatRoomCode, mayShowCertificateWarning, useInvite } from '../parts/invite.js';
+import { SignalingButton } from '../parts/SignalingButton.js';
+import { useScreen } from '../screen.js';
+import { ServerStatusLine } from './ServerStatusLine.js';
+
+const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
+
+/** Shows the room's QR code, address and room code, large enough to read from ten metres. */
+export function InvitePanel() {
+  const screen = useScreen();
+  const text = strings.value.lobby;
+  const invite = useInvite();
+  const [feedback, setFeedback] = useTransientText();
+  const [hasCopyFailed, setCopyFailed] = useState(false);
+  const copy = (): void =>
+    screen.act(async () => {
+      const isCopied = await copyText(invite.link);
+      setCopyFailed(!isCopied);
+      setFeedback(isCopied ? strings.peek().common.copied : null);
+    });
+  const openTabs = (): void => {
+    const opened = tabsToOpen.map((name) =>
+      window.open(`?${invite.query}&name=${encodeURIComponent(name)}`, '_blank'),
+    );
+    setFeedback(opened.includes(null) ? strings.peek().lobby.blocked : null);
+  };
+  const [host, scheme] = invite.address.split('//').reverse();
+  return (
+    <section class="invite" aria-label={text.scan}>
+      <h1>{text.scan}</h1>
+      <p class="muted">{text.orOpen}</p>
+      <p class="address">
+        {scheme && `${scheme}//`}
+        {/* Browsers do not break a line before a digit, so offer a break here. */}
+        <wbr />
+        {host}
+      </p>
+      <p class="muted">{text.andType}</p>
+      <p class="code">{formatRoomCode(invite.code)}</p>
+      <QrCode text={invite.link} label={invite.link} />
+      <div class="buttons">
+        <Button onClick={copy}>{text.copy}</Button>
+        {screen.canManageRoom && screen.poll.value === null && (
+          <Button
+            onClick={() => {
+              screen.overlay.value = 'new-poll';
+            }}
+          >
+            {text.ask}
+          </Button>
+        )}
+        <Button
+          onClick={() => {
+            screen.overlay.value = 'code';
+            screen.act(() => document.documentElement.requestFullscreen());
+          }}
+        >
+          {text.enlargeCode}
+        </Button>
+        <Button title={text.openTabsTitle} onClick={openTabs}>
+          {text.openTabs}
+        </Button>
+        {!screen.app.watching && <SignalingButton />}
+        <AddressChoice />
+      </div>
+      {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
+      <HostKey />
+      <p class="hint feedback" role="status">
+        {feedback}
+      </p>
+      {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint warns">{text.certificateWarning}</p>}
+      {invite.isLocal && <p class="hint">{text.noLan}</p>}
+      <ServerStatusLine />
+    </section>
+  );
+}
+
+/**
+ * Lets the user choose which of the server's addresses the invitation shows, if the server is on several
+ * networks.
+ */
+function AddressChoice() {
+  const { app } = useScreen();
+  const addresses = app.addresses.value;
+  const text = strings.value.lobby;
+  if (addresses.length < 2) return null;
+  return (
+    <select
+      class="button"
+      aria-label={text.changeAddress}
+      title={text.changeAddressTitle}
+      value=""
+      onChange={({ currentTarget }) => app.chooseAddress?.(currentTarget.value)}
+    >
+      <option value="" disabled>
+        {text.changeAddress}
+      </option>
+      {addresses.slice(1).map((address) => (
+        <option key={address} value={address}>
+          {new URL(address).host}
+        </option>
+      ))}
+    </select>
+  );
+}

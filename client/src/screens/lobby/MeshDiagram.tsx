@@ -1,0 +1,118 @@
+import { useMemo } from 'preact/hooks';
+import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../api/link-path.js';
+import type { TabInfo } from '../../api/types.js';
+import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/geometry.js';
+import { getEligibleVoterTabs } from '../../model/voters.js';
+import { strings } from '../../strings/index.js';
+import { rootFontPx } from '../../ui/font.js';
+import { getNameInitial } from '../../ui/initial.js';
+import { useSize } from '../../ui/useSize.js';
+import { useScreen } from '../screen.js';
+import { getLobbyText } from './protocol-choice.js';
+import { getVoterChoice } from './voter-choice.js';
+
+type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
+
+/**
+ * Returns the display state of the link between two tabs, as far as this tab knows it. `isFull` means that
+ * the room uses a full mesh.
+ */
+function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
+  const other = a.self ? b : b.self ? a : null;
+  if (other !== null) {
+    if (other.link === 'direct') return 'up';
+    if (isWorkingLinkState(other.link)) return 'relayed';
+    return other.link === 'closed' || other.link === 'indirect' ? 'none' : 'forming';
+  }
+  if (a.links === undefined && b.links === undefined) return 'none';
+  if (a.links?.includes(b.id) === true || b.links?.includes(a.id) === true)
+    return getLinkPathBetween(a, b) === 'direct' ? 'up' : 'relayed';
+  return isFull ? 'forming' : 'none';
+}
+
+/** Draws the room's tabs in a ring, with the state of the link between each pair. */
+export function MeshDiagram() {
+  const screen = useScreen();
+  const { voters } = getVoterChoice(screen);
+  const text = strings.value.lobby;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const tabs = getEligibleVoterTabs(screen.tabs);
+  const unreached = screen.app.room.value?.unreachable ?? [];
+  const there = tabs.filter(isTabReachable);
+  const isFull = tabs.every((tab) => tab.link !== 'indirect');
+  const fontPx = rootFontPx();
+  const disc = Math.max(8, Math.min(1.36 * fontPx, (size.width + size.height) / (1.6 * tabs.length)));
+  const places = useMemo(
+    () => layOutUnlabelledRing(tabs.length, size.width, size.height, disc),
+    [tabs.length, size, disc],
+  );
+  return (
+    <section class="panel mesh" aria-label={text.mesh}>
+      <header>
+        <h2>{text.mesh}</h2>
+        <CheckLink />
+        <p>{text.reachable(there.length, tabs.length + unreached.length)}</p>
+      </header>
+      {unreached.length > 0 && (
+        <p class="error" role="status">
+          {text.unreached(unreached)}
+        </p>
+      )}
+      <div class="diagram" ref={ref}>
+        {size.width > 0 && (
+          <svg class="ring" width={size.width} height={size.height} role="img" aria-label={text.mesh}>
+            {tabs.flatMap((a, i) =>
+              tabs.slice(i + 1).map((b, j) => {
+                const from = places[i];
+                const to = places[i + 1 + j];
+                const look = linkBetween(a, b, isFull);
+                if (from === undefined || to === undefined || look === 'none') return null;
+                return <MeshLink key={`${a.id}:${b.id}`} from={from} to={to} look={look} disc={disc} />;
+              }),
+            )}
+            {tabs.map((tab, i) => {
+              const at = places[i];
+              if (at === undefined) return null;
+              const isLinked = there.includes(tab);
+              const look = voters.includes(tab.id) ? 'votes' : 'watches';
+              return (
+                <g
+                  key={tab.id}
+                  class={`tab-disc ${look} ${isLinked ? '' : 'forming'}`}
+                  transform={`translate(${at.x} ${at.y})`}
+                >
+                  <circle r={disc} />
+                  <text style={{ fontSize: `${disc * 0.8}px` }}>{getNameInitial(tab.name)}</text>
+                  <title>{tab.name}</title>
+                </g>
+              );
+            })}
+          </svg>
+        )}
+      </div>
+      <p class="hint legend-line">{getLobbyText(screen).meshLegend.join('  ·  ')}</p>
+    </section>
+  );
+}
+
+function MeshLink(props: {
+  readonly from: Point;
+  readonly to: Point;
+  readonly look: LinkLook;
+  readonly disc: number;
+}) {
+  const start = pointTowards(props.from, props.to, props.disc);
+  const end = pointTowards(props.to, props.from, props.disc);
+  return <line class={`mesh-link ${props.look}`} x1={start.x} y1={start.y} x2={end.x} y2={end.y} />;
+}
+
+/** A link that opens the network check in a new tab, so that the room keeps running. */
+function CheckLink() {
+  const { app, canManageRoom } = useScreen();
+  if (!canManageRoom || app.playground !== null) return null;
+  return (
+    <a href="check/?host=1" target="_blank" rel="noopener">
+      {strings.value.lobby.check} ↗
+    </a>
+  );
+}

@@ -1,0 +1,277 @@
+import { signal } from '@preact/signals';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TabGroupAssignment } from '../../api/plan-groups.js';
+import { GroupMemberNames, GroupSizeSelector } from '../../features/groups/GroupChoice.js';
+import { findGroupPlanProblem } from '../../features/groups/group-choice.js';
+import {
+  computeFaultTolerance,
+  findVoterSelectionProblem,
+  getMinVoterCount,
+  moveOwnTabToEnd,
+} from '../../model/voters.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { protocolDescription, protocolName } from '../parts/protocol-names.js';
+import { SpeedSlider } from '../parts/SpeedSlider.js';
+import { getProtocolProfile, offeredProtocols } from '../protocol-profiles.js';
+import { type Screen, useScreen } from '../screen.js';
+import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
+import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
+import { LeaveButton } from './WaitingPanel.js';
+
+/** The duration of a typical election in cluster ms: one timeout and one round of votes. */
+const electionMs = 250;
+/**
+ * The simulation speed for the next run, where 1 is real time. The default is slow enough to watch an
+ * election.
+ */
+const chosenTimeScale = signal(1 / 20);
+
+/** The lobby panel that configures the next run's protocol, voters and speed, and lets the host start it. */
+export function StartPanel() {
+  const screen = useScreen();
+  const text = strings.value;
+  const choice = getVoterChoice(screen);
+  const protocol = screen.app.status.value.protocol ?? getChosenProtocol(screen);
+  // Before a run starts, only the tab that controls it knows the selected protocol.
+  const isKnown = screen.isRunActive || screen.canControlCluster;
+  const disabledReason =
+    choice.plan === null
+      ? startDisabledReason(screen, choice.voters, protocol)
+      : splitDisabledReason(choice.plan, protocol);
+  return (
+    <section class="panel start" aria-label={text.lobby.chooseProtocol}>
+      <header>
+        <h2>{text.lobby.chooseProtocol}</h2>
+      </header>
+      <Protocols chosen={isKnown ? protocol : null} />
+      {screen.canControlCluster && !screen.isRunActive && <GroupSizeSelector />}
+      {screen.groups.length > 0 && <RunningGroups />}
+      {screen.groups.length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
+      <div class="buttons">
+        {screen.isRunActive ? (
+          <RunningButtons />
+        ) : (
+          <StartButton
+            plan={choice.plan}
+            voters={choice.voters}
+            protocol={protocol}
+            disabledReason={disabledReason}
+          />
+        )}
+        {!screen.app.watching && <LeaveButton />}
+      </div>
+      <p class="hint">{screen.isRunActive ? runningText(screen) : disabledReason}</p>
+    </section>
+  );
+}
+
+/** Buttons that select a protocol, with a description of the selected protocol's guarantees. */
+function Protocols(props: { readonly chosen: string | null }) {
+  const screen = useScreen();
+  return (
+    <div class="protocols">
+      {offeredProtocols.map((name) => (
+        <button
+          key={name}
+          type="button"
+          class="protocol"
+          title={protocolDescription(name)}
+          aria-pressed={name === props.chosen}
+          aria-disabled={screen.isRunActive || !screen.canControlCluster}
+          onClick={() => {
+            if (!screen.isRunActive && screen.canControlCluster) chooseProtocol(name);
+          }}
+        >
+          {protocolName(name)}
+        </button>
+      ))}
+      {props.chosen !== null && (
+        <p>
+          <strong>{protocolName(props.chosen)}</strong> — {protocolDescription(props.chosen)}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** Shows the number of voters, the faults that they tolerate and the speed control. */
+function Choices(props: VoterChoice & { readonly protocol: string }) {
+  const screen = useScreen();
+  const text = { ...strings.value, lobby: getLobbyText(screen) };
+  const { voters, plan, next } = props;
+  const pace = screen.isRunActive ? screen.app.status.value.pace : chosenTimeScale.value;
+  const kind = findManifest(props.protocol)?.kind ?? 'log';
+  const toleratesNoByzantine =
+    voters.length > 1 && computeFaultTolerance(props.protocol, voters.length).byzantineNodes === 0;
+  return (
+    <div class="choices">
+      <p>
+        {text.lobby.voters} <strong>{voters.length}</strong>
+        {kind !== 'broadcast' && (
+          // Emphasise the text if there are too few voters to tolerate a Byzantine node.
+          <span class={toleratesNoByzantine ? '' : 'muted'}>
+            {' '}
+            — {faultToleranceText(voters, plan, props.protocol)}
+          </span>
+        )}
+      </p>
+      {screen.canControlCluster && !screen.isRunActive && plan === null && !props.isSuggested && (
+        <Button kind="quiet" onClick={() => chooseVoters(null)}>
+          {text.lobby.suggest}
+        </Button>
+      )}
+      {screen.canControlCluster && !screen.isRunActive && plan === null && next !== null && (
+        <Button kind="quiet" onClick={() => chooseVoters(next)}>
+          {text.lobby.rotateVoters}
+        </Button>
+      )}
+      {screen.canControlCluster && !screen.isRunActive && (
+        <SpeedSlider
+          pace={pace}
+          disabledReason={null}
+          set={(next) => {
+            chosenTimeScale.value = next;
+          }}
+        />
+      )}
+      {kind === 'log' && getProtocolProfile(props.protocol).hasElections && (
+        <p class="muted">{text.lobby.electionTakes(text.common.ms(electionMs / pace))}</p>
+      )}
+    </div>
+  );
+}
+
+/**
+ * Describes how many crashed and Byzantine nodes the cluster tolerates. With groups, it describes the
+ * smallest group.
+ */
+function faultToleranceText(
+  voters: readonly string[],
+  plan: TabGroupAssignment | null,
+  protocol: string,
+): string {
+  const text = strings.value;
+  if (voters.length === 0) return text.lobby.crashTolerance(null);
+  const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
+  const { byzantineNodes, crashes } = computeFaultTolerance(protocol, least);
+  const description =
+    byzantineNodes === null
+      ? text.lobby.crashTolerance(crashes)
+      : text.lobby.byzantineTolerance(byzantineNodes, crashes);
+  return plan === null ? description : text.groups.each(description);
+}
+
+/** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
+function RunningGroups() {
+  const screen = useScreen();
+  const text = strings.value.groups;
+  return (
+    <ul class="group-lines">
+      {screen.groups.map((group) => (
+        <li key={group.run}>
+          <button type="button" class="group-title" onClick={() => screen.showGroup(group.run)}>
+            {text.name(group.number)}
+          </button>
+          <GroupMemberNames members={group.voters} />
+          {screen.canControlCluster && (
+            <Button
+              kind="quiet"
+              label={`${text.stop}: ${text.name(group.number)}`}
+              onClick={() => screen.act(() => screen.app.quorate.groups.stop(group.run))}
+            >
+              {text.stop}
+            </Button>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function RunningButtons() {
+  const screen = useScreen();
+  const text = strings.value;
+  const { quorate } = screen.app;
+  const isGrouped = screen.groups.length > 0;
+  return (
+    <>
+      <Button kind="main" onClick={() => screen.show('cluster')}>
+        {text.lobby.viewCluster}
+      </Button>
+      <Button
+        disabledReason={screen.hostOnlyReason()}
+        onClick={() => screen.act(() => (isGrouped ? quorate.groups.stop() : quorate.stop(screen.run)))}
+      >
+        {isGrouped ? text.groups.stopAll : text.lobby.stop}
+      </Button>
+    </>
+  );
+}
+
+type StartProps = {
+  readonly plan: TabGroupAssignment | null;
+  readonly voters: readonly string[];
+  readonly protocol: string;
+  readonly disabledReason: string | null;
+};
+
+function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
+  const screen = useScreen();
+  const text = strings.value;
+  const { quorate } = screen.app;
+  const name = protocolName(protocol);
+  const begin = (): Promise<unknown> =>
+    plan === null
+      ? quorate.start({ protocol, voters: moveOwnTabToEnd(voters, screen.self?.id) })
+      : quorate.groups.split(plan.groups, { protocol });
+  return (
+    <Button kind="main" disabledReason={disabledReason} onClick={() => start(screen, begin)}>
+      {plan === null ? text.lobby.start(name) : text.groups.start(name, plan.groups.length)}
+    </Button>
+  );
+}
+
+/** True while a run is starting, so that a second click on Start is ignored. */
+let isStarting = false;
+
+function start(screen: Screen, begin: () => Promise<unknown>): void {
+  if (isStarting) return;
+  isStarting = true;
+  screen.act(async () => {
+    try {
+      await screen.app.quorate.pace.set(chosenTimeScale.peek());
+      await begin();
+      screen.show('cluster');
+    } finally {
+      isStarting = false;
+    }
+  });
+}
+
+function runningText(screen: Screen): string {
+  const { groups } = screen;
+  const text = strings.value;
+  if (groups.length > 0) return text.groups.running(groups.length);
+  return text.lobby.running(protocolName(screen.app.status.value.protocol ?? ''));
+}
+
+/** Returns why a run cannot start now, or null if it can. */
+function startDisabledReason(screen: Screen, voters: readonly string[], protocol: string): string | null {
+  const text = getLobbyText(screen);
+  if (!screen.canControlCluster) return text.willStart(screen.hostName);
+  const problem = findVoterSelectionProblem(voters, protocol);
+  if (problem === null) return null;
+  const few = text.votersFew(protocolName(protocol), getMinVoterCount(protocol));
+  return { none: text.votersNone, few, many: text.votersMany }[problem];
+}
+
+/** Returns why the planned groups cannot start, or null if they can. */
+function splitDisabledReason(plan: TabGroupAssignment, protocol: string): string | null {
+  const text = strings.value.groups;
+  const problem = findGroupPlanProblem(plan, protocol);
+  if (problem === null) return null;
+  const group = text.name(problem.group);
+  if (problem.why === 'none') return text.none;
+  return problem.why === 'few' ? text.few(group, getMinVoterCount(protocol)) : text.many(group);
+}

@@ -1,0 +1,72 @@
+import { useState } from 'preact/hooks';
+import type { TabInfo } from '../../api/types.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { useScreen } from '../screen.js';
+
+const maxNameLength = 32;
+
+/**
+ * The buttons with which the host or a co-host renames or removes a tab. The host can also make it a co-host.
+ */
+export function TabActions(props: { readonly tab: TabInfo; readonly close: () => void }) {
+  const screen = useScreen();
+  const text = strings.value.control;
+  const { tab, close } = props;
+  const { members } = screen.app.quorate;
+  const [name, setName] = useState<string | null>(null);
+  const act = (action: () => Promise<void>): void =>
+    screen.act(async () => {
+      await action();
+      close();
+    });
+  if (name !== null) {
+    return (
+      <form
+        class="tab-actions"
+        onSubmit={(event) => {
+          event.preventDefault();
+          act(() => members.rename(tab.id, name));
+        }}
+      >
+        <input
+          value={name}
+          maxLength={maxNameLength}
+          aria-label={text.newName(tab.name)}
+          autocomplete="off"
+          spellcheck={false}
+          onInput={(event) => setName(event.currentTarget.value)}
+        />
+        <Button kind="main" disabledReason={name.trim() === '' ? strings.value.home.needName : null}>
+          {text.save}
+        </Button>
+        <Button kind="quiet" onClick={() => setName(null)}>
+          {strings.value.common.close}
+        </Button>
+      </form>
+    );
+  }
+  return (
+    <div class="tab-actions buttons">
+      {screen.isHost && !tab.host && !tab.watching && (
+        <Button
+          title={text.appointTitle}
+          onClick={() => act(() => (tab.coHost ? members.dismiss(tab.id) : members.appoint(tab.id)))}
+        >
+          {tab.coHost ? text.dismiss : text.appoint}
+        </Button>
+      )}
+      {!tab.watching && <Button onClick={() => setName(tab.name)}>{text.rename}</Button>}
+      {!tab.host && (
+        <Button
+          kind="fault"
+          disabledReason={tab.coHost ? text.dismissFirst : null}
+          title={text.removeTitle}
+          onClick={() => act(() => members.remove(tab.id))}
+        >
+          {text.remove}
+        </Button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,149 @@
+import { useState } from 'preact/hooks';
+import { isTabReachable } from '../../api/link-path.js';
+import type { TabGroupAssignment } from '../../api/plan-groups.js';
+import type { TabInfo } from '../../api/types.js';
+import { GroupSelect } from '../../features/groups/GroupSelect.js';
+import { countTabs, getTabRole } from '../../model/tab-counts.js';
+import { getEligibleVoterTabs } from '../../model/voters.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { getNameInitial } from '../../ui/initial.js';
+import { formatBrowserName, tabName } from '../parts/tab-text.js';
+import { useScreen } from '../screen.js';
+import { getLobbyText } from './protocol-choice.js';
+import { TabActions } from './TabActions.js';
+
+type Props = {
+  readonly voters: readonly string[];
+  /**
+   * The planned division of the tabs into groups, or null if none is planned or the groups are already
+   * running.
+   */
+  readonly plan: TabGroupAssignment | null;
+  readonly choose: (id: string) => void;
+};
+
+/** Lists every tab with its name, browser and connection. The host selects the voters here. */
+export function TabList(props: Props) {
+  const screen = useScreen();
+  const text = getLobbyText(screen);
+  const { tabs } = screen;
+  const able = getEligibleVoterTabs(tabs);
+  const { here, vote, watch, closed } = countTabs(tabs, props.voters);
+  const isGrouped = props.plan !== null || screen.groups.length > 0;
+  const kinds = [screen.canManageRoom ? 'managed' : '', isGrouped ? 'grouped' : ''];
+  return (
+    <section class={`panel tab-list ${kinds.join(' ')}`} aria-label={text.tabs(here)}>
+      <header>
+        <h2>{text.tabs(here)}</h2>
+        <p>{text.counts(vote, watch, closed)}</p>
+      </header>
+      <ul>
+        {tabs.map((tab) => (
+          <Row key={tab.id} tab={tab} canVote={able.includes(tab)} {...props} />
+        ))}
+        {screen.canManageRoom && <Removed />}
+      </ul>
+    </section>
+  );
+}
+
+/** Buttons that readmit tabs that were removed from the room. */
+function Removed() {
+  const screen = useScreen();
+  const removed = screen.app.room.value?.removed ?? [];
+  if (removed.length === 0) return null;
+  return (
+    <li>
+      <div class="tab-actions">
+        {removed.map(({ id, name }) => (
+          <Button
+            key={id}
+            kind="quiet"
+            onClick={() => screen.act(() => screen.app.quorate.members.readmit(id))}
+          >
+            {strings.value.control.readmit(name)}
+          </Button>
+        ))}
+      </div>
+    </li>
+  );
+}
+
+function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }) {
+  const screen = useScreen();
+  const text = { ...strings.value, lobby: getLobbyText(screen) };
+  const { tab } = props;
+  const part = getTabRole(tab, props.voters);
+  const votes = part === 'votes';
+  const group = screen.groups.find(({ voters }) => voters.includes(tab.id));
+  const mayChoose = screen.canControlCluster && !screen.isRunActive && props.canVote;
+  const connection = connectionOf(tab);
+  const [isOpen, setOpen] = useState(false);
+  const about = [
+    formatBrowserName(tab),
+    tab.self && tab.host ? text.common.you : '',
+    tab.host && !tab.self ? text.common.host : '',
+    tab.coHost ? text.control.coHost : '',
+  ];
+  return (
+    <li class={tab.presence === 'here' ? '' : 'gone'}>
+      <span class={`avatar ${votes ? 'votes' : 'watches'} ${tab.link === 'connecting' ? 'forming' : ''}`}>
+        {getNameInitial(tabName(tab))}
+      </span>
+      <div class="who">
+        <strong>{tabName(tab)}</strong>
+        <p>{about.filter((part) => part !== '').join(', ')}</p>
+      </div>
+      <span class="connection">
+        <span class={`link-dot ${connection.look}`} aria-hidden="true" />
+        {connection.text}
+      </span>
+      {mayChoose && props.plan !== null ? (
+        <GroupSelect tab={tab} plan={props.plan} />
+      ) : mayChoose ? (
+        <label class="vote-choice">
+          <input
+            type="checkbox"
+            checked={votes}
+            aria-label={text.lobby.willVote(tab.name)}
+            onChange={() => props.choose(tab.id)}
+          />
+          <span>{text.lobby.votes}</span>
+        </label>
+      ) : (
+        <span class={votes ? 'will votes' : 'will'}>
+          {part === 'none' ? '' : group === undefined ? text.lobby[part] : text.groups.name(group.number)}
+        </span>
+      )}
+      {screen.canManageRoom && (
+        <button
+          type="button"
+          class="more"
+          aria-expanded={isOpen}
+          aria-label={text.control.actions(tab.name)}
+          title={text.control.actions(tab.name)}
+          onClick={() => setOpen(!isOpen)}
+        >
+          ⋯
+        </button>
+      )}
+      {screen.canManageRoom && isOpen && <TabActions tab={tab} close={() => setOpen(false)} />}
+    </li>
+  );
+}
+
+function connectionOf(tab: TabInfo): { readonly look: 'good' | 'solid' | 'hollow'; readonly text: string } {
+  const text = strings.value.link;
+  if (tab.presence !== 'here') return { look: 'hollow', text: text[tab.presence] };
+  const extra = [
+    tab.watching ? text.watching : '',
+    tab.nodeState === 'crashed' ? strings.value.look.crashed : '',
+    tab.hidden ? text.hidden : '',
+    tab.roundTripMs === null ? '' : `${Math.ceil(tab.roundTripMs)}\u00a0ms`,
+  ];
+  const own = tab.host ? strings.value.common.host : text.self;
+  const description = [tab.self ? own : text[tab.link], ...extra].filter((part) => part !== '').join(' · ');
+  if (tab.link === 'direct') return { look: 'good', text: description };
+  return { look: isTabReachable(tab) ? 'solid' : 'hollow', text: description };
+}

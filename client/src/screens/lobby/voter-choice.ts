@@ -1,0 +1,42 @@
+import { signal } from '@preact/signals';
+import type { TabGroupAssignment } from '../../api/plan-groups.js';
+import { groupChoice } from '../../features/groups/group-choice.js';
+import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../../model/voters.js';
+import type { Screen } from '../screen.js';
+import { getChosenProtocol } from './protocol-choice.js';
+
+/** The voters that the host has chosen, or null to use the suggested ones. */
+const chosen = signal<readonly string[] | null>(null);
+
+export type VoterChoice = {
+  readonly voters: readonly string[];
+  /** The planned division of the tabs into groups, or null for a single cluster or during a run. */
+  readonly plan: TabGroupAssignment | null;
+  readonly isSuggested: boolean;
+  /**
+   * The voters to use in the next run so that other tabs get a turn. It has the same size as the current set.
+   * Null if every tab is already a voter.
+   */
+  readonly next: readonly string[] | null;
+};
+
+/** Returns the voters of the current run, or those selected for the next run. */
+export function getVoterChoice(screen: Screen): VoterChoice {
+  const present = getEligibleVoterTabs(screen.tabs).map((tab) => tab.id);
+  const picked =
+    chosen.value?.filter((id) => present.includes(id)) ??
+    suggestVoters(screen.tabs, getChosenProtocol(screen));
+  const plan = screen.isRunActive || !screen.canControlCluster ? null : groupChoice.plan(screen.tabs);
+  const voters = screen.isRunActive ? runningVoters(screen) : (plan?.groups.flat() ?? picked);
+  return { voters, plan, isSuggested: chosen.value === null, next: rotateVoters(screen.tabs, voters) };
+}
+
+/** Sets the voters for the next run. Pass null to use the suggested ones. */
+export function chooseVoters(voters: readonly string[] | null): void {
+  chosen.value = voters;
+}
+
+/** Returns the voters of the current run, or of all running groups. */
+function runningVoters({ groups, app }: Screen): readonly string[] {
+  return groups.length === 0 ? app.status.value.voters : groups.flatMap((group) => group.voters);
+}

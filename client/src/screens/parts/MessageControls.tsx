@@ -1,0 +1,223 @@
+import { formatValueText } from '@quorate/shared/store';
+import { useEffect, useState } from 'preact/hooks';
+import type { ChosenValue } from '../../api/types.js';
+import { isPollPending } from '../../features/polls/pending.js';
+import { countVotersWithEntry, getLatestMessageCounts } from '../../model/summaries.js';
+import { getCommandWaitReason } from '../../model/waiting.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { CheckIcon } from '../../ui/icons.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { explainCommit } from '../cluster/explain-commit.js';
+import { getQuorumConfig } from '../quorum.js';
+import { redact } from '../redaction/redact.js';
+import { UserText } from '../redaction/UserText.js';
+import { type Screen, type SentMessage, useScreen } from '../screen.js';
+import { findOwnPartition } from './own-partition.js';
+import { getProtocolStrings } from './protocol-terms.js';
+
+/**
+ * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster
+ * view.
+ */
+const maxMessageLength = 32;
+
+/** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
+export function PresetButtons() {
+  const screen = useScreen();
+  useSession(screen);
+  const { values } = screen.presets;
+  const sent = screen.visibleLastMessage?.text;
+  return (
+    <div class="message-controls">
+      <div class="message-presets">
+        {values.map((message) => (
+          <Button
+            key={message}
+            pressed={message === sent}
+            disabledReason={screen.sendDisabledReason()}
+            onClick={() => screen.sendMessage(message)}
+          >
+            {redact(message)}
+          </Button>
+        ))}
+      </div>
+      {screen.canTypeFreely && <CustomMessageInput />}
+    </div>
+  );
+}
+
+/**
+ * Opens this tab's client session in advance, instead of with its first command.
+ * Opening a session needs a quorum. Without one already open, a tab in a minority partition could not submit
+ * commands at all.
+ */
+function useSession(screen: Screen): void {
+  const run = screen.kind === 'log' && screen.sendDisabledReason() === null ? screen.run : undefined;
+  useEffect(() => {
+    if (run === undefined) return;
+    screen.app.quorate
+      .openSession()
+      .catch((cause: unknown) =>
+        console.warn('Could not open a session in advance; the first command will open it:', cause),
+      );
+  }, [screen, run]);
+}
+
+/** A text field that submits a custom message from this tab's node. */
+export function CustomMessageInput() {
+  const screen = useScreen();
+  const text = runStrings.value.submit;
+  const [message, setMessage] = useState('');
+  const disabledReason = screen.sendDisabledReason();
+  return (
+    <form
+      class="message-custom"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (disabledReason !== null || message.trim() === '') return;
+        screen.sendMessage(message.trim());
+        setMessage('');
+      }}
+    >
+      <input
+        value={message}
+        maxLength={maxMessageLength}
+        placeholder={text.own}
+        aria-label={text.own}
+        autocomplete="off"
+        onInput={(event) => setMessage(event.currentTarget.value)}
+      />
+      <Button disabledReason={disabledReason}>
+        {text.submitVia(screen.self?.name ?? runStrings.value.common.you)}
+      </Button>
+    </form>
+  );
+}
+
+/**
+ * Shows the status of the last message submitted from this tab. It is always rendered, so that the layout
+ * does not shift.
+ */
+export function MessageStatusPanel() {
+  const screen = useScreen();
+  const sent = screen.visibleLastMessage;
+  const { title, why, isDone } = sent === null ? emptyStatus(screen) : describeMessageStatus(screen, sent);
+  return (
+    <div class="panel message-status" role="status">
+      <p class="message-status-title">
+        <Sentence text={title} /> {isDone && <CheckIcon />}
+      </p>
+      <p class="muted">
+        <Sentence text={why} />
+      </p>
+    </div>
+  );
+}
+
+/**
+ * A one-line version of the message status panel for narrow spaces. It is always rendered, so that the layout
+ * does not shift.
+ */
+export function MessageStatusLine() {
+  const screen = useScreen();
+  const sent = screen.visibleLastMessage;
+  const { title, why } = sent === null ? { title: '', why: '' } : describeMessageStatus(screen, sent);
+  return (
+    <p class="message-status-line muted" role="status">
+      <Sentence text={`${title} ${why}`} />
+    </p>
+  );
+}
+
+type MessageStatus = { readonly title: string; readonly why: string; readonly isDone: boolean };
+
+function emptyStatus(screen: Screen): MessageStatus {
+  return { title: '', why: screen.sendDisabledReason() ?? runStrings.value.submit.hint, isDone: false };
+}
+
+/** Describes the outcome of a submitted message, or why it is still waiting. */
+export function describeMessageStatus(screen: Screen, { text: sent, outcome }: SentMessage): MessageStatus {
+  const { submit: text, propose } = getProtocolStrings(screen.profile);
+  const status = screen.app.status.value;
+  const message = markUpNodeName(redact(sent));
+  switch (outcome.type) {
+    case 'waiting':
+      return screen.kind === 'log'
+        ? { title: text.pending(message), why: waitsWhy(screen, sent), isDone: false }
+        : { title: propose.pending(redact(sent)), why: '', isDone: false };
+    case 'error':
+      return { title: text.failed(message), why: outcome.message, isDone: false };
+    case 'chosen':
+      return { title: choiceText(screen, sent, outcome.choice), why: text.chosenWhy, isDone: true };
+    case 'sent': {
+      if (screen.kind === 'broadcast') {
+        const why = isPollPending(screen) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
+        return { title: text.broadcast(message), why, isDone: false };
+      }
+      const { voters, needed } = getQuorumConfig(screen);
+      // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
+      const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));
+      return { title: text.committed(message), why: explainCommit(screen, holders), isDone: true };
+    }
+  }
+}
+
+function waitsWhy(screen: Screen, sent: string): string {
+  const { pendingWhy, noReply, replyPending } = getProtocolStrings(screen.profile).submit;
+  const last = screen.store.now.value.narration.events.at(-1);
+  const isCommitted =
+    last?.kind === 'committed' && last.entry.author === screen.self?.id && last.entry.text === sent;
+  if (isCommitted && screen.app.status.value.stoppedAt === 'commit') return replyPending;
+  const { voters, needed } = getQuorumConfig(screen);
+  const waitReason = getCommandWaitReason(screen.app.status.value, screen.tabs);
+  return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
+}
+
+/** Describes the value that Paxos chose and who proposed it. `own` is the value that this user proposed. */
+function choiceText(screen: Screen, own: string, choice: ChosenValue): string {
+  const text = runStrings.value.propose;
+  const value = formatValueText(choice.value);
+  if (choice.by === screen.self?.id) return text.own(redact(value));
+  const by = markUpNodeName(screen.nameOf(choice.by));
+  return value === own ? text.same(redact(value), by) : text.another(redact(own), redact(value), by);
+}
+
+/** Shows a tally of the users' messages, in which each user's latest committed message counts once. */
+export function CommittedMessageCounts() {
+  const screen = useScreen();
+  const { submit } = runStrings.value;
+  const { nodes, voters } = screen.app.status.value;
+  // During a partition, use only the summaries from this tab's side.
+  const own = findOwnPartition(screen)?.nodes ?? Object.keys(nodes);
+  // Any tab can be an observer and report any tally, so only voters count.
+  const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
+  const isRunning = (node: string): boolean =>
+    screen.tabs.some(
+      ({ id, presence, nodeState: playground }) =>
+        id === node && presence === 'here' && playground !== 'crashed',
+    );
+  const latest = getLatestMessageCounts(Object.fromEntries(reports), isRunning);
+  const tally = latest?.tally ?? [];
+  return (
+    <section class="panel message-tally" aria-label={submit.latestChoices}>
+      <h2>{submit.latestChoices}</h2>
+      {latest !== null && tally.length > 0 && (
+        <p class="muted">
+          <Sentence text={submit.reportedBy(markUpNodeName(screen.nameOf(latest.reporter)))} />
+        </p>
+      )}
+      {tally.length === 0 && <p class="muted">{submit.nothing}</p>}
+      <ul>
+        {tally.map(([message, count]) => (
+          <li key={message}>
+            <strong>
+              <UserText text={message} />
+            </strong>{' '}
+            {count}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,36 @@
+import { useEffect } from 'preact/hooks';
+import { formatTimeOfDay, markUpNodeName, runStrings } from '../../strings/index.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { useScreen } from '../screen.js';
+import { useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
+
+/** Lists the rejected updates to the room's shared settings, newest first. */
+export function RejectedUpdatesList() {
+  const screen = useScreen();
+  const text = runStrings.value.overlay;
+  const entries = useRejectedRoomUpdates();
+  const count = entries.reduce((sum, entry) => sum + entry.count, 0);
+  useEffect(() => {
+    screen.refusedSeen.value = count;
+  }, [screen, count]);
+  return (
+    <>
+      <h2>{text.refusedTitle}</h2>
+      <p class="muted">{runStrings.value.control.refusedText}</p>
+      <ul class="refused-list">
+        {[...entries].reverse().map((entry) => {
+          const sentence = text.refusedKinds[entry.kind]?.(markUpNodeName(screen.nameOf(entry.from)));
+          return (
+            <li key={`${entry.kind} ${entry.from} ${entry.message}`} title={entry.message}>
+              <span class="mono muted">{formatTimeOfDay(entry.atMs)}</span>
+              <span>
+                <Sentence text={sentence ?? entry.message} />
+                {entry.count > 1 && <span class="muted"> · {text.times(entry.count)}</span>}
+              </span>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}

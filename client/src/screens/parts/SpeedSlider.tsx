@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'preact/hooks';
+import {
+  sliderPositionToSpeed,
+  slowdownFactor,
+  speedSteps,
+  speedToSliderPosition,
+} from '../../model/speed.js';
+import { strings } from '../../strings/index.js';
+
+/**
+ * How long the slider shows a requested speed that has not taken effect, for example because it was rejected.
+ */
+const pendingTimeoutMs = 2000;
+
+type Props = {
+  readonly pace: number;
+  readonly set: (pace: number) => void;
+  /** The reason why the slider is disabled, or null. */
+  readonly disabledReason: string | null;
+};
+
+/** A slider that sets the run's speed in preset steps, from real time to a thousand times slower. */
+export function SpeedSlider(props: Props) {
+  const text = strings.value.bar;
+  const { pace, disabledReason } = props;
+  const [requested, setRequested] = useState<number | null>(null);
+  const isOn = requested !== null && speedToSliderPosition(pace) === requested;
+  useEffect(() => {
+    if (requested === null) return undefined;
+    // Keep a newer request that another key press has made in the meantime.
+    const forget = (): void => setRequested((now) => (now === requested ? null : now));
+    if (isOn) {
+      forget();
+      return undefined;
+    }
+    const timer = setTimeout(forget, pendingTimeoutMs);
+    return () => clearTimeout(timer);
+  }, [requested, isOn]);
+  const position = requested ?? speedToSliderPosition(pace);
+  const shown = formatSpeed(requested === null ? pace : sliderPositionToSpeed(requested));
+  return (
+    <label class="speed" title={disabledReason ?? undefined}>
+      <span>{text.speed}</span>
+      <input
+        type="range"
+        min={0}
+        max={speedSteps.length - 1}
+        value={position}
+        disabled={disabledReason !== null}
+        aria-label={text.speed}
+        aria-valuetext={shown}
+        onInput={(event) => setRequested(Number(event.currentTarget.value))}
+        onChange={(event) => props.set(sliderPositionToSpeed(Number(event.currentTarget.value)))}
+      />
+      <output>{shown}</output>
+    </label>
+  );
+}
+
+/** Formats a speed for display, such as `real time` or `20× slower`. */
+export function formatSpeed(pace: number): string {
+  const times = slowdownFactor(pace);
+  return times === 1 ? strings.value.bar.realTime : strings.value.bar.slower(times);
+}

@@ -1,0 +1,208 @@
+import { findVotersWithClosedTabs } from '../../model/closed-voters.js';
+import { getEligibleVoterTabs } from '../../model/voters.js';
+import { language, setLanguage, strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { Menu } from '../../ui/Menu.js';
+import { Tabs } from '../../ui/Tabs.js';
+import { setTheme, theme } from '../../ui/theme.js';
+import { useTransientText } from '../../ui/useTransientText.js';
+import { type Screen, useScreen, type ViewName } from '../screen.js';
+import { useInvite } from './invite.js';
+import { protocolName } from './protocol-names.js';
+import { RejectedUpdatesBadge } from './RejectedUpdatesBadge.js';
+import { SpeedSlider } from './SpeedSlider.js';
+
+/**
+ * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause
+ * button.
+ */
+export function TopBar() {
+  const screen = useScreen();
+  const text = strings.value;
+  const room = screen.app.room.value;
+  return (
+    <header class="bar">
+      <span class="brand">Quorate</span>
+      {room !== null && screen.app.playground === null && (
+        <button
+          type="button"
+          class="chip mono"
+          title={text.bar.code}
+          onClick={() => {
+            screen.overlay.value = 'code';
+          }}
+        >
+          {room.code}
+        </button>
+      )}
+      <RunChip />
+      <RejectedUpdatesBadge />
+      {!screen.isPollFullScreen && <ViewTabs />}
+      <span class="space" />
+      {room !== null && <RunControls />}
+      {screen.canManageRoom && screen.app.playground === null && <ProjectorButton />}
+      <Menu title="⋯" label={text.bar.more}>
+        <PreferenceButtons />
+      </Menu>
+    </header>
+  );
+}
+
+/** A button that opens the projector view in a new window, which can be moved to a second display. */
+function ProjectorButton() {
+  const text = strings.value.bar;
+  const { query } = useInvite();
+  const [feedback, setFeedback] = useTransientText();
+  return (
+    <Button
+      title={text.projectorTitle}
+      onClick={() => {
+        const page = window.open(`?${query}&watch=1`, 'quorate-projector');
+        if (page === null) setFeedback(strings.peek().lobby.blocked);
+      }}
+    >
+      {feedback ?? `${text.projector} ↗`}
+    </Button>
+  );
+}
+
+function RunChip() {
+  const screen = useScreen();
+  const text = strings.value;
+  const status = screen.app.status.value;
+  const { groups } = screen;
+  if (!screen.isRunActive || status.protocol === null) return null;
+  const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
+  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const isAll = groups.length > 0 && showsAllGroups(screen);
+  const shown = groups.find((group) => group.shown);
+  // Under a broadcast protocol, every tab is a node and none votes.
+  const isBroadcast = screen.kind === 'broadcast';
+  const size = isBroadcast
+    ? text.bar.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
+    : text.bar.voters(status.voters.length);
+  const what = [
+    shown === undefined || isAll ? '' : text.groups.name(shown.number),
+    isAll ? text.groups.count(groups.length) : size,
+    watching === 0 || ((shown !== undefined || isBroadcast) && !isAll)
+      ? ''
+      : text.bar[isAll ? 'watching' : 'clients'](watching),
+  ];
+  return (
+    <span class="chip run">
+      <strong>{protocolName(status.protocol)}</strong>
+      {what
+        .filter((part) => part !== '')
+        .map((part, i) => (
+          <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>
+        ))}
+    </span>
+  );
+}
+
+/**
+ * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
+ * own cluster.
+ */
+function showsAllGroups(screen: Screen): boolean {
+  const view = screen.view.value;
+  return view === 'lobby' || (view === 'cluster' && screen.isOverview.value);
+}
+
+function ViewTabs() {
+  const screen = useScreen();
+  const text = strings.value.views;
+  const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
+  return (
+    <Tabs
+      label={text.label}
+      of={views.map((view) => [view, text[view]])}
+      shown={screen.view.value}
+      show={(view) => screen.show(view)}
+      arePages
+    />
+  );
+}
+
+function RunControls() {
+  const screen = useScreen();
+  const text = strings.value.bar;
+  const status = screen.app.status.value;
+  const { quorate } = screen.app;
+  const hostOnly = screen.hostOnlyReason();
+  const closed = findVotersWithClosedTabs(status, screen.tabs).map((tab) => tab.name);
+  const openAgain = closed.length === 0 ? null : text.offlineHint(closed.join(', '));
+  // These controls apply to one run, so hide them while all groups are shown.
+  if (!screen.isRunActive || (screen.groups.length > 0 && showsAllGroups(screen))) return null;
+  return (
+    <div class={`controls ${screen.canControlCluster ? '' : 'wide-only'}`}>
+      <SpeedSlider
+        pace={status.pace}
+        disabledReason={hostOnly}
+        set={(pace) => screen.act(() => quorate.pace.set(pace, screen.run))}
+      />
+      <Button disabledReason={hostOnly} onClick={() => screen.togglePause()}>
+        {status.paused ? <PlayIcon /> : <PauseIcon />} {status.paused ? text.resume : text.pause}{' '}
+        <kbd>{text.space}</kbd>
+      </Button>
+      <Button
+        // Show this button even without faults. Otherwise its presence on a projector would reveal secret
+        // Byzantine nodes.
+        disabledReason={hostOnly}
+        title={openAgain === null ? text.clearFaultsTitle : `${text.clearFaultsTitle}. ${openAgain}`}
+        onClick={() => {
+          screen.setScenario(null);
+          screen.act(() => quorate.clearFaults(screen.run));
+        }}
+      >
+        {text.clearFaults}
+      </Button>
+    </div>
+  );
+}
+
+/** The buttons that switch the language and theme. `act` runs an action and displays any error. */
+export function LanguageAndThemeButtons({ act }: Pick<Screen, 'act'>) {
+  const text = strings.value;
+  return (
+    <>
+      <button
+        type="button"
+        title={text.languageTitle}
+        onClick={() => act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'))}
+      >
+        {text.otherLanguage}
+      </button>
+      <button
+        type="button"
+        title={text.theme.title}
+        onClick={() => setTheme(theme.value === 'dark' ? 'light' : 'dark')}
+      >
+        {theme.value === 'dark' ? text.theme.light : text.theme.dark}
+      </button>
+    </>
+  );
+}
+
+/** The buttons for the language, the theme and the keyboard shortcuts. */
+export function PreferenceButtons() {
+  const screen = useScreen();
+  const text = strings.value;
+  return (
+    <div class="preferences">
+      <LanguageAndThemeButtons act={(action) => screen.act(action)} />
+      <button
+        type="button"
+        class="wide-only"
+        aria-label={text.bar.keys}
+        title={text.bar.keys}
+        onClick={() => {
+          screen.overlay.value = 'keys';
+        }}
+      >
+        <kbd>?</kbd>
+      </button>
+    </div>
+  );
+}

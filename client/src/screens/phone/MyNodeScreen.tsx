@@ -1,0 +1,175 @@
+import type { Observation } from '@quorate/shared/core';
+import { SecretRoleButton } from '../../features/byzantine/SecretRoleButton.js';
+import { GroupRing } from '../../features/groups/GroupRing.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { useTransientText } from '../../ui/useTransientText.js';
+import { OwnPaxosState } from '../cluster/BallotsPanel.js';
+import { DeliveriesPanel } from '../cluster/DeliveriesPanel.js';
+import { PendingEventsList } from '../cluster/PendingEvents.js';
+import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
+import { OwnPbftSequences } from '../cluster/Sequences.js';
+import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
+import { CoordinationPanel } from '../parts/CoordinationPanel.js';
+import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
+import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../parts/MessageControls.js';
+import { NodeFaultControls } from '../parts/NodeFaultControls.js';
+import { OwnPhaseIndicator } from '../parts/PhaseIndicator.js';
+import { ProtocolInput } from '../parts/ProtocolInput.js';
+import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { useScreen } from '../screen.js';
+import { OwnCommands } from './OwnCommands.js';
+import { RoleCard } from './RoleCard.js';
+
+/** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
+export function MyNodeScreen() {
+  const screen = useScreen();
+  const members = useClusterMembers();
+  const { self } = screen;
+  if (self === undefined) return null;
+  // Ignore the state left over from a run that has stopped.
+  const takesPart = screen.isRunActive && screen.app.status.value.isMember;
+  const isCrashed = self.nodeState === 'crashed';
+  const member = takesPart ? members.find((each) => each.id === self.id) : undefined;
+  return (
+    <main class="my-node">
+      <div class="my-node-header">
+        <h1>
+          {self.name}
+          {screen.ownGroup !== undefined && (
+            <small> {runStrings.value.groups.name(screen.ownGroup.number)}</small>
+          )}
+        </h1>
+        {member !== undefined && <WhereAmI />}
+      </div>
+      <PlaybackIndicator />
+      <RoleCard member={member} />
+      {member !== undefined && !isCrashed && <OwnPhaseIndicator member={member} />}
+      {member !== undefined && isCrashed && <OwnFaults member={member} />}
+      {takesPart && member === undefined && <Voters />}
+      {takesPart && <MessageSection />}
+      {takesPart && <KeepScreenOnHint />}
+      {member !== undefined && screen.toleratesByzantine && <SecretRoleButton />}
+      {member !== undefined && <OwnNode member={member} />}
+      <CoordinationPanel />
+      {member !== undefined && !isCrashed && <OwnFaults member={member} />}
+    </main>
+  );
+}
+
+/** The crash, restart and Byzantine controls. They move to the top while the node is crashed. */
+function OwnFaults(props: { readonly member: ClusterMember }) {
+  return (
+    <section class="panel own-faults">
+      <NodeFaultControls member={props.member} isOwn />
+    </section>
+  );
+}
+
+/**
+ * Draws the voters on a non-voting student's phone. It uses the short status that every node broadcasts, so
+ * the phone does not have to download traces.
+ */
+function Voters() {
+  const screen = useScreen();
+  const { run, protocol, voters, nodes } = screen.app.status.value;
+  if (run === null || protocol === null) return null;
+  const faults = screen.faults.value;
+  return (
+    <section class="voter-diagram" aria-label={runStrings.value.myNode.voters}>
+      <GroupRing
+        members={getGroupMembers(screen, { run, protocol, voters, nodes, faults })}
+        faults={faults}
+      />
+    </section>
+  );
+}
+
+/** Lets the student submit a message, and shows its outcome and the messages committed so far. */
+function MessageSection() {
+  const screen = useScreen();
+  const text = runStrings.value;
+  return (
+    <section class="message-section" aria-label={screen.presets.topic}>
+      <h2>{screen.presets.topic}</h2>
+      <PresetButtons />
+      <MessageStatusPanel />
+      {screen.kind === 'log' && <CommittedMessageCounts />}
+      {screen.canTypeFreely && (
+        <details>
+          <summary>{text.submit.typed}</summary>
+          <ProtocolInput title={text.command.ask} />
+        </details>
+      )}
+    </section>
+  );
+}
+
+/** Shows the state of the user's own node and the messages and timers that it is waiting for. */
+function OwnNode(props: { readonly member: ClusterMember }) {
+  const screen = useScreen();
+  const texts = useProtocolTerms().myNode;
+  const observation = props.member.node?.observation ?? null;
+  if (observation === null) return null;
+  return (
+    <>
+      {screen.kind === 'broadcast' ? (
+        <DeliveriesPanel />
+      ) : (
+        <section class="panel" aria-label={texts.stateTitle}>
+          <header>
+            <h2>{texts.stateTitle}</h2>
+            <p>{texts.summary(observation)}</p>
+          </header>
+          <OwnState node={props.member.id} observation={observation} />
+        </section>
+      )}
+      <OwnInbox member={props.member} />
+    </>
+  );
+}
+
+/** Shows this node's log, PBFT sequence numbers or Paxos ballots, depending on the protocol. */
+function OwnState(props: { readonly node: string; readonly observation: Observation }) {
+  const text = runStrings.value;
+  const { profile } = useScreen();
+  const { slots, lastIndex } = props.observation;
+  if (profile.stateKind === 'ballots') return <OwnPaxosState observation={props.observation} />;
+  if (slots !== undefined)
+    return slots.last === 0 ? (
+      <p class="empty">{text.sequences.empty}</p>
+    ) : (
+      <OwnPbftSequences slots={slots} />
+    );
+  if (lastIndex === 0) return <p class="empty">{text.logs.empty}</p>;
+  return <OwnCommands node={props.node} observation={props.observation} />;
+}
+
+function OwnInbox(props: { readonly member: ClusterMember }) {
+  const text = runStrings.value;
+  const { id } = props.member;
+  return (
+    <section class="panel inbox" aria-label={text.myNode.inbox}>
+      <header>
+        <h2>{text.myNode.inbox}</h2>
+      </header>
+      <PendingEventsList node={id} />
+    </section>
+  );
+}
+
+function WhereAmI() {
+  const screen = useScreen();
+  const text = runStrings.value.myNode;
+  const [feedback, setFeedback] = useTransientText();
+  return (
+    <Button
+      onClick={() => {
+        screen.app.flash();
+        setFeedback(text.whereDone);
+      }}
+    >
+      {feedback ?? text.whereAmI}
+    </Button>
+  );
+}

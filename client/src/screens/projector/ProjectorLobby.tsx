@@ -1,0 +1,40 @@
+import { runStrings, strings } from '../../strings/index.js';
+import { QrCode } from '../../ui/QrCode.js';
+import { formatRoomCode, useInvite } from '../parts/invite.js';
+import { tabName } from '../parts/tab-text.js';
+import { useScreen } from '../screen.js';
+
+/** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
+export function ProjectorLobby() {
+  const screen = useScreen();
+  const text = strings.value;
+  const invite = useInvite();
+  const here = screen.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
+  return (
+    <main class="projector-lobby">
+      <section>
+        <h1>{text.lobby.scan}</h1>
+        <QrCode text={invite.link} label={invite.link} />
+        <p>
+          {text.lobby.orOpen} <strong>{invite.address}</strong>
+        </p>
+        <p>
+          {text.lobby.andType} <strong class="code">{formatRoomCode(invite.code)}</strong>
+        </p>
+      </section>
+      <section aria-live="polite">
+        <h2>{runStrings.value.narration.joinedCount(here.length)}</h2>
+        <ul>
+          {here.map((tab) => {
+            const group = screen.groups.find(({ voters }) => voters.includes(tab.id));
+            return (
+              <li key={tab.id}>
+                {tabName(tab)} {group !== undefined && <small>{text.groups.name(group.number)}</small>}
+              </li>
+            );
+          })}
+        </ul>
+      </section>
+    </main>
+  );
+}

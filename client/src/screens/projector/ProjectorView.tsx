@@ -1,0 +1,54 @@
+import { GroupOverview } from '../../features/groups/GroupOverview.js';
+import { runStrings } from '../../strings/index.js';
+import { ClusterPanel } from '../cluster/ClusterPanel.js';
+import { HeadlineBar } from '../cluster/HeadlineBar.js';
+import { Legend } from '../cluster/Legend.js';
+import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
+import { ProtocolResults } from '../cluster/ResultsPane.js';
+import { formatRoomCode, useInvite } from '../parts/invite.js';
+import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
+import { protocolName } from '../parts/protocol-names.js';
+import { useScreen } from '../screen.js';
+import { ProjectorLobby } from './ProjectorLobby.js';
+
+/**
+ * The projector view of a run: the headline, the cluster diagram and the results in large type, with no
+ * controls.
+ */
+export function ProjectorView() {
+  const screen = useScreen();
+  const invite = useInvite();
+  const { protocol } = screen.app.status.value;
+  if (screen.view.value === 'lobby') return <ProjectorLobby />;
+  return (
+    <main class="projector">
+      {screen.isOverview.value ? (
+        <GroupOverview />
+      ) : (
+        <>
+          <HeadlineBar />
+          <div class="projector-panes" inert>
+            <ClusterPanel />
+            <div class="panel results-pane">
+              {protocol === 'raft' ? (
+                <h2>{runStrings.value.narration.history}</h2>
+              ) : (
+                <ClusterPhaseIndicator />
+              )}
+              <ProtocolResults />
+              <Legend />
+            </div>
+          </div>
+        </>
+      )}
+      {/* The join address, for students who arrive late. */}
+      <footer class="projector-footer">
+        <p>
+          {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
+        </p>
+        <PlaybackIndicator />
+        {protocol !== null && <p>{protocolName(protocol)}</p>}
+      </footer>
+    </main>
+  );
+}

@@ -1,0 +1,13 @@
+import { TraceRecording } from '../model/recording.js';
+import { applyEventsToRunViews } from '../model/reduce-runs.js';
+
+/**
+ * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a
+ * page has joined a room.
+ */
+export const reducers = {
+  reduceRuns: applyEventsToRunViews,
+  newRecording: (run: string): TraceRecording => new TraceRecording(run),
+};
+
+export type TraceReducers = typeof reducers;

@@ -1,0 +1,68 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { loadRunScreens, RunScreen } from '../app/RunScreen.js';
+import { ActionError } from '../screens/parts/ActionError.js';
+import { HostKey } from '../screens/parts/HostKey.js';
+import { formatRoomCode, useInvite } from '../screens/parts/invite.js';
+import { useScreen } from '../screens/screen.js';
+import { strings } from '../strings/index.js';
+import { Button } from './Button.js';
+import { QrCode } from './QrCode.js';
+
+/**
+ * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
+ * is too large for a panel.
+ */
+export function Overlay() {
+  const screen = useScreen();
+  const ref = useRef<HTMLDialogElement>(null);
+  const own = screen.overlay.value;
+  // A projector view mirrors the dialog that the host or a co-host has open, without controls.
+  const which = own ?? (screen.isProjector ? (screen.app.room.value?.projectorOverlay ?? null) : null);
+  const sent =
+    screen.canManageRoom && !screen.isProjector && (own === 'code' || own === 'evidence') ? own : null;
+  useEffect(() => screen.app.enlarge(sent), [screen, sent]);
+  useEffect(() => {
+    // The shortcut list is in the lazy chunk, which the home page has not loaded yet.
+    if (which === 'keys') loadRunScreens(screen.app.room);
+  }, [which]);
+  useEffect(() => {
+    const dialog = ref.current;
+    if (dialog === null) return;
+    if (which === null) dialog.close();
+    else if (!dialog.open) dialog.showModal();
+  }, [which]);
+  // The error page already shows why joining failed.
+  const isErrorPage = screen.app.page.value === 'error';
+  const close = (): void => {
+    screen.overlay.value = null;
+  };
+  return (
+    <>
+      <dialog ref={ref} class="overlay" onClose={close}>
+        {which === 'code' && <Code />}
+        {which !== null && which !== 'code' && <RunScreen view={which} />}
+        {own !== null && <Button onClick={close}>{strings.value.common.close}</Button>}
+        {/* A modal dialog covers the rest of the page and makes it inert. */}
+        {which !== null && <ActionError />}
+      </dialog>
+      {which === null && !isErrorPage && <ActionError />}
+    </>
+  );
+}
+
+function Code() {
+  const text = strings.value.lobby;
+  const invite = useInvite();
+  return (
+    <div class="code-overlay">
+      <QrCode text={invite.link} label={invite.link} />
+      <div>
+        <p class="muted">{text.orOpen}</p>
+        <p class="address">{invite.address}</p>
+        <p class="muted">{text.andType}</p>
+        <p class="code">{formatRoomCode(invite.code)}</p>
+        <HostKey />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,113 @@
+import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
+import {
+  faultKinds,
+  findSimulatedProtocol,
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  simulatedRunId,
+} from '@quorate/shared/simulator';
+import type { MessageId, TraceEvent } from '@quorate/shared/trace';
+import { emptyNarration } from '../../src/model/narration/empty-narration.js';
+import type { QuorumConfig } from '../../src/model/narration/headline.js';
+import { applyTraceEvent, markNodeCrashed, type Narration } from '../../src/model/narration/narration.js';
+import type { EventTime } from '../../src/model/narration/timeline-events.js';
+
+/** The actual state of every simulated node at one time. A node that was down maps to null. */
+export type ActualNodeStates = {
+  readonly atMs: number;
+  readonly nodes: ReadonlyMap<NodeId, Observation | null>;
+};
+
+/**
+ * The data that a test checks at one simulation step. `narration` is what the UI would report about the run.
+ * `recent` holds the nodes' actual states, now and shortly before.
+ */
+export type NarrationSample = {
+  readonly seed: number;
+  readonly narration: Narration;
+  readonly when: EventTime;
+  readonly voters: QuorumConfig['voters'];
+  readonly recent: readonly ActualNodeStates[];
+  /** The messages in flight, with the times at which they were sent. */
+  readonly inFlight: ReadonlyMap<MessageId, number>;
+};
+
+type World = Parameters<NonNullable<SeedSimulationOptions['onTrace']>>[1];
+
+/**
+ * Tolerance for late reports, in ms. A node reports its state after its step ends, and other nodes may step
+ * in between.
+ */
+const lagMs = 1;
+/** The simulation's speed relative to real time. It matches the slow motion used in lessons. */
+const timeScale = 1 / 20;
+/**
+ * The types of trace event that concern the network. They are irrelevant to the UI's account of a run, which
+ * is built from the nodes' state changes.
+ */
+const networkEventTypes: ReadonlySet<TraceEvent['type']> = new Set([
+  'sent',
+  'arrived',
+  'delivered',
+  'lost',
+  'faultApplied',
+  'peer',
+]);
+/**
+ * A message in flight for longer than this many ms of cluster time counts as lost, even on congested links.
+ */
+const maxFlightMs = 5_000;
+/**
+ * Fault types that are not injected, because an affected node cannot report its state promptly and
+ * accurately.
+ */
+const excludedFaults = new Set(['throttling', 'freezing', 'sleeping', 'pauses', 'byzantine']);
+const faults = new Set(faultKinds.filter((kind) => !excludedFaults.has(kind)));
+
+/**
+ * Tests the UI's account of a run (the narration) against simulations with faults, using seeds 1 to `seeds`.
+ * After each step, it calls `check` with the narration and the actual node states.
+ */
+export function checkNarrationInSimulations(
+  name: string,
+  seeds: number,
+  check: (sample: NarrationSample) => void,
+  steps = 2_000,
+): void {
+  const protocol = findSimulatedProtocol(name);
+  if (protocol === null) throw new Error(`The simulator has no protocol named ${name}.`);
+  for (let seed = 1; seed <= seeds; seed++) {
+    let narration: Narration = emptyNarration;
+    let recent: readonly ActualNodeStates[] = [];
+    const sentAtMs = new Map<MessageId, number>();
+    const onTrace = (events: readonly TraceEvent[], world: World): void => {
+      const atMs = world.scheduler.nowMs;
+      for (const event of events) {
+        if (event.type === 'sent') sentAtMs.set(event.message, atMs);
+        else if (event.type === 'delivered' || event.type === 'lost') sentAtMs.delete(event.message);
+      }
+      if (events.every(({ type }) => networkEventTypes.has(type))) return;
+      const when = { atMs, seenMs: atMs / timeScale };
+      const nodes = statesOf(world);
+      for (const event of events) narration = applyTraceEvent(narration, event, when);
+      for (const [id, state] of nodes) if (state === null) narration = markNodeCrashed(narration, id, when);
+      recent = [...recent.filter((truth) => truth.atMs >= atMs - lagMs), { atMs, nodes }];
+      for (const [message, sentMs] of sentAtMs) {
+        if (atMs - sentMs <= maxFlightMs) break;
+        sentAtMs.delete(message);
+      }
+      check({ seed, narration, when, voters: world.nodes.map(({ id }) => id), recent, inFlight: sentAtMs });
+    };
+    runSeedSimulation({ protocol, nodes: 5, seed, steps, faults, onTrace });
+  }
+}
+
+/** Returns each node's actual state. A node counts as down until it has opened its disk. */
+function statesOf(world: World): ActualNodeStates['nodes'] {
+  return new Map(
+    world.nodes.map(({ id, runtime }) => {
+      const isRunning = runtime?.run(simulatedRunId)?.instance(serverInstanceName)?.running === true;
+      return [id, isRunning ? world.observed(id) : null];
+    }),
+  );
+}

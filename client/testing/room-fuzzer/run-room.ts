@@ -1,0 +1,370 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
+import { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
+import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
+import { computeSha256 } from '../../src/room/document/signed.js';
+import { ActionHistory } from './action-history.js';
+import { sendForgedTabRecord, sendUnauthorisedMessage } from './attacks.js';
+import { findLostRename, findVerifiablePuts } from './durability-checks.js';
+import { findUnconvergedState, RoomInvariantChecker, type RoomViolation } from './invariants.js';
+import { RoomNemesis } from './nemesis.js';
+import {
+  createDismissCoHostAction,
+  createGroupOtherTabsAction,
+  createRenameAction,
+  createRestartAction,
+  createStartRunAction,
+  createTransferLeadershipAction,
+  endRoomAction,
+  sampleUserAction,
+  type UserAction,
+} from './user-actions.js';
+
+/** Time advances in slices of this length, and pending promises run between slices. */
+const sliceMs = 20;
+const microtasksPerSlice = 8;
+/** Maximum time for the room to converge after the last fault is repaired. */
+const settledWithinMs = 150_000;
+const readWithinMs = 60_000;
+/**
+ * In a room with more tabs than this, the fuzzer opens all tabs at the start instead of letting some join
+ * later.
+ */
+const maxSmallRoomTabs = 6;
+
+export type RoomFuzzReport = {
+  readonly seed: number;
+  readonly violation: RoomViolation | null;
+  readonly virtualMs: number;
+  /** Number of user actions per outcome. */
+  readonly outcomes: Readonly<Record<string, number>>;
+  /** The simulation's log, with one timestamped line per event. */
+  readonly transcript: readonly string[];
+};
+
+export type RoomFuzzOptions = { readonly seed: number; readonly tabs: number; readonly steps: number };
+
+/**
+ * Fuzzes one simulated room from a seed. It runs random user actions and faults while checking invariants,
+ * then repairs all faults and checks that the room converges.
+ */
+export function fuzzRoom(seed: RoomFuzzOptions): Promise<RoomFuzzReport> {
+  return new RoomFuzzer(seed).run();
+}
+
+/** Runs the room fuzzer and returns a fingerprint of the whole execution, for checking determinism. */
+export async function computeFuzzFingerprint(seed: RoomFuzzOptions): Promise<string> {
+  const room = new RoomFuzzer(seed);
+  const { violation } = await room.run();
+  return `${room.fingerprint()} ${violation === null ? 'whole' : violation.invariant}`;
+}
+
+export class RoomFuzzer {
+  readonly #seed: RoomFuzzOptions;
+  /** Whether the room is small enough to form a full mesh. */
+  readonly #isFullMesh: boolean;
+  readonly #random: RandomState;
+  readonly sim: SimulatedRoom;
+  readonly actionHistory = new ActionHistory();
+  readonly #checker: RoomInvariantChecker;
+  readonly #nemesis: RoomNemesis;
+  readonly #log: string[] = [];
+  readonly #digests: string[] = [];
+
+  constructor(given: RoomFuzzOptions) {
+    const { seed, tabs } = given;
+    this.#seed = given;
+    this.#random = seedRandom(seed, 'room');
+    const maxFullMeshTabs = pickRandom(this.#random, [12, 12, 2, 3]);
+    this.sim = new SimulatedRoom(tabs, seed, {
+      maxFullMeshTabs,
+      onVersion: (tab, version) => {
+        this.#checker.onVersionAdopted(tab, version);
+        this.#digests.push(`${this.#nowMs} ${tab.name} ${version.digest}`);
+      },
+    });
+    this.#isFullMesh = tabs < maxFullMeshTabs;
+    for (const tab of this.sim.tabs) {
+      // Most browser windows are hidden behind others.
+      tab.setHidden(nextBoolean(this.#random, 0.7));
+      tab.tracedNodes = tab === this.sim.host ? 'run' : 'own';
+      tab.ignoresRemoval = nextBoolean(this.#random, 0.5);
+    }
+    this.#checker = new RoomInvariantChecker(this.sim, this.actionHistory);
+    this.#nemesis = new RoomNemesis(this.sim, this.#random, (tab) => this.actionHistory.onPageClosed(tab));
+  }
+
+  async run(): Promise<RoomFuzzReport> {
+    let violation: RoomViolation | null;
+    try {
+      violation = await this.#play();
+    } catch (error) {
+      violation = {
+        invariant: 'node-assertion',
+        reason: error instanceof Error ? (error.stack ?? error.message) : String(error),
+      };
+    }
+    const outcomes: Record<string, number> = {};
+    for (const { outcome } of this.actionHistory.all) {
+      const name = outcome ?? 'waiting';
+      outcomes[name] = (outcomes[name] ?? 0) + 1;
+    }
+    return {
+      seed: this.#seed.seed,
+      violation,
+      virtualMs: this.sim.clock.now(),
+      outcomes,
+      transcript: this.#log,
+    };
+  }
+
+  async #play(): Promise<RoomViolation | null> {
+    this.sim.host.open();
+    await this.#advance(100);
+    if (this.sim.tabs.length > maxSmallRoomTabs || nextBoolean(this.#random, 0.7)) await this.#openAllTabs();
+    for (let step = 0; step < this.#seed.steps; step += 1) {
+      this.#step(step);
+      // Sometimes several actions happen at the same instant.
+      if (nextBoolean(this.#random, 0.3)) continue;
+      // Sometimes wait long enough for pending commands to reach their deadline.
+      const isWaiting = this.actionHistory.waiting.some(
+        ({ isPrompt, atMs }) => isPrompt && atMs < this.#nowMs,
+      );
+      const isLong = nextBoolean(this.#random, isWaiting ? 0.5 : 0.05);
+      await this.#advance(isLong ? nextInt(this.#random, 5_000, 20_000) : nextInt(this.#random, 0, 800));
+      const violation = this.#checker.check();
+      if (violation !== null) return violation;
+    }
+    return this.#settle();
+  }
+
+  /** Opens all tabs within a few seconds, as at the start of a class. */
+  async #openAllTabs(): Promise<void> {
+    for (const tab of this.sim.tabs) {
+      if (!tab.isOpen) tab.open();
+      await this.#advance(nextInt(this.#random, 0, 200));
+    }
+    this.#logEvent('all tabs are open');
+  }
+
+  #step(serial: number): void {
+    const { openTabs, tabs } = this.sim;
+    const awake = openTabs.filter(({ isFrozen }) => !isFrozen);
+    if (awake.length === 0 || nextBoolean(this.#random, 0.4)) return this.#logEvent(this.#nemesis.inject());
+    const removedTab = awake.find(({ endReason }) => endReason === 'removed');
+    const tab =
+      removedTab !== undefined && nextBoolean(this.#random, 0.2)
+        ? removedTab
+        : pickRandom(this.#random, awake);
+    if (nextBoolean(this.#random, tab === removedTab ? 0.5 : 0.03)) return this.#forgeTabRecord(tab);
+    if (nextBoolean(this.#random, 0.05)) {
+      const attack = sendUnauthorisedMessage(tab, tabs, this.#random);
+      if (attack !== 'forge') this.actionHistory.recordRawCommand(attack, tab, tabs, this.#nowMs);
+      return this.#logEvent(`${tab.name} bypasses the API: ${attack}`);
+    }
+    if (nextBoolean(this.#random, 0.08)) return this.#changeConcurrently(awake, serial);
+    const { host } = this.sim;
+    // Users tend to restart nodes that do not respond.
+    const silent = openTabs.find(({ isFrozen }) => isFrozen);
+    if (silent !== undefined && awake.includes(host) && nextBoolean(this.#random, 0.1))
+      return this.#perform(host, createRestartAction(silent.id, 'control'));
+    if (awake.includes(host) && nextBoolean(this.#random, 0.3) && this.#driveRun(host)) return;
+    // The host performs most actions.
+    const actor = nextBoolean(this.#random, 0.5) && awake.includes(host) ? host : tab;
+    this.#perform(actor, sampleUserAction({ tab: actor, tabs, random: this.#random, serial }));
+  }
+
+  #forgeTabRecord(tab: VirtualTab): void {
+    sendForgedTabRecord(tab, this.sim.tabs, this.#random);
+    this.#logEvent(`${tab.name} forges a record saying that another tab has left`);
+  }
+
+  /**
+   * Gives the host something to do while its own node is in no run: it starts a run, or transfers leadership
+   * in the run that it is watching. Returns whether the host acted.
+   */
+  #driveRun(host: VirtualTab): boolean {
+    const { tabs, openTabs } = this.sim;
+    const { run, runInView } = host.room;
+    if (host.room.document === null || run !== null) return false;
+    if (runInView === null) {
+      const isOutside = nextBoolean(this.#random, 0.2);
+      this.#perform(
+        host,
+        isOutside
+          ? createGroupOtherTabsAction({ tab: host, tabs })
+          : createStartRunAction({ random: this.#random }),
+      );
+      return true;
+    }
+    const { leader } = host.quorate.status();
+    this.#perform(host, createTransferLeadershipAction({ tabs, random: this.#random }));
+    const leading = openTabs.find(({ id }) => id === leader);
+    if (leading === undefined || nextBoolean(this.#random, 0.5)) return true;
+    this.#nemesis.kill(leading);
+    this.#logEvent(`the leader ${leading.name} is killed`);
+    return true;
+  }
+
+  /**
+   * Makes the host and all co-hosts change the room document concurrently. Appoints a co-host instead if
+   * there is none.
+   */
+  #changeConcurrently(awake: readonly VirtualTab[], serial: number): void {
+    const { tabs, host } = this.sim;
+    const signers = awake.filter(({ room }) => room.document !== null && (room.isHost || room.info().coHost));
+    const [candidate] = awake.filter((tab) => !signers.includes(tab));
+    if (signers.length < 2 && candidate !== undefined && signers.includes(host))
+      return this.#perform(host, {
+        text: 'appoint',
+        needs: 'host',
+        call: ({ members }) => members.appoint(candidate.id),
+      });
+    const [, coHost] = signers;
+    const isStopped = coHost !== undefined && signers.includes(host) && nextBoolean(this.#random, 0.5);
+    // The host concurrently dismisses the co-host or, late in the simulation, ends the room.
+    const isLate = serial > 0.8 * this.#seed.steps;
+    if (isStopped) this.#perform(host, isLate ? endRoomAction : createDismissCoHostAction(coHost.id));
+    for (const tab of signers) {
+      if (isStopped && tab === host) continue;
+      const times = nextInt(this.#random, 1, 3);
+      for (let time = 1; time <= times; time += 1)
+        this.#perform(
+          tab,
+          createRenameAction({ tab, tabs, random: this.#random, serial }, `${tab.name}, ${time}`),
+        );
+    }
+  }
+
+  #perform(tab: VirtualTab, press: UserAction): void {
+    this.actionHistory.perform(tab, press, this.sim.tabs, () => this.#nowMs);
+    this.#logEvent(`${tab.name} performs: ${press.text}`);
+  }
+
+  /**
+   * Repairs all faults, and checks that the room converges and has lost no acknowledged write.
+   *
+   * If the blocked links leave the tabs connected indirectly, the room must also converge before they are
+   * unblocked.
+   */
+  async #settle(): Promise<RoomViolation | null> {
+    this.#nemesis.end();
+    if (this.#nemesis.hasCuts && this.#nemesis.isConnected) {
+      this.#logEvent('all faults except cuts are repaired');
+      const violation = await this.#waitForConvergence();
+      if (violation !== null) return violation;
+    }
+    this.#nemesis.healCuts();
+    this.#logEvent('all faults are repaired');
+    const violation = await this.#waitForConvergence();
+    if (violation !== null || nextBoolean(this.#random, 0.5)) return violation ?? this.#checkDurability();
+    if (this.#isFullMesh && nextBoolean(this.#random, 0.5)) {
+      this.#nemesis.loseServer();
+      this.#logEvent('the server stops permanently');
+    } else this.#forgeTabRecord(pickRandom(this.#random, this.sim.openTabs));
+    return (await this.#waitForConvergence()) ?? this.#checkDurability();
+  }
+
+  async #waitForConvergence(): Promise<RoomViolation | null> {
+    const untilMs = this.#nowMs + settledWithinMs;
+    // Give the latest event time to take effect.
+    await this.#advance(1_000);
+    for (;;) {
+      const isFullMesh = this.#isFullMesh && !this.#nemesis.hasCuts;
+      const left = findUnconvergedState(this.sim, this.actionHistory, isFullMesh);
+      const violation = this.#checker.check();
+      if (violation !== null) return violation;
+      const isResumed = this.#resume();
+      const isOver = this.#nowMs >= untilMs;
+      if (left === null && (isResumed || isOver)) return null;
+      if (isOver) return left;
+      await this.#advance(1_000);
+    }
+  }
+
+  /** Checks that acknowledged renames and puts have not been lost. */
+  async #checkDurability(): Promise<RoomViolation | null> {
+    const { tabs } = this.sim;
+    const open = this.sim.openTabs.filter(({ endReason }) => endReason === null);
+    const document = open[0]?.version?.document;
+    if (document === undefined || document.ended) return null;
+    const lost = findLostRename(this.actionHistory, open, document);
+    if (lost !== null) return lost;
+    for (const { puts, run } of findVerifiablePuts(this.actionHistory, open, document)) {
+      const reader = open.find(({ room }) => room.run?.id === run && room.nodeHandle?.alive === true);
+      if (puts === undefined || reader === undefined) continue;
+      const { path, value } = puts;
+      const read = this.actionHistory.perform(
+        reader,
+        { text: `get ${path}`, needs: 'none', call: (quorate) => quorate.submit({ op: 'get', path }) },
+        tabs,
+        () => this.#nowMs,
+      );
+      this.#logEvent(`${reader.name} performs: ${read.text}`);
+      for (let left = readWithinMs; left > 0 && read.outcome === null; left -= 1_000)
+        await this.#advance(1_000);
+      const found =
+        read.answer instanceof Object && 'value' in read.answer ? read.answer.value : read.outcome;
+      if (found !== value)
+        return {
+          invariant: 'nothing-lost',
+          reason: `${path} was set to ${value}, but reading it returned ${String(found)}`,
+        };
+    }
+    return null;
+  }
+
+  /**
+   * Restores normal operation: turns signaling on, clears the faults, and resumes every run at normal speed.
+   * Returns true if there was nothing left to restore.
+   */
+  #resume(): boolean {
+    const open = this.sim.openTabs.filter(({ endReason }) => endReason === null);
+    const driver: VirtualTab | undefined = open.find(({ room }) => room.canControl);
+    const document = driver?.version?.document;
+    if (driver === undefined || document === undefined || document.ended) return true;
+    let isResumed = true;
+    const press = (text: string, call: UserAction['call']): void => {
+      isResumed = false;
+      if (this.actionHistory.waiting.some((waiting) => waiting.text === text)) return;
+      this.#perform(driver, { text, needs: 'control', call });
+    };
+    if (!document.signalingEnabled) press('resume signaling', (quorate) => quorate.resumeSignaling());
+    for (const { id, running, paused, faults, pace } of document.runs) {
+      // Restarting a node requires a direct link to it.
+      const hasCrashed =
+        !this.#nemesis.hasCuts &&
+        open.some(({ room }) => room.nodeHandle?.alive === false && room.run?.id === id);
+      if (running && (paused || faults.length > 0 || hasCrashed))
+        press('clear faults and restart', (quorate) => quorate.clearFaults(id));
+      if (running && pace < 1) press('real time', (quorate) => quorate.pace.set(1, id));
+    }
+    return isResumed;
+  }
+
+  get #nowMs(): number {
+    return this.sim.clock.now();
+  }
+
+  #logEvent(what: string): void {
+    const documents = this.sim.tabs.map(({ version }) => version?.document.version ?? 0).join(' ');
+    this.#log.push(`${(this.#nowMs / 1000).toFixed(3)} ${what} [${documents}]`);
+  }
+
+  /**
+   * Returns a hash of the log, of every document version at every tab, and of the trace events in the open
+   * tabs.
+   */
+  fingerprint(): string {
+    const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
+    const text = [...this.#log, ...this.#digests, ...traces].join('\n');
+    return bytesToHex(computeSha256(new TextEncoder().encode(text)));
+  }
+
+  async #advance(ms: number): Promise<void> {
+    for (let left = ms; left > 0; left -= sliceMs) {
+      this.sim.advance(Math.min(left, sliceMs));
+      for (let turn = 0; turn < microtasksPerSlice; turn += 1) await undefined;
+    }
+  }
+}

@@ -1,0 +1,69 @@
+import { sha512 } from '@noble/hashes/sha2.js';
+import { deriveNodeId } from '../../src/node/index.js';
+import { applyDocumentChange, type DocumentChange } from '../../src/room/document/changes.js';
+import { createRoomDocument } from '../../src/room/document/document.js';
+import {
+  type RoomDocumentVersion,
+  type SignatureVerifier,
+  type Signer,
+  signFirstDocumentVersion,
+  signNextDocumentVersion,
+} from '../../src/room/document/signed.js';
+
+/*
+ * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing
+ * is cheap and synchronous.
+ */
+
+export const testRoomCode = 'maple-otter-42';
+
+let signerCount = 0;
+
+/** Creates a signer with a unique key. */
+export function createSigner(): Signer {
+  signerCount += 1;
+  const publicKey = sha512(Uint8Array.of(signerCount)).slice(0, 32);
+  return {
+    node: deriveNodeId(publicKey),
+    publicKey,
+    sign: (bytes, done) => done(fakeSignature(publicKey, bytes)),
+  };
+}
+
+export function fakeSignature(publicKey: Uint8Array, bytes: Uint8Array): Uint8Array<ArrayBuffer> {
+  return sha512(new Uint8Array([...publicKey, ...bytes])).slice();
+}
+
+export const verifyFakeSignature: SignatureVerifier = (publicKey, bytes, signature, done) => {
+  const expected = fakeSignature(publicKey, bytes);
+  done(signature.length === expected.length && expected.every((byte, i) => byte === signature[i]));
+};
+
+export function openTestRoom(host: Signer): RoomDocumentVersion {
+  return runSigningSynchronously((done) =>
+    signFirstDocumentVersion(host, createRoomDocument(testRoomCode, host.node, 1_000), done),
+  );
+}
+
+/** Applies `change` to `base` and signs the result as `signer`, without checking permissions. */
+export function signChange(
+  base: RoomDocumentVersion,
+  signer: Signer,
+  change: DocumentChange,
+  atMs = 2_000,
+): RoomDocumentVersion {
+  const { document, coHosts } = applyDocumentChange(base, change, signer.node, atMs);
+  return runSigningSynchronously((done) => signNextDocumentVersion(signer, base, document, coHosts, done));
+}
+
+/** Runs a signing operation that completes synchronously and returns the signed version. */
+export function runSigningSynchronously(
+  sign: (done: (version: RoomDocumentVersion | null) => void) => void,
+): RoomDocumentVersion {
+  let signed: RoomDocumentVersion | null = null;
+  sign((version) => {
+    signed = version;
+  });
+  if (signed === null) throw new Error('the signer did not complete synchronously');
+  return signed;
+}

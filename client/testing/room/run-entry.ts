@@ -1,0 +1,25 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { RunEntry } from '../../src/room/document/document.js';
+
+/** Creates the document entry of a newly started, room-wide Raft run, with optional overrides. */
+export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<RunEntry> = {}): RunEntry {
+  return {
+    id,
+    protocol: 'raft',
+    group: null,
+    voters,
+    servers: voters,
+    retired: [],
+    observers: false,
+    recoveredFrom: null,
+    options: {},
+    running: true,
+    pace: 1,
+    paused: false,
+    until: null,
+    stoppedAt: null,
+    faults: [],
+    revealed: [],
+    ...overrides,
+  };
+}

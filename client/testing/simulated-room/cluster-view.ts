@@ -1,0 +1,62 @@
+import { expect } from 'vitest';
+import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
+import { applyEventsToRunViews, type ViewStatesByRun } from '../../src/model/reduce-runs.js';
+import type { ViewState } from '../../src/model/state.js';
+
+/**
+ * Builds the cluster view's state from a tab's trace events as they arrive. Returns a function that reads the
+ * current state.
+ */
+export function observeViewState(tab: VirtualTab): () => ViewState {
+  let views: ViewStatesByRun = new Map();
+  const draw = (): void => {
+    const events = tab.quorate.trace(drawn);
+    drawn = tab.quorate.status().traceCursor;
+    const nowMs = tab.room.page.wallMs();
+    const { run } = tab.quorate.status();
+    for (const event of events)
+      views = applyEventsToRunViews(views, {
+        activeRuns: run === null ? [] : [run],
+        events: [event],
+        nowMs,
+        down: [],
+      });
+  };
+  let drawn = 0;
+  tab.room.trace.telemetry.on(draw);
+  draw();
+  return () =>
+    views.get(tab.quorate.status().run ?? '') ?? expect.fail('there is no view for the current run');
+}
+
+/**
+ * Extracts the parts of a view state that do not depend on when the events were received, so that two views
+ * can be compared.
+ */
+export const toComparableViewState = ({ nodes, stores, deliveries, tallies, eventLog }: ViewState) => ({
+  nodes: [...nodes.values()]
+    .map(({ id, incarnation, nodeState, observation, digest }) => ({
+      id,
+      incarnation,
+      nodeState,
+      observation,
+      digest,
+    }))
+    .sort((a, b) => (a.id < b.id ? -1 : 1)),
+  stores,
+  deliveries,
+  tallies: new Map([...tallies].sort()),
+  // The view may merge near-simultaneous events or commits into one line, so expand them before comparing.
+  eventLog: eventLog
+    .flatMap(({ node, code, data }) => {
+      const { first, last, term } = data;
+      if (code === 'note:committed')
+        return Array.from({ length: Number(last) - Number(first) + 1 }, (_, i) =>
+          [node, code, term, Number(first) + i].join(' '),
+        );
+      return String(data['nodes'] ?? node)
+        .split(' ')
+        .map((each) => JSON.stringify([each, code, { ...data, nodes: each }]));
+    })
+    .sort(),
+});

@@ -1,0 +1,12 @@
+// npm run cost: measures the cost of one command under each protocol.
+import process from 'node:process';
+import { compileTypeScript, runProgramInThisNodeProcess } from './build.mjs';
+import { runToolMain } from './process.mjs';
+import { ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
+
+await runToolMain(async () => {
+  requireSupportedNodeVersion();
+  await ensureDependencies();
+  await compileTypeScript('shared');
+  await runProgramInThisNodeProcess('shared/dist/cli/cost.js', process.argv.slice(2));
+});

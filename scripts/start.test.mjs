@@ -1,0 +1,44 @@
+import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { createServer } from 'node:net';
+import os from 'node:os';
+import path from 'node:path';
+import process from 'node:process';
+import { expect, it, onTestFinished } from 'vitest';
+import { requireFreePort } from './port.mjs';
+import { repositoryRoot } from './process.mjs';
+
+async function occupyPort() {
+  const server = createServer().listen(0, '0.0.0.0');
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  return /** @type {import('node:net').AddressInfo} */ (server.address()).port;
+}
+
+it('`npm start` installs and builds nothing when the server port is already in use', async () => {
+  const clone = mkdtempSync(path.join(os.tmpdir(), 'quorate-start-'));
+  onTestFinished(() => rmSync(clone, { recursive: true }));
+  const tools = readdirSync(path.join(repositoryRoot, 'scripts')).filter((name) => name.endsWith('.mjs'));
+  for (const file of ['package.json', ...tools.map((name) => `scripts/${name}`)])
+    cpSync(path.join(repositoryRoot, file), path.join(clone, file));
+  const port = await occupyPort();
+  // With an empty PATH, an attempt to install fails at once.
+  const options = { cwd: clone, env: { PATH: '' }, encoding: /** @type {const} */ ('utf8') };
+  const { status, stderr } = spawnSync(process.execPath, ['scripts/start.mjs', '--port', `${port}`], options);
+  expect(stderr).toBe(`error: Port ${port} is taken. Try: npm start -- --port ${port + 1}\n`);
+  expect(status).toBe(1);
+});
+
+it('`npm start` detects that the port is in use, for every way of passing the port on the command line', async () => {
+  const port = await occupyPort();
+  for (const args of [['-p', `${port}`], [`-p${port}`], ['--https', `--port=${port}`, '--relay', 'off']])
+    await expect(requireFreePort(args)).rejects.toThrow(`Port ${port} is taken`);
+});
+
+it.each([['0'], ['x'], ['70000']])(
+  '`npm start` leaves it to the server to reject the invalid argument --port %s',
+  async (port) => {
+    await expect(requireFreePort(['--port', port])).resolves.toBeUndefined();
+  },
+);

@@ -1,0 +1,25 @@
+import type { ProtocolManifest } from '../../core/index.js';
+import { createDeliveryInvariants } from '../common/broadcast/trace-invariants.js';
+import type { BestEffortMessage } from './messages.js';
+import { type BestEffortOptions, parseOptions } from './options.js';
+import { extractEquivocationClaims } from './verification/claims.js';
+
+/**
+ * The manifest of best-effort broadcast: the metadata that the UI needs without loading the implementation.
+ */
+export const bestEffortManifest = {
+  name: 'best-effort',
+  kind: 'broadcast',
+  instances: { server: { runsAt: 'all' } },
+  voters: {
+    min: 2,
+    // The room document lists at most nine voters. All other tabs take part as non-voters.
+    max: 9,
+    canChange: false,
+  },
+  parseOptions,
+  mutator: { strategies: ['equivocating', 'corrupt-digest', 'colluding'] },
+  // Any number of remaining nodes can continue.
+  faultModel: { maxCrashes: (voters) => voters - 1 },
+  invariants: { traceInvariants: () => createDeliveryInvariants(null), claims: extractEquivocationClaims },
+} satisfies ProtocolManifest<BestEffortMessage, BestEffortOptions>;

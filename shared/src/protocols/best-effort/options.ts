@@ -1,0 +1,59 @@
+import {
+  nextBoolean,
+  nextLogUniformInt,
+  OptionsError,
+  parseNamedOptions,
+  type RandomState,
+} from '../../core/index.js';
+import { payloadBytesLimit } from '../common/broadcast/schemas.js';
+
+/** Options of best-effort broadcast. Durations are in milliseconds of cluster time. */
+export type BestEffortOptions = {
+  /** Time after which an unacknowledged message is retransmitted. Zero disables retransmission. */
+  readonly retransmitMs: number;
+  /** Maximum number of unacknowledged messages in flight to one peer. Further messages wait. */
+  readonly windowMax: number;
+  /** Maximum number of messages queued for one peer, sent or not. Beyond this, the oldest is dropped. */
+  readonly pendingMax: number;
+  readonly payloadBytesMax: number;
+};
+
+const optionSpecs = {
+  retransmitMs: { defaultValue: 200, min: 0, max: 5_000 },
+  windowMax: { defaultValue: 64, min: 1, max: 1_024 },
+  pendingMax: { defaultValue: 1_024, min: 1, max: 16_384 },
+  payloadBytesMax: { defaultValue: 16 * 1024, min: 256, max: payloadBytesLimit },
+} as const;
+
+const minRetransmitMs = 10;
+
+/**
+ * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * invalid ones.
+ */
+export function parseOptions(given: unknown): BestEffortOptions {
+  const options = parseNamedOptions('best-effort', optionSpecs, given);
+  if (options.retransmitMs > 0 && options.retransmitMs < minRetransmitMs) {
+    throw new OptionsError(
+      `retransmitMs must be 0, or at least ${minRetransmitMs}, because no acknowledgement arrives sooner.`,
+    );
+  }
+  return options;
+}
+
+export const defaultOptions: BestEffortOptions = parseOptions({});
+
+/** Samples random options for one simulation, each from its full range. */
+export function sampleOptions(random: RandomState): BestEffortOptions {
+  const sample = (name: keyof typeof optionSpecs): number =>
+    nextLogUniformInt(random, optionSpecs[name].min, optionSpecs[name].max);
+  return parseOptions({
+    // Without retransmission messages may be lost, so few properties can be checked.
+    retransmitMs: nextBoolean(random, 0.3)
+      ? 0
+      : nextLogUniformInt(random, minRetransmitMs, optionSpecs.retransmitMs.max),
+    windowMax: sample('windowMax'),
+    pendingMax: sample('pendingMax'),
+    payloadBytesMax: sample('payloadBytesMax'),
+  });
+}

@@ -1,0 +1,101 @@
+import type {
+  AdminAction,
+  CounterJumpGuard,
+  Effect,
+  Index,
+  NodeId,
+  RequestId,
+  WriteId,
+} from '../../../core/index.js';
+import type { ClusterConfigurationId } from './configuration-id.js';
+import type { ClientMessage } from './messages.js';
+import type { LeaderClientOptions } from './options.js';
+import type { SessionResources } from './session-resources.js';
+
+/**
+ * A request that a client has not yet had answered. Most come from the user. The client also makes its own,
+ * for example to open or renew its session.
+ */
+export type PendingClientRequest = {
+  /** The request's number, which increases across all incarnations of this client. */
+  readonly id: number;
+  readonly request: RequestId | null;
+  mode: 'write' | 'read' | 'localRead' | 'openSession' | 'control';
+  readonly operation: Uint8Array;
+  /** The administrative action to perform, such as a change of leader. It is null for reads and writes. */
+  readonly action: AdminAction | null;
+  /** The sequence number within the session, or 0 if none has been assigned. */
+  sequence: number;
+  deadlineAt: number;
+  resendAt: number;
+  attempts: number;
+  /**
+   * Number of attempts that timed out, which determines the retry backoff. Attempts that a server answered
+   * with `retry` are not counted.
+   */
+  timeouts: number;
+  /**
+   * The number of the outgoing batch (one message) in which this request was sent, or 0 if the request is not
+   * in flight.
+   */
+  batch: number;
+};
+
+/**
+ * The state of a client of a leader-based protocol (Raft dissertation, section 6.3). It is plain serializable
+ * data.
+ */
+export type ClientState = CounterJumpGuard & {
+  readonly self: NodeId;
+  /** A random number that changes on each restart of the client. */
+  readonly seed: number;
+  readonly options: LeaderClientOptions;
+  /** The id of the latest cluster membership configuration that this client knows. */
+  configuration: ClusterConfigurationId;
+  servers: readonly NodeId[];
+  /**
+   * The servers of earlier cluster configurations, most recent first. If no current server is reachable, the
+   * client asks these for an up-to-date server list.
+   */
+  formerServers: readonly NodeId[];
+  lastWrite: WriteId;
+  /**
+   * A counter on disk that increases on every restart. It keeps request ids and sessions from before a
+   * restart distinct from new ones.
+   */
+  incarnation: number;
+  nextRequest: number;
+  session: number | null;
+  /** True while a session is being opened. Writes wait until it is open. */
+  opening: boolean;
+  nextSequence: number;
+  ownership: SessionResources;
+  /**
+   * The server that the client assumes to be the leader. While it is null, the client tries the servers in
+   * turn.
+   */
+  leader: NodeId | null;
+  rotation: number;
+  /**
+   * The highest applied log index that any server has reported to this client. Later reads must reflect the
+   * log at least up to this index.
+   */
+  seen: Index;
+  /** True if this node also runs a server. */
+  hasLocalServer: boolean;
+  /** The nodes to which this node currently has a link. */
+  readonly connectedPeers: NodeId[];
+  /** All unanswered requests, in ascending id order. */
+  readonly requests: PendingClientRequest[];
+  /** The batches in flight, each with its number of unanswered requests. */
+  readonly batches: { readonly batch: number; open: number }[];
+  nextBatch: number;
+  /** The time at which the retry timer is due, or null if it is not set. */
+  wakeAt: number | null;
+};
+
+export type ClientStepContext = {
+  readonly state: ClientState;
+  readonly now: number;
+  readonly effects: Effect<ClientMessage>[];
+};

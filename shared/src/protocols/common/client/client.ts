@@ -1,0 +1,462 @@
+import {
+  type AdminAction,
+  type Effect,
+  type Index,
+  type NodeId,
+  type Observation,
+  type Process,
+  type ProcessEvent,
+  type ProcessInit,
+  type RequestId,
+  serverInstanceName,
+  type WriteId,
+} from '../../../core/index.js';
+import { isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../../store/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
+import { initialClusterConfigurationId } from './configuration-id.js';
+import { chooseLocalReadServer, chooseReadMode, convertToLeaderRead } from './local-reads.js';
+import {
+  type ClientMessage,
+  type ClientRequest,
+  type ClientResponse,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
+} from './messages.js';
+import type { LeaderClientOptions } from './options.js';
+import {
+  enqueueRequest,
+  failRequest,
+  isReadMode,
+  removeFromInFlightBatch,
+  removeRequest,
+  replyToUser,
+  reportRequestError,
+  scheduleImmediateResend,
+  scheduleRetryTimerNoLaterThan,
+} from './requests.js';
+import {
+  getServersToTry,
+  isTrustedSender,
+  isValidVoterList,
+  onClusterServers,
+  restoreKnownServers,
+} from './servers.js';
+import {
+  encodeRequestBody,
+  getFirstUnansweredSequence,
+  onReadResult,
+  onSessionOpened,
+  onWatchEventsAvailable,
+  onWriteResult,
+  openSession,
+  renewSessionIfDue,
+} from './session.js';
+import { createEmptySessionResources, updateSessionRenewalForCommand } from './session-resources.js';
+
+const incarnationKey = 'incarnation';
+const incarnationWrite: WriteId = 1;
+/** Number of request ids reserved for each incarnation (the period between two restarts) of the client. */
+const requestsPerIncarnation = 2 ** 32;
+/**
+ * Maximum number of request messages that may await a response. Further requests wait and are then sent
+ * together in one message.
+ */
+const maxBatchesInFlight = 4;
+
+/**
+ * The client state machine for leader-based protocols such as Raft. It runs on every node, finds the leader
+ * and retries requests. A session ensures that each request is executed at most once.
+ */
+export const leaderBasedClientProcess: Process<ClientState, ClientMessage, LeaderClientOptions> = {
+  create,
+  step,
+  observe,
+};
+
+function create({ self, options, voters, seed }: ProcessInit<LeaderClientOptions>): ClientState {
+  return {
+    self,
+    rejectedJumps: 0,
+    seed,
+    options,
+    servers: voters,
+    formerServers: [],
+    configuration: initialClusterConfigurationId,
+    lastWrite: 0,
+    incarnation: 0,
+    nextRequest: 1,
+    session: null,
+    opening: false,
+    nextSequence: 1,
+    ownership: createEmptySessionResources(),
+    leader: null,
+    rotation: Math.max(0, voters.indexOf(self)),
+    seen: 0,
+    hasLocalServer: voters.includes(self),
+    connectedPeers: [],
+    requests: [],
+    batches: [],
+    nextBatch: 1,
+    wakeAt: null,
+  };
+}
+
+function step(state: ClientState, event: ProcessEvent<ClientMessage>): Effect<ClientMessage>[] {
+  const step: ClientStepContext = { state, now: event.now, effects: [] };
+  switch (event.type) {
+    case 'start':
+      beginIncarnation(step, event.disk.values[incarnationKey]);
+      restoreKnownServers(state, event.disk.values);
+      break;
+    case 'propose':
+      add(step, event.request, 'write', event.operation);
+      break;
+    case 'read':
+      add(step, event.request, chooseReadMode(state, event.operation), event.operation);
+      break;
+    case 'control':
+      addControl(step, event.request, event.action);
+      break;
+    case 'deliver':
+      if (isTrustedSender(state, event.from, event.message)) onDeliver(step, event.from, event.message);
+      break;
+    case 'timeout':
+      onRetryTimeout(step);
+      break;
+    case 'peerUp':
+      if (!state.connectedPeers.includes(event.peer)) state.connectedPeers.push(event.peer);
+      break;
+    case 'peerDown':
+      onPeerDown(step, event.peer);
+      break;
+    default:
+      break;
+  }
+  renewSessionIfDue(step);
+  sendCommands(step);
+  sendControls(step);
+  return step.effects;
+}
+
+function onDeliver(step: ClientStepContext, from: NodeId, message: ClientMessage): void {
+  if (message.type === 'clusterServers') return onClusterServers(step, message);
+  if (message.type !== 'clientResponses') return;
+  const { state } = step;
+  const { leader } = message;
+  const { leader: former } = state;
+  // The local server may be a non-voter, so it is not necessarily in `servers`.
+  if (from === state.self) state.hasLocalServer = true;
+  // Forget the presumed leader if that server itself reports that there is no leader.
+  if (leader === null ? state.leader === from : state.servers.includes(leader)) state.leader = leader;
+  // Resend only for the local server, which announces each leader once. Stale announcements from others could
+  // cause endless resends.
+  if (from === state.self && message.responses.length === 0 && state.leader !== former)
+    scheduleImmediateResend(step, state.requests);
+  if (message.responses.length === 0) onWatchEventsAvailable(step);
+  for (const response of message.responses) onResponse(step, response, message.applied);
+}
+
+function beginIncarnation(step: ClientStepContext, stored: unknown): void {
+  const { state } = step;
+  state.incarnation = (typeof stored === 'number' ? stored : 0) + 1;
+  state.nextRequest = state.incarnation * requestsPerIncarnation + 1;
+  const ops = [{ kind: 'set', key: incarnationKey, value: state.incarnation }] as const;
+  state.lastWrite = incarnationWrite;
+  step.effects.push({ type: 'persist', write: incarnationWrite, ops });
+}
+
+function add(
+  step: ClientStepContext,
+  request: RequestId,
+  mode: 'write' | 'read' | 'localRead',
+  operation: Uint8Array,
+): void {
+  const { state } = step;
+  const { options } = state;
+  if (operation.length > options.commandBytesMax) return reportRequestError(step, request, 'too-large');
+  if (isFull(state, quotaOf({ action: null, operation }))) return reportRequestError(step, request, 'busy');
+  if (mode === 'write' && state.session === null && !state.opening) openSession(step);
+  // An empty operation only opens a session.
+  if (operation.length === 0) {
+    step.effects.push({ type: 'reply', request, result: operation });
+    return;
+  }
+  if (mode === 'write') updateSessionRenewalForCommand(step, operation);
+  const added = enqueueRequest(step, request, mode, operation);
+  if (mode === 'localRead') sendLocalRead(step, added);
+}
+
+function addControl(step: ClientStepContext, request: RequestId, action: AdminAction): void {
+  if (action.kind === 'reconfigure' && !isValidVoterList(action.voters))
+    return reportRequestError(step, request, 'bad-voters');
+  if (isFull(step.state, 'control')) return reportRequestError(step, request, 'busy');
+  enqueueRequest(step, request, 'control', new Uint8Array(), action);
+}
+
+/**
+ * A category of request that has its own limit on pending requests: store commands (`command`),
+ * administrative requests (`control`) or session expiries (`claim`). Separate limits keep a backlog of
+ * commands from delaying the other two.
+ */
+type Quota = 'command' | 'control' | 'claim';
+
+function quotaOf({ action, operation }: Pick<PendingClientRequest, 'action' | 'operation'>): Quota {
+  if (action !== null) return 'control';
+  return isSessionExpiryClaim(operation) ? 'claim' : 'command';
+}
+
+/**
+ * Returns whether the user's pending requests of this kind have reached the limit. The client's own requests,
+ * such as renewals, are not counted.
+ */
+function isFull({ requests, options }: ClientState, quota: Quota): boolean {
+  const counted = requests.filter((each) => each.request !== null && quotaOf(each) === quota);
+  return counted.length >= options.clientRequestsMax;
+}
+
+function isDue({ now }: ClientStepContext, { batch, resendAt }: PendingClientRequest): boolean {
+  return batch === 0 && resendAt <= now;
+}
+
+/** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
+function sendCommands(step: ClientStepContext): void {
+  const { state } = step;
+  if (state.batches.length >= maxBatchesInFlight) return;
+  // The store retains at most `maxCachedAnswersPerSession` results from the first unanswered command onwards, and ends a
+  // session that needs more.
+  let sequencesLeft =
+    state.session === null
+      ? 0
+      : getFirstUnansweredSequence(state) + maxCachedAnswersPerSession - state.nextSequence;
+  const waiting = state.requests.filter(
+    (request) =>
+      isDue(step, request) &&
+      request.action === null &&
+      request.mode !== 'localRead' &&
+      (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
+  );
+  for (let from = 0; from < waiting.length && state.batches.length < maxBatchesInFlight; ) {
+    from += sendBatch(step, waiting.slice(from, from + maxRequestsPerMessage));
+  }
+}
+
+/** Sends as many of `requests` as fit in one message, and returns how many that is. */
+function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequest[]): number {
+  const { state } = step;
+  const batch = state.nextBatch++;
+  const sent: ClientRequest[] = [];
+  let bytes = 0;
+  for (const request of requests) {
+    bytes += request.operation.length;
+    if (bytes > maxRequestBytesPerMessage && sent.length > 0) break;
+    sent.push(toMessage(step, request, batch));
+  }
+  state.batches.push({ batch, open: sent.length });
+  const { self: client, configuration } = state;
+  sendToServer(step, { type: 'clientRequests', client, hops: 0, configuration, requests: sent });
+  return sent.length;
+}
+
+/**
+ * Sends the administrative requests that are due, one per message. The request that has waited longest goes
+ * first, so that retries of a stuck membership change cannot block the request that cancels it.
+ */
+function sendControls(step: ClientStepContext): void {
+  const { state } = step;
+  const { self: client, configuration } = state;
+  const controls = state.requests.filter(
+    (each): each is PendingClientRequest & { action: AdminAction } => each.action !== null,
+  );
+  const inFlight = controls.filter(({ batch }) => batch !== 0).length;
+  const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
+  for (const control of due.slice(0, maxBatchesInFlight - inFlight)) {
+    markSent(step, control, state.nextBatch++);
+    const { id: request, action } = control;
+    sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
+  }
+}
+
+/**
+ * Sends a read to a nearby server, which answers it without involving the leader. The limit on messages in
+ * flight does not apply, so that these reads work even when the leader is unreachable.
+ */
+function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
+  const { state } = step;
+  markSent(step, read, state.nextBatch++);
+  const { self: client, configuration, seen } = state;
+  const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
+  const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
+  sendToServer(step, message, chooseLocalReadServer(state));
+}
+
+function sendToServer(step: ClientStepContext, message: ClientMessage, to = targetServer(step.state)): void {
+  step.effects.push({ type: 'send', to, instance: serverInstanceName, message, after: incarnationWrite });
+}
+
+function toMessage(step: ClientStepContext, request: PendingClientRequest, batch: number): ClientRequest {
+  const { state } = step;
+  if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
+  markSent(step, request, batch);
+  const asked = request.mode === 'read' ? 'read' : 'write';
+  return {
+    request: request.id,
+    mode: request.mode === 'write' && isSessionExpiryClaim(request.operation) ? 'claim' : asked,
+    body: encodeRequestBody(state, request),
+  };
+}
+
+function markSent(step: ClientStepContext, request: PendingClientRequest, batch: number): void {
+  const { retryMinMs, retryMaxMs } = step.state.options;
+  request.batch = batch;
+  request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.timeouts);
+  request.attempts += 1;
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
+}
+
+function targetServer(state: ClientState): NodeId {
+  const { leader, rotation, self } = state;
+  const servers = getServersToTry(state);
+  return leader ?? servers[rotation % servers.length] ?? self;
+}
+
+function onResponse(step: ClientStepContext, response: ClientResponse, applied: Index): void {
+  const { state } = step;
+  const request = state.requests.find(({ id }) => id === response.request);
+  // The response is a duplicate, or its request has been abandoned.
+  if (request === undefined) return;
+  if (response.status === 'refused') {
+    // Only control requests can be refused. Keep retrying the client's own requests, because commands wait
+    // for the session.
+    if (request.request === null) return;
+    removeRequest(state, request);
+    return reportRequestError(step, request.request, response.reason);
+  }
+  if (response.status !== 'ok') return scheduleRetry(step, request, response.status);
+  state.seen = Math.max(state.seen, applied);
+  if (request.mode !== 'localRead') expediteRetry(step);
+  if (isReadMode(request.mode)) return onReadResult(step, request, response.result);
+  removeRequest(state, request);
+  if (request.mode === 'openSession') onSessionOpened(step, response.result);
+  else if (request.mode === 'write') onWriteResult(step, request, response.result);
+  else replyToUser(step, request, response.result);
+}
+
+/**
+ * Maximum number of times that a request is immediately resent to the server that a response names as leader.
+ * The limit is needed because servers can name each other in a cycle.
+ */
+const maxImmediateRetries = 4;
+
+/**
+ * Schedules a request that got `retry` or `busy` to be resent: immediately if a leader is known, otherwise
+ * after a short delay.
+ */
+function scheduleRetry(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  status: 'retry' | 'busy',
+): void {
+  const { state, now } = step;
+  if (request.batch === 0) return;
+  if (request.mode === 'localRead') convertToLeaderRead(request);
+  removeFromInFlightBatch(state, request);
+  request.resendAt = now;
+  if (status === 'retry' && state.leader !== null && request.attempts < maxImmediateRetries) return;
+  const soonMs = Math.ceil(state.options.retryMinMs / 5);
+  request.resendAt += request.attempts < maxImmediateRetries ? soonMs : 2 * soonMs;
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
+}
+
+/**
+ * Retries the oldest waiting command now instead of after its delay. It is called when another request
+ * completes, because the leader then has free capacity.
+ */
+function expediteRetry({ state, now }: ClientStepContext): void {
+  const delayed = state.requests.find(
+    ({ action, batch, resendAt }) => action === null && batch === 0 && resendAt > now,
+  );
+  if (delayed !== undefined) delayed.resendAt = now;
+}
+
+/** Fails the requests that have reached their deadline, and retries unanswered ones at another server. */
+function onRetryTimeout(step: ClientStepContext): void {
+  const { state, now } = step;
+  state.wakeAt = null;
+  for (const request of state.requests)
+    if (request.mode === 'localRead' && request.resendAt <= now) convertToLeaderRead(request);
+  // Reaching a deadline also counts as a timeout. Control requests can legitimately take long, so evaluate the
+  // server by commands if there are any.
+  const commands = state.requests.filter(({ action }) => action === null);
+  const isSilent = (commands.length > 0 ? commands : state.requests).some(
+    ({ batch, resendAt, deadlineAt }) => batch !== 0 && Math.min(resendAt, deadlineAt) <= now,
+  );
+  // Iterate in reverse, so that commands expire before the request that opens their session.
+  for (const request of state.requests.filter(({ deadlineAt }) => deadlineAt <= now).reverse()) {
+    if (isSessionStillNeeded(state, request)) request.deadlineAt = now + state.options.requestTimeoutMs;
+    else failRequest(step, request, 'timeout');
+  }
+  const isRefused = state.requests.some(({ resendAt, attempts }) => attempts > 0 && resendAt <= now);
+  if (isSilent || (isRefused && state.leader === null)) rotateServer(state);
+  for (const request of state.requests) {
+    if (request.batch === 0 || request.resendAt > now) continue;
+    request.timeouts += 1;
+    removeFromInFlightBatch(state, request);
+  }
+  scheduleNextWake(step);
+}
+
+/**
+ * Returns whether `request` opens a session that queued writes are waiting for. Such a request is kept past
+ * its deadline, because on a slow network every new attempt could time out too.
+ */
+function isSessionStillNeeded(state: ClientState, request: PendingClientRequest): boolean {
+  return request.mode === 'openSession' && state.requests.some(({ mode }) => mode === 'write');
+}
+
+/**
+ * Forgets the presumed leader and moves on to the next server in round-robin order. This avoids repeatedly
+ * asking a server that redirects to an unreachable leader.
+ */
+function rotateServer(state: ClientState): void {
+  const servers = getServersToTry(state);
+  const silent = targetServer(state);
+  const asked = state.leader === null ? servers.indexOf(silent) : state.rotation % servers.length;
+  const next = (asked + 1) % servers.length;
+  state.rotation = servers[next] === silent ? next + 1 : next;
+  state.leader = null;
+}
+
+/** Resends in-flight requests to the next server immediately if the link to the current one goes down. */
+function onPeerDown(step: ClientStepContext, peer: NodeId): void {
+  const { state } = step;
+  const wasAsked = targetServer(state) === peer;
+  const at = state.connectedPeers.indexOf(peer);
+  if (at >= 0) state.connectedPeers.splice(at, 1);
+  if (!wasAsked) return;
+  rotateServer(state);
+  scheduleImmediateResend(
+    step,
+    state.requests.filter(({ batch }) => batch !== 0),
+  );
+}
+
+function scheduleNextWake(step: ClientStepContext): void {
+  for (const { deadlineAt, resendAt } of step.state.requests) {
+    // A request that is already due is waiting for space in the window, so only its deadline needs a timer.
+    scheduleRetryTimerNoLaterThan(step, resendAt > step.now ? Math.min(deadlineAt, resendAt) : deadlineAt);
+  }
+}
+
+function observe(state: ClientState): Observation {
+  return {
+    role: 'client',
+    epoch: 0,
+    leader: state.leader,
+    firstIndex: 1,
+    lastIndex: 0,
+    commitIndex: 0,
+    appliedIndex: 0,
+    logEpochs: [],
+    detail: { session: state.session, requests: state.requests.length, messages: state.batches.length },
+  };
+}

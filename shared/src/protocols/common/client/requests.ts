@@ -1,0 +1,114 @@
+import type { AdminAction, RequestError, RequestId } from '../../../core/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
+
+/* Manages a client's queue of unanswered requests. */
+
+const retryTimer = 'retry';
+
+/**
+ * Queues a request, which is sent once the current event has been handled. `request` is the user's id for it,
+ * or null for an internal request such as a session renewal.
+ */
+export function enqueueRequest(
+  step: ClientStepContext,
+  request: RequestId | null,
+  mode: PendingClientRequest['mode'],
+  operation: Uint8Array,
+  action: AdminAction | null = null,
+): PendingClientRequest {
+  const { state, now } = step;
+  const deadlineAt = now + state.options.requestTimeoutMs;
+  const id = state.nextRequest++;
+  const added: PendingClientRequest = {
+    id,
+    request,
+    mode,
+    operation,
+    action,
+    sequence: 0,
+    deadlineAt,
+    resendAt: now,
+    attempts: 0,
+    timeouts: 0,
+    batch: 0,
+  };
+  state.requests.push(added);
+  scheduleRetryTimerNoLaterThan(step, deadlineAt);
+  return added;
+}
+
+/** Reports a failed request to the user. */
+export function reportRequestError(step: ClientStepContext, request: RequestId, error: RequestError): void {
+  step.effects.push({ type: 'refuse', request, error });
+}
+
+/**
+ * Returns a request's result to the user. It does nothing for internal requests, such as session renewals.
+ */
+export function replyToUser(
+  step: ClientStepContext,
+  { request }: PendingClientRequest,
+  result: Uint8Array,
+): void {
+  if (request !== null) step.effects.push({ type: 'reply', request, result });
+}
+
+/** Requeues a read for the leader under a new id, so that responses to earlier attempts are ignored. */
+export function reissueRead(state: ClientState, request: PendingClientRequest): void {
+  removeRequest(state, request);
+  state.requests.push({ ...request, mode: 'read', id: state.nextRequest++, resendAt: 0 });
+}
+
+/** Returns whether a request is a read, either local or at the leader. */
+export function isReadMode(mode: PendingClientRequest['mode']): boolean {
+  return mode === 'read' || mode === 'localRead';
+}
+
+/** Makes the requests due for resending immediately, after the target server has changed. */
+export function scheduleImmediateResend(
+  { state, now }: ClientStepContext,
+  requests: readonly PendingClientRequest[],
+): void {
+  for (const request of requests) {
+    if (request.batch !== 0) removeFromInFlightBatch(state, request);
+    request.resendAt = now;
+  }
+}
+
+/**
+ * Marks a request as no longer in flight. Once that is true of every request that was sent in the same
+ * message, the client may send another message.
+ */
+export function removeFromInFlightBatch(state: ClientState, request: PendingClientRequest): void {
+  const at = state.batches.findIndex(({ batch }) => batch === request.batch);
+  const left = state.batches[at];
+  request.batch = 0;
+  if (left === undefined) return;
+  left.open -= 1;
+  if (left.open === 0) state.batches.splice(at, 1);
+}
+
+/** Removes a request from the queue and from its batch. */
+export function removeRequest(state: ClientState, request: PendingClientRequest): void {
+  state.requests.splice(state.requests.indexOf(request), 1);
+  removeFromInFlightBatch(state, request);
+}
+
+/** Removes a request and reports `error` to the user who submitted it. */
+export function failRequest(
+  step: ClientStepContext,
+  request: PendingClientRequest,
+  error: RequestError,
+): void {
+  removeRequest(step.state, request);
+  if (request.mode === 'openSession') step.state.opening = false;
+  else if (request.request !== null) reportRequestError(step, request.request, error);
+}
+
+/** Ensures that the retry timer fires no later than the time `at`. All requests share this one timer. */
+export function scheduleRetryTimerNoLaterThan(step: ClientStepContext, at: number): void {
+  const { state, now } = step;
+  if (state.wakeAt !== null && state.wakeAt <= at) return;
+  state.wakeAt = at;
+  step.effects.push({ type: 'setTimer', timer: retryTimer, afterMs: at - now });
+}

@@ -1,0 +1,116 @@
+import { encodeTestPayload, formatEffects } from '../../../../../testing/index.js';
+import { type Effect, emptyDisk, type ProcessEvent } from '../../../../core/index.js';
+import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../../store/index.js';
+import { leaderBasedClientProcess } from '../client.js';
+import type { ClientState } from '../client-state.js';
+import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
+import { type ClientOptions, clientOptionSpecs } from '../options.js';
+
+type Body =
+  ProcessEvent<ClientMessage> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
+
+const firstIncarnationBase = 2 ** 32;
+export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
+export const encodeTextResult = (text: string): Uint8Array =>
+  encodeAnswer({ kind: 'result', result: encodeTestPayload(text) });
+export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
+
+/**
+ * A test harness that feeds events to a client and returns the client's output as lines of text. Request ids
+ * in that text are renumbered to start at 1.
+ */
+export class TestClient {
+  readonly state: ClientState;
+  nowMs = 0;
+
+  constructor(given: Partial<ClientOptions> = {}, self = 'z') {
+    const defaults = Object.fromEntries(
+      Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
+    );
+    const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
+    this.state = leaderBasedClientProcess.create({
+      self,
+      run: 'run',
+      voters: ['s1', 's2', 's3'],
+      options,
+      seed: 1,
+    });
+    this.step({ type: 'start', disk: emptyDisk });
+  }
+
+  step(body: Body): readonly string[] {
+    const event = { ...body, now: this.nowMs } as ProcessEvent<ClientMessage>;
+    return leaderBasedClientProcess.step(this.state, event).map(formatEffect);
+  }
+
+  write(request: number, operation = encodeTestPayload('w')): readonly string[] {
+    return this.step({ type: 'propose', request, operation });
+  }
+
+  read(request: number, text = 'r'): readonly string[] {
+    return this.step({ type: 'read', request, operation: encodeTestPayload(text) });
+  }
+
+  receive(from: string, leader: string | null, ...responses: readonly ClientResponse[]): readonly string[] {
+    const numbered = responses.map((response) => ({
+      ...response,
+      request: firstIncarnationBase + response.request,
+    }));
+    return this.step({
+      type: 'deliver',
+      from,
+      message: { type: 'clientResponses', applied: 0, leader, responses: numbered },
+    });
+  }
+
+  wake(afterMs: number): readonly string[] {
+    this.nowMs += afterMs;
+    return this.step({ type: 'timeout', timer: 'retry' });
+  }
+}
+
+function formatEffect(effect: Effect<ClientMessage>): string {
+  if (effect.type !== 'send') return formatEffects([effect])[0] ?? '';
+  const { to, message } = effect;
+  if (message.type === 'controlRequest')
+    return `${to} <- ${message.request - firstIncarnationBase} ${message.action.kind}`;
+  return message.type === 'clientRequests'
+    ? `${to} <- ${message.requests.map(formatRequest).join(', ')}`
+    : message.type;
+}
+
+/**
+ * Formats a client request as text. For a write, it includes the write's sequence number and the lowest
+ * sequence number that is still unanswered.
+ */
+function formatRequest({ request, mode, body }: ClientRequest): string {
+  const command = mode === 'read' ? null : decodeLogCommand(body);
+  if (command === null)
+    return `${request - firstIncarnationBase} ${mode}${body.length === 1 ? '' : ` of ${body.length} bytes`}`;
+  return command.kind === 'command'
+    ? `${request - firstIncarnationBase} write ${command.sequence} from ${command.firstUnanswered}`
+    : `${request - firstIncarnationBase} ${command.kind}`;
+}
+
+export const okResponse = (request: number, answer: Uint8Array): ClientResponse => ({
+  request,
+  status: 'ok',
+  result: answer,
+});
+export const retryResponse = (request: number): ClientResponse => ({ request, status: 'retry' });
+export const busyResponse = (request: number): ClientResponse => ({ request, status: 'busy' });
+export const peerUpAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerUp', peer });
+export const peerDownAction = (peer: string) => (z: TestClient) => z.step({ type: 'peerDown', peer });
+export function createClientWithSession(given: Partial<ClientOptions> = {}): TestClient {
+  const z = new TestClient(given);
+  z.write(1);
+  z.receive('s1', 's1', okResponse(1, sessionOpenedResult));
+  z.receive('s1', 's1', okResponse(2, encodeTextResult('x')));
+  return z;
+}
+
+export const createLeadershipTransferEvent = (request: number): Body => ({
+  type: 'control',
+  request,
+  action: { kind: 'transferLeadership', to: 's2' },
+});

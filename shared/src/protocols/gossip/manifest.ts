@@ -1,0 +1,34 @@
+import type { ProtocolManifest } from '../../core/index.js';
+import { createDeliveryInvariants } from '../common/broadcast/trace-invariants.js';
+import type { GossipMessage } from './messages.js';
+import { type GossipOptions, parseOptions } from './options.js';
+import { extractEquivocationClaims } from './verification/claims.js';
+
+/** The manifest of gossip broadcast: the metadata that the UI needs without loading the implementation. */
+export const gossipManifest = {
+  name: 'gossip',
+  kind: 'broadcast',
+  instances: { server: { runsAt: 'all' } },
+  voters: {
+    min: 2,
+    max: 256,
+    canChange: false,
+  },
+  parseOptions,
+  mutator: {
+    strategies: [
+      'equivocating',
+      'corrupt-digest',
+      'vote-for-all',
+      'forge-votes',
+      'corrupt-checkpoint',
+      'colluding',
+    ],
+  },
+  // Any number of remaining nodes can continue.
+  faultModel: { maxCrashes: (voters) => voters - 1 },
+  invariants: {
+    traceInvariants: ({ fifo }) => createDeliveryInvariants(fifo ? 'fifo' : null),
+    claims: extractEquivocationClaims,
+  },
+} satisfies ProtocolManifest<GossipMessage, GossipOptions>;

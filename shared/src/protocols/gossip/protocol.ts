@@ -1,0 +1,29 @@
+import type { Protocol } from '../../core/index.js';
+import { gossipServer } from './gossip.js';
+import { gossipManifest } from './manifest.js';
+import type { GossipMessage } from './messages.js';
+import type { GossipOptions } from './options.js';
+import { describeMessage, parseMessage } from './schemas.js';
+import type { GossipState } from './state.js';
+import { GossipChecker } from './verification/invariants.js';
+import { gossipMutator } from './verification/mutator.js';
+import { sampleOptions } from './verification/sample-options.js';
+
+/** The protocol definition of gossip broadcast that the runtime and the simulator use. */
+export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipOptions> = {
+  ...gossipManifest,
+  instances: { server: { ...gossipManifest.instances.server, process: gossipServer } },
+  parseMessage,
+  // Every participant delivers and relays broadcasts, whether or not it is a voter.
+  senderOf: () => 'participant',
+  mutator: { ...gossipManifest.mutator, ...gossipMutator },
+  describe: describeMessage,
+  faultModel: {
+    ...gossipManifest.faultModel,
+    sampleOptions,
+  },
+  invariants: {
+    ...gossipManifest.invariants,
+    createChecker: (nodes, options) => new GossipChecker(nodes, options),
+  },
+};

@@ -1,0 +1,52 @@
+import { expect, it } from 'vitest';
+import { type MutationContext, seedRandom } from '../../../core/index.js';
+import type { GossipMessage } from '../messages.js';
+import { extractEquivocationClaims } from '../verification/claims.js';
+import { gossipMutator } from '../verification/mutator.js';
+import {
+  GossipTestNode,
+  getDeliveries,
+  getRecipients,
+  makeGossipMessage,
+  makeTestBroadcastMessage,
+} from './node.js';
+
+const context: MutationContext = {
+  self: 'b',
+  voters: ['a', 'b', 'c'],
+  random: seedRandom(1),
+  reorderedDigests: new Map(),
+  savedMessages: new Map<string, never>(),
+};
+
+it('a delivered forgery makes a node ignore the real broadcast with the same id', () => {
+  const own = makeGossipMessage(makeTestBroadcastMessage('b', 1));
+  const forged = gossipMutator.impersonate(own, 'c', context);
+  if (forged === null) throw new Error('impersonation failed');
+  const node = GossipTestNode.withNeighbours(['b', 'c']);
+  expect(getDeliveries(node.deliver('b', forged))).toHaveLength(1);
+  expect(getDeliveries(node.deliver('c', makeGossipMessage(makeTestBroadcastMessage('c', 1))))).toEqual([]);
+  expect(
+    gossipMutator.impersonate(makeGossipMessage(makeTestBroadcastMessage('x', 1)), 'c', context),
+  ).toBeNull();
+});
+
+it('a node sends GRAFT to a Byzantine neighbour that falsely announced a message with IHAVE', () => {
+  const announced: GossipMessage = {
+    type: 'ihave',
+    announcements: [{ origin: 'c', originIncarnation: 1, sequence: 1, round: 1 }],
+  };
+  const [vote] = gossipMutator.voteFor(announced, context);
+  if (vote === undefined) throw new Error('it votes');
+  const node = GossipTestNode.withNeighbours(['b', 'c']);
+  node.deliver('b', vote);
+  node.now += 300;
+  expect(getRecipients(node.timeout('missing'), 'graft')).toEqual(['b']);
+});
+
+it('only a broadcast received directly from its origin is used for equivocation detection', () => {
+  const own = makeGossipMessage(makeTestBroadcastMessage('b', 1));
+  if (own.type !== 'gossip') throw new Error('expected a gossip message');
+  expect(extractEquivocationClaims({ ...own, round: 0 }).map(({ slot }) => slot)).toEqual(['broadcast 1/1']);
+  expect(extractEquivocationClaims({ ...own, round: 1 })).toEqual([]);
+});

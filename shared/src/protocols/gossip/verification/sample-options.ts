@@ -1,0 +1,42 @@
+import {
+  type IntegerOptionSpec,
+  nextBoolean,
+  nextFloat,
+  pickRandom,
+  power,
+  type RandomState,
+} from '../../../core/index.js';
+import {
+  fanOutPeerSources,
+  type GossipOptions,
+  minAntiEntropyIntervalMs,
+  optionSpecs,
+  parseOptions,
+} from '../options.js';
+
+/** Samples random gossip options for one simulation from their full ranges. */
+export function sampleOptions(random: RandomState): GossipOptions {
+  const sampled: { [name: string]: unknown } = {};
+  for (const [name, option] of Object.entries<IntegerOptionSpec | boolean>(optionSpecs))
+    sampled[name] = typeof option === 'boolean' ? nextBoolean(random, 0.4) : sampleNumber(random, option);
+  const antiEntropyMs = Number(sampled['antiEntropyMs']);
+  return parseOptions({
+    ...sampled,
+    variant: pickRandom(random, ['plumtree', 'plumtree', 'plumtree', 'plumtree', 'flooding', 'fan-out']),
+    fanOutAmong: pickRandom(random, fanOutPeerSources),
+    passiveWalkLength: Math.min(Number(sampled['passiveWalkLength']), Number(sampled['activeWalkLength'])),
+    antiEntropyMs: antiEntropyMs === 0 ? 0 : Math.max(antiEntropyMs, minAntiEntropyIntervalMs),
+    storedBytesMax: Math.max(Number(sampled['storedBytesMax']), Number(sampled['payloadBytesMax'])),
+  });
+}
+
+/**
+ * Picks a random value for a numeric option. Half of the time it is the default. Otherwise it is the minimum,
+ * the maximum or a log-uniform value between them.
+ */
+function sampleNumber(random: RandomState, { defaultValue, min, max }: IntegerOptionSpec): number {
+  if (nextBoolean(random, 0.5)) return defaultValue;
+  if (nextBoolean(random, 0.4)) return pickRandom(random, [min, max]);
+  const lowest = Math.max(1, min);
+  return Math.round(lowest * power(max / lowest, nextFloat(random)));
+}

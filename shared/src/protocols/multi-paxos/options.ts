@@ -1,0 +1,97 @@
+import {
+  nextBoolean,
+  nextInt,
+  OptionsError,
+  parseNamedOptions,
+  pickRandom,
+  type RandomState,
+} from '../../core/index.js';
+import {
+  type ClientOptions,
+  checkClientOptions,
+  clientOptionSpecs,
+  sampleClientOptions,
+} from '../common/client/index.js';
+
+/** Hard limit on the number of values in one message. */
+export const maxValuesPerMessage = 4_096;
+
+/**
+ * The options of Multi-Paxos. Durations are in milliseconds of cluster time, a clock that the user can slow
+ * down or pause.
+ */
+export type MultiPaxosOptions = ClientOptions & {
+  /** Lower bound of the random time that a server waits for a leader's message before it starts a ballot. */
+  readonly electionTimeoutMinMs: number;
+  readonly electionTimeoutMaxMs: number;
+  readonly heartbeatMs: number;
+  /** Lets the leader serve reads locally while it holds a lease from a majority. */
+  readonly leaseReads: boolean;
+  /**
+   * Maximum assumed difference between two nodes' clock rates, in per cent. Greater drift can cause stale
+   * lease reads.
+   */
+  readonly clockDriftPercent: number;
+  /**
+   * Maximum number of slots in which a leader may have proposals outstanding, counted from the first unchosen
+   * slot.
+   */
+  readonly window: number;
+  readonly valuesPerMessageMax: number;
+  readonly bytesPerMessageMax: number;
+  readonly snapshotEverySlots: number;
+  /**
+   * Number of slots retained after a snapshot, so that a slightly lagging learner does not need the snapshot.
+   */
+  readonly snapshotTrailingSlots: number;
+  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
+  readonly pendingRequestsMax: number;
+};
+
+export const optionSpecs = {
+  electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
+  electionTimeoutMaxMs: { defaultValue: 300, min: 100, max: 60_000 },
+  heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
+  leaseReads: true,
+  clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
+  window: { defaultValue: 1_024, min: 1, max: 4_096 },
+  valuesPerMessageMax: { defaultValue: 512, min: 1, max: maxValuesPerMessage },
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 512 * 1024 },
+  snapshotEverySlots: { defaultValue: 4_096, min: 1, max: 1_000_000 },
+  snapshotTrailingSlots: { defaultValue: 512, min: 0, max: 1_000_000 },
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
+  ...clientOptionSpecs,
+} as const;
+
+/**
+ * Validates user-supplied Multi-Paxos options and fills in defaults. Throws `OptionsError` if they are
+ * invalid.
+ */
+export function parseOptions(given: unknown): MultiPaxosOptions {
+  const options = parseNamedOptions('Multi-Paxos', optionSpecs, given);
+  const { electionTimeoutMinMs: min, electionTimeoutMaxMs: max, heartbeatMs } = options;
+  if (min > max) throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');
+  if (2 * heartbeatMs > min)
+    throw new OptionsError('electionTimeoutMinMs must be at least twice heartbeatMs.');
+  checkClientOptions(options);
+  return options;
+}
+
+/** Samples Multi-Paxos options for a simulation, favouring small messages, windows and logs. */
+export function sampleMultiPaxosOptions(random: RandomState): MultiPaxosOptions {
+  const electionTimeoutMinMs = nextInt(random, 100, 400);
+  return parseOptions({
+    electionTimeoutMinMs,
+    electionTimeoutMaxMs: electionTimeoutMinMs + nextInt(random, 50, 400),
+    heartbeatMs: nextInt(random, 5, Math.floor(electionTimeoutMinMs / 2)),
+    leaseReads: nextBoolean(random, 0.6),
+    clockDriftPercent: pickRandom(random, [0, 10, 50]),
+    window: pickRandom(random, [1, 2, 8, 1_024]),
+    valuesPerMessageMax: pickRandom(random, [1, 2, 8, 512]),
+    bytesPerMessageMax: pickRandom(random, [1_024, 128 * 1024]),
+    snapshotEverySlots: pickRandom(random, [1, 5, 20, 100, 4_096]),
+    snapshotTrailingSlots: pickRandom(random, [0, 3, 20, 512]),
+    pendingRequestsMax: pickRandom(random, [64, 4_096]),
+    ...sampleClientOptions(random),
+  });
+}

@@ -1,0 +1,61 @@
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../common/client/index.js';
+import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
+import { describeMultiPaxosMessage } from './describe.js';
+import { manifest } from './manifest.js';
+import { type MultiPaxosMessage, parseMessage, type SlotProposal } from './messages.js';
+import { multiPaxosServer } from './multi-paxos.js';
+import { type MultiPaxosOptions, sampleMultiPaxosOptions } from './options.js';
+import { isSlotStorageKey, type MultiPaxosState } from './state.js';
+import { MultiPaxosInvariantChecker } from './verification/invariants.js';
+import { multiPaxosByzantineMutator } from './verification/mutator.js';
+
+const senders: PermittedSenderTable<MultiPaxosMessage> = {
+  ...permittedClientMessageSenders,
+  prepare: 'server',
+  promise: 'server',
+  refused: 'server',
+  accept: 'server',
+  accepted: 'server',
+  heartbeat: 'server',
+  heartbeatAck: 'server',
+  fetch: 'server',
+  learn: 'server',
+  snapshot: 'server',
+};
+
+/** The Multi-Paxos protocol definition, as used by the runtime and the simulator. */
+export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessage, MultiPaxosOptions> = {
+  ...manifest,
+  instances: {
+    server: { ...manifest.instances.server, process: multiPaxosServer },
+    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
+  },
+  parseMessage,
+  senderOf: ({ type }) => senders[type],
+  mutator: { ...manifest.mutator, ...multiPaxosByzantineMutator },
+  describe: describeMultiPaxosMessage,
+  entryIn: (write) => {
+    if (write.kind !== 'set' || !isSlotStorageKey(write.key)) return null;
+    const { slot: index, ballot: epoch, value: command } = write.value as SlotProposal;
+    return command === null ? null : { index, epoch, command };
+  },
+  faultModel: {
+    clocks: getLeaseClockAssumptions,
+    links: ({ electionTimeoutMinMs, heartbeatMs }) => ({
+      roundTripMs: electionTimeoutMinMs / 2,
+      heartbeatMs,
+    }),
+    sampleOptions: sampleMultiPaxosOptions,
+  },
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters, options) => new MultiPaxosInvariantChecker(voters, options),
+    holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
+    evidenceNotes: [leaseReadTraceCode],
+  },
+};

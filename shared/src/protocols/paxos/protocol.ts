@@ -1,0 +1,39 @@
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import { describePaxosMessage } from './describe.js';
+import { manifest } from './manifest.js';
+import { type PaxosMessage, parseMessage } from './messages.js';
+import { type PaxosOptions, samplePaxosOptions } from './options.js';
+import { paxosServer } from './paxos.js';
+import type { PaxosState } from './state.js';
+import { PaxosInvariantChecker } from './verification/invariants.js';
+import { paxosByzantineMutator } from './verification/mutator.js';
+
+const senders: PermittedSenderTable<PaxosMessage> = {
+  ask: 'participant',
+  propose: 'participant',
+  prepare: 'server',
+  promise: 'server',
+  accept: 'server',
+  accepted: 'server',
+  refused: 'server',
+  chosen: 'server',
+};
+
+/** The single-decree Paxos protocol definition, as used by the runtime and the simulator. */
+export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
+  ...manifest,
+  instances: { server: { ...manifest.instances.server, process: paxosServer } },
+  parseMessage,
+  senderOf: ({ type }) => senders[type],
+  mutator: { ...manifest.mutator, ...paxosByzantineMutator },
+  describe: describePaxosMessage,
+  faultModel: {
+    ...manifest.faultModel,
+    sampleOptions: samplePaxosOptions,
+  },
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters, options) => new PaxosInvariantChecker(voters, options),
+    evidenceNotes: ['accepted', 'chosen'],
+  },
+};

@@ -1,0 +1,181 @@
+import { type ApplyResult, assert } from '../../core/index.js';
+import { mayClientSubmitCommand } from '../../store/index.js';
+import { recordRequestIfNotStale } from './extensions/newest-requests.js';
+import type { Batch, CheckpointStateMetadata } from './messages.js';
+import { completeRequests, sendTentativeReplies } from './requests.js';
+import { isCommitted, isPrepared } from './slots.js';
+import type { PbftState } from './state.js';
+import { isPrimary, type PbftStepContext, sendToClient } from './step.js';
+
+type Entry = { readonly index: number; readonly epoch: number; readonly command: Uint8Array | null };
+/**
+ * Maximum number of past views that a replica remembers, so that the UI can show in which view each log entry
+ * was executed.
+ */
+const maxDisplayedEpochs = 64;
+
+/**
+ * Passes committed batches to the store in sequence number order (section 4.2). Each operation becomes one
+ * log entry, and so does the null request.
+ */
+export function executeCommittedBatches(step: PbftStepContext): void {
+  const { state } = step;
+  const entries: Entry[] = [];
+  while (state.installing === null && !isAtCheckpoint(state)) {
+    const slot = state.slots[state.lastSubmitted + 1];
+    if (slot === undefined || !isCommitted(state, slot) || slot.preparedBatch === null) break;
+    submitToStore(state, slot.sequence, slot.preparedBatch, entries);
+  }
+  if (entries.length > 0) step.effects.push({ type: 'commit', entries });
+}
+
+/**
+ * Returns whether execution has reached a checkpoint whose snapshot has not been started. No further batch
+ * may be executed until then.
+ */
+function isAtCheckpoint({ lastSubmitted, options, snapshot, pendingSnapshot }: PbftState): boolean {
+  const taken = Math.max(snapshot?.meta.sequence ?? 0, pendingSnapshot?.sequence ?? 0);
+  return lastSubmitted % options.checkpointInterval === 0 && lastSubmitted > taken;
+}
+
+function submitToStore(state: PbftState, sequence: number, batch: Batch, entries: Entry[]): void {
+  const { isAnswered } = state.tentative ?? { isAnswered: false };
+  state.tentative = null;
+  const made = entriesOf(state, batch, state.submittedIndex + 1);
+  entries.push(...made);
+  state.lastSubmitted = sequence;
+  state.submittedIndex += made.length;
+  if (state.epochs.at(-1)?.[1] !== state.view) {
+    state.epochs.push([state.submittedIndex - made.length + 1, state.view]);
+    if (state.epochs.length > maxDisplayedEpochs) state.epochs.shift();
+  }
+  state.executing.push({ sequence, requests: batch, results: [], entries: made.length, isAnswered });
+}
+
+/**
+ * Converts a batch to log entries, one per operation, starting at index `first`. Operations become no-ops if
+ * they are outdated (a newer request of their client was executed) or if their client may not submit them.
+ */
+function entriesOf(
+  { view, newest, group }: Pick<PbftState, 'view' | 'newest' | 'group'>,
+  batch: Batch,
+  first: number,
+): readonly Entry[] {
+  const entries: Entry[] = [];
+  for (const request of batch) {
+    const isPast = !recordRequestIfNotStale(newest, request);
+    for (const operation of request.body.operations) {
+      const mayClaim = group.replicas.includes(request.signer);
+      const command =
+        isPast || !mayClientSubmitCommand(request.signer, operation, mayClaim) ? null : operation;
+      entries.push({ index: first + entries.length, epoch: view, command });
+    }
+  }
+  if (batch.length === 0) entries.push({ index: first, epoch: view, command: null });
+  return entries;
+}
+
+/**
+ * Executes the next batch before it commits (tentative execution, section 5.1.2). The batch must have
+ * prepared, and all earlier batches must have committed. This is safe because the client waits for a quorum
+ * of such replies, and a batch that prepared at a quorum survives any view change.
+ */
+export function executeTentatively(step: PbftStepContext): void {
+  const { state } = step;
+  const isFree = state.tentative === null && state.installing === null && !isAtCheckpoint(state);
+  if (!state.options.tentativeExecution || !isFree) return;
+  const slot = state.slots[state.lastSubmitted + 1];
+  if (slot === undefined || !isPrepared(state, slot) || !slot.isPreparedDurable) return;
+  if (slot.prepared === null || slot.preparedBatch === null) return;
+  const { view, sequence, digest } = slot.prepared.prePrepare.body;
+  const scratch = { view: state.view, newest: [...state.newest], group: state.group };
+  const entries = entriesOf(scratch, slot.preparedBatch, state.submittedIndex + 1);
+  state.tentative = {
+    sequence,
+    view,
+    digest,
+    requests: slot.preparedBatch,
+    results: [],
+    entries: entries.length,
+    isAnswered: false,
+  };
+  step.effects.push({ type: 'commit', entries, isTentative: true });
+}
+
+/**
+ * Undoes the execution of a batch that has not committed, for example on a view change. A client may already
+ * have accepted the batch's results, so reads are not served until its sequence number is executed again.
+ */
+export function rollBackTentativeExecution(step: PbftStepContext): void {
+  const { state } = step;
+  if (state.tentative === null) return;
+  state.readsFrom = Math.max(state.readsFrom, state.tentative.sequence);
+  state.tentative = null;
+  step.effects.push({ type: 'rollback' });
+}
+
+function onExecutedTentatively(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
+  const { tentative } = step.state;
+  const isCurrent = tentative !== null && !tentative.isAnswered && outcomes.length === tentative.entries;
+  // The batch was rolled back or committed before the store returned its results.
+  if (!isCurrent || outcomes[0]?.index !== step.state.submittedIndex + 1) return;
+  tentative.isAnswered = true;
+  sendTentativeReplies(
+    step,
+    tentative.requests,
+    outcomes.map(({ result }) => result),
+  );
+}
+
+/** Handles results from the store and replies to the clients of each completed batch. */
+export function onExecuted(
+  step: PbftStepContext,
+  outcomes: readonly ApplyResult[],
+  isTentative: boolean,
+): void {
+  if (isTentative) return onExecutedTentatively(step, outcomes);
+  const { state } = step;
+  if (isPrimary(state)) notifyWatchers(step, outcomes);
+  for (const { index, result } of outcomes) {
+    const executing = state.executing[0];
+    assert(
+      executing !== undefined && index === state.appliedIndex + 1,
+      'the store returned a result for an unexpected index',
+    );
+    state.appliedIndex = index;
+    executing.results.push(result);
+    if (executing.results.length < executing.entries) continue;
+    state.executing.shift();
+    state.executed = executing.sequence;
+    completeRequests(step, executing.requests, executing.results, executing.isAnswered);
+    state.failedViews = 0;
+  }
+  takeCheckpointIfDue(step);
+}
+
+/**
+ * Notifies each client whose watch on a key has fired, by sending it an empty reply. The client then fetches
+ * the events itself, because it cannot trust a single replica. If the notification is lost, the client gets
+ * the events at its next session renewal.
+ */
+function notifyWatchers(step: PbftStepContext, outcomes: readonly ApplyResult[]): void {
+  const { view } = step.state;
+  for (const { clientsToNotify = [] } of outcomes)
+    for (const client of clientsToNotify)
+      sendToClient(step, client, { type: 'reply', view, number: 0, tentative: false, results: [] });
+}
+
+/** Requests a snapshot when execution has reached a multiple of the checkpoint interval (section 4.3). */
+export function takeCheckpointIfDue(step: PbftStepContext): void {
+  const { state } = step;
+  const isBusy =
+    state.pendingSnapshot !== null || state.executed !== state.lastSubmitted || state.installing !== null;
+  if (isBusy || !isAtCheckpoint(state)) return;
+  const meta: CheckpointStateMetadata = {
+    sequence: state.executed,
+    index: state.appliedIndex,
+    newest: [...state.newest],
+  };
+  state.pendingSnapshot = meta;
+  step.effects.push({ type: 'takeSnapshot', index: meta.index, meta, ops: [] });
+}

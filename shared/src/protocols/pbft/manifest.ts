@@ -1,0 +1,31 @@
+import { byzantineFaultsTolerated, byzantineQuorumSize, type ProtocolManifest } from '../../core/index.js';
+import { maxReplicas, type PbftMessage } from './messages.js';
+import { type PbftOptions, parseOptions } from './options.js';
+import { extractPbftEquivocationClaim } from './verification/exclusive-claims.js';
+import { traceInvariants } from './verification/trace-invariants.js';
+
+/** PBFT's manifest: the metadata that the UI needs without loading the protocol's implementation. */
+export const manifest = {
+  name: 'pbft',
+  kind: 'log',
+  instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
+  voters: {
+    // Three replicas tolerate no Byzantine node, which is also worth demonstrating.
+    min: 3,
+    max: maxReplicas,
+    canChange: false,
+  },
+  parseOptions,
+  // Every Byzantine strategy applies to PBFT.
+  mutator: {},
+  signed: { claimOf: extractPbftEquivocationClaim },
+  faultModel: {
+    // The remaining replicas must still form a quorum.
+    maxCrashes: (voters) => voters - byzantineQuorumSize(voters),
+    // With the read-only optimisation every result needs a quorum of replies, which Byzantine replicas can
+    // prevent by sending wrong results.
+    maxByzantineNodes: (voters, { readOnlyOptimisation }) =>
+      readOnlyOptimisation ? 0 : byzantineFaultsTolerated(voters),
+  },
+  invariants: { traceInvariants: () => traceInvariants },
+} satisfies ProtocolManifest<PbftMessage, PbftOptions>;

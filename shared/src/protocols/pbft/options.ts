@@ -1,0 +1,103 @@
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
+import { maxBatchRequests, maxRequestsPerClient, maxTrackedClients, maxWatermarkWindow } from './messages.js';
+
+/** PBFT's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
+export type PbftOptions = ClientOptions & {
+  /**
+   * Maximum number of requests in one batch. Batches also have a byte limit, and a single request above that
+   * limit forms its own batch.
+   */
+  readonly requestsPerBatchMax: number;
+  readonly bytesPerBatchMax: number;
+  /**
+   * Maximum number of batches that the primary may have proposed but not executed. Later requests wait and
+   * are batched together.
+   */
+  readonly pipelineMax: number;
+  /** Number of sequence numbers between checkpoints (section 4.3). */
+  readonly checkpointInterval: number;
+  /**
+   * Distance between the low and high watermarks. It must be a multiple of `checkpointInterval` and at least
+   * twice as large.
+   */
+  readonly window: number;
+  /**
+   * How long a backup waits for a request to be executed, or for a NEW-VIEW, before it starts a view change
+   * (section 4.4).
+   */
+  readonly viewTimeoutMs: number;
+  /** Upper limit for the view timeout, which doubles after each failed view. */
+  readonly viewTimeoutMaxMs: number;
+  /**
+   * Interval at which a replica that is making no progress asks the others to retransmit the messages it
+   * lacks.
+   */
+  readonly statusMs: number;
+  /** How long to wait for one replica's state transfer before asking the next replica. */
+  readonly fetchMs: number;
+  /**
+   * Maximum number of unexecuted requests that a replica keeps. Further requests are dropped, and their
+   * clients must retransmit.
+   */
+  readonly pendingRequestsMax: number;
+  /**
+   * Executes a request and replies once it has prepared, before it commits (section 5.1.2). This shortens the
+   * reply path, but the client needs a quorum of replies.
+   */
+  readonly tentativeExecution: boolean;
+  /** Sends reads directly to all replicas without ordering them (section 5.1.3). */
+  readonly readOnlyOptimisation: boolean;
+};
+
+const optionSpecs = {
+  requestsPerBatchMax: { defaultValue: 64, min: 1, max: maxBatchRequests },
+  bytesPerBatchMax: { defaultValue: 256 * 1024, min: 1_024, max: 512 * 1024 },
+  pipelineMax: { defaultValue: 8, min: 1, max: maxWatermarkWindow },
+  // Section 4.3 uses 128 and 256. Students submit few commands and should still see a checkpoint, which also
+  // lets a misled replica catch up.
+  checkpointInterval: { defaultValue: 16, min: 1, max: maxWatermarkWindow / 2 },
+  window: { defaultValue: 64, min: 2, max: maxWatermarkWindow },
+  viewTimeoutMs: { defaultValue: 1_000, min: 50, max: 60_000 },
+  viewTimeoutMaxMs: { defaultValue: 16_000, min: 50, max: 600_000 },
+  statusMs: { defaultValue: 150, min: 20, max: 5_000 },
+  fetchMs: { defaultValue: 2_000, min: 100, max: 10_000 },
+  // The minimum covers the quotas of sixteen clients, so that a flooding client leaves capacity for others.
+  pendingRequestsMax: {
+    defaultValue: 1_024,
+    min: 16 * maxRequestsPerClient,
+    max: maxTrackedClients * maxRequestsPerClient,
+  },
+  tentativeExecution: false,
+  readOnlyOptimisation: false,
+  ...clientOptionSpecs,
+  // A PBFT client retransmits to all replicas, which costs more than retrying a single server.
+  retryMinMs: { ...clientOptionSpecs.retryMinMs, defaultValue: 300 },
+  retryMaxMs: { ...clientOptionSpecs.retryMaxMs, defaultValue: 4_000 },
+} as const;
+
+/**
+ * Validates user-supplied options and fills in defaults. Throws an `OptionsError` that explains how to fix
+ * invalid ones.
+ */
+export function parseOptions(given: unknown): PbftOptions {
+  const options = parseNamedOptions('PBFT', optionSpecs, given);
+  const { checkpointInterval, window, viewTimeoutMs, viewTimeoutMaxMs, statusMs } = options;
+  if (window % checkpointInterval !== 0 || window < 2 * checkpointInterval) {
+    throw new OptionsError(
+      'window must be a multiple of checkpointInterval and at least twice as large. Otherwise no request can be ordered while a checkpoint becomes stable.',
+    );
+  }
+  if (viewTimeoutMs > viewTimeoutMaxMs) {
+    throw new OptionsError('viewTimeoutMs must not be above viewTimeoutMaxMs.');
+  }
+  if (4 * statusMs > viewTimeoutMaxMs) {
+    throw new OptionsError(
+      'viewTimeoutMaxMs must be at least four times statusMs, so that a view lasts long enough for lost messages to be retransmitted.',
+    );
+  }
+  checkClientOptions(options);
+  return options;
+}
+
+export const defaultOptions: PbftOptions = parseOptions({});

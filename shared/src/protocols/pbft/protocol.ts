@@ -1,0 +1,65 @@
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import { pbftClient } from './client/client.js';
+import type { ClientState } from './client/client-state.js';
+import { describePbftMessage } from './describe.js';
+import { manifest } from './manifest.js';
+import { computeMaxSignaturesPerMessage, getSignedStatements, type PbftMessage } from './messages.js';
+import type { PbftOptions } from './options.js';
+import { extractProposalsFromDiskWrites } from './proposals.js';
+import { pbftReplica } from './replica.js';
+import { parseMessage } from './schemas.js';
+import type { PbftState } from './state.js';
+import { PbftInvariantChecker } from './verification/invariants.js';
+import { pbftMutator } from './verification/mutator.js';
+import { samplePbftOptions } from './verification/sample-options.js';
+
+const senders: PermittedSenderTable<PbftMessage> = {
+  request: 'participant',
+  read: 'participant',
+  prePrepare: 'server',
+  prepare: 'server',
+  commit: 'server',
+  reply: 'server',
+  readReply: 'server',
+  checkpoint: 'server',
+  viewChange: 'server',
+  newView: 'server',
+  batch: 'server',
+  status: 'server',
+  fetch: 'server',
+  state: 'server',
+};
+
+/** The PBFT protocol definition that the runtime and the simulator use. */
+export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = {
+  ...manifest,
+  instances: {
+    server: { ...manifest.instances.server, process: pbftReplica },
+    client: { ...manifest.instances.client, process: pbftClient },
+  },
+  mutator: pbftMutator,
+  parseMessage,
+  senderOf: ({ type }) => senders[type],
+  signed: {
+    ...manifest.signed,
+    statementsIn: getSignedStatements,
+    maxStatements: computeMaxSignaturesPerMessage,
+    provesSnapshots: true,
+  },
+  describe: describePbftMessage,
+  proposalsIn: extractProposalsFromDiskWrites,
+  faultModel: {
+    ...manifest.faultModel,
+    // A request needs three round trips, which must fit within the view timeout (section 4.4).
+    links: ({ viewTimeoutMs, statusMs }) => ({
+      roundTripMs: viewTimeoutMs / 6,
+      heartbeatMs: statusMs,
+      toleratesPartialConnectivity: true,
+    }),
+    sampleOptions: samplePbftOptions,
+  },
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters, options) => new PbftInvariantChecker(voters, options),
+  },
+};

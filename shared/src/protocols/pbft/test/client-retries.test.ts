@@ -1,0 +1,366 @@
+import { describe, expect, it } from 'vitest';
+import { encodeAnswer } from '../../../store/index.js';
+import {
+  createClientWithSession,
+  encodeTestResult,
+  firstRequestNumberOffset,
+  getRequestOutcomes,
+  getSentRequests,
+  getSessionSequenceNumbers,
+  sessionOpenedResult,
+  TestClient,
+  testReplicaIds,
+} from './index.js';
+
+const peerDown = (client: TestClient, peer: string): readonly string[] =>
+  getSentRequests(client.step({ type: 'peerDown', now: client.nowMs, peer })).map(({ to }) => to);
+const peerUp = (client: TestClient, peer: string): unknown =>
+  client.step({ type: 'peerUp', now: client.nowMs, peer });
+
+describe('a client that receives no replies', () => {
+  it('retransmits with exponential backoff up to the maximum delay', () => {
+    const client = createClientWithSession({ retryMinMs: 100, retryMaxMs: 300 });
+    client.propose();
+    const sent = Array.from({ length: 12 }, () => getSentRequests(client.advanceTime(100)).length);
+    expect(sent).toEqual([4, 0, 4, 0, 0, 4, 0, 0, 4, 0, 0, 4]);
+  });
+
+  it('times out each command at its own deadline, whether or not it was sent', () => {
+    const client = createClientWithSession({ requestTimeoutMs: 5_000 });
+    client.propose();
+    client.advanceTime(1_000);
+    client.propose();
+    expect(getRequestOutcomes(client.advanceTime(3_999))).toEqual([]);
+    const effects = client.advanceTime(1);
+    expect(getRequestOutcomes(effects)).toEqual([[2, 'timeout']]);
+    // The second command is sent now.
+    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual([[1, 3, 3]]);
+    expect(getRequestOutcomes(client.advanceTime(999))).toEqual([]);
+    expect(getRequestOutcomes(client.advanceTime(1))).toEqual([[3, 'timeout']]);
+    expect(client.advanceTime(60_000)).toEqual([]);
+  });
+
+  it('times out a command that is queued behind another', () => {
+    const client = createClientWithSession({ requestTimeoutMs: 5_000 });
+    client.propose();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
+    expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([
+      [3, 'timeout'],
+      [2, 'timeout'],
+    ]);
+  });
+
+  it('stops trying to open a session when the last waiting command times out', () => {
+    const client = new TestClient({ requestTimeoutMs: 5_000 });
+    const [first] = getSentRequests(client.propose());
+    expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([[1, 'timeout']]);
+    expect(client.advanceTime(60_000)).toEqual([]);
+    const [second] = getSentRequests(client.propose());
+    expect(second?.request.body.number).toBe(firstRequestNumberOffset + 2);
+    expect(getSessionSequenceNumbers(second?.request)).toEqual(['openSession']);
+    expect(second?.request.body.operations).not.toEqual(first?.request.body.operations);
+  });
+});
+
+it('keeps trying to open a session while any waiting command has not timed out', () => {
+  const client = new TestClient({ requestTimeoutMs: 5_000 });
+  client.propose();
+  client.advanceTime(4_000);
+  client.propose();
+  expect(getRequestOutcomes(client.advanceTime(1_000))).toEqual([[1, 'timeout']]);
+  expect(getRequestOutcomes(client.advanceTime(3_999))).toEqual([]);
+  expect(client.state.isOpening).toBe(true);
+  expect(getRequestOutcomes(client.advanceTime(1))).toEqual([[2, 'timeout']]);
+});
+
+describe('a PBFT client whose connections change', () => {
+  it('sends to all replicas while the link to the primary is down, and only to the primary once it is back', () => {
+    const client = createClientWithSession();
+    client.propose();
+    expect(peerDown(client, 'r2')).toEqual([]);
+    expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
+    expect(peerDown(client, 'r0')).toEqual([]);
+    for (const from of ['r1', 'r2'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    peerUp(client, 'r0');
+    peerUp(client, 'r0');
+    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(['r0']);
+    expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
+    for (const from of ['r1', 'r2'])
+      client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1));
+    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(testReplicaIds);
+  });
+
+  it('ignores a repeated disconnect from the same peer', () => {
+    const client = createClientWithSession();
+    for (let i = 0; i < 2; i++) peerDown(client, 'r2');
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0), { view: 3 });
+    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(['r3']);
+  });
+
+  it('treats a primary on the client’s own node as reachable', () => {
+    const client = new TestClient({}, { self: 'r0' });
+    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(['r0']);
+  });
+
+  it('does not retransmit a read-only request when the link to the primary goes down', () => {
+    const client = createClientWithSession({ readOnlyOptimisation: true });
+    client.read();
+    expect(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).toEqual([]);
+  });
+});
+
+describe('a PBFT client that builds requests', () => {
+  /**
+   * Answers each request that the client sends. Returns the operation sizes in KiB, with one list for each
+   * request after the first.
+   */
+  const following = (client: TestClient): readonly (readonly unknown[])[] => {
+    const sizes: number[][] = [];
+    for (let number = firstRequestNumberOffset + 3; number < firstRequestNumberOffset + 10; number++) {
+      client.receiveReply('r0', number, encodeTestResult(1));
+      const effects = client.receiveReply('r1', number, encodeTestResult(1));
+      const { request } = getSentRequests(effects)[0] ?? {};
+      if (request === undefined) break;
+      const { operations } = request.body;
+      sizes.push(operations.map(({ length }) => Math.floor(length / 1_024)));
+      // Answer the remaining commands of the request.
+      for (let at = 1; at < operations.length; at++)
+        for (const from of ['r0', 'r1']) client.receiveReply(from, number + 1, encodeTestResult(1), { at });
+    }
+    return sizes;
+  };
+
+  it('puts at most 256 commands into a request', () => {
+    const client = createClientWithSession();
+    for (let i = 0; i < 300; i++) client.propose();
+    expect(following(client).map(({ length }) => length)).toEqual([256, 43]);
+  });
+
+  it('puts at most 128 KB into a request, unless a single command is larger', () => {
+    const client = createClientWithSession({ commandBytesMax: 256 * 1024 });
+    client.propose();
+    for (const size of [64, 64, 1, 200, 1]) client.propose(new Uint8Array(size * 1024));
+    expect(following(client)).toEqual([[64, 64], [1], [200], [1]]);
+  });
+
+  it('accepts partial replies and keeps a request in flight until every command has a result', () => {
+    const client = createClientWithSession();
+    for (let i = 0; i < 3; i++) client.propose();
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    const receive = (at: number): unknown =>
+      getRequestOutcomes(
+        ['r0', 'r1'].flatMap((from) =>
+          client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(at), { at }),
+        ),
+      );
+    expect(receive(1)).toEqual([[4, [1]]]);
+    expect(receive(1)).toEqual([]);
+    expect(receive(2)).toEqual([]);
+    expect(client.state.inFlight).toHaveLength(1);
+    expect(receive(0)).toEqual([[3, [0]]]);
+    expect(client.state.inFlight).toEqual([]);
+  });
+
+  it('fails a command with a `bad-command` error when the agreed result is a rejection or cannot be decoded', () => {
+    const client = createClientWithSession();
+    for (const [number, answer] of [
+      [firstRequestNumberOffset + 3, encodeAnswer({ kind: 'bad-command', why: 'so' })],
+      [firstRequestNumberOffset + 4, Uint8Array.of(255)],
+    ] as const) {
+      client.propose();
+      client.receiveReply('r0', number, answer);
+      expect(getRequestOutcomes(client.receiveReply('r1', number, answer))).toEqual([
+        [number - firstRequestNumberOffset - 1, 'bad-command'],
+      ]);
+    }
+  });
+});
+
+describe('a PBFT client that manages its session', () => {
+  it('tries again to open a session if the replicas’ result contains no session', () => {
+    const client = new TestClient();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 1, encodeTestResult(1));
+    const [again] = getSentRequests(
+      client.receiveReply('r1', firstRequestNumberOffset + 1, encodeTestResult(1)),
+    );
+    expect(getSessionSequenceNumbers(again?.request)).toEqual(['openSession']);
+    expect(again?.request.body.number).toBe(firstRequestNumberOffset + 2);
+    client.receiveReply('r0', firstRequestNumberOffset + 2, sessionOpenedResult);
+    expect(
+      getSessionSequenceNumbers(
+        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 2, sessionOpenedResult))[0]
+          ?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
+  });
+
+  it('opens a new session for the next command after an expiry, and restarts sequence numbers at 1', () => {
+    const client = createClientWithSession();
+    client.propose();
+    const expired = encodeAnswer({ kind: 'session-expired' });
+    client.receiveReply('r0', firstRequestNumberOffset + 3, expired);
+    const effects = client.receiveReply('r1', firstRequestNumberOffset + 3, expired);
+    expect([getRequestOutcomes(effects), getSentRequests(effects)]).toEqual([[[2, 'session-expired']], []]);
+    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual(['openSession']);
+    client.receiveReply('r0', firstRequestNumberOffset + 4, sessionOpenedResult);
+    expect(
+      getSessionSequenceNumbers(
+        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 4, sessionOpenedResult))[0]
+          ?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
+  });
+});
+
+describe('a PBFT client with read-only requests', () => {
+  const reader = (): TestClient => createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100 });
+  const readsIn = (effects: ReturnType<TestClient['read']>): readonly number[] =>
+    effects.flatMap((effect) =>
+      effect.type === 'send' && effect.message.type === 'read' && effect.to === 'r0'
+        ? [effect.message.number]
+        : [],
+    );
+
+  it('sends a read-only request without opening a session or waiting for earlier commands', () => {
+    const client = new TestClient({ readOnlyOptimisation: true });
+    expect(readsIn(client.read())).toEqual([firstRequestNumberOffset + 1]);
+    expect(client.state).toMatchObject({ waiting: [], isOpening: false });
+    client.propose();
+    expect(readsIn(client.read())).toEqual([firstRequestNumberOffset + 2]);
+  });
+
+  it('keeps at most 64 read-only requests in flight', () => {
+    const client = reader();
+    client.propose();
+    const numbers = Array.from({ length: 66 }, () => readsIn(client.read())).flat();
+    expect(numbers).toHaveLength(64);
+    // The remaining reads stay queued, and none of them is ordered yet.
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    expect(
+      getSentRequests(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(1))),
+    ).toEqual([]);
+    client.receiveReadReply('r0', firstRequestNumberOffset + 5, encodeTestResult(1));
+    client.receiveReadReply('r1', firstRequestNumberOffset + 5, encodeTestResult(1));
+    expect(readsIn(client.receiveReadReply('r2', firstRequestNumberOffset + 5, encodeTestResult(1)))).toEqual(
+      [firstRequestNumberOffset + 65],
+    );
+  });
+
+  it('acknowledges earlier command results even while a read-only request is pending', () => {
+    const client = reader();
+    client.read();
+    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual([[1, 2, 2]]);
+  });
+
+  it('does not confuse replies to a command with replies to a read that has the same number', () => {
+    const client = reader();
+    for (let i = 0; i < 3; i++) client.read();
+    client.propose();
+    const replicas = ['r0', 'r1', 'r2'];
+    expect(
+      getRequestOutcomes(
+        replicas.flatMap((from) =>
+          client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(7)),
+        ),
+      ),
+    ).toEqual([[5, [7]]]);
+    expect(
+      getRequestOutcomes(
+        replicas.flatMap((from) =>
+          client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(7)),
+        ),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(
+        replicas.flatMap((from) =>
+          client.receiveReadReply(from, firstRequestNumberOffset + 3, encodeTestResult(8)),
+        ),
+      ),
+    ).toEqual([[4, [...encodeTestResult(8)]]]);
+  });
+
+  it('opens a session when a read-only request has to fall back to consensus', () => {
+    const client = new TestClient({ readOnlyOptimisation: true, retryMinMs: 100 });
+    client.read();
+    expect(getSessionSequenceNumbers(getSentRequests(client.advanceTime(100))[0]?.request)).toEqual([
+      'openSession',
+    ]);
+    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
+    const effects = client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult);
+    expect(readsIn(effects)).toEqual([]);
+    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual([[1, 1, 1]]);
+  });
+
+  it('sends reads through consensus, like writes, when the read-only optimisation is off', () => {
+    const client = createClientWithSession();
+    expect(getSessionSequenceNumbers(getSentRequests(client.read())[0]?.request)).toEqual([[1, 2, 2]]);
+    expect(getSessionSequenceNumbers(getSentRequests(new TestClient().read())[0]?.request)).toEqual([
+      'openSession',
+    ]);
+  });
+});
+
+describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
+  it('resends a request under a new number only after f + 1 replicas have answered it', () => {
+    const client = createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
+    for (let i = 0; i < 3; i++) client.propose();
+    for (const from of ['r0', 'r1', 'r2'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1), { at: 1 });
+    const number = (): unknown => getSentRequests(client.advanceTime(100))[0]?.request.body.number;
+    expect([1, 2, 3, 4].map(number)).toEqual(Array(4).fill(firstRequestNumberOffset + 4));
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1));
+    expect(number()).toBe(firstRequestNumberOffset + 5);
+  });
+
+  const seven = ['r0', 'r1', 'r2', 'r3', 'r4', 'r5', 'r6'];
+
+  it('omits completed commands when it resends a request under a new number', () => {
+    const client = new TestClient(
+      { readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 },
+      { replicaIds: seven },
+    );
+    for (let i = 0; i < 3; i++) client.propose();
+    for (const from of seven) client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
+    for (const from of seven)
+      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(9), { at: 1 });
+    for (const from of ['r0', 'r1', 'r2'])
+      for (const at of [0, 2])
+        client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(at), { at });
+    client.receiveReply('r3', firstRequestNumberOffset + 2, encodeTestResult(0), { tentative: true });
+    const numbers = Array.from(
+      { length: 7 },
+      () => getSentRequests(client.advanceTime(100))[0]?.request.body,
+    );
+    expect(numbers.map((body) => [body?.number, body?.operations.length])).toEqual([
+      [firstRequestNumberOffset + 2, 3],
+      [firstRequestNumberOffset + 2, 3],
+      [firstRequestNumberOffset + 3, 2],
+      [firstRequestNumberOffset + 3, 2],
+      [firstRequestNumberOffset + 3, 2],
+      [firstRequestNumberOffset + 4, 2],
+      [firstRequestNumberOffset + 4, 2],
+    ]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r5', firstRequestNumberOffset + 4, encodeTestResult(0))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r6', firstRequestNumberOffset + 4, encodeTestResult(0))),
+    ).toEqual([[1, [0]]]);
+    client.receiveReply('r5', firstRequestNumberOffset + 4, encodeTestResult(2), { at: 1 });
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r6', firstRequestNumberOffset + 4, encodeTestResult(2), { at: 1 }),
+      ),
+    ).toEqual([[3, [2]]]);
+  });
+});

@@ -1,0 +1,353 @@
+import { describe, expect, it } from 'vitest';
+import { encodeAnswer, encodeSessionExpiryClaim } from '../../../store/index.js';
+import {
+  createClientWithSession,
+  encodeTestResult,
+  firstRequestNumberOffset,
+  getRequestOutcomes,
+  getSentRequests,
+  getSessionSequenceNumbers,
+  sessionOpenedResult,
+  TestClient,
+  testReplicaIds,
+} from './index.js';
+
+describe('PBFT client (section 4.1)', () => {
+  it('sends no request until its restart counter is on disk', () => {
+    const client = new TestClient();
+    const sends = client.propose().filter((effect) => effect.type === 'send');
+    expect(sends).toMatchObject([
+      {
+        to: 'r0',
+        instance: 'server',
+        after: 1,
+        message: {
+          request: { signer: 'z', instance: 'client', body: { number: firstRequestNumberOffset + 1 } },
+        },
+      },
+    ]);
+    expect(
+      client
+        .receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult)
+        .filter(({ type }) => type === 'send'),
+    ).toEqual([]);
+    expect(
+      getSessionSequenceNumbers(
+        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult))[0]
+          ?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
+  });
+
+  it('opens a session when given an empty operation', () => {
+    const client = new TestClient();
+    const effects = client.propose(new Uint8Array());
+    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
+    expect(effects).toContainEqual({ type: 'reply', request: 1, result: new Uint8Array() });
+    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
+    client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult);
+    expect(getSentRequests(client.propose(new Uint8Array()))).toEqual([]);
+    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual([[1, 1, 1]]);
+  });
+
+  it('keeps opening a session for a later command after the first command times out', () => {
+    const client = new TestClient({ requestTimeoutMs: 5_000 });
+    client.propose();
+    client.fireTimerAfter(4_000);
+    client.propose();
+    expect(getRequestOutcomes(client.fireTimerAfter(1_000))).toEqual([[1, 'timeout']]);
+    client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
+    expect(
+      getSessionSequenceNumbers(
+        getSentRequests(client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult))[0]
+          ?.request,
+      ),
+    ).toEqual([[1, 1, 1]]);
+  });
+
+  it('uses a new range of request numbers after each restart', () => {
+    const client = new TestClient({}, { incarnation: 6 });
+    const ops = [{ kind: 'set', key: 'incarnation', value: 7 }];
+    expect(client.startEffects).toEqual([{ type: 'persist', write: 1, ops }]);
+    expect(getSentRequests(client.propose())[0]?.request.body.number).toBe(7 * firstRequestNumberOffset + 1);
+  });
+
+  it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
+    const client = createClientWithSession();
+    client.propose();
+    for (let i = 0; i < 5; i++)
+      expect(
+        getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(9))),
+      ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('stranger', firstRequestNumberOffset + 3, encodeTestResult(9))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([]);
+  });
+
+  it('accepts a result of tentative execution (before the commit) only if a quorum of replicas returns it', () => {
+    const client = createClientWithSession();
+    client.propose();
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
+  });
+
+  it('counts tentative replies together only if they come from the same view', () => {
+    const client = createClientWithSession();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), {
+      tentative: true,
+      view: 0,
+    });
+    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7), {
+      tentative: true,
+      view: 1,
+    });
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7), {
+          tentative: true,
+          view: 1,
+        }),
+      ),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(
+        client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(7), {
+          tentative: true,
+          view: 1,
+        }),
+      ),
+    ).toEqual([[2, [7]]]);
+  });
+
+  it('retransmits the same request to all replicas with increasing delays', () => {
+    const client = createClientWithSession({ retryMinMs: 100, retryMaxMs: 300 });
+    const [first] = getSentRequests(client.propose());
+    expect(first?.to).toBe('r0');
+    const again = getSentRequests(client.fireTimerAfter(100));
+    expect(again.map(({ to }) => to)).toEqual(testReplicaIds);
+    expect(again.every(({ request }) => request === first?.request)).toBe(true);
+    expect(getSentRequests(client.fireTimerAfter(150))).toEqual([]);
+    expect(getSentRequests(client.fireTimerAfter(50))).toHaveLength(4);
+  });
+
+  it('switches to a new primary only when f + 1 replicas report its view', () => {
+    const client = createClientWithSession();
+    client.receiveReply('r3', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 7 });
+    expect(getSentRequests(client.propose())[0]?.to).toBe('r0');
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.receiveReply('r2', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 2 });
+    expect(getSentRequests(client.propose())[0]?.to).toBe('r2');
+  });
+
+  it('sends to all replicas immediately when the link to the primary goes down', () => {
+    const client = createClientWithSession();
+    client.propose();
+    expect(
+      getSentRequests(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).map(({ to }) => to),
+    ).toEqual(testReplicaIds);
+    for (const from of ['r1', 'r2'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(testReplicaIds);
+  });
+
+  it('keeps one request in flight and combines later commands into one signed request', () => {
+    const client = createClientWithSession();
+    expect(getSentRequests(client.propose())).toHaveLength(1);
+    for (let i = 0; i < 3; i++) expect(getSentRequests(client.propose())).toEqual([]);
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
+    const [next, ...more] = getSentRequests(
+      client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(1)),
+    );
+    // Each command carries the first unanswered sequence number, so that the store can discard earlier
+    // results.
+    expect(getSessionSequenceNumbers(next?.request)).toEqual([
+      [1, 3, 3],
+      [1, 4, 3],
+      [1, 5, 3],
+    ]);
+    expect(more).toEqual([]);
+  });
+
+  it('fails a command with `timeout` after its deadline', () => {
+    const client = createClientWithSession({ requestTimeoutMs: 5_000 });
+    client.propose();
+    expect(getRequestOutcomes(client.fireTimerAfter(5_000))).toEqual([[2, 'timeout']]);
+    expect(client.state.inFlight).toEqual([]);
+  });
+
+  it('fails the commands already sent when the session expires, and opens a new session', () => {
+    const client = createClientWithSession();
+    for (let i = 0; i < 3; i++) client.propose();
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
+    client.propose();
+    const expired = encodeAnswer({ kind: 'session-expired' });
+    client.receiveReply('r0', firstRequestNumberOffset + 4, expired);
+    const effects = client.receiveReply('r1', firstRequestNumberOffset + 4, expired);
+    // The fifth command was never sent, so it moves to the new session.
+    expect(getRequestOutcomes(effects)).toEqual([
+      [3, 'session-expired'],
+      [4, 'session-expired'],
+    ]);
+    expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
+  });
+
+  it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {
+    const client = new TestClient({ clientRequestsMax: 2 });
+    client.propose();
+    client.propose();
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
+    for (const from of ['r0', 'r1'])
+      client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
+    expect(getRequestOutcomes(client.propose())).toEqual([]);
+    expect(getRequestOutcomes(client.propose())).toEqual([[4, 'busy']]);
+  });
+
+  it('applies its pending limit separately to ordinary commands and to session expiry commands', () => {
+    const client = createClientWithSession({ clientRequestsMax: 1 });
+    const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
+    const effects = [client.propose(), client.propose(claim), client.propose(claim), client.propose()];
+    expect(getRequestOutcomes(effects.flat())).toEqual([
+      [4, 'busy'],
+      [5, 'busy'],
+    ]);
+  });
+
+  it('rejects oversized commands, commands beyond its queue limit, and administrative requests', () => {
+    const client = new TestClient({ clientRequestsMax: 2, commandBytesMax: 1_024 });
+    expect(
+      getRequestOutcomes(
+        client.step({ type: 'propose', now: 1_000, request: 9, operation: new Uint8Array(1_025) }),
+      ),
+    ).toEqual([[9, 'too-large']]);
+    expect(getRequestOutcomes(client.propose(new Uint8Array(1_024)))).toEqual([]);
+    expect(getRequestOutcomes(client.propose())).toEqual([]);
+    expect(getRequestOutcomes(client.propose())).toEqual([[3, 'busy']]);
+    expect(
+      getRequestOutcomes(
+        client.step({
+          type: 'control',
+          now: 1_000,
+          request: 8,
+          action: { kind: 'transferLeadership', to: 'r1' },
+        }),
+      ),
+    ).toEqual([[8, 'unsupported']]);
+  });
+});
+
+describe('a client with the read-only optimisation (section 5.1.3)', () => {
+  const reader = (): TestClient => createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100 });
+
+  it('sends a read to all replicas and waits for a quorum of matching replies', () => {
+    const client = reader();
+    const sends = client
+      .read()
+      .flatMap((effect) => (effect.type === 'send' ? [[effect.to, effect.message.type]] : []));
+    expect(sends).toEqual(testReplicaIds.map((to) => [to, 'read']));
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r0', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r1', firstRequestNumberOffset + 1, encodeTestResult(4))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r2', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r3', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([[2, [...encodeTestResult(5)]]]);
+  });
+
+  it('completes a read-only request even if the session expires meanwhile', () => {
+    const client = reader();
+    client.propose();
+    client.read();
+    const expired = encodeAnswer({ kind: 'session-expired' });
+    for (const replica of ['r0', 'r1', 'r2'])
+      client.receiveReply(replica, firstRequestNumberOffset + 3, expired);
+    client.receiveReadReply('r0', firstRequestNumberOffset + 1, encodeTestResult(5));
+    client.receiveReadReply('r1', firstRequestNumberOffset + 1, encodeTestResult(5));
+    expect(
+      getRequestOutcomes(client.receiveReadReply('r2', firstRequestNumberOffset + 1, encodeTestResult(5))),
+    ).toEqual([[3, [...encodeTestResult(5)]]]);
+  });
+
+  it('sends a read through consensus when it gets no quorum of matching replies in time', () => {
+    const client = reader();
+    client.read();
+    const [ordered] = getSentRequests(client.fireTimerAfter(100));
+    expect(getSessionSequenceNumbers(ordered?.request)).toEqual([[1, 2, 2]]);
+  });
+
+  it('requires a quorum of replies for writes as well', () => {
+    const client = reader();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    expect(
+      getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([]);
+    expect(
+      getRequestOutcomes(client.receiveReply('r2', firstRequestNumberOffset + 3, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
+  });
+
+  it('resends a write under a new request number when only f + 1 replicas have answered', () => {
+    const client = reader();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    const again = getSentRequests(client.fireTimerAfter(100));
+    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7));
+    expect(getSentRequests(client.fireTimerAfter(200))[0]?.request).toBe(again[0]?.request);
+    const renewed = getSentRequests(client.fireTimerAfter(400));
+    expect(renewed.map(({ to, request }) => [to, request.body.number])).toEqual(
+      testReplicaIds.map((to) => [to, firstRequestNumberOffset + 4]),
+    );
+    expect(getSessionSequenceNumbers(renewed[0]?.request)).toEqual(
+      getSessionSequenceNumbers(again[0]?.request),
+    );
+    expect(
+      getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 4, encodeTestResult(7))),
+    ).toEqual([[2, [7]]]);
+    expect(client.state.inFlight).toEqual([]);
+  });
+
+  it('does not resend a write under a new number while fewer than f + 1 replies match', () => {
+    const client = reader();
+    client.propose();
+    client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
+    client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(8));
+    const numbers = [100, 200, 400, 800].map(
+      (ms) => getSentRequests(client.fireTimerAfter(ms))[0]?.request.body.number,
+    );
+    expect(numbers).toEqual([
+      firstRequestNumberOffset + 3,
+      firstRequestNumberOffset + 3,
+      firstRequestNumberOffset + 3,
+      firstRequestNumberOffset + 3,
+    ]);
+  });
+});

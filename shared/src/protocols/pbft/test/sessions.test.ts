@@ -1,0 +1,118 @@
+import { describe, expect, it } from 'vitest';
+import { clientInstanceName } from '../../../core/index.js';
+import {
+  createStore,
+  decodeAnswer,
+  encodeEnvelope,
+  encodeOpenSession,
+  encodeOperation,
+} from '../../../store/index.js';
+import type { Request } from '../messages.js';
+import { makePrePrepare, makeProposal, TestReplicaGroup } from './index.js';
+
+const all = ['r0', 'r1', 'r2', 'r3'];
+const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
+  encodeEnvelope({
+    client,
+    session,
+    sequence,
+    firstUnanswered: 1,
+    operation: encodeOperation({ op: 'put', path: '/a', value }),
+  });
+
+function asked(client: string, number: number, ...operations: readonly Uint8Array[]): Request {
+  return {
+    signer: client,
+    instance: clientInstanceName,
+    statement: 'request',
+    body: { number, operations },
+    signature: null,
+  };
+}
+
+/** Returns the kinds of the results in r1's last reply. */
+function lastAnswers(group: TestReplicaGroup): readonly string[] {
+  const last = group.replies.filter(({ from }) => from === 'r1').at(-1);
+  return (last?.message.results ?? []).map(({ result }) => decodeAnswer(result).kind);
+}
+
+function submit(group: TestReplicaGroup, request: Request): void {
+  group.sendFrom(request.signer, { type: 'request', request }, 'r0');
+  group.settle();
+}
+
+describe('sessions under PBFT', () => {
+  it('a client cannot use another client’s session', () => {
+    const group = new TestReplicaGroup();
+    submit(group, asked('a', 1, encodeOpenSession('a', 'a')));
+    expect(lastAnswers(group)).toEqual(['opened']);
+    submit(group, asked('b', 1, put('b', 1, 1, 666)));
+    expect(lastAnswers(group)).toEqual(['session-expired']);
+    submit(group, asked('b', 2, put('a', 1, 1, 666)));
+    submit(group, asked('a', 2, put('a', 1, 1, 1), put('a', 1, 2, 2)));
+    expect(lastAnswers(group)).toEqual(['result', 'result']);
+    const other = createStore();
+    other.apply(1, encodeOpenSession('a', 'a'));
+    other.apply(2, put('b', 1, 1, 666));
+    other.apply(3, null);
+    other.apply(4, put('a', 1, 1, 1));
+    other.apply(5, put('a', 1, 2, 2));
+    expect(group.store('r3').digest()).toBe(other.digest());
+  });
+
+  it('a request that the primary orders twice takes effect only once', () => {
+    const group = new TestReplicaGroup();
+    const open = asked('a', 1, encodeOpenSession('a', 'a'));
+    const write = asked('a', 2, put('a', 1, 1, 1));
+    const answers = (number: number) =>
+      group.replies
+        .filter(({ from, message }) => from === 'r2' && message.number === number)
+        .map(({ message }) => message.results);
+    submit(group, open);
+    group.sendFrom('r3', { type: 'request', request: open }, 'r0');
+    group.settle();
+    submit(group, write);
+    group.sendFrom('r3', { type: 'request', request: write }, 'r0');
+    group.settle();
+    expect(group.executed()).toEqual([4, 4, 4, 4]);
+    for (const number of [1, 2]) expect(answers(number)).toEqual([answers(number)[0], answers(number)[0]]);
+  });
+
+  it('a state transfer includes the client sessions', () => {
+    const group = new TestReplicaGroup();
+    const reaches = ({ from, to }: { from: string; to: string }): boolean => from !== 'r3' && to !== 'r3';
+    group.sendFrom('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
+    group.settle(reaches);
+    group.orderRequests(4, 'r0', reaches);
+    group.advanceTime(5_000);
+    submit(group, asked('b', 1, put('b', 1, 1, 666)));
+    submit(group, asked('a', 2, put('a', 1, 1, 1)));
+    expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
+  });
+
+  it('a client that opens too many sessions evicts only its own', () => {
+    const group = new TestReplicaGroup();
+    submit(group, asked('correct', 1, encodeOpenSession('correct', 'a')));
+    const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
+    for (let number = 1; number <= 5; number++) submit(group, asked('greedy', number, ...opening));
+    submit(group, asked('correct', 2, put('correct', 1, 1, 1)));
+    expect(lastAnswers(group)).toEqual(['result']);
+  });
+
+  it('a session survives when a Byzantine primary replays the client’s old requests', () => {
+    const group = new TestReplicaGroup();
+    const openings = [1, 2, 3, 4, 5, 6].map((number) =>
+      asked('a', number, encodeOpenSession('a', `${number}`)),
+    );
+    for (const each of openings) submit(group, each);
+    submit(group, asked('a', 7, put('a', 6, 1, 1)));
+    group.markByzantine('r0');
+    group.sendFrom('r0', makePrePrepare('r0', 0, 8, openings.slice(0, 4)), 'r1', 'r2', 'r3');
+    group.sendFrom('r0', { type: 'commit', ...makeProposal(0, 8, openings.slice(0, 4)) }, 'r1', 'r2', 'r3');
+    group.settle();
+    group.sendFrom('a', { type: 'request', request: asked('a', 8, put('a', 6, 2, 2)) }, 'r1', 'r2', 'r3');
+    group.advanceTime(3_000);
+    expect(group.state('r1').executed).toBe(9);
+    expect(lastAnswers(group)).toEqual(['result']);
+  });
+});

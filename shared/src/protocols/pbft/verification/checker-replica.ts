@@ -1,0 +1,165 @@
+import {
+  createDiskMirror,
+  type DiskMirror,
+  type Effect,
+  type Epoch,
+  getDurableValueAfterWrite,
+  type NodeId,
+  type WriteId,
+} from '../../../core/index.js';
+import type {
+  CheckpointStateMetadata,
+  Digest,
+  PbftMessage,
+  PreparedCertificate,
+  ProposalBody,
+  SequenceNumber,
+  SignedNewView,
+  SignedViewChange,
+  StableCheckpoint,
+} from '../messages.js';
+import type { PbftState } from '../state.js';
+import type { InvariantName } from './invariant-descriptions.js';
+
+export type InvariantFinding = readonly [invariant: InvariantName, reason: string];
+type PersistedView = { readonly view: Epoch; readonly isActive: boolean };
+
+/** The checker's record of one replica's earlier state, against which its next step is checked. */
+export type ReplicaHistory = {
+  readonly mirror: DiskMirror;
+  /** The digests that the replica has durably accepted, keyed by view and sequence number. */
+  readonly acceptedDigests: Map<string, Digest>;
+  view: Epoch;
+  low: SequenceNumber;
+  lastSubmitted: SequenceNumber;
+  submittedIndex: number;
+  executed: SequenceNumber;
+};
+
+export function createReplicaHistory(): ReplicaHistory {
+  return {
+    mirror: createDiskMirror(),
+    acceptedDigests: new Map(),
+    view: 0,
+    low: 0,
+    lastSubmitted: 0,
+    submittedIndex: 0,
+    executed: 0,
+  };
+}
+
+/**
+ * Maximum number of sequence numbers that the invariant checker tracks. It is many times the distance between
+ * PBFT's low and high watermarks.
+ */
+export const maxTrackedSlots = 8_192;
+
+export function resetHistoryAfterRestart(memory: ReplicaHistory): void {
+  const persisted = memory.mirror.values.get('view') as PersistedView | undefined;
+  memory.view = persisted?.view ?? 0;
+  memory.low = (memory.mirror.values.get('stable') as StableCheckpoint | undefined)?.sequence ?? 0;
+  resetHistoryToSnapshot(memory);
+}
+
+/** Returns the metadata stored with the snapshot on a node's disk, if there is a snapshot. */
+export function getSnapshotMetadata({ snapshot }: DiskMirror): CheckpointStateMetadata | undefined {
+  return snapshot?.meta as CheckpointStateMetadata | undefined;
+}
+
+/**
+ * Resets the checker's record of how far a replica has executed to the position of the replica's snapshot on
+ * disk.
+ */
+export function resetHistoryToSnapshot(memory: ReplicaHistory): void {
+  memory.lastSubmitted = getSnapshotMetadata(memory.mirror)?.sequence ?? 0;
+  memory.submittedIndex = getSnapshotMetadata(memory.mirror)?.index ?? 0;
+  memory.executed = memory.lastSubmitted;
+}
+
+export function recordReplicaProgress(memory: ReplicaHistory, state: PbftState): void {
+  memory.view = state.view;
+  memory.low = state.stable.sequence;
+  memory.lastSubmitted = state.lastSubmitted;
+  memory.submittedIndex = state.submittedIndex;
+  memory.executed = state.executed;
+  for (const key of memory.acceptedDigests.keys()) {
+    if (memory.acceptedDigests.size <= maxTrackedSlots) return;
+    memory.acceptedDigests.delete(key);
+  }
+}
+
+/**
+ * Checks that a primary's NEW-VIEW does not conflict with proposals accepted earlier. Every pre-prepare in it
+ * counts as accepted by that primary, even if the primary lacks the batch.
+ */
+export function checkNewViewProposals(
+  node: NodeId,
+  memory: ReplicaHistory,
+  { signer, body }: SignedNewView,
+): InvariantFinding | null {
+  let found: InvariantFinding | null = null;
+  if (signer === node)
+    for (const { body: proposal } of body.prePrepares) found ??= checkNoConflictingAccept(memory, proposal);
+  return found;
+}
+
+export function checkNoConflictingAccept(
+  memory: ReplicaHistory,
+  { view, sequence, digest }: ProposalBody,
+): InvariantFinding | null {
+  const key = getAcceptedDigestKey(view, sequence);
+  const known = memory.acceptedDigests.get(key);
+  memory.acceptedDigests.set(key, digest);
+  if (known === undefined || known === digest) return null;
+  return [
+    'no-contradiction',
+    `has accepted ${abbreviateDigest(known)} and ${abbreviateDigest(digest)} at ${sequence} in view ${view}`,
+  ];
+}
+
+/**
+ * Checks an outgoing VIEW-CHANGE (section 4.4). The new view number must already be on disk. The message must
+ * include every prepared certificate on disk, because omitting one could lose a committed batch.
+ */
+export function checkViewChangeSent(
+  memory: ReplicaHistory,
+  { body }: SignedViewChange,
+  after: WriteId,
+): InvariantFinding | null {
+  const persisted = getDurableValueAfterWrite(memory.mirror, after, 'view') as PersistedView | undefined;
+  if ((persisted?.view ?? 0) < body.view) {
+    return ['durable-before-send', `sends VIEW-CHANGE for view ${body.view} before persisting the view`];
+  }
+  const reported = new Map(
+    body.prepared.map(({ prePrepare }) => [prePrepare.body.sequence, prePrepare.body]),
+  );
+  for (const [key, value] of memory.mirror.values) {
+    if (!key.startsWith('prepared/')) continue;
+    const { view, sequence } = (value as PreparedCertificate).prePrepare.body;
+    const isRequired = sequence > body.stable.sequence && view < body.view;
+    if (!isRequired || (reported.get(sequence)?.view ?? -1) >= view) continue;
+    return ['view-change-complete', `VIEW-CHANGE omits that ${sequence} prepared in view ${view}`];
+  }
+  return null;
+}
+
+export function checkLogEntriesAreConsecutive(
+  memory: ReplicaHistory,
+  entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
+): InvariantFinding | null {
+  let next = memory.submittedIndex + 1;
+  for (const { index } of entries) {
+    if (index !== next)
+      return ['executed-in-order', `passes entry ${index} to the store, but entry ${next} is next`];
+    next += 1;
+  }
+  return null;
+}
+
+export function getAcceptedDigestKey(view: Epoch, sequence: SequenceNumber): string {
+  return `${view}/${sequence}`;
+}
+
+export function abbreviateDigest(digest: Digest): string {
+  return digest.slice(0, 8);
+}

@@ -1,0 +1,29 @@
+import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { maxVoters } from '../common/client/index.js';
+import { getLeaseInvariants } from '../common/log/index.js';
+import type { RaftMessage } from './messages.js';
+import { parseOptions, type RaftOptions } from './options.js';
+import { extractRaftEquivocationClaims } from './verification/claims.js';
+import { traceInvariants } from './verification/trace-invariants.js';
+
+/** Raft's manifest: the metadata that pages need without loading the implementation. */
+export const manifest = {
+  name: 'raft',
+  kind: 'log',
+  instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
+  voters: {
+    // Two voters tolerate no crash. The room still allows a single tab to run Raft alone.
+    min: 3,
+    max: maxVoters,
+    canChange: true,
+    changeRequestedBy: (message) => (message.type === 'controlRequest' ? message.client : null),
+  },
+  parseOptions,
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: {},
+  // Raft trusts its servers, so no message is signed.
+  invariants: {
+    traceInvariants: (options) => [...traceInvariants, ...getLeaseInvariants(options)],
+    claims: extractRaftEquivocationClaims,
+  },
+} satisfies ProtocolManifest<RaftMessage, RaftOptions>;

@@ -1,0 +1,50 @@
+import type { Index, LeadershipStatus, LeaseStatus, NodeId, Observation } from '../../core/index.js';
+import { countUnansweredRequests } from '../common/client/index.js';
+import { lastIndex } from './log.js';
+import type { LeaderRole, RaftState } from './state.js';
+
+export function getLeadershipStatus({ role, currentTerm, leader }: RaftState): LeadershipStatus {
+  return { role: role.name, epoch: currentTerm, leader };
+}
+
+/** Summarises a Raft server's state for display. */
+export function summarizeRaftState(state: RaftState): Observation {
+  const { role, log, configuration } = state;
+  return {
+    ...getLeadershipStatus(state),
+    firstIndex: log.offset + 1,
+    lastIndex: lastIndex(log),
+    commitIndex: state.commitIndex,
+    appliedIndex: state.appliedIndex,
+    logEpochs: log.epochRuns.map(([index, term]) => [index, term] as const),
+    ...(role.name === 'candidate' || role.name === 'pre-candidate' ? { votes: { ...role.votes } } : {}),
+    ...(role.name === 'leader' ? { progress: observeProgress(role) } : {}),
+    voters: configuration.voters,
+    ...(configuration.incoming === null ? {} : { incoming: configuration.incoming }),
+    learners: configuration.learners,
+    ...(state.options.leaseReads ? { lease: leaseOf(state) } : {}),
+    detail: {
+      currentTerm: state.currentTerm,
+      votedFor: state.votedFor,
+      durableIndex: state.durability.durableIndex,
+      snapshotIndex: state.snapshot?.index ?? 0,
+      pendingRequests: role.name === 'leader' ? countUnansweredRequests(role) : 0,
+    },
+  };
+}
+
+function leaseOf({ role, grant }: RaftState): LeaseStatus {
+  const held = role.name === 'leader' ? role.lease.until : 0;
+  return { heldUntilMs: held || null, grantedUntilMs: grant.until || null };
+}
+
+function observeProgress(leader: LeaderRole): {
+  readonly [node: NodeId]: { readonly match: Index; readonly next: Index };
+} {
+  return Object.fromEntries(
+    Object.entries(leader.progress).map(([node, { matchIndex, nextIndex }]) => [
+      node,
+      { match: matchIndex, next: nextIndex },
+    ]),
+  );
+}

@@ -1,0 +1,126 @@
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
+
+/** Raft's options. Durations are in milliseconds on the cluster's clock, which can be slowed or paused. */
+export type RaftOptions = ClientOptions & {
+  /**
+   * Lower bound of the randomised election timeout (section 5.2). Equal bounds turn the randomisation off.
+   */
+  readonly electionTimeoutMinMs: number;
+  readonly electionTimeoutMaxMs: number;
+  readonly heartbeatMs: number;
+  /**
+   * Enables PreVote: a node checks that it could win an election before increasing its term (dissertation
+   * 9.6).
+   */
+  readonly preVote: boolean;
+  /**
+   * Makes a leader step down when no quorum responds (dissertation 6.2), and makes followers of an active
+   * leader reject candidates (4.2.3).
+   */
+  readonly checkQuorum: boolean;
+  /**
+   * Lets the leader serve reads locally while it holds a lease (dissertation 6.4.1). Requires `checkQuorum`.
+   */
+  readonly leaseReads: boolean;
+  /**
+   * Maximum assumed difference between two nodes' clock rates, in per cent. Greater drift can cause stale
+   * lease reads.
+   */
+  readonly clockDriftPercent: number;
+  /**
+   * How long the leader waits for an AppendEntries with new entries to carry its commit index to the
+   * followers. After that, it sends the index in a separate message. 0 sends it immediately.
+   */
+  readonly commitNoticeMs: number;
+  readonly entriesPerMessageMax: number;
+  readonly bytesPerMessageMax: number;
+  /**
+   * Maximum number of unacknowledged non-empty AppendEntries per follower. Further entries wait and are
+   * batched.
+   */
+  readonly inflightMessagesMax: number;
+  /** Maximum number of unacknowledged bytes per follower before the leader stops sending entries. */
+  readonly inflightBytesMax: number;
+  readonly snapshotEveryEntries: number;
+  /**
+   * Number of entries retained after a snapshot, so that a slightly lagging follower does not need the
+   * snapshot.
+   */
+  readonly snapshotTrailingEntries: number;
+  /**
+   * How long the leader waits for a follower to confirm that it has installed a snapshot. After that, the
+   * leader checks the follower's log position again.
+   */
+  readonly snapshotInstallTimeoutMs: number;
+  /** Maximum number of pending requests at the leader. Further requests get a `busy` response. */
+  readonly pendingRequestsMax: number;
+  /**
+   * Maximum number of uncommitted entries in the leader's log. Writes beyond this or the byte limit get a
+   * `busy` response.
+   */
+  readonly uncommittedEntriesMax: number;
+  readonly uncommittedBytesMax: number;
+  /**
+   * Maximum number of rounds that a new server may take to catch up before it becomes a voter (dissertation
+   * 4.2.1).
+   */
+  readonly catchUpRoundsMax: number;
+  readonly catchUpTimeoutMs: number;
+};
+
+/** The default value and valid range of each Raft option. */
+export const optionSpecs = {
+  // A vote takes two disk writes of up to 50 ms each, so a shorter timeout could prevent any election from
+  // finishing.
+  electionTimeoutMinMs: { defaultValue: 150, min: 100, max: 60_000 },
+  electionTimeoutMaxMs: { defaultValue: 300, min: 10, max: 60_000 },
+  heartbeatMs: { defaultValue: 50, min: 5, max: 30_000 },
+  preVote: true,
+  checkQuorum: true,
+  leaseReads: false,
+  clockDriftPercent: { defaultValue: 10, min: 0, max: 1_000 },
+  commitNoticeMs: { defaultValue: 5, min: 0, max: 10_000 },
+  entriesPerMessageMax: { defaultValue: 512, min: 1, max: 4_096 },
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
+  inflightMessagesMax: { defaultValue: 4, min: 1, max: 256 },
+  inflightBytesMax: { defaultValue: 1024 * 1024, min: 1_024, max: 64 * 1024 * 1024 },
+  snapshotEveryEntries: { defaultValue: 4_096, min: 1, max: 1_000_000 },
+  snapshotTrailingEntries: { defaultValue: 512, min: 0, max: 1_000_000 },
+  snapshotInstallTimeoutMs: { defaultValue: 2_000, min: 10, max: 600_000 },
+  // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
+  uncommittedEntriesMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
+  uncommittedBytesMax: { defaultValue: 16 * 1024 * 1024, min: 1_024, max: 256 * 1024 * 1024 },
+  catchUpRoundsMax: { defaultValue: 10, min: 1, max: 1_000 },
+  catchUpTimeoutMs: { defaultValue: 30_000, min: 10, max: 3_600_000 },
+  ...clientOptionSpecs,
+} as const;
+
+/** Validates user-supplied Raft options and fills in defaults. Throws `OptionsError` if they are invalid. */
+export function parseOptions(given: unknown): RaftOptions {
+  const options = parseNamedOptions('Raft', optionSpecs, given);
+  validateCombination(options);
+  return options;
+}
+
+export const defaultOptions: RaftOptions = parseOptions({});
+
+function validateCombination(options: RaftOptions): void {
+  const { electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs } = options;
+  if (electionTimeoutMinMs > electionTimeoutMaxMs) {
+    throw new OptionsError('electionTimeoutMinMs must not be above electionTimeoutMaxMs.');
+  }
+  // A heartbeat is skipped after recent entries, so up to 1.5 intervals can pass without a message.
+  if (2 * heartbeatMs > electionTimeoutMinMs) {
+    throw new OptionsError(
+      'heartbeatMs must be at most half of electionTimeoutMinMs, or a late heartbeat would trigger an election.',
+    );
+  }
+  if (options.leaseReads && !options.checkQuorum) {
+    throw new OptionsError(
+      'leaseReads needs checkQuorum, because a lease relies on followers rejecting other candidates.',
+    );
+  }
+  checkClientOptions(options);
+}

@@ -1,0 +1,79 @@
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../common/client/index.js';
+import { canReadByLease, getLeaseClockAssumptions, leaseReadTraceCode } from '../common/log/index.js';
+import { describeRaftMessage } from './describe.js';
+import { convertDiskForUnsafeRecovery } from './extensions/unsafe-recovery.js';
+import type { LogEntry } from './log.js';
+import { manifest } from './manifest.js';
+import { parseMessage, type RaftMessage } from './messages.js';
+import type { RaftOptions } from './options.js';
+import { raftServer } from './raft.js';
+import type { RaftState } from './state.js';
+import { RaftInvariantChecker } from './verification/invariants.js';
+import { raftByzantineMutator } from './verification/mutator.js';
+import { sampleRaftOptions } from './verification/sample-options.js';
+
+/**
+ * Specifies which kind of node may send each type of Raft message. Servers outside the receiver's
+ * configuration are allowed, because a lagging node may not yet know its leader as a member (Raft paper,
+ * section 6).
+ */
+const senders: PermittedSenderTable<RaftMessage> = {
+  ...permittedClientMessageSenders,
+  controlRequest: 'participant',
+  clusterServers: 'server',
+  requestPreVote: 'server',
+  requestPreVoteResponse: 'server',
+  requestVote: 'server',
+  requestVoteResponse: 'server',
+  timeoutNow: 'server',
+  appendEntries: 'server',
+  appendEntriesResponse: 'server',
+  installSnapshot: 'server',
+  installSnapshotResponse: 'server',
+};
+
+/** The Raft protocol definition, as used by the runtime and the simulator. */
+export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = {
+  ...manifest,
+  instances: {
+    server: { ...manifest.instances.server, process: raftServer },
+    client: { ...manifest.instances.client, process: leaderBasedClientProcess },
+  },
+  parseMessage,
+  senderOf: ({ type }) => senders[type],
+  mutator: { ...manifest.mutator, ...raftByzantineMutator },
+  describe: describeRaftMessage,
+  entryIn: (write) => {
+    if (write.kind !== 'append') return null;
+    const entry = write.value as LogEntry;
+    return entry.kind === 'command'
+      ? { index: write.index, epoch: entry.term, command: entry.command }
+      : null;
+  },
+  unsafeRecovery: convertDiskForUnsafeRecovery,
+  faultModel: {
+    clocks: getLeaseClockAssumptions,
+    // Without PreVote, a node that can send but not receive deposes every leader. Without checkQuorum, a
+    // leader that cannot receive never steps down (dissertation 6.2, 9.6).
+    links: ({ electionTimeoutMinMs, electionTimeoutMaxMs, heartbeatMs, preVote, checkQuorum }) => ({
+      // If the timeout range is narrower than the message delay, votes split in every term (dissertation
+      // 9.3).
+      roundTripMs: Math.min(electionTimeoutMinMs, electionTimeoutMaxMs - electionTimeoutMinMs) / 2,
+      heartbeatMs,
+      toleratesPartialConnectivity: preVote && checkQuorum,
+    }),
+    sampleOptions: sampleRaftOptions,
+  },
+  invariants: {
+    ...manifest.invariants,
+    createChecker: (voters) => new RaftInvariantChecker(voters),
+    holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
+    // These notes are evidence of double votes, a second leader and stale reads.
+    evidenceNotes: ['vote-granted', 'second-leader', leaseReadTraceCode],
+  },
+};

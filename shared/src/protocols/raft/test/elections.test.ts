@@ -1,0 +1,489 @@
+import { describe, expect, it } from 'vitest';
+import type { AppendEntries, RequestVote } from '../messages.js';
+import {
+  completeWrite,
+  createServer,
+  deliver,
+  electAsLeader,
+  fireTimer,
+  getNonDiagnosticEffects,
+  getSentMessages,
+  getTraceNotes,
+  SlowLinks,
+  TestCluster,
+  testNowMs,
+} from './index.js';
+
+const vote = (term: number, lastLogIndex = 0, lastLogTerm = 0): RequestVote => ({
+  type: 'requestVote',
+  term,
+  lastLogIndex,
+  lastLogTerm,
+  leadershipTransfer: false,
+});
+const heartbeat = (term: number): AppendEntries => ({
+  type: 'appendEntries',
+  term,
+  prevLogIndex: 0,
+  prevLogTerm: 0,
+  entries: [],
+  leaderCommit: 0,
+  round: 0,
+});
+const hardState = (currentTerm: number, votedFor: string | null) => ({
+  kind: 'set',
+  key: 'hardState',
+  value: { currentTerm, votedFor },
+});
+const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
+
+describe('terms (5.1: "if a server’s current term is smaller, it updates its current term to the larger value")', () => {
+  it('a follower persists a higher term and clears its vote before it responds', () => {
+    const state = createServer({ currentTerm: 1, votedFor: 'c' });
+    expect(getNonDiagnosticEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
+      { type: 'persist', write: 1, ops: [hardState(3, null)] },
+      electionTimer,
+      {
+        type: 'send',
+        to: 'b',
+        message: { type: 'appendEntriesResponse', success: true, term: 3, matchIndex: 0, round: 0 },
+        after: 1,
+      },
+    ]);
+    expect(state).toMatchObject({ currentTerm: 3, votedFor: null, leader: 'b' });
+  });
+
+  it('a candidate that sees a higher term becomes a follower', () => {
+    const state = createServer({ currentTerm: 1 }, { preVote: false });
+    fireTimer(state, 'election');
+    const effects = deliver(state, 'b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
+    expect(getNonDiagnosticEffects(effects)).toEqual([
+      { type: 'persist', write: 2, ops: [hardState(7, null)] },
+    ]);
+    expect(state.role).toEqual({ name: 'follower' });
+  });
+
+  it('a leader that sees a higher term becomes a follower and restarts its election timer', () => {
+    const state = electAsLeader(createServer({ currentTerm: 1 }));
+    const effects = deliver(state, 'b', {
+      type: 'appendEntriesResponse',
+      success: false,
+      term: 9,
+      prevLogIndex: 0,
+      conflictTerm: null,
+      conflictIndex: 1,
+      round: 0,
+    });
+    expect(getNonDiagnosticEffects(effects)).toEqual([
+      { type: 'persist', write: 3, ops: [hardState(9, null)] },
+      { type: 'cancelTimer', timer: 'heartbeat' },
+      electionTimer,
+    ]);
+    expect(state.role).toEqual({ name: 'follower' });
+    expect(getTraceNotes(effects)).toEqual([
+      { code: 'stepped-down', data: { was: 'leader', reason: 'higher-term', term: 9, from: 'b' } },
+    ]);
+  });
+
+  it('rejects a request with a stale term and includes the current term in the response', () => {
+    const state = createServer({ currentTerm: 5 });
+    expect(getNonDiagnosticEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
+      {
+        type: 'send',
+        to: 'b',
+        message: {
+          type: 'appendEntriesResponse',
+          success: false,
+          term: 5,
+          prevLogIndex: 0,
+          conflictTerm: null,
+          conflictIndex: 1,
+          round: 0,
+        },
+      },
+    ]);
+    expect(getSentMessages(deliver(state, 'b', vote(4)))).toEqual([
+      { to: 'b', message: { type: 'requestVoteResponse', term: 5, voteGranted: false } },
+    ]);
+    expect(state.leader).toBeNull();
+  });
+
+  it('ignores a vote response from an earlier term', () => {
+    const state = createServer({ currentTerm: 5 }, { preVote: false });
+    fireTimer(state, 'election');
+    expect(deliver(state, 'b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
+    expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
+  });
+
+  it('grants a vote to a candidate that is not in its own configuration (section 6)', () => {
+    const state = createServer({ currentTerm: 1 });
+    deliver(state, 'newcomer', vote(9));
+    expect(state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });
+  });
+
+  it('does not count votes or pre-votes from non-voters', () => {
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
+    fireTimer(state, 'election');
+    completeWrite(state, 1);
+    deliver(state, 'stranger', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    expect(state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
+    const asking = createServer({ voters: ['a', 'b', 'c'] });
+    fireTimer(asking, 'election');
+    const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
+    expect(deliver(asking, 'stranger', yes)).toEqual([]);
+    expect(asking.role).toEqual({ name: 'pre-candidate', votes: { a: 'yes' } });
+  });
+});
+
+describe('starting an election (5.2)', () => {
+  it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
+    const state = createServer({ currentTerm: 2, terms: [1, 2] });
+    const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
+    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
+      electionTimer,
+      ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message })),
+    ]);
+    expect(state).toMatchObject({ currentTerm: 2, votedFor: null, role: { name: 'pre-candidate' } });
+  });
+
+  it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
+    const state = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
+    const message = {
+      type: 'requestVote',
+      term: 3,
+      lastLogIndex: 2,
+      lastLogTerm: 2,
+      leadershipTransfer: false,
+    };
+    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
+      electionTimer,
+      { type: 'persist', write: 1, ops: [hardState(3, 'a')] },
+      ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message, after: 1 })),
+    ]);
+  });
+
+  it('does not send RequestVote until the candidate’s last log entry is on disk', () => {
+    const state = createServer({ currentTerm: 1 }, { preVote: false });
+    deliver(state, 'b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
+    const { lastWrite } = state.durability;
+    const effects = fireTimer(state, 'election');
+    expect(getSentMessages(effects)[0]?.message).toMatchObject({ type: 'requestVote', lastLogIndex: 1 });
+    for (const effect of effects) if (effect.type === 'send') expect(effect.after).toBeGreaterThan(lastWrite);
+  });
+
+  it('starts an election on a quorum of pre-votes, not counting rejections or stale responses', () => {
+    const state = createServer({ currentTerm: 2 });
+    fireTimer(state, 'election');
+    const answer = (from: string, requestTerm: number, voteGranted: boolean) =>
+      deliver(state, from, { type: 'requestPreVoteResponse', term: 2, requestTerm, voteGranted });
+    expect(answer('b', 1, true)).toEqual([]);
+    expect(answer('c', 2, false)).toEqual([]);
+    expect(answer('d', 2, true)).toEqual([]);
+    expect(state.role).toMatchObject({ name: 'pre-candidate' });
+    answer('e', 2, true);
+    expect(state).toMatchObject({ currentTerm: 3, votedFor: 'a', role: { name: 'candidate' } });
+  });
+
+  it('does not start an election if the term is the largest safe integer', () => {
+    const state = createServer({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
+    const effects = fireTimer(state, 'election');
+    expect(getSentMessages(effects)).toEqual([]);
+    expect(getTraceNotes(effects).map(({ code }) => code)).toContain('no-term-left');
+    expect(state.currentTerm).toBe(Number.MAX_SAFE_INTEGER);
+  });
+
+  it('counts the candidate’s own vote only once it is durable', () => {
+    const state = createServer({ voters: ['a'] });
+    fireTimer(state, 'election');
+    expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
+    completeWrite(state, 1);
+    expect(state.role.name).toBe('leader');
+  });
+
+  it('restarts the election timer after winning the PreVote (Figure 2)', () => {
+    const state = createServer({ voters: ['a', 'b', 'c'] });
+    fireTimer(state, 'election');
+    const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
+    expect(deliver(state, 'b', yes)).toContainEqual(electionTimer);
+    const cluster = new TestCluster(3);
+    const begunAt = cluster.nowMs;
+    new SlowLinks(cluster, 70).advance(10_000, () => cluster.leader() !== null);
+    expect(cluster.nowMs - begunAt).toBeLessThan(1_000);
+  });
+
+  it('logs the vote counts of a failed PreVote at the next election timeout', () => {
+    const state = createServer({ currentTerm: 2 });
+    fireTimer(state, 'election');
+    deliver(state, 'b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
+    expect(getTraceNotes(fireTimer(state, 'election'))).toEqual([
+      { code: 'pre-vote-not-won', data: { term: 2, yes: 1, no: 1 } },
+    ]);
+  });
+
+  it('samples each election timeout from the whole configured range', () => {
+    const state = createServer({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
+    const sampled = new Set<number>();
+    for (let i = 0; i < 300; i++) {
+      for (const effect of fireTimer(state, 'election'))
+        if (effect.type === 'setTimer') sampled.add(effect.afterMs);
+    }
+    expect([...sampled].sort((x, y) => x - y)).toEqual([100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
+  });
+});
+
+describe('voting (5.2, 5.4.1)', () => {
+  it('persists a vote for the first candidate before it responds', () => {
+    const state = createServer({ currentTerm: 3 });
+    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3)))).toEqual([
+      { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
+      electionTimer,
+      {
+        type: 'send',
+        to: 'b',
+        message: { type: 'requestVoteResponse', term: 3, voteGranted: true },
+        after: 1,
+      },
+    ]);
+  });
+
+  it('rejects a second candidate in the same term', () => {
+    const state = createServer({ currentTerm: 3 });
+    deliver(state, 'b', vote(3));
+    const effects = deliver(state, 'c', vote(3));
+    expect(getSentMessages(effects)).toEqual([
+      { to: 'c', message: { type: 'requestVoteResponse', term: 3, voteGranted: false } },
+    ]);
+    expect(getTraceNotes(effects)).toEqual([
+      { code: 'vote-refused', data: { to: 'c', term: 3, reason: 'already-voted' } },
+    ]);
+    expect(state.votedFor).toBe('b');
+  });
+
+  it('remembers its vote across a restart', () => {
+    const state = createServer({ currentTerm: 3, votedFor: 'b' });
+    expect(getSentMessages(deliver(state, 'c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
+    expect(getSentMessages(deliver(state, 'b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
+  });
+
+  it('grants a repeated request from the same candidate without another disk write', () => {
+    const state = createServer({ currentTerm: 3 });
+    deliver(state, 'b', vote(3));
+    completeWrite(state, 1);
+    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3)))).toEqual([
+      electionTimer,
+      { type: 'send', to: 'b', message: { type: 'requestVoteResponse', term: 3, voteGranted: true } },
+    ]);
+  });
+
+  it.each([
+    ['an earlier last term and a longer log', [1, 3], vote(4, 9, 2), 'log-older'],
+    ['the same last term and a shorter log', [1, 3], vote(4, 1, 3), 'log-shorter'],
+    ['the same last term and length', [1, 3], vote(4, 2, 3), null],
+    ['the same last term and a longer log', [1, 3], vote(4, 3, 3), null],
+    ['a later last term and a shorter log', [1, 3, 3], vote(5, 1, 4), null],
+  ] as const)('applies the up-to-date rule to a candidate with %s', (_what, terms, message, refusal) => {
+    const effects = deliver(createServer({ currentTerm: 3, terms }), 'b', message);
+    expect(getSentMessages(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
+    expect(getTraceNotes(effects)[0]).toMatchObject(
+      refusal === null ? { code: 'vote-granted' } : { code: 'vote-refused', data: { reason: refusal } },
+    );
+  });
+
+  it('grants pre-votes to several candidates with higher terms without persisting anything', () => {
+    const state = createServer({ currentTerm: 2 });
+    for (const from of ['b', 'c']) {
+      expect(
+        getNonDiagnosticEffects(
+          deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 }),
+        ),
+      ).toEqual([
+        {
+          type: 'send',
+          to: from,
+          message: { type: 'requestPreVoteResponse', term: 2, requestTerm: 4, voteGranted: true },
+        },
+      ]);
+    }
+    expect(state).toMatchObject({ currentTerm: 2, votedFor: null });
+  });
+
+  it('rejects pre-votes and ignores vote requests while a leader is active (dissertation 4.2.3)', () => {
+    const state = createServer({ currentTerm: 2 });
+    deliver(state, 'e', heartbeat(2));
+    const ask = { type: 'requestPreVote', term: 2, lastLogIndex: 5, lastLogTerm: 2 } as const;
+    expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 149))[0]?.message).toMatchObject({
+      voteGranted: false,
+    });
+    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
+    expect(state.currentTerm).toBe(2);
+    expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 150))[0]?.message).toMatchObject({
+      voteGranted: true,
+    });
+    expect(getSentMessages(deliver(state, 'b', vote(3, 5, 2), testNowMs + 150))[0]?.message).toMatchObject({
+      voteGranted: true,
+    });
+  });
+});
+
+describe('the outcome of an election (5.2)', () => {
+  const candidate = () => {
+    const state = createServer({ currentTerm: 1, terms: [1] }, { preVote: false });
+    fireTimer(state, 'election');
+    completeWrite(state, 1);
+    return state;
+  };
+
+  it('a candidate with a majority becomes leader, then persists and replicates a no-op', () => {
+    const state = candidate();
+    deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    const entry = { term: 2, kind: 'noop' };
+    const message = {
+      type: 'appendEntries',
+      term: 2,
+      prevLogIndex: 1,
+      prevLogTerm: 1,
+      entries: [entry],
+      leaderCommit: 0,
+      round: 0,
+    };
+    expect(
+      getNonDiagnosticEffects(
+        deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true }),
+      ),
+    ).toEqual([
+      { type: 'cancelTimer', timer: 'election' },
+      { type: 'setTimer', timer: 'heartbeat', afterMs: 50 },
+      { type: 'persist', write: 2, ops: [{ kind: 'append', index: 2, value: entry }] },
+      ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message })),
+    ]);
+  });
+
+  it('counts a duplicate vote only once', () => {
+    const state = candidate();
+    deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    expect(state.role.name).toBe('candidate');
+  });
+
+  it('a candidate becomes a follower on AppendEntries from a leader of the same term', () => {
+    const state = candidate();
+    const notification = {
+      type: 'send',
+      to: 'a',
+      message: { type: 'clientResponses', applied: 0, leader: 'd', responses: [] },
+    };
+    expect(deliver(state, 'd', heartbeat(2))).toContainEqual(expect.objectContaining(notification));
+    expect(state).toMatchObject({ role: { name: 'follower' }, leader: 'd', currentTerm: 2, votedFor: 'a' });
+    expect(deliver(state, 'd', heartbeat(2))).not.toContainEqual(expect.objectContaining(notification));
+  });
+
+  it('a candidate stays a candidate on AppendEntries from an earlier term', () => {
+    const state = candidate();
+    deliver(state, 'd', heartbeat(1));
+    expect(state.role.name).toBe('candidate');
+  });
+
+  it('split votes repeat indefinitely when timeouts are not randomised', () => {
+    const fixed = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150, preVote: false };
+    const cluster = new TestCluster(4, fixed);
+    // All timers fire before any message is delivered, so every node votes for itself.
+    for (let round = 0; round < 30; round++) {
+      for (const id of cluster.ids) cluster.fire(id, 'election');
+      cluster.settle();
+      expect(cluster.ids.map((id) => cluster.state(id).role.name)).not.toContain('leader');
+    }
+    expect(cluster.state('s1').currentTerm).toBe(30);
+  });
+
+  it('randomised timeouts resolve a split vote', () => {
+    const cluster = new TestCluster(4, { preVote: false });
+    for (const id of cluster.ids) cluster.fire(id, 'election');
+    cluster.settle();
+    cluster.advance(5_000);
+    expect(cluster.ids.filter((id) => cluster.state(id).role.name === 'leader')).toHaveLength(1);
+  });
+});
+
+describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent election timeouts")', () => {
+  it('a leader keeps sending heartbeats to all followers, so that none starts an election', () => {
+    const state = electAsLeader(createServer({ currentTerm: 1 }));
+    const beats = getSentMessages(fireTimer(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
+    expect(beats).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
+    const cluster = new TestCluster(5);
+    cluster.elect('s2');
+    const { currentTerm } = cluster.state('s2');
+    cluster.advance(10_000);
+    for (const id of cluster.ids) expect(cluster.state(id)).toMatchObject({ currentTerm, leader: 's2' });
+  });
+});
+
+describe('a disruptive server', () => {
+  const partitionAndHeal = (preVote: boolean) => {
+    const cluster = new TestCluster(3, { preVote });
+    cluster.elect('s1');
+    const reaches = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
+    cluster.advance(3_000, reaches);
+    const termBefore = cluster.state('s1').currentTerm;
+    cluster.advance(1_000);
+    return { cluster, termBefore };
+  };
+
+  it('with PreVote, a partitioned server rejoins without deposing the leader', () => {
+    const { cluster, termBefore } = partitionAndHeal(true);
+    expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm: termBefore });
+    expect(cluster.state('s3')).toMatchObject({ leader: 's1', currentTerm: termBefore });
+  });
+
+  it('without PreVote, a partitioned server rejoins with a higher term and deposes the leader', () => {
+    const { cluster, termBefore } = partitionAndHeal(false);
+    expect(cluster.state('s1').currentTerm).toBeGreaterThan(termBefore + 3);
+  });
+});
+
+describe('CheckQuorum (dissertation 6.2)', () => {
+  it('an isolated leader steps down within an election timeout and asks its clients to retry', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const [request] = cluster.propose('s1', 'lost');
+    const isolated = ({ from, to }: { from: string; to: string }) => from !== 's1' && to !== 's1';
+    cluster.advance(400, isolated);
+    expect(cluster.state('s1').role.name).not.toBe('leader');
+    expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
+    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
+  });
+
+  it('a leader steps down exactly when no quorum has responded for the maximum election timeout', () => {
+    const options = { electionTimeoutMaxMs: 300 };
+    for (const [ms, role] of [
+      [300, 'leader'],
+      [301, 'follower'],
+    ] as const) {
+      const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+      fireTimer(state, 'heartbeat', testNowMs + ms);
+      expect(state.role.name).toBe(role);
+    }
+  });
+
+  it('a leader stays in its role while a minority is unreachable', () => {
+    const cluster = new TestCluster(5);
+    cluster.elect('s1');
+    const { currentTerm } = cluster.state('s1');
+    cluster.advance(5_000, ({ from, to }) => ![from, to].some((id) => id === 's4' || id === 's5'));
+    expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
+  });
+
+  it('a leader steps down immediately after its clock jumps', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
+    expect(cluster.state('s1')).toMatchObject({ role: { name: 'follower' }, leader: null });
+  });
+
+  it('a follower stops treating the leader as active after its clock jumps', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    expect(cluster.state('s2').grant.until).toBeGreaterThan(cluster.nowMs);
+    cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });
+    expect(cluster.state('s2').grant.until).toBe(0);
+  });
+});

@@ -1,0 +1,133 @@
+import { describe, expect, it } from 'vitest';
+import { lastIndex } from '../log.js';
+import type { RaftMessage } from '../messages.js';
+import {
+  completeWrite,
+  createFilterExcludingNodes,
+  createServer,
+  deliver,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  handleRaftEvent,
+  makeAppendSuccess,
+  SlowLinks,
+  TestCluster,
+  testNowMs,
+} from './index.js';
+
+const write = (request: number, bytes = 1): RaftMessage => ({
+  type: 'clientRequests',
+  client: 'z',
+  hops: 0,
+  configuration: { term: 0, index: 0 },
+  requests: [{ request, mode: 'write', body: new Uint8Array(bytes) }],
+});
+const isBusy = (effects: ReturnType<typeof deliver>) =>
+  getSentMessages(effects).some(
+    ({ message }) =>
+      message.type === 'clientResponses' && message.responses.some(({ status }) => status === 'busy'),
+  );
+
+describe('leader flow control', () => {
+  it('resumes sending to a follower after all in-flight messages to it are lost', () => {
+    const cluster = new TestCluster(3, { inflightMessagesMax: 2 });
+    cluster.elect('s1');
+    const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
+    cluster.settle(createFilterExcludingNodes('s1'));
+    cluster.advance(250);
+    expect(requests.map((request) => cluster.statusesOf(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
+  });
+
+  it('sends a snapshot to a slow follower once the entries it needs are compacted', () => {
+    const cluster = new TestCluster(3, {
+      inflightMessagesMax: 1,
+      entriesPerMessageMax: 1,
+      snapshotEveryEntries: 10,
+      snapshotTrailingEntries: 0,
+    });
+    cluster.elect('s1');
+    const links = new SlowLinks(cluster, ({ to }) => (to === 's3' ? 40 : 1));
+    for (let i = 0; i < 30; i++) {
+      cluster.propose('s1', `${i}`);
+      links.advance(4);
+    }
+    expect(links.advance(500, () => cluster.state('s3').commitIndex === 31)).toBe(true);
+    expect(cluster.notes).toContainEqual({ node: 's1', code: 'snapshot-sent' });
+  });
+
+  it('responds `busy` to writes until a commit brings the log below the uncommitted byte limit', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    const ask = (...numbers: readonly number[]) => {
+      const requests = numbers.map((request) => ({
+        request,
+        mode: 'write' as const,
+        body: new Uint8Array(600),
+      }));
+      const message = {
+        type: 'clientRequests',
+        client: 'z',
+        hops: 0,
+        configuration: { term: 0, index: 0 },
+      } as const;
+      return getSentMessages(deliver(state, 'z', { ...message, requests })).flatMap(({ message: answer }) =>
+        answer.type === 'clientResponses'
+          ? answer.responses.map(({ request, status }) => [request, status])
+          : [],
+      );
+    };
+    expect(ask(1, 2, 3, 4)).toEqual([
+      [3, 'busy'],
+      [4, 'busy'],
+    ]);
+    expect(ask(5)).toEqual([[5, 'busy']]);
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(3, 1));
+    const outcomes = [2, 3].map((index) => ({ index, result: new Uint8Array() }));
+    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    expect(ask(6)).toEqual([]);
+    expect(ask(7, 8)).toEqual([[8, 'busy']]);
+  });
+
+  it('combines several commit index updates into one message', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
+    const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
+      effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(1, 1)))).toBe(true);
+    deliver(state, 'z', write(1));
+    completeWrite(state, state.durability.lastWrite);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(2, 1)))).toBe(false);
+    expect(isNoticeSet(fireTimer(state, 'commit'))).toBe(true);
+    expect(getSentMessages(fireTimer(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
+    deliver(state, 'z', write(2));
+    completeWrite(state, state.durability.lastWrite);
+    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(3, 1)))).toBe(true);
+  });
+
+  it('a new leader with too many uncommitted entries accepts no write until they commit', () => {
+    const state = electAsLeader(
+      createServer(
+        { currentTerm: 1, terms: Array.from({ length: 66 }, () => 1), voters: ['a', 'b', 'c'] },
+        { uncommittedEntriesMax: 64 },
+      ),
+    );
+    expect(isBusy(deliver(state, 'z', write(1)))).toBe(true);
+    deliver(state, 'b', makeAppendSuccess(67, 2));
+    expect(isBusy(deliver(state, 'z', write(2)))).toBe(false);
+    expect(lastIndex(state.log)).toBe(68);
+  });
+
+  it('accepts and replicates a write that exceeds all byte limits if no other write is pending', () => {
+    const options = { uncommittedBytesMax: 1_024, inflightBytesMax: 1_024, bytesPerMessageMax: 1_024 };
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    expect(getSentMessages(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
+      { to: 'b', message: { type: 'appendEntries', prevLogIndex: 1, entries: [{ kind: 'command' }] } },
+    ]);
+    expect(isBusy(deliver(state, 'z', write(2)))).toBe(true);
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
+    expect(isBusy(deliver(state, 'z', write(3)))).toBe(false);
+  });
+});

@@ -1,0 +1,294 @@
+import { describe, expect, it } from 'vitest';
+import type { Configuration } from '../configuration.js';
+import type { RaftMessage } from '../messages.js';
+import {
+  completeWrite,
+  createServer,
+  createServerWithConfiguration,
+  deliver,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  getTraceNotes,
+  makeAppendEntries,
+  makeAppendSuccess,
+  makeConfigurationEntry,
+  makeJointConfiguration,
+  makeReconfigureRequest,
+  makeStableConfiguration,
+  TestCluster,
+  testNowMs,
+  voteGrantedResponse,
+} from './index.js';
+
+describe('non-voting learners during a membership change (Raft dissertation, section 4.2.1)', () => {
+  const learning: Configuration = { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] };
+
+  it('do not count towards election or commit quorums', () => {
+    const state = createServerWithConfiguration(learning, { preVote: false });
+    fireTimer(state, 'election');
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['d', 'e']) deliver(state, from, voteGrantedResponse(2));
+    expect(state.role.name).toBe('candidate');
+    deliver(state, 'b', voteGrantedResponse(2));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['d', 'e']) deliver(state, from, makeAppendSuccess(2, 2));
+    expect(state.commitIndex).toBe(0);
+    deliver(state, 'c', makeAppendSuccess(2, 2));
+    expect(state.commitIndex).toBe(2);
+  });
+
+  it('start no elections but grant votes, since they may already have been promoted', () => {
+    const state = createServer({ currentTerm: 1, voters: ['b', 'c'] });
+    deliver(
+      state,
+      'b',
+      makeAppendEntries([makeConfigurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]),
+      0,
+    );
+    expect(fireTimer(state, 'election')).toEqual([]);
+    const lastLog = { lastLogIndex: 1, lastLogTerm: 1, leadershipTransfer: false };
+    deliver(state, 'c', { type: 'requestVote', term: 2, ...lastLog });
+    expect(state).toMatchObject({ currentTerm: 2, votedFor: 'c' });
+  });
+
+  it('a node outside the initial configuration stays idle until it is added', () => {
+    const cluster = new TestCluster(4, {}, 1, 3);
+    cluster.advance(5_000);
+    expect(cluster.state('s4')).toMatchObject({ role: { name: 'follower' }, currentTerm: 0 });
+  });
+
+  it('the leader keeps a new server as a learner while it lags by more than an election timeout', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
+    deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_000);
+    expect(state.role).toMatchObject({ change: { newcomers: [{ node: 'd', round: 2, isCaughtUp: false }] } });
+    deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_001);
+    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b', 'd']));
+  });
+
+  it('the leader aborts the change when a learner needs too many catch-up rounds', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
+    const answers = [1, 2, 3].map((round) =>
+      deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_000 * round),
+    );
+    expect(answers.map(getTraceNotes)).toEqual([
+      [],
+      [],
+      [
+        { code: 'learner-too-slow', data: { nodes: 'd' } },
+        { code: 'configuration-entered', data: { voters: 'a b c' } },
+      ],
+    ]);
+    // Removing the learners has no requester, so its completion sends no response.
+    completeWrite(state, state.durability.lastWrite);
+    expect(getSentMessages(deliver(state, 'b', makeAppendSuccess(3, 1))).map(({ to }) => to)).not.toContain(
+      undefined,
+    );
+    expect(state.role).toMatchObject({ change: null });
+  });
+
+  it('the leader continues a change past its deadline if all the new voters are responsive', () => {
+    const state = electAsLeader(
+      createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
+    );
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 2));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b'));
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 50))).toEqual([]);
+    expect(state.role).toMatchObject({ change: { target: ['a', 'b'] } });
+  });
+
+  it('the leader aborts the change if a new server never responds, and allows the next change', () => {
+    const cluster = new TestCluster(5, { catchUpTimeoutMs: 2_000 }, 1, 3);
+    cluster.elect('s1');
+    cluster.crash('s4');
+    const dead = cluster.reconfigure('s1', 's1', 's2', 's4');
+    cluster.advance(3_000);
+    expect(cluster.responses).toContainEqual({ request: dead, status: 'refused', reason: 'not-caught-up' });
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
+    const next = cluster.reconfigure('s1', 's1', 's2', 's5');
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request: next, status: 'ok', result: new Uint8Array() });
+  });
+
+  it('the leader cancels a pending change when a request asks to keep the current voters', () => {
+    const cluster = new TestCluster(5, {}, 1, 3);
+    cluster.elect('s1');
+    cluster.crash('s4');
+    const dead = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
+    cluster.advance(1_000);
+    expect(cluster.state('s1').configuration.learners).toEqual(['s4']);
+    const off = cluster.reconfigure('s1', 's1', 's2', 's3');
+    cluster.advance(1_000);
+    expect(cluster.statusesOf(dead)).toEqual(['not-caught-up']);
+    expect(cluster.statusesOf(off)).toEqual(['ok']);
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
+    const next = cluster.reconfigure('s1', 's1', 's2', 's5');
+    cluster.advance(1_000);
+    expect(cluster.statusesOf(next)).toEqual(['ok']);
+  });
+
+  it('the leader does not let an outdated request cancel a change in progress', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    expect(getSentMessages(deliver(state, 'z', makeReconfigureRequest(8, 'a', 'b', 'c')))).toContainEqual({
+      to: 'z',
+      message: expect.objectContaining({ responses: [{ request: 8, status: 'retry' }] }),
+    });
+    expect(state.role).toMatchObject({ change: { target: ['a', 'b', 'd'] } });
+  });
+
+  it.each(['constructor', 'toString'])(
+    'a learner whose id is %s, the name of an inherited object property, is treated like any other node',
+    (name) => {
+      const cluster = new TestCluster(3);
+      cluster.elect('s1');
+      const asked = cluster.reconfigure('s1', 's1', 's2', 's3', name);
+      cluster.advance(cluster.options.catchUpTimeoutMs + 1_000, ({ to }) => to !== name);
+      expect(cluster.statusesOf(asked)).toEqual(['not-caught-up']);
+      expect(cluster.leader()).toBe('s1');
+    },
+  );
+
+  it('the leader sends a snapshot to a learner that needs compacted entries', () => {
+    const cluster = new TestCluster(4, { snapshotEveryEntries: 5, snapshotTrailingEntries: 0 }, 1, 3);
+    cluster.elect('s1');
+    for (let i = 0; i < 20; i++) {
+      cluster.propose('s1', `${i}`);
+      cluster.settle();
+    }
+    const request = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(cluster.state('s4').snapshot).not.toBeNull();
+    expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3', 's4'));
+  });
+
+  it('a server can be added after all the initial voters have left', () => {
+    const cluster = new TestCluster(6, {}, 1, 2);
+    cluster.elect('s1');
+    cluster.reconfigure('s1', 's3', 's4');
+    cluster.advance(1_000);
+    for (const id of ['s1', 's2']) cluster.crash(id);
+    cluster.advance(1_000);
+    const request = cluster.reconfigure(cluster.leader() ?? '', 's3', 's4', 's5');
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(cluster.state('s5').configuration).toEqual(makeStableConfiguration('s3', 's4', 's5'));
+  });
+});
+
+describe('a reconfiguration that includes slow or unreachable servers (Raft dissertation, section 4.2.1)', () => {
+  it('is aborted if the new servers crash after catching up', () => {
+    const cluster = new TestCluster(6, { catchUpTimeoutMs: 5_000 }, 1, 3);
+    cluster.elect('s1');
+    cluster.crash('s6');
+    const change = cluster.reconfigure('s1', 's4', 's5', 's6');
+    cluster.advance(1_000);
+    for (const id of ['s4', 's5']) cluster.crash(id);
+    cluster.advance(1_000);
+    cluster.restart('s6');
+    cluster.advance(5_000);
+    expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
+    const [request] = cluster.propose('s1', 'x');
+    cluster.settle();
+    expect(cluster.statusesOf(request)).toEqual(['ok']);
+  });
+
+  it('delays removing a live voter until a crashed voter returns', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.crash('s3');
+    cluster.advance(5_000);
+    const change = cluster.reconfigure('s1', 's1', 's3');
+    cluster.advance(5_000);
+    expect(cluster.state('s1')).toMatchObject({
+      role: { name: 'leader' },
+      configuration: makeStableConfiguration('s1', 's2', 's3'),
+    });
+    cluster.restart('s3');
+    cluster.advance(500);
+    expect(cluster.statusesOf(change)).toEqual(['ok']);
+    expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's3'));
+  });
+
+  it('waits for all new servers, even if the responsive ones form a majority', () => {
+    const cluster = new TestCluster(6, {}, 1, 3);
+    cluster.elect('s1');
+    cluster.crash('s6');
+    cluster.reconfigure('s1', 's4', 's5', 's6');
+    cluster.advance(500);
+    cluster.crash('s4');
+    cluster.advance(500);
+    cluster.restart('s6');
+    cluster.advance(500);
+    expect(cluster.state('s1').configuration).toMatchObject({ incoming: null, learners: ['s4', 's5', 's6'] });
+  });
+
+  it('does not begin joint consensus if a required voter has never responded to this leader', () => {
+    const cluster = new TestCluster(3);
+    cluster.crash('s3');
+    cluster.elect('s1');
+    cluster.reconfigure('s1', 's1', 's3');
+    cluster.settle();
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
+  });
+
+  it('is aborted at its deadline with an error that names the slow learner', () => {
+    const state = electAsLeader(
+      createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
+    );
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(2, 1));
+    const codes = (effects: ReturnType<typeof deliver>) => getTraceNotes(effects).map(({ code }) => code);
+    expect(codes(fireTimer(state, 'heartbeat', testNowMs + 9))).toEqual([]);
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 10))).toContainEqual({
+      code: 'learner-too-slow',
+      data: { nodes: 'd' },
+    });
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'b', makeAppendSuccess(3, 1));
+    deliver(state, 'z', {
+      ...makeReconfigureRequest(8, 'a', 'c'),
+      configuration: { term: 1, index: 3 },
+    } as RaftMessage);
+    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'c']));
+    expect(codes(fireTimer(state, 'heartbeat', testNowMs + 5_000))).toEqual([]);
+  });
+
+  it('is aborted with an error that names only the unresponsive voter', () => {
+    const state = electAsLeader(
+      createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
+    );
+    deliver(state, 'b', makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'c'));
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 10))).toContainEqual({
+      code: 'learner-too-slow',
+      data: { nodes: 'c' },
+    });
+  });
+
+  it('is refused, leaving the voters unchanged, if a required voter never returns', () => {
+    const cluster = new TestCluster(3, { catchUpTimeoutMs: 2_000 });
+    cluster.elect('s1');
+    cluster.crash('s3');
+    cluster.advance(1_000);
+    const change = cluster.reconfigure('s1', 's1', 's3');
+    cluster.advance(3_000);
+    expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
+    const removal = cluster.reconfigure('s1', 's1', 's2');
+    cluster.advance(500);
+    expect(cluster.statusesOf(removal)).toEqual(['ok']);
+  });
+});

@@ -1,0 +1,162 @@
+import { describe, expect, it } from 'vitest';
+import {
+  completeWrite,
+  createFilterExcludingNodes,
+  createServer,
+  deliver,
+  dropFinalConfigurationEntries,
+  electAsLeader,
+  type InFlightMessage,
+  makeAppendSuccess,
+  makeJointConfiguration,
+  makeReconfigureRequest,
+  makeStableConfiguration,
+  TestCluster,
+  testNowMs,
+} from './index.js';
+
+describe('removing servers', () => {
+  it('a leader that removes itself commits C_new and then transfers leadership', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const request = cluster.reconfigure('s1', 's2', 's3');
+    cluster.advance(300);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(['s2', 's3']).toContain(cluster.leader());
+    expect(cluster.notes.map(({ code }) => code)).toContain('timeout-now');
+  });
+
+  it('a leader that is not in C_new does not count its own copy towards the commit', () => {
+    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 1));
+    deliver(state, 'z', makeReconfigureRequest(7, 'b', 'c'));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(2, 1));
+    completeWrite(state, state.durability.lastWrite);
+    expect(state.configuration).toEqual(makeStableConfiguration('b', 'c'));
+    deliver(state, 'b', makeAppendSuccess(3, 1));
+    expect(state.commitIndex).toBe(2);
+    deliver(state, 'c', makeAppendSuccess(3, 1));
+    expect(state.commitIndex).toBe(3);
+  });
+
+  it('a removed leader steps down after an election timeout if the transfer fails', () => {
+    const cluster = new TestCluster(3, { checkQuorum: false });
+    cluster.elect('s1');
+    cluster.reconfigure('s1', 's2', 's3');
+    const noTimeoutNow = ({ message }: InFlightMessage): boolean => message.type !== 'timeoutNow';
+    cluster.advance(1_500, noTimeoutNow);
+    expect(cluster.state('s1').role.name).toBe('follower');
+    expect(['s2', 's3']).toContain(cluster.leader());
+  });
+
+  it.each([0, 5])(
+    'a removed node learns of its removal and starts no election (commitNoticeMs %s)',
+    (commitNoticeMs) => {
+      const cluster = new TestCluster(3, { commitNoticeMs });
+      cluster.elect('s1');
+      cluster.reconfigure('s1', 's1', 's2');
+      cluster.advance(500);
+      const { currentTerm } = cluster.state('s1');
+      cluster.advance(5_000);
+      expect(cluster.state('s3')).toMatchObject({
+        role: { name: 'follower' },
+        commitIndex: 3,
+        configuration: makeStableConfiguration('s1', 's2'),
+      });
+      expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
+    },
+  );
+
+  it.each([true, false])(
+    'a node that missed its own removal does not disrupt the leader (PreVote %s)',
+    (preVote) => {
+      const cluster = new TestCluster(4, { preVote });
+      cluster.elect('s1');
+      cluster.reconfigure('s1', 's1', 's2', 's3');
+      cluster.advance(1_000, createFilterExcludingNodes('s4'));
+      expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
+      const { currentTerm } = cluster.state('s1');
+      cluster.advance(10_000);
+      expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3', 's4'));
+      expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
+    },
+  );
+
+  it('a server removed by an uncommitted C_new can still become a candidate (dissertation 4.2.2)', () => {
+    const cluster = new TestCluster(2);
+    cluster.elect('s1');
+    cluster.reconfigure('s1', 's2');
+    cluster.settle(dropFinalConfigurationEntries);
+    expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s2'));
+    expect(cluster.state('s2').configuration).toEqual(makeJointConfiguration(['s1', 's2'], ['s2']));
+    cluster.crash('s1');
+    cluster.restart('s1');
+    cluster.advance(3_000);
+    expect(cluster.leader()).toBe('s2');
+    expect(cluster.state('s2').configuration).toEqual(makeStableConfiguration('s2'));
+  });
+
+  it('a removed node can be added again', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.reconfigure('s1', 's1', 's2');
+    cluster.advance(500);
+    cluster.propose('s1', 'meanwhile');
+    const request = cluster.reconfigure('s1', 's1', 's2', 's3');
+    cluster.advance(1_000);
+    expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
+    expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
+  });
+
+  it('the leader removes an unreachable follower and sends it no more messages', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.crash('s3');
+    cluster.advance(1_000);
+    const change = cluster.reconfigure('s1', 's1', 's2');
+    cluster.advance(500);
+    expect(cluster.statusesOf(change)).toEqual(['ok']);
+    const reached = new Set<string>();
+    cluster.propose('s1', 'x');
+    cluster.advance(1_000, ({ to }) => reached.add(to).size > 0);
+    expect([...reached].sort()).toEqual(['s1', 's2']);
+  });
+
+  it('the leader commits pending entries with the smaller quorum after a removal', () => {
+    const cluster = new TestCluster(2);
+    cluster.elect('s1');
+    const change = cluster.reconfigure('s1', 's1');
+    const [request] = cluster.propose('s1', 'x');
+    let reached = 0;
+    // s2 acknowledges C_old,new but no later entry.
+    cluster.advance(100, ({ to }) => to !== 's2' || reached++ < 1);
+    expect([cluster.statusesOf(change), cluster.statusesOf(request)]).toEqual([['ok'], ['ok']]);
+  });
+
+  it('a four-server cluster commits nothing with two servers running, but elects a leader with three', () => {
+    const cluster = new TestCluster(4);
+    cluster.elect('s1');
+    const [lost] = cluster.propose('s1', 'x');
+    cluster.advance(1_000, ({ from, to }) => from < 's3' === to < 's3');
+    expect([cluster.leader(), cluster.statusesOf(lost)]).toEqual([null, ['retry']]);
+    cluster.advance(1_500, createFilterExcludingNodes('s4'));
+    expect(cluster.leader()).not.toBeNull();
+  });
+
+  it('a removed leader transfers leadership to the most up-to-date responsive voter', () => {
+    const state = electAsLeader(
+      createServer({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }),
+    );
+    const answer = (from: string, matchIndex: number, now: number) =>
+      deliver(state, from, makeAppendSuccess(matchIndex, 1), now);
+    for (const from of ['b', 'c', 'd', 'e']) answer(from, 1, testNowMs);
+    deliver(state, 'z', makeReconfigureRequest(7, 'e', 'b', 'c', 'd'));
+    completeWrite(state, state.durability.lastWrite);
+    for (const from of ['b', 'c', 'e']) answer(from, 2, testNowMs);
+    answer('e', 3, testNowMs + 10);
+    answer('b', 2, testNowMs + 320);
+    for (const from of ['c', 'd']) answer(from, 3, testNowMs + 320);
+    expect(state.role).toMatchObject({ name: 'leader', transfer: { to: 'c' } });
+  });
+});

@@ -1,0 +1,523 @@
+import { describe, expect, it } from 'vitest';
+import { emptyDisk } from '../../../core/index.js';
+import { initialClusterConfigurationId } from '../../common/client/index.js';
+import { createConfiguration } from '../configuration.js';
+import { lastIndex } from '../log.js';
+import type { InstallSnapshot } from '../messages.js';
+import { raftServer } from '../raft.js';
+import type { RaftState } from '../state.js';
+import {
+  commandEntry,
+  completeWrite,
+  createServer,
+  deliver,
+  fireTimer,
+  getNonDiagnosticEffects,
+  getSentMessages,
+  getTraceNotes,
+  handleRaftEvent,
+  TestCluster,
+  testNowMs,
+} from './index.js';
+
+const voters = ['a', 'b', 'c', 'd', 'e'];
+const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3): InstallSnapshot => ({
+  type: 'installSnapshot',
+  term,
+  lastIncludedIndex,
+  lastIncludedTerm,
+  configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
+});
+const arrive = (state: RaftState, message: InstallSnapshot) =>
+  handleRaftEvent(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
+const installed = (state: RaftState, index: number) =>
+  handleRaftEvent(state, { type: 'snapshotInstalled', now: testNowMs, index });
+const metaOf = (index: number, term: number) => ({
+  lastIncludedTerm: term,
+  configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
+  compactedIndex: index,
+  compactedTerm: term,
+});
+
+describe('taking snapshots (section 7)', () => {
+  const applied = (options: object) => {
+    const state = createServer({ currentTerm: 2, terms: [1, 1, 2, 2, 2] }, options);
+    deliver(state, 'b', {
+      type: 'appendEntries',
+      term: 2,
+      prevLogIndex: 5,
+      prevLogTerm: 2,
+      entries: [],
+      leaderCommit: 4,
+      round: 0,
+    });
+    const outcomes = [1, 2, 3, 4].map((index) => ({ index, result: new Uint8Array() }));
+    return {
+      state,
+      effects: handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' }),
+    };
+  };
+
+  it('takes a snapshot after enough entries are applied, and keeps the last few of them in the log', () => {
+    const { state, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
+    const meta = {
+      lastIncludedTerm: 2,
+      configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
+      compactedIndex: 2,
+      compactedTerm: 1,
+    };
+    expect(effects).toEqual([
+      { type: 'takeSnapshot', index: 4, meta, ops: [{ kind: 'compactTo', index: 2 }] },
+    ]);
+    expect(state.log.offset).toBe(0);
+    handleRaftEvent(state, { type: 'snapshotTaken', now: testNowMs, index: 4 });
+    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 1 }, epochRuns: [[3, 2]] });
+    expect(state.snapshot).toEqual({ index: 4, meta });
+  });
+
+  it('takes no snapshot while another is being written', () => {
+    const { state } = applied({ snapshotEveryEntries: 1 });
+    expect(state.taking).not.toBeNull();
+    const outcomes = [{ index: 4, result: new Uint8Array() }];
+    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    expect(() =>
+      handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes: [], digest: '' }),
+    ).toThrow('contains at least one result');
+  });
+
+  it('takes no snapshot before the threshold is reached', () => {
+    expect(applied({ snapshotEveryEntries: 5 }).effects).toEqual([]);
+  });
+
+  it('takes no snapshot while committed entries are still being applied', () => {
+    const state = createServer({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
+    deliver(state, 'b', {
+      type: 'appendEntries',
+      term: 2,
+      prevLogIndex: 3,
+      prevLogTerm: 2,
+      entries: [],
+      leaderCommit: 3,
+      round: 0,
+    });
+    const outcomes = [{ index: 1, result: new Uint8Array() }];
+    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+  });
+});
+
+describe('installing snapshots (Figure 13)', () => {
+  it('keeps the election timer running while a server installs the snapshot that makes it a voter', () => {
+    const state = createServer({ currentTerm: 3, voters: ['b', 'c', 'd'] });
+    arrive(state, install(9, 3));
+    expect(fireTimer(state, 'election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
+    installed(state, 9);
+    fireTimer(state, 'election', testNowMs + 150);
+    expect(state.role.name).toBe('pre-candidate');
+  });
+
+  it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 1] });
+    expect(getNonDiagnosticEffects(arrive(state, install(9, 3)))).toEqual([
+      { type: 'setTimer', timer: 'election', afterMs: 150 },
+      {
+        type: 'installSnapshot',
+        index: 9,
+        meta: metaOf(9, 3),
+        ops: [{ kind: 'truncateFrom', index: 1 }],
+      },
+    ]);
+    expect(lastIndex(state.log)).toBe(2);
+    expect(getNonDiagnosticEffects(installed(state, 9))).toEqual([
+      { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
+    ]);
+    expect(state).toMatchObject({
+      commitIndex: 9,
+      appliedIndex: 9,
+      dispatchedIndex: 9,
+      log: { offset: 9, entries: [] },
+    });
+  });
+
+  it('retains later entries if the log contains the snapshot’s last included entry', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 2, 3, 3] });
+    expect(arrive(state, install(2, 2)).find(({ type }) => type === 'installSnapshot')).toMatchObject({
+      ops: [{ kind: 'compactTo', index: 2 }],
+    });
+    installed(state, 2);
+    expect(state.log).toMatchObject({
+      offset: 2,
+      offsetPosition: { term: 2 },
+      entries: [commandEntry(3), commandEntry(3)],
+    });
+    expect(state.durability.durableIndex).toBe(4);
+  });
+
+  it('writes no log changes to disk if the follower’s log is empty', () => {
+    const effects = arrive(createServer({ currentTerm: 3 }), install(2, 2));
+    expect(effects.find(({ type }) => type === 'installSnapshot')).toMatchObject({ ops: [] });
+  });
+
+  it('discards the whole log if it conflicts with the snapshot', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 1, 1, 1] });
+    arrive(state, install(2, 2));
+    installed(state, 2);
+    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 2 }, entries: [], epochRuns: [] });
+  });
+
+  it('discards a snapshot of already committed entries and responds with its match index', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 2, 3] });
+    deliver(state, 'b', {
+      type: 'appendEntries',
+      term: 3,
+      prevLogIndex: 3,
+      prevLogTerm: 3,
+      entries: [],
+      leaderCommit: 3,
+      round: 0,
+    });
+    expect(getNonDiagnosticEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
+      { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 3 } },
+    ]);
+    expect(state.installing).toBeNull();
+  });
+
+  it('acknowledges only durable entries in response to a stale snapshot', () => {
+    const state = createServer({ currentTerm: 3, terms: [1] });
+    deliver(state, 'b', {
+      type: 'appendEntries',
+      term: 3,
+      prevLogIndex: 1,
+      prevLogTerm: 1,
+      entries: [commandEntry(3), commandEntry(3)],
+      leaderCommit: 3,
+      round: 0,
+    });
+    const effects = arrive(state, install(3, 3));
+    expect(getSentMessages(effects)).toEqual([
+      { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 1 } },
+    ]);
+    expect(getTraceNotes(effects)).toEqual([
+      { code: 'snapshot-stale', data: { from: 'b', index: 3, commitIndex: 3 } },
+    ]);
+  });
+
+  it('takes no snapshot of its own while it is installing one', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
+    const message = { type: 'appendEntries', term: 3, prevLogIndex: 2, prevLogTerm: 1, entries: [] } as const;
+    deliver(state, 'b', { ...message, leaderCommit: 2, round: 0 });
+    arrive(state, install(9, 3));
+    const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
+    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    expect(installed(state, 9)).toEqual([]);
+  });
+
+  it('rejects a snapshot from an earlier term', () => {
+    const state = createServer({ currentTerm: 4, terms: [1] });
+    expect(getNonDiagnosticEffects(arrive(state, install(9, 3)))).toEqual([
+      { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 0 } },
+    ]);
+  });
+
+  it('installs a snapshot that arrives while its own snapshot is being written', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
+    deliver(state, 'b', {
+      type: 'appendEntries',
+      term: 3,
+      prevLogIndex: 2,
+      prevLogTerm: 1,
+      entries: [],
+      leaderCommit: 2,
+      round: 0,
+    });
+    const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
+    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    expect(state.taking?.index).toBe(2);
+    expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
+    handleRaftEvent(state, { type: 'snapshotTaken', now: testNowMs, index: 2 });
+    expect(getSentMessages(installed(state, 9))).toEqual([
+      { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
+    ]);
+    expect(state).toMatchObject({ taking: null, snapshot: { index: 9 }, log: { offset: 9 } });
+  });
+
+  it('ignores a second snapshot that arrives while it is installing the first', () => {
+    const state = createServer({ currentTerm: 3 });
+    arrive(state, install(9, 3));
+    const late = {
+      type: 'deliver',
+      now: testNowMs,
+      from: 'c',
+      message: install(12, 4, 4),
+      snapshot: {},
+    } as const;
+    expect(getSentMessages(handleRaftEvent(state, late))).toEqual([]);
+    expect(getSentMessages(installed(state, 9))).toEqual([
+      { to: 'c', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 9 } },
+    ]);
+  });
+
+  it('keeps its state when a snapshot is corrupt, and accepts the next one', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 1] });
+    arrive(state, install(9, 3));
+    handleRaftEvent(state, { type: 'snapshotRejected', now: testNowMs, reason: 'digest' });
+    expect(state).toMatchObject({ installing: null, commitIndex: 0, log: { offset: 0 } });
+    expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
+  });
+
+  it('rejects entries and starts no election during an installation', () => {
+    const state = createServer({ currentTerm: 3, terms: [1, 1] });
+    arrive(state, install(9, 3));
+    const message = {
+      type: 'appendEntries',
+      term: 3,
+      prevLogIndex: 2,
+      prevLogTerm: 1,
+      entries: [commandEntry(3)],
+      leaderCommit: 3,
+      round: 0,
+    } as const;
+    expect(getSentMessages(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
+    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
+      { type: 'setTimer', timer: 'election', afterMs: 150 },
+    ]);
+    expect(lastIndex(state.log)).toBe(2);
+    expect(state.commitIndex).toBe(0);
+  });
+});
+
+describe('a follower that needs compacted entries', () => {
+  const options = { snapshotEveryEntries: 10, snapshotTrailingEntries: 2, checkQuorum: false };
+  /** Creates a cluster in which s1 has compacted far beyond the log of s3, which was unreachable. */
+  const behind = () => {
+    const cluster = new TestCluster(3, options);
+    cluster.elect('s1');
+    const away = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
+    for (let i = 0; i < 30; i++) {
+      cluster.propose('s1', `${i}`);
+      cluster.settle(away);
+    }
+    expect(cluster.state('s1').log.offset).toBeGreaterThan(10);
+    // Advance the clock, because a follower that was just sent a message gets no heartbeat.
+    cluster.nowMs += cluster.options.heartbeatMs;
+    return cluster;
+  };
+  const sentCount = (cluster: TestCluster) =>
+    cluster.notes.filter(({ code }) => code === 'snapshot-sent').length;
+
+  it('catches up with one snapshot followed by entries', () => {
+    const cluster = behind();
+    cluster.fire('s1', 'heartbeat');
+    cluster.settle();
+    expect(cluster.state('s3').snapshot?.index).toBe(cluster.state('s1').snapshot?.index);
+    expect(sentCount(cluster)).toBe(1);
+    cluster.propose('s1', 'after');
+    cluster.settle();
+    expect(cluster.state('s3').commitIndex).toBe(cluster.state('s1').commitIndex);
+  });
+
+  it('receives the snapshot again if the transfer fails', () => {
+    const cluster = behind();
+    for (let i = 0; i < 2; i++) {
+      cluster.fire('s1', 'heartbeat');
+      cluster.settle(({ message }) => message.type !== 'installSnapshot');
+      cluster.nowMs += cluster.options.heartbeatMs;
+    }
+    expect(sentCount(cluster)).toBe(2);
+    cluster.advance(200);
+    expect(cluster.state('s3').commitIndex).toBe(cluster.state('s1').commitIndex);
+  });
+
+  it('is sent only one snapshot at a time, however often it responds', () => {
+    const cluster = behind();
+    const stuck = ({ message }: { message: { type: string } }) => message.type !== 'installSnapshot';
+    cluster.fire('s1', 'heartbeat');
+    for (;;) {
+      cluster.flush();
+      const flight = cluster.inFlight.find(stuck);
+      if (flight === undefined) break;
+      cluster.deliver(flight);
+    }
+    for (let i = 0; i < 5; i++) {
+      cluster.fire('s1', 'heartbeat');
+      cluster.propose('s1', `meanwhile ${i}`);
+      for (const flight of cluster.inFlight.filter(stuck)) cluster.deliver(flight);
+      cluster.flush();
+    }
+    expect(cluster.inFlight.filter((flight) => !stuck(flight))).toHaveLength(1);
+    expect(sentCount(cluster)).toBe(1);
+  });
+
+  it('is not sent a second snapshot when its link reconnects during the transfer', () => {
+    const state = leaderSendingSnapshot(false);
+    const rejection = { type: 'appendEntriesResponse', success: false, term: 3, round: 0 } as const;
+    for (const type of ['peerDown', 'peerUp'] as const)
+      handleRaftEvent(state, { type, now: testNowMs, peer: 'b' });
+    const conflict = { prevLogIndex: 5, conflictTerm: null, conflictIndex: 1 };
+    expect(deliver(state, 'b', { ...rejection, ...conflict })).toEqual([]);
+    expect(modeOf(state)).toBe('snapshot');
+  });
+
+  it('is sent no entries until its response shows that it no longer needs the snapshot', () => {
+    const state = leaderSendingSnapshot(false);
+    const answer = (to: RaftState, matchIndex: number) =>
+      deliver(to, 'b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
+    expect(answer(state, 4)).toEqual([]);
+    expect(modeOf(state)).toBe('snapshot');
+    answer(state, 5);
+    expect(modeOf(state)).toBe('replicate');
+    // With no transfer in progress, the same response triggers a snapshot.
+    const probing = leaderSendingSnapshot();
+    handleRaftEvent(probing, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    expect(answer(probing, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
+  });
+
+  it('has its log position checked again if it never confirms installing a received snapshot', () => {
+    const state = leaderSendingSnapshot();
+    const before = getSentMessages(fireTimer(state, 'heartbeat', testNowMs + 1_999)).find(
+      ({ to }) => to === 'b',
+    );
+    expect(before?.message).toMatchObject({ type: 'appendEntries', prevLogIndex: 5 });
+    expect(modeOf(state)).toBe('snapshot');
+    fireTimer(state, 'heartbeat', testNowMs + 2_000);
+    expect(modeOf(state)).toBe('probe');
+  });
+});
+
+/**
+ * Creates a leader whose log is compacted up to index 5. If `isSent`, `b` has received its snapshot at
+ * `nowMs`.
+ */
+function leaderSendingSnapshot(isSent = true): RaftState {
+  const state = raftServer.create({
+    self: 'a',
+    run: 'run',
+    voters: ['a', 'b', 'c'],
+    options: createServer().options,
+    seed: 1,
+  });
+  const disk = {
+    values: { hardState: { currentTerm: 2, votedFor: null } },
+    log: [{ index: 6, value: commandEntry(2) }],
+    snapshot: {
+      index: 5,
+      meta: {
+        ...metaOf(5, 1),
+        configuration: {
+          ...initialClusterConfigurationId,
+          configuration: createConfiguration(['a', 'b', 'c']),
+        },
+      },
+    },
+  };
+  raftServer.step(state, { type: 'start', now: testNowMs, disk });
+  fireTimer(state, 'election');
+  deliver(state, 'c', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: true });
+  completeWrite(state, 1);
+  deliver(state, 'c', { type: 'requestVoteResponse', term: 3, voteGranted: true });
+  const rejection = {
+    type: 'appendEntriesResponse',
+    success: false,
+    term: 3,
+    conflictTerm: null,
+    round: 0,
+  } as const;
+  const effects = deliver(state, 'b', { ...rejection, prevLogIndex: 6, conflictIndex: 1 });
+  expect(effects.filter(({ type }) => type === 'sendSnapshot')).toHaveLength(1);
+  expect(getTraceNotes(effects)).toContainEqual({
+    code: 'snapshot-sent',
+    data: { to: 'b', index: 5, nextIndex: 1 },
+  });
+  if (isSent) handleRaftEvent(state, { type: 'snapshotSent', now: testNowMs, to: 'b', ok: true });
+  deliver(
+    state,
+    'c',
+    { type: 'appendEntriesResponse', success: true, term: 3, matchIndex: 7, round: 0 },
+    testNowMs + 2_400,
+  );
+  return state;
+}
+
+function modeOf(state: RaftState): string | undefined {
+  return state.role.name === 'leader' ? state.role.progress['b']?.mode : undefined;
+}
+
+describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
+  it('restores the snapshot, log, term and vote, and resets the commit index to the snapshot', () => {
+    const cluster = new TestCluster(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
+    cluster.elect('s1');
+    for (let i = 0; i < 8; i++) {
+      cluster.propose('s1', `${i}`);
+      cluster.settle();
+    }
+    const before = cluster.state('s2');
+    cluster.crash('s2');
+    cluster.restart('s2');
+    const after = cluster.state('s2');
+    expect(after).toMatchObject({
+      currentTerm: before.currentTerm,
+      votedFor: before.votedFor,
+      log: before.log,
+      snapshot: before.snapshot,
+      commitIndex: before.snapshot?.index,
+      appliedIndex: before.snapshot?.index,
+      role: { name: 'follower' },
+      leader: null,
+    });
+    cluster.advance(1_000);
+    expect(cluster.state('s2').commitIndex).toBe(cluster.state('s1').commitIndex);
+  });
+
+  it('receives unacknowledged entries again after losing them in a crash', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.propose('s1', 'kept');
+    cluster.settle();
+    cluster.propose('s1', 'torn');
+    for (const flight of [...cluster.inFlight]) cluster.deliver(flight);
+    // s2 has the entry only in memory and has not acknowledged it.
+    expect(lastIndex(cluster.state('s2').log)).toBe(3);
+    expect(cluster.inFlight).toEqual([]);
+    cluster.crash('s2');
+    cluster.restart('s2');
+    expect(lastIndex(cluster.state('s2').log)).toBe(2);
+    cluster.advance(500);
+    expect(lastIndex(cluster.state('s2').log)).toBe(lastIndex(cluster.state('s1').log));
+  });
+
+  it('throws on startup if the disk contents are invalid', () => {
+    const start = (disk: object) => {
+      const state = createServer();
+      return () => raftServer.step(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, ...disk } });
+    };
+    expect(start({ values: { hardState: { currentTerm: -1, votedFor: null } } })).toThrow();
+    expect(start({ log: [{ index: 1, value: { term: 1, kind: 'strange' } }] })).toThrow();
+    expect(start({ log: [{ index: 2, value: commandEntry(1) }] })).toThrow('the log on disk has no gaps');
+    const snapshot = { index: 3, meta: { ...metaOf(3, 1), compactedIndex: 1 } };
+    expect(start({ snapshot, log: [{ index: 2, value: commandEntry(1) }] })).toThrow(
+      'reaches the snapshot index',
+    );
+  });
+
+  it('skips entries on disk that the snapshot covers', () => {
+    const state = createServer();
+    const log = [1, 2, 3].map((index) => ({ index, value: commandEntry(1) }));
+    const disk = { ...emptyDisk, snapshot: { index: 2, meta: metaOf(2, 1) }, log };
+    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
+    expect(state.log).toMatchObject({ offset: 2, entries: [commandEntry(1)] });
+  });
+
+  it('sends no vote response before the vote is durable', () => {
+    const state = createServer({ currentTerm: 1 });
+    const effects = deliver(state, 'b', {
+      type: 'requestVote',
+      term: 1,
+      lastLogIndex: 0,
+      lastLogTerm: 0,
+      leadershipTransfer: false,
+    });
+    expect(effects.filter((effect) => effect.type === 'send' && effect.after === undefined)).toEqual([]);
+    completeWrite(state, 1);
+    expect(state.durability.durableWrite).toBe(1);
+  });
+});

@@ -1,0 +1,259 @@
+import { describe, expect, it } from 'vitest';
+import type { Epoch } from '../../../core/index.js';
+import type { RaftMessage } from '../messages.js';
+import type { RaftState } from '../state.js';
+import {
+  completeWrite,
+  createServer,
+  deliver,
+  electAsLeader,
+  fireTimer,
+  getSentMessages,
+  getTraceNotes,
+  type InFlightMessage,
+  makeAppendEntries,
+  makeConfigurationEntry,
+  makeStableConfiguration,
+  TestCluster,
+  testNowMs,
+} from './index.js';
+
+const transfer = (request: number, to: string): RaftMessage => ({
+  type: 'controlRequest',
+  client: 'z',
+  hops: 0,
+  configuration: { term: 0, index: 0 },
+  request,
+  action: { kind: 'transferLeadership', to },
+});
+const write = (request: number): RaftMessage => ({
+  type: 'clientRequests',
+  client: 'z',
+  hops: 0,
+  configuration: { term: 0, index: 0 },
+  requests: [{ request, mode: 'write', body: new Uint8Array(8) }],
+});
+const accepted = (matchIndex: number, term: Epoch): RaftMessage => ({
+  type: 'appendEntriesResponse',
+  success: true,
+  term,
+  matchIndex,
+  round: 0,
+});
+const timeoutNow = (term: Epoch): RaftMessage => ({ type: 'timeoutNow', term });
+
+/** Creates leader `a` of `b` and `c` in term 1. The followers have not responded yet. */
+const leading = (options = {}): RaftState =>
+  electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+const done = (request: number) => ({ request, status: 'ok', result: new Uint8Array() });
+
+describe('leadership transfer (dissertation 3.10)', () => {
+  it('makes the target leader of the next term without a PreVote, and reports success', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const { currentTerm } = cluster.state('s1');
+    const request = cluster.transfer('s1', 's3');
+    cluster.settle(({ message }) => message.type !== 'requestPreVote');
+    expect(cluster.leader()).toBe('s3');
+    expect(cluster.state('s3').currentTerm).toBe(currentTerm + 1);
+    expect(cluster.responses).toEqual([done(request)]);
+    const again = cluster.transfer('s1', 's3');
+    cluster.settle();
+    expect(cluster.responses).toContainEqual(done(again));
+  });
+
+  it('asks the requester to retry if a different server becomes leader', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const request = cluster.transfer('s1', 's3');
+    cluster.settle(({ message }) => message.type !== 'timeoutNow');
+    cluster.elect('s2');
+    expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
+  });
+
+  it('sends TimeoutNow only after the target has the whole log', () => {
+    const state = leading();
+    const effects = deliver(state, 'z', transfer(7, 'b'));
+    expect(getSentMessages(effects)).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
+    expect(getSentMessages(deliver(state, 'c', accepted(1, 1)))).not.toContainEqual({
+      to: 'b',
+      message: timeoutNow(1),
+    });
+    expect(getSentMessages(deliver(state, 'b', accepted(1, 1)))).toContainEqual({
+      to: 'b',
+      message: timeoutNow(1),
+    });
+  });
+
+  it('the leader answers writes with a `busy` status during a transfer', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.transfer('s1', 's2');
+    const [request] = cluster.propose('s1', 'x');
+    expect(cluster.responses).toContainEqual({ request, status: 'busy' });
+    cluster.settle();
+    cluster.propose('s2', 'x');
+    cluster.settle();
+    expect(cluster.state('s2').commitIndex).toBe(cluster.state('s2').log.entries.length);
+  });
+
+  it('marks the target’s RequestVote as a transfer, so that voters with an active leader grant it', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const asked: RaftMessage[] = [];
+    cluster.transfer('s1', 's2');
+    cluster.settle(({ message }) => {
+      if (message.type === 'requestVote') asked.push(message);
+      return true;
+    });
+    expect(asked).toMatchObject([{ leadershipTransfer: true }, { leadershipTransfer: true }]);
+    expect(cluster.leader()).toBe('s2');
+  });
+
+  it('aborts the transfer after an election timeout and resumes accepting writes', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const request = cluster.transfer('s1', 's2');
+    const silent = ({ from, to }: InFlightMessage): boolean => from !== 's2' && to !== 's2';
+    cluster.advance(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
+    expect(cluster.responses).toContainEqual({ request, status: 'refused', reason: 'not-transferred' });
+    const [next] = cluster.propose('s1', 'x');
+    cluster.settle(silent);
+    expect(cluster.responses).toContainEqual(expect.objectContaining({ request: next, status: 'ok' }));
+  });
+
+  it('resends a lost TimeoutNow', () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    cluster.transfer('s1', 's2');
+    let lost = 0;
+    cluster.advance(200, ({ message }) => message.type !== 'timeoutNow' || lost++ > 0);
+    expect(cluster.leader()).toBe('s2');
+  });
+
+  it('the leader sends TimeoutNow once, and then repeats it on each heartbeat until the transfer is aborted', () => {
+    const state = leading();
+    deliver(state, 'b', accepted(1, 1));
+    const isAsked = (effects: ReturnType<typeof deliver>) =>
+      getSentMessages(effects).some(({ message }) => message.type === 'timeoutNow');
+    const begun = deliver(state, 'z', transfer(1, 'b'));
+    expect(isAsked(begun)).toBe(true);
+    expect(getTraceNotes(begun)).toEqual([{ code: 'transfer-began', data: { to: 'b' } }]);
+    expect(isAsked(deliver(state, 'b', accepted(1, 1)))).toBe(false);
+    expect(isAsked(fireTimer(state, 'heartbeat', testNowMs + 50))).toBe(true);
+    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 150))).toEqual([
+      { code: 'transfer-aborted', data: { to: 'b' } },
+    ]);
+  });
+
+  it.each<[string, object]>([
+    ['a transfer', { kind: 'transferLeadership', to: 'b' }],
+    ['a change of voters', { kind: 'reconfigure', voters: ['a', 'b'] }],
+  ])('answers `busy` once 64 requests are waiting for %s', (_what, action) => {
+    const state = leading();
+    const ask = (request: number) =>
+      getSentMessages(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
+    for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
+    expect(ask(64)).toEqual([]);
+    const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
+    expect(ask(65)).toMatchObject(busy(65));
+    // The same request number from another client is a different request.
+    const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
+    expect(getSentMessages(deliver(state, 'y', other))).toMatchObject(busy(64));
+  });
+
+  it('ignores TimeoutNow from an earlier term', () => {
+    const state = createServer({ currentTerm: 3 });
+    expect(deliver(state, 'b', timeoutNow(2))).toEqual([]);
+    expect(state.role.name).toBe('follower');
+  });
+
+  it('a transfer to the current leader succeeds immediately, and one to an invalid target is refused', () => {
+    const state = leading();
+    const answer = (effects: ReturnType<typeof deliver>) =>
+      getSentMessages(effects).flatMap(({ message }) =>
+        message.type === 'clientResponses' ? message.responses : [],
+      );
+    expect(answer(deliver(state, 'z', transfer(1, 'a')))).toEqual([done(1)]);
+    expect(answer(deliver(state, 'z', transfer(2, 'nobody')))).toEqual([
+      { request: 2, status: 'refused', reason: 'bad-voters' },
+    ]);
+    expect(answer(deliver(state, 'z', transfer(3, 'b')))).toEqual([]);
+    expect(answer(deliver(state, 'z', transfer(4, 'c')))).toEqual([
+      { request: 4, status: 'refused', reason: 'change-in-progress' },
+    ]);
+    expect(answer(deliver(state, 'z', transfer(5, 'b')))).toEqual([]);
+  });
+
+  it('the leader answers a reconfiguration request with a `busy` status during a transfer', () => {
+    const state = leading();
+    deliver(state, 'z', transfer(1, 'b'));
+    const voters = ['a', 'b'];
+    const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
+    const action = { kind: 'reconfigure' as const, voters };
+    const effects = deliver(state, 'z', { type: 'controlRequest', ...about, request: 2, action });
+    expect(getSentMessages(effects)).toMatchObject([
+      { message: { responses: [{ request: 2, status: 'busy' }] } },
+    ]);
+    deliver(state, 'c', accepted(1, 1));
+    expect(state.configuration.incoming).toBeNull();
+  });
+
+  it('appends writes again after an aborted transfer', () => {
+    const state = leading();
+    deliver(state, 'z', transfer(1, 'b'));
+    deliver(state, 'c', accepted(1, 1), testNowMs + 140);
+    fireTimer(state, 'heartbeat', testNowMs + 150);
+    completeWrite(state, state.durability.lastWrite);
+    deliver(state, 'z', write(2));
+    expect(state.log.entries).toHaveLength(2);
+  });
+
+  /** Creates a cluster in which a TimeoutNow from s1 to s2 is in flight. */
+  const startTransfer = () => {
+    const cluster = new TestCluster(3);
+    cluster.elect('s1');
+    const request = cluster.transfer('s1', 's2');
+    const flight = cluster.inFlight.find(({ message }) => message.type === 'timeoutNow');
+    if (flight === undefined) throw new Error('the leader sent no TimeoutNow');
+    return { cluster, request, flight };
+  };
+
+  it('elects the target immediately if the leader crashes after sending TimeoutNow', () => {
+    const { cluster, flight } = startTransfer();
+    cluster.crash('s1');
+    cluster.deliver(flight);
+    cluster.settle();
+    expect(cluster.leader()).toBe('s2');
+  });
+
+  it('keeps the old leader if the target crashes before receiving TimeoutNow', () => {
+    const { cluster, request } = startTransfer();
+    cluster.crash('s2');
+    cluster.advance(400);
+    expect(cluster.statusesOf(request)).toEqual(['not-transferred']);
+    const [next] = cluster.propose('s1', 'x');
+    cluster.settle();
+    expect(cluster.statusesOf(next)).toEqual(['ok']);
+  });
+
+  it('still elects a leader if the target’s election fails', () => {
+    const { cluster } = startTransfer();
+    let lost = 0;
+    cluster.advance(2_000, ({ message }) => message.type !== 'requestVote' || lost++ > 1);
+    const leader = cluster.leader() ?? '';
+    const [next] = cluster.propose(leader, 'x');
+    cluster.settle();
+    expect(cluster.statusesOf(next)).toEqual(['ok']);
+  });
+
+  it('a removed server ignores TimeoutNow', () => {
+    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+    const removal = makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('b', 'c'))], {
+      leaderCommit: 1,
+    });
+    deliver(state, 'b', removal);
+    expect(deliver(state, 'b', timeoutNow(1))).toEqual([]);
+    expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
+  });
+});

@@ -1,0 +1,38 @@
+import { maxToleratedCrashes, type ProtocolManifest } from '../../core/index.js';
+import { type DetectorMessage, detectorInstanceName } from '../../detector/index.js';
+import { createDeliveryInvariants } from '../common/broadcast/trace-invariants.js';
+import type { ReliableMessage } from './messages.js';
+import { parseOptions, type ReliableBroadcastOptions } from './options.js';
+import { extractEquivocationClaims } from './verification/claims.js';
+
+/** The manifest of reliable broadcast: the metadata that the UI needs without loading the implementation. */
+export const reliableBroadcastManifest = {
+  name: 'reliable',
+  kind: 'broadcast',
+  instances: { server: { runsAt: 'all' }, [detectorInstanceName]: { runsAt: 'all' } },
+  voters: {
+    min: 2,
+    // The room document lists at most nine voters. All other tabs take part as non-voters.
+    max: 9,
+    canChange: false,
+  },
+  parseOptions,
+  mutator: {
+    strategies: [
+      'equivocating',
+      'corrupt-digest',
+      'vote-for-all',
+      'forge-votes',
+      'corrupt-checkpoint',
+      'colluding',
+    ],
+  },
+  faultModel: {
+    // Uniform delivery needs a majority. Otherwise any number of remaining nodes can continue.
+    maxCrashes: (voters, { uniform }) => (uniform ? maxToleratedCrashes(voters) : voters - 1),
+  },
+  invariants: {
+    traceInvariants: ({ fifo }) => createDeliveryInvariants(fifo ? 'fifo-order' : null),
+    claims: extractEquivocationClaims,
+  },
+} satisfies ProtocolManifest<ReliableMessage | DetectorMessage, ReliableBroadcastOptions>;

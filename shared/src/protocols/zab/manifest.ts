@@ -1,0 +1,24 @@
+import { type ProtocolManifest, unsignedMutationStrategies } from '../../core/index.js';
+import { maxVoters } from '../common/client/index.js';
+import type { ZabMessage } from './messages.js';
+import { parseOptions, type ZabOptions } from './options.js';
+import { extractZabClaims } from './verification/claims.js';
+import { traceInvariants } from './verification/trace-invariants.js';
+
+/** ZAB's manifest: the protocol metadata that the UI can use without loading the implementation. */
+export const zabManifest = {
+  name: 'zab',
+  kind: 'log',
+  instances: { server: { runsAt: 'servers' }, client: { runsAt: 'all' } },
+  voters: {
+    min: 3,
+    max: maxVoters,
+    canChange: false,
+    allowsObservers: ({ localReads }: ZabOptions) => localReads,
+  },
+  parseOptions,
+  mutator: { strategies: unsignedMutationStrategies },
+  faultModel: {},
+  // ZAB trusts its servers, so no message is signed.
+  invariants: { traceInvariants: () => traceInvariants, claims: extractZabClaims },
+} satisfies ProtocolManifest<ZabMessage, ZabOptions>;

@@ -1,0 +1,76 @@
+import { OptionsError, parseNamedOptions } from '../../core/index.js';
+import { type ClientOptions, checkClientOptions, clientOptionSpecs } from '../common/client/index.js';
+
+/** Hard limit on the number of transactions in one message. */
+export const maxTransactionsPerMessage = 4_096;
+
+/**
+ * ZAB's options, with ZooKeeper's names where they exist. Durations are in milliseconds on the cluster's
+ * clock, which can be slowed or paused.
+ */
+export type ZabOptions = ClientOptions & {
+  /** The leader's ping interval, and the unit of `syncLimit` and `initLimit`. */
+  readonly tickMs: number;
+  /**
+   * Number of ticks without a message from the leader, or from a quorum, after which a server starts a new
+   * election.
+   */
+  readonly syncLimit: number;
+  /**
+   * The timeout, in ticks, that applies instead of `syncLimit` during synchronization, when followers may
+   * have a lot of data to receive.
+   */
+  readonly initLimit: number;
+  readonly transactionsPerMessageMax: number;
+  readonly bytesPerMessageMax: number;
+  /** Maximum number of unacknowledged PROPOSE messages per follower. */
+  readonly inflightMessagesMax: number;
+  readonly snapshotEveryTransactions: number;
+  /**
+   * Number of transactions retained after a snapshot, so that a slightly lagging follower does not need the
+   * snapshot.
+   */
+  readonly snapshotTrailingTransactions: number;
+  /**
+   * Maximum number of pending requests at the leader. Requests beyond this, or beyond `outstandingMax`
+   * uncommitted transactions, get a `busy` response.
+   */
+  readonly pendingRequestsMax: number;
+  readonly outstandingMax: number;
+  /**
+   * Lets every server answer reads from its own store. Such reads are sequentially consistent but not
+   * linearizable.
+   */
+  readonly localReads: boolean;
+};
+
+/**
+ * The default value and valid range of each ZAB option. The minimum `syncLimit` of four ticks allows for lost
+ * pings, a disk write and a round trip.
+ */
+export const optionSpecs = {
+  tickMs: { defaultValue: 50, min: 20, max: 250 },
+  syncLimit: { defaultValue: 8, min: 4, max: 20 },
+  initLimit: { defaultValue: 40, min: 4, max: 100 },
+  transactionsPerMessageMax: { defaultValue: 512, min: 1, max: maxTransactionsPerMessage },
+  bytesPerMessageMax: { defaultValue: 128 * 1024, min: 1_024, max: 1024 * 1024 },
+  inflightMessagesMax: { defaultValue: 8, min: 1, max: 256 },
+  snapshotEveryTransactions: { defaultValue: 4_096, min: 1, max: 1_000_000 },
+  snapshotTrailingTransactions: { defaultValue: 512, min: 0, max: 1_000_000 },
+  // The minimum allows one request from each of about sixty clients. With less, some clients would starve.
+  pendingRequestsMax: { defaultValue: 4_096, min: 64, max: 65_536 },
+  outstandingMax: { defaultValue: 16_384, min: 64, max: 1_000_000 },
+  localReads: false,
+  ...clientOptionSpecs,
+} as const;
+
+/** Validates user-supplied ZAB options and fills in defaults. Throws `OptionsError` if they are invalid. */
+export function parseOptions(given: unknown): ZabOptions {
+  const options = parseNamedOptions('zab', optionSpecs, given);
+  const { syncLimit, initLimit } = options;
+  if (syncLimit > initLimit) throw new OptionsError('syncLimit must not be above initLimit.');
+  checkClientOptions(options);
+  return options;
+}
+
+export const defaultOptions: ZabOptions = parseOptions({});

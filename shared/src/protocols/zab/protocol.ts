@@ -1,0 +1,74 @@
+import type { PermittedSenderTable, Protocol } from '../../core/index.js';
+import {
+  type ClientState,
+  leaderBasedClientProcess,
+  permittedClientMessageSenders,
+} from '../common/client/index.js';
+import { describeZabMessage } from './describe.js';
+import type { Transaction } from './history.js';
+import { zabManifest } from './manifest.js';
+import { parseMessage, type ZabMessage } from './messages.js';
+import type { ZabOptions } from './options.js';
+import type { ZabState } from './state.js';
+import { ZabChecker } from './verification/invariants.js';
+import { zabMessageMutator } from './verification/mutator.js';
+import { sampleOptions } from './verification/sample-options.js';
+import { zabServer } from './zab.js';
+
+const senders: PermittedSenderTable<ZabMessage> = {
+  ...permittedClientMessageSenders,
+  notification: 'server',
+  followerInfo: 'server',
+  leaderInfo: 'server',
+  ackEpoch: 'server',
+  synchronize: 'server',
+  snap: 'server',
+  propose: 'server',
+  newLeader: 'server',
+  ack: 'server',
+  commit: 'server',
+  ping: 'server',
+};
+
+/**
+ * Specifies who may send each message type when the `localReads` option is on. That option lets any node
+ * replicate from the leader as a non-voting observer.
+ */
+const sendersWithObservers: PermittedSenderTable<ZabMessage> = {
+  ...senders,
+  notification: 'participant',
+  followerInfo: 'participant',
+  ackEpoch: 'participant',
+  ack: 'participant',
+};
+
+/** The ZAB protocol definition, as used by the runtime and the simulator. */
+export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
+  ...zabManifest,
+  instances: {
+    server: { ...zabManifest.instances.server, process: zabServer },
+    client: { ...zabManifest.instances.client, process: leaderBasedClientProcess },
+  },
+  parseMessage,
+  senderOf: ({ type }, { localReads }) => (localReads ? sendersWithObservers : senders)[type],
+  mutator: { ...zabManifest.mutator, ...zabMessageMutator },
+  describe: describeZabMessage,
+  entryIn: (write) => {
+    if (write.kind !== 'append') return null;
+    const { zxid, command } = write.value as Transaction;
+    return { index: write.index, epoch: zxid.epoch, command };
+  },
+  faultModel: {
+    links: ({ tickMs, syncLimit }) => ({
+      roundTripMs: (tickMs * syncLimit) / 2,
+      heartbeatMs: tickMs,
+      toleratesPartialConnectivity: true,
+    }),
+    sampleOptions,
+  },
+  invariants: {
+    ...zabManifest.invariants,
+    createChecker: (voters) => new ZabChecker(voters),
+    evidenceNotes: ['epoch-promised'],
+  },
+};

@@ -1,0 +1,423 @@
+import {
+  createDiskMirror,
+  type DiskMirror,
+  type Effect,
+  type Epoch,
+  equalBytes,
+  evictOldest,
+  getDurableLastIndexAfterWrite,
+  getDurableValueAfterWrite,
+  type Index,
+  type InvariantChecker,
+  majority,
+  type NodeId,
+  type ProcessEvent,
+  recordCompletedWrites,
+  recordStartedWrites,
+  type Violation,
+  type WrittenValue,
+} from '../../../core/index.js';
+import { lastIndex } from '../../common/log/index.js';
+import { getZxidAtIndex, type Transaction } from '../history.js';
+import type { ZabMessage } from '../messages.js';
+import type { PersistedEpochs, ZabState } from '../state.js';
+import { epochsDiskKey } from '../step.js';
+import { compareZxids, formatZxid, initialZxid, nextZxid, type Zxid } from '../zxid.js';
+import { type InvariantName, invariants } from './invariant-definitions.js';
+
+const noEpochs: PersistedEpochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
+
+type NodeHistory = {
+  readonly mirror: DiskMirror;
+  epochs: PersistedEpochs;
+  isLeader: boolean;
+  /** The epoch that the node is leading, or 0 if it is not a leader or is still in the discovery phase. */
+  leadingEpoch: Epoch;
+  offset: Index;
+  commitIndex: Index;
+  appliedIndex: Index;
+  dispatchedIndex: Index;
+};
+
+type Delivered = { readonly epoch: Epoch; readonly command: Uint8Array | null };
+type LoggedTransaction = { readonly transaction: Transaction; readonly before: Zxid };
+type Finding = readonly [invariant: InvariantName, reason: string];
+
+/**
+ * Checks ZAB's safety invariants after each step. The cost depends on the transactions that the step appends
+ * or commits, not on the history's length.
+ */
+export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
+  readonly invariants = invariants;
+  readonly #voters: readonly NodeId[];
+  readonly #nodes = new Map<NodeId, NodeHistory>();
+  readonly #leaders = new Map<Epoch, NodeId>();
+  /** The leader to which each node has promised each recent epoch. */
+  readonly #promised = new Map<string, NodeId>();
+  /**
+   * Every transaction that has appeared in any history, by index. An index is pruned once all nodes have
+   * compacted it.
+   */
+  readonly #logged = new Map<Index, LoggedTransaction[]>();
+  /** The last durable index of each node in each recent epoch. */
+  readonly #durableIndexes = new Map<Epoch, Map<NodeId, Index>>();
+  readonly #delivered = new Map<Index, Delivered>();
+  /** The highest transaction that any leader has committed, and the epoch in which it was committed. */
+  #highestCommit: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Epoch } = {
+    index: 0,
+    zxid: initialZxid,
+    epoch: 0,
+  };
+  #prunedIndex: Index = 0;
+
+  constructor(voters: readonly NodeId[]) {
+    this.#voters = voters;
+    for (const node of voters) this.#nodes.set(node, createHistory());
+  }
+
+  afterStep(
+    node: NodeId,
+    state: ZabState,
+    event: ProcessEvent<ZabMessage>,
+    effects: readonly Effect<ZabMessage>[],
+  ): Violation | null {
+    const tracked = this.#historyOf(node);
+    const written = recordCompletedWrites(tracked.mirror, event);
+    this.#recordDurableIndex(node, tracked);
+    if (event.type === 'start') resetAfterRestart(tracked, state);
+    if (event.type === 'snapshotInstalled') tracked.dispatchedIndex = event.index;
+    recordStartedWrites(tracked.mirror, effects);
+    const found =
+      this.#checkPromised(node, written) ??
+      checkEpochs(tracked, state) ??
+      this.#checkAppends(node, state, effects) ??
+      this.#checkQuorum(node, tracked, state) ??
+      this.#checkLeader(node, tracked, state) ??
+      checkSentEpochs(state, effects) ??
+      checkPromises(tracked.mirror, effects) ??
+      this.#checkCommit(node, tracked, state) ??
+      this.#checkDelivered(tracked, effects) ??
+      checkIndexes(tracked, state);
+    remember(tracked, state);
+    if (tracked.offset > this.#prunedIndex) this.#prune();
+    return found === null ? null : { invariant: found[0], node, reason: found[1] };
+  }
+
+  afterCrash(node: NodeId): void {
+    const tracked = this.#historyOf(node);
+    // A write in progress may or may not survive. The next `start` event shows which did.
+    tracked.mirror.pending.length = 0;
+    tracked.isLeader = false;
+  }
+
+  #historyOf(node: NodeId): NodeHistory {
+    let tracked = this.#nodes.get(node);
+    if (tracked === undefined) {
+      tracked = createHistory();
+      this.#nodes.set(node, tracked);
+    }
+    return tracked;
+  }
+
+  /**
+   * Checks that each epoch is promised to only one leader. A promise counts once it is durable, because it is
+   * not sent earlier.
+   */
+  #checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
+    for (const { key, value } of written) {
+      if (key !== epochsDiskKey) continue;
+      const { acceptedEpoch, acceptedFrom } = value as PersistedEpochs;
+      if (acceptedFrom === null) continue;
+      const name = `${node} ${acceptedEpoch}`;
+      const other = this.#promised.get(name) ?? acceptedFrom;
+      this.#promised.set(name, acceptedFrom);
+      evictOldest(this.#promised, maxPromises);
+      if (other !== acceptedFrom)
+        return [
+          'one-promise-per-epoch',
+          `epoch ${acceptedEpoch} is promised to ${other} and ${acceptedFrom}`,
+        ];
+    }
+    return null;
+  }
+
+  /** Checks that a leader enters phase 2 only with the promises of a quorum. */
+  #checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
+    if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch)
+      return null;
+    const { epoch } = role;
+    const promised = this.#voters.filter((voter) => this.#promised.get(`${voter} ${epoch}`) === node);
+    if (promised.length >= majority(this.#voters.length)) return null;
+    return ['epoch-needs-quorum', `only (${promised.join(', ')}) have promised epoch ${epoch} to ${node}`];
+  }
+
+  #checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
+    const { role, history } = state;
+    if (role.name !== 'leading' || role.phase !== 'broadcast' || tracked.isLeader) return null;
+    const { epoch, initialIndex } = role;
+    const other = this.#leaders.get(epoch) ?? node;
+    if (other !== node)
+      return ['one-leader-per-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
+    this.#leaders.set(epoch, node);
+    const holders = this.#holdersOf(epoch, initialIndex);
+    if (holders.length < majority(this.#voters.length)) {
+      const who = holders.join(', ');
+      return [
+        'epoch-needs-quorum',
+        `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`,
+      ];
+    }
+    const { index, zxid, epoch: counted } = this.#highestCommit;
+    if (counted >= epoch || index <= history.offset) return null;
+    const held = getZxidAtIndex(history, index);
+    if (held !== null && compareZxids(held, zxid) === 0) return null;
+    const what = `${formatZxid(zxid)}, which was committed in epoch ${counted}`;
+    return ['primary-integrity', `${node} leads epoch ${epoch} without ${what}`];
+  }
+
+  /**
+   * Records how much of a node's history is on disk in its current epoch. The record is kept after the node
+   * moves to a later epoch, because the old leader may still commit using its acknowledgement.
+   */
+  #recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
+    const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
+    // Transactions received after promising a later epoch belong to the later leader.
+    if (currentEpoch === 0 || currentEpoch !== acceptedEpoch) return;
+    let held = this.#durableIndexes.get(currentEpoch);
+    if (held === undefined) {
+      held = new Map();
+      this.#durableIndexes.set(currentEpoch, held);
+      evictOldest(this.#durableIndexes, maxEpochs);
+    }
+    held.set(node, Math.max(held.get(node) ?? 0, getDurableLastIndexAfterWrite(mirror, 0)));
+  }
+
+  /** Returns the voters whose history was durable up to `index` while they were in `epoch`. */
+  #holdersOf(epoch: Epoch, index: Index): readonly NodeId[] {
+    const held = this.#durableIndexes.get(epoch);
+    return this.#voters.filter((voter) => (held?.get(voter) ?? -1) >= index);
+  }
+
+  #checkAppends(node: NodeId, state: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
+    for (const effect of effects) {
+      if (effect.type !== 'persist') continue;
+      let before: Zxid | null = null;
+      for (const op of effect.ops) {
+        if (op.kind !== 'append') continue;
+        const transaction = op.value as Transaction;
+        const found = this.#checkAppended(
+          node,
+          state,
+          op.index,
+          transaction,
+          before ?? getZxidAtIndex(state.history, op.index - 1) ?? initialZxid,
+        );
+        if (found !== null) return found;
+        before = transaction.zxid;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Checks prefix consistency by induction: transactions with the same zxid and index must have the same
+   * command and predecessor.
+   */
+  #checkAppended(
+    node: NodeId,
+    { role }: ZabState,
+    index: Index,
+    transaction: Transaction,
+    before: Zxid,
+  ): Finding | null {
+    const { zxid, command } = transaction;
+    const name = formatZxid(zxid);
+    if (compareZxids(zxid, nextZxid(before, zxid.epoch)) !== 0 || zxid.epoch < before.epoch)
+      return ['primary-order', `${name} follows ${formatZxid(before)}`];
+    let logged = this.#logged.get(index);
+    if (logged === undefined) {
+      logged = [];
+      this.#logged.set(index, logged);
+    }
+    const same = logged.find((other) => compareZxids(other.transaction.zxid, zxid) === 0);
+    if (same !== undefined) {
+      const isEqual =
+        compareZxids(same.before, before) === 0 && equalBytes(same.transaction.command, command);
+      return isEqual
+        ? null
+        : ['prefix-consistency', `two histories contain ${name} at ${index}, but differ at or before it`];
+    }
+    logged.push({ transaction, before });
+    const isProposed = role.name === 'leading' && role.phase === 'broadcast' && role.epoch === zxid.epoch;
+    return isProposed ? null : ['integrity', `${node} has ${name}, which no leader has proposed`];
+  }
+
+  #checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
+    const { commitIndex, history, role } = state;
+    if (commitIndex <= tracked.commitIndex) return null;
+    if (role.name !== 'leading') {
+      if (commitIndex <= this.#highestCommit.index) return null;
+      return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
+    }
+    const zxid = getZxidAtIndex(history, commitIndex) ?? initialZxid;
+    const holders = this.#holdersOf(role.epoch, commitIndex);
+    if (holders.length < majority(this.#voters.length)) {
+      const who = holders.join(', ');
+      return [
+        'commit-needs-quorum',
+        `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`,
+      ];
+    }
+    if (commitIndex > this.#highestCommit.index)
+      this.#highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
+    return null;
+  }
+
+  #checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
+    for (const effect of effects) {
+      if (effect.type !== 'commit') continue;
+      for (const { index, epoch, command } of effect.entries) {
+        if (index !== tracked.dispatchedIndex + 1)
+          return ['agreement', `transaction ${index} is delivered after ${tracked.dispatchedIndex}`];
+        tracked.dispatchedIndex = index;
+        const before = this.#delivered.get(index) ?? { epoch, command };
+        this.#delivered.set(index, before);
+        if (before.epoch !== epoch || !equalBytes(before.command ?? none, command ?? none))
+          return [
+            'agreement',
+            `transaction ${index} is delivered with both epoch ${before.epoch} and epoch ${epoch}`,
+          ];
+      }
+    }
+    return null;
+  }
+
+  #prune(): void {
+    let lowest = Number.POSITIVE_INFINITY;
+    for (const { offset, mirror } of this.#nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
+    for (let index = this.#prunedIndex + 1; index <= lowest; index++) {
+      this.#logged.delete(index);
+      this.#delivered.delete(index);
+    }
+    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
+  }
+}
+
+const none = new Uint8Array();
+/**
+ * Number of epochs for which durable indexes are retained. A deposed leader may still commit with
+ * acknowledgements from its own epoch.
+ */
+const maxEpochs = 256;
+/** Maximum number of promises retained. An epoch ends long before its promises are evicted. */
+const maxPromises = 1_024;
+
+function epochsOn({ values }: DiskMirror): PersistedEpochs {
+  return (values.get(epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
+}
+
+function createHistory(): NodeHistory {
+  return {
+    mirror: createDiskMirror(),
+    epochs: noEpochs,
+    isLeader: false,
+    leadingEpoch: 0,
+    offset: 0,
+    commitIndex: 0,
+    appliedIndex: 0,
+    dispatchedIndex: 0,
+  };
+}
+
+/**
+ * Resets the checker's record of a node after the node restarts. Values that must never decrease are then
+ * compared only with what was on its disk.
+ */
+function resetAfterRestart(tracked: NodeHistory, state: ZabState): void {
+  tracked.epochs = epochsOn(tracked.mirror);
+  tracked.isLeader = false;
+  tracked.commitIndex = state.commitIndex;
+  tracked.appliedIndex = state.appliedIndex;
+  tracked.dispatchedIndex = state.dispatchedIndex;
+}
+
+function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): Finding | null {
+  const { acceptedEpoch, currentEpoch } = epochs;
+  const previous = `acceptedEpoch ${before.acceptedEpoch} and currentEpoch ${before.currentEpoch}`;
+  if (acceptedEpoch < before.acceptedEpoch || currentEpoch < before.currentEpoch)
+    return ['epochs-monotonic', `its epochs fell from ${previous} to ${acceptedEpoch} and ${currentEpoch}`];
+  if (currentEpoch <= acceptedEpoch) return null;
+  return ['epochs-monotonic', `its currentEpoch ${currentEpoch} is above its acceptedEpoch ${acceptedEpoch}`];
+}
+
+/**
+ * Checks a server's outgoing messages. None may carry an epoch below the one that it has promised, and a
+ * promise may go only to the leader recorded for that epoch.
+ */
+function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
+  const { acceptedEpoch, acceptedFrom } = epochs;
+  for (const effect of effects) {
+    if (effect.type !== 'send' || !('epoch' in effect.message)) continue;
+    const { to, message } = effect;
+    if (message.epoch < acceptedEpoch)
+      return [
+        'epochs-monotonic',
+        `${message.type} of epoch ${message.epoch}, after ${acceptedEpoch} was promised`,
+      ];
+    if (message.type === 'ackEpoch' && message.isPromise && acceptedFrom !== to)
+      return ['one-promise-per-epoch', `epoch ${message.epoch} is promised to ${acceptedFrom} and ${to}`];
+  }
+  return null;
+}
+
+/** Checks that no message is sent before the epoch or transactions that it acknowledges are on disk. */
+function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Finding | null {
+  for (const effect of effects) {
+    if (effect.type !== 'send') continue;
+    const { message, after = 0 } = effect;
+    const held =
+      (getDurableValueAfterWrite(mirror, after, epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
+    if ('epoch' in message && message.epoch > held.acceptedEpoch)
+      return [
+        'durable-before-send',
+        `${message.type} of epoch ${message.epoch} is sent with epoch ${held.acceptedEpoch} on disk`,
+      ];
+    if (message.type !== 'ack') continue;
+    if (message.follows && held.currentEpoch !== message.epoch)
+      return [
+        'durable-before-send',
+        `epoch ${message.epoch} is acknowledged as adopted with epoch ${held.currentEpoch} on disk`,
+      ];
+    const last = getDurableLastIndexAfterWrite(mirror, after);
+    if (message.index > last)
+      return [
+        'durable-before-send',
+        `transactions up to ${message.index} are acknowledged with ${last} on disk`,
+      ];
+  }
+  return null;
+}
+
+function checkIndexes(tracked: NodeHistory, state: ZabState): Finding | null {
+  const { appliedIndex, commitIndex, history } = state;
+  const snapshotIndex = state.snapshot?.index ?? 0;
+  const last = lastIndex(history);
+  if (snapshotIndex > appliedIndex || appliedIndex > commitIndex || commitIndex > last)
+    return [
+      'index-order',
+      `snapshot ${snapshotIndex}, applied ${appliedIndex}, committed ${commitIndex}, last ${last}`,
+    ];
+  if (commitIndex >= tracked.commitIndex && appliedIndex >= tracked.appliedIndex) return null;
+  const before = `committed ${tracked.commitIndex}, applied ${tracked.appliedIndex}`;
+  return ['commit-monotonic', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
+}
+
+function remember(tracked: NodeHistory, state: ZabState): void {
+  const { role } = state;
+  tracked.epochs = state.epochs;
+  tracked.isLeader = role.name === 'leading' && role.phase === 'broadcast';
+  tracked.leadingEpoch = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
+  tracked.offset = state.history.offset;
+  tracked.commitIndex = state.commitIndex;
+  tracked.appliedIndex = state.appliedIndex;
+}

@@ -1,0 +1,30 @@
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../../core/index.js';
+import { sampleClientOptions } from '../../common/client/index.js';
+import { maxTransactionsPerMessage, optionSpecs, parseOptions, type ZabOptions } from '../options.js';
+
+/**
+ * Generates random ZAB options for a simulation. The limits on message size, in-flight messages and history
+ * length are usually small, so that rare code paths run often.
+ */
+export function sampleOptions(random: RandomState): ZabOptions {
+  const { tickMs, syncLimit, initLimit, bytesPerMessageMax } = optionSpecs;
+  const sampledLimit = nextInt(random, syncLimit.min, pickRandom(random, [8, syncLimit.max]));
+  return parseOptions({
+    tickMs: nextInt(random, tickMs.min, pickRandom(random, [80, tickMs.max])),
+    syncLimit: sampledLimit,
+    initLimit: nextInt(random, sampledLimit, initLimit.max),
+    transactionsPerMessageMax: pickRandom(random, [1, 2, 8, 512, maxTransactionsPerMessage]),
+    bytesPerMessageMax: pickRandom(random, [
+      bytesPerMessageMax.min,
+      bytesPerMessageMax.defaultValue,
+      bytesPerMessageMax.max,
+    ]),
+    inflightMessagesMax: pickRandom(random, [1, 2, 8, 256]),
+    snapshotEveryTransactions: pickRandom(random, [1, 5, 20, 100, 4_096]),
+    snapshotTrailingTransactions: pickRandom(random, [0, 3, 20, 512]),
+    pendingRequestsMax: pickRandom(random, [64, 4_096]),
+    outstandingMax: pickRandom(random, [64, 16_384]),
+    ...sampleClientOptions(random),
+    localReads: nextBoolean(random, 0.3),
+  });
+}

@@ -1,0 +1,30 @@
+import { equalBytes, type NodeId } from '../../core/index.js';
+import type { Crypto } from '../../runtime/index.js';
+
+/**
+ * Creates a fast fake `Crypto` for one simulated node. It signs with a non-cryptographic keyed hash. That is
+ * enough because simulated attackers never try to break the hash.
+ */
+export function createIdealisedCrypto(self: NodeId): Crypto {
+  return {
+    sign: (bytes, done) => done(keyedHash(self, bytes)),
+    verify: (signer, bytes, signature, done) => done(equalBytes(signature, keyedHash(signer, bytes))),
+  };
+}
+
+function keyedHash(signer: NodeId, bytes: Uint8Array): Uint8Array {
+  let [a, b] = [0x811c9dc5, 0x9e3779b9];
+  for (let i = 0; i < signer.length; i++) {
+    a = Math.imul(a ^ signer.charCodeAt(i), 0x01000193);
+    b = Math.imul(b ^ signer.charCodeAt(i), 0x85ebca6b);
+  }
+  for (const byte of bytes) {
+    a = Math.imul(a ^ byte, 0x01000193);
+    b = Math.imul((b ^ byte) + 0x6d2b79f5, 0xc2b2ae35);
+    b ^= b >>> 15;
+  }
+  const sealed = new Uint8Array(8);
+  new DataView(sealed.buffer).setUint32(0, a);
+  new DataView(sealed.buffer).setUint32(4, b);
+  return sealed;
+}

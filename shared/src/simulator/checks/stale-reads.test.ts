@@ -1,0 +1,89 @@
+import process from 'node:process';
+import { describe, expect, test } from 'vitest';
+import { checkLinearizability, type HistoryLine } from '../../check/index.js';
+import type { AnyProtocol } from '../../core/index.js';
+import { multiPaxos } from '../../protocols/multi-paxos/index.js';
+import { raft } from '../../protocols/raft/index.js';
+import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
+import { perfectNetwork } from '../network.js';
+import type { VirtualNode } from '../node.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
+
+const path = '/lunch';
+const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
+
+/**
+ * Isolates the lease holder and runs its clock at `rate`. The other nodes overwrite a value while a client
+ * keeps reading at the holder.
+ */
+function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
+  const nodes = createSimulatedNodeIds(5);
+  const world = new SimulatedCluster({
+    protocol,
+    nodes,
+    voters: nodes,
+    seed,
+    network: perfectNetwork,
+    diskLatencyMaxMs: 1,
+    protocolOptions: protocol.parseOptions({ leaseReads: true, clockDriftPercent: 100 }),
+    transcript: null,
+    respectsClockBound: false,
+  });
+  const lines: HistoryLine[] = [];
+  const ask = (
+    node: VirtualNode,
+    command: BasicStoreCommand,
+    value: Json,
+    answered = (): void => undefined,
+  ): void => {
+    const op = lines.length + 1;
+    const about = { op, process: node.id, f: command.op, key: path } as const;
+    lines.push({ ...about, type: 'invoke', value, timeMs: world.scheduler.nowMs });
+    const kind = command.op === 'get' ? 'read' : 'propose';
+    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
+      const timeMs = world.scheduler.nowMs;
+      if (!answer.ok) return void lines.push({ ...about, type: 'info', value, timeMs });
+      const result = decodeResult(answer.result);
+      const found = result.ok && result.op === 'get' ? result.value : value;
+      lines.push({ ...about, type: 'ok', value: found, timeMs });
+      answered();
+    });
+  };
+  const run = (ms: number, done = (): boolean => false): boolean =>
+    world.run(world.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, done);
+  for (const node of world.nodes) node.start();
+  run(5_000, () => world.leader !== null);
+  const holder = world.leader;
+  if (holder === null) throw new Error('there is no leader');
+  ask(holder, { op: 'put', path, value: 'pizza' }, 'pizza');
+  run(500);
+  holder.driftClock(rate, 0, 100_000);
+  const others = world.nodes.filter((node) => node !== holder);
+  for (const { id } of others) {
+    world.network.cut(id, holder.id);
+    world.network.cut(holder.id, id);
+  }
+  for (const node of others) ask(node, { op: 'put', path, value: node.id }, node.id);
+  const read = (): void => ask(holder, { op: 'get', path }, null, () => world.scheduler.schedule(20, read));
+  read();
+  run(3_000);
+  world.heal();
+  run(10_000);
+  expect(world.violation).toBeNull();
+  return checkLinearizability(lines, { order: 'lines' }).verdict === 'violated' ? 'stale' : 'fresh';
+}
+
+describe.each([multiPaxos, raft])('$name: reads at an isolated lease holder', (protocol) => {
+  const stale = (rate: number): number =>
+    Array.from({ length: seeds }, (_, i) => runScenario(protocol, i + 1, rate)).filter(
+      (found) => found === 'stale',
+    ).length;
+
+  test("are stale, and detected as stale, if the lease holder's clock is ten times too slow", () => {
+    expect(stale(0.1)).toBeGreaterThanOrEqual(0.9 * seeds);
+  });
+
+  test("are never stale while the lease holder's clock stays within the drift bound", () => {
+    expect(stale(1 / 2)).toBe(0);
+  });
+});

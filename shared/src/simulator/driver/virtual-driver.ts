@@ -1,0 +1,347 @@
+import {
+  type AnyProtocol,
+  type NodeId,
+  OptionsError,
+  type ProtocolKind,
+  seedRandom,
+  serverInstanceName,
+  unreachable,
+} from '../../core/index.js';
+import { listProtocolNames } from '../../manifest.js';
+import { decodeDecision } from '../../protocols/paxos/index.js';
+import { findProtocol } from '../../registry.js';
+import type { RequestResult } from '../../runtime/index.js';
+import {
+  type ChosenValue,
+  type HeldMessage,
+  type ObservableNodeState,
+  type ScenarioClusterSpec,
+  type ScenarioDriver,
+  type ScenarioDriverAction,
+  ScenarioDriverError,
+  type ScenarioRequestAnswer,
+  type ScenarioViolation,
+  type TimedTraceEvent,
+} from '../../scenario/index.js';
+import { type Command, decodeResult, encodeOperation, isReadCommand, type Json } from '../../store/index.js';
+import { maxPayloadPreviewLength, type TraceEvent } from '../../trace/index.js';
+import { decodePayloadForDisplay, encodeValue } from '../../wire/index.js';
+import { VirtualLinks } from '../faults/links.js';
+import { createSimulatedRunSpec, VirtualNode } from '../node.js';
+import { Scheduler } from '../scheduler.js';
+import { InvariantMonitor } from './invariant-monitor.js';
+import { MessageRouter } from './message-router.js';
+
+/** Duration of a write in ms, unless a step slows the disk. */
+const defaultWriteMs = 1;
+/**
+ * Maximum number of simulated events in one scenario step. This is more than an hour of heartbeats in the
+ * largest cluster, so reaching it indicates an endless loop.
+ */
+const maxEvents = 20_000_000;
+const scenarioRun = 'scenario';
+/** The kind of request that each kind of protocol supports, for error messages. */
+const supportedRequest: { readonly [kind in ProtocolKind]: string } = {
+  log: 'put a value',
+  broadcast: 'broadcast a value',
+  decision: 'propose a value',
+};
+
+/** The state that exists once the cluster has been opened. */
+type OpenCluster = {
+  readonly kind: ProtocolKind;
+  readonly nodes: ReadonlyMap<NodeId, VirtualNode>;
+  readonly router: MessageRouter;
+  readonly monitor: InvariantMonitor;
+};
+
+/**
+ * Runs scenarios on production runtimes in virtual time. Each message and write takes 1 ms, and the only
+ * randomness comes from the cluster's seed.
+ */
+export class SimulatedScenarioDriver implements ScenarioDriver {
+  readonly #protocolOf: (name: string) => AnyProtocol | null;
+  readonly #scheduler = new Scheduler();
+  readonly #writeMs = new Map<NodeId, number>();
+  #cuts: Extract<ScenarioDriverAction, { type: 'setCuts' }>['cuts'] = [];
+  #events: TimedTraceEvent[] = [];
+  #cluster: OpenCluster | null = null;
+
+  constructor(protocolOf: (name: string) => AnyProtocol | null = findProtocol) {
+    this.#protocolOf = protocolOf;
+  }
+
+  get nowMs(): number {
+    return this.#scheduler.nowMs;
+  }
+
+  get violation(): ScenarioViolation | null {
+    return this.#cluster?.monitor.violation ?? null;
+  }
+
+  async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
+    if (this.#cluster !== null) throw new ScenarioDriverError('this driver already has a cluster');
+    const protocol = this.#protocolOf(spec.protocol);
+    if (protocol === null) {
+      throw new ScenarioDriverError(
+        `there is no protocol ${spec.protocol}: write ${listProtocolNames().join(' or ')}`,
+      );
+    }
+    if (spec.nodes < protocol.voters.min || spec.nodes > protocol.voters.max) {
+      throw new ScenarioDriverError(
+        `${protocol.name} needs ${protocol.voters.min} to ${protocol.voters.max} nodes`,
+      );
+    }
+    const cluster = this.#build(spec, protocol, parseOptions(protocol, spec.options));
+    this.#cluster = cluster;
+    for (const node of cluster.nodes.values()) this.#start(node);
+    return [...cluster.nodes.keys()];
+  }
+
+  async act(action: ScenarioDriverAction): Promise<readonly HeldMessage[]> {
+    const { nodes, router } = this.#opened();
+    switch (action.type) {
+      case 'crash':
+        this.#crash(this.#node(action.node), action.survivingWrites);
+        return [];
+      case 'restart': {
+        const node = this.#node(action.node);
+        if (node.up) throw new ScenarioDriverError(`${node.id} is up: only a crashed node can be restarted`);
+        this.#start(node);
+        return [];
+      }
+      case 'setCuts':
+        this.#cuts = action.cuts;
+        for (const node of nodes.values()) this.#applyCuts(node);
+        return [];
+      case 'hold':
+        router.hold(action.filter);
+        return [];
+      case 'release':
+        router.release(action.filter);
+        return [];
+      case 'deliver':
+      case 'copy':
+      case 'drop':
+        return router.handle(action.type, action.filter, action.first);
+      case 'fire':
+        this.#fire(this.#node(action.node), action.timer);
+        return [];
+      case 'slowClock': {
+        const { clock } = this.#node(action.node);
+        if (clock === undefined)
+          throw new ScenarioDriverError(`${action.node} is down: restart it before slowing its clock`);
+        clock.setTimeScale(action.percent / 100);
+        return [];
+      }
+      case 'slowDisk':
+        this.#writeMs.set(action.node, action.writeMs);
+        return [];
+      case 'failWrite':
+        this.#failWrite(this.#node(action.node));
+        return [];
+      default:
+        return unreachable(action);
+    }
+  }
+
+  request(id: NodeId, command: Command, done: (answer: ScenarioRequestAnswer) => void): void {
+    const node = this.#node(id);
+    if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
+    const { kind: what } = this.#opened();
+    if (what !== 'log')
+      throw new ScenarioDriverError(`this protocol has no store: ${supportedRequest[what]}`);
+    const kind = isReadCommand(command) ? 'read' : 'propose';
+    node.request(kind, encodeOperation(command), scenarioRun, (answer) => done(decodeAnswer(answer)));
+  }
+
+  submitValue(
+    id: NodeId,
+    what: 'broadcast' | 'propose',
+    value: Json,
+    done: (answer: ScenarioRequestAnswer) => void,
+  ): void {
+    const node = this.#node(id);
+    if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
+    const { kind } = this.#opened();
+    if (kind !== (what === 'propose' ? 'decision' : 'broadcast'))
+      throw new ScenarioDriverError(`this protocol does not support ${what}: ${supportedRequest[kind]}`);
+    node.request('propose', encodeValue(value), scenarioRun, (answer) => {
+      if (!answer.ok) return done(answer);
+      done({ ok: true, result: what === 'propose' ? choiceOf(answer.result) : null });
+    });
+  }
+
+  async run(untilMs: number, done: () => boolean): Promise<boolean> {
+    // Advance time to the end of the step even if no event is due.
+    this.#scheduler.schedule(untilMs - this.nowMs, () => undefined);
+    for (let events = 0; this.violation === null; events++) {
+      if (done()) return true;
+      if (events >= maxEvents)
+        throw new ScenarioDriverError(`more than ${maxEvents} events in one step: run for less time`);
+      if (!this.#scheduler.runNext(untilMs)) return false;
+    }
+    return false;
+  }
+
+  async settle(untilMs: number): Promise<boolean> {
+    const { nodes, router } = this.#opened();
+    for (;;) {
+      // Events due at this instant may start another write.
+      await this.run(this.nowMs, () => false);
+      if (this.violation !== null) return false;
+      const writes = [...nodes.values()].reduce((sum, { disk }) => sum + disk.pendingWrites, 0);
+      if (router.inTransit + writes === 0) return true;
+      if (!this.#scheduler.runNext(untilMs)) return false;
+    }
+  }
+
+  inspect(id: NodeId): ObservableNodeState {
+    const { runtime } = this.#node(id);
+    const instance = runtime?.run(scenarioRun)?.instance(serverInstanceName);
+    if (instance?.running !== true) {
+      return { up: runtime !== null, observation: null, digest: null, value: () => null };
+    }
+    return {
+      up: true,
+      observation: instance.observe(),
+      digest: instance.digest,
+      value: (path) => {
+        const result = decodeResult(instance.queryLocal(encodeOperation({ op: 'get', path })));
+        return result.op === 'get' ? { value: result.value, version: result.version } : null;
+      },
+    };
+  }
+
+  kindsSent(): ReadonlySet<string> {
+    return this.#cluster?.router.kinds ?? new Set();
+  }
+
+  takeEvents(): readonly TimedTraceEvent[] {
+    const seen = this.#events;
+    this.#events = [];
+    return seen;
+  }
+
+  #opened(): OpenCluster {
+    if (this.#cluster === null) throw new ScenarioDriverError('there is no cluster yet');
+    return this.#cluster;
+  }
+
+  #node(id: NodeId): VirtualNode {
+    const node = this.#opened().nodes.get(id);
+    if (node === undefined) throw new ScenarioDriverError(`there is no node ${id}`);
+    return node;
+  }
+
+  #build({ nodes: count, seed }: ScenarioClusterSpec, protocol: AnyProtocol, options: unknown): OpenCluster {
+    const scheduler = this.#scheduler;
+    const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+    const monitor = new InvariantMonitor(protocol, ids, options, () => scheduler.nowMs);
+    const nodes = new Map<NodeId, VirtualNode>();
+    const router = new MessageRouter(scheduler, protocol, (from, to, frame) =>
+      nodes.get(to)?.receive(from, frame),
+    );
+    // Cuts are injected faults in the runtimes. The links themselves stay up, as in a live room.
+    const links = new VirtualLinks(
+      scheduler,
+      seedRandom(seed, 'links'),
+      () => [...nodes.values()],
+      () => false,
+    );
+    ids.forEach((id, i) => {
+      const node = new VirtualNode({
+        id,
+        seed: seed * 31 + i,
+        scheduler,
+        spec: () => createSimulatedRunSpec(scenarioRun, protocol, ids, options),
+        flushMs: () => this.#writeMs.get(id) ?? defaultWriteMs,
+        send: (to, frame) => router.send(id, to, frame),
+        onStep: (_node, instance, state, event, effects) => {
+          if (instance === serverInstanceName) monitor.afterStep(id, state, event, effects);
+        },
+        // A disk failure is an expected crash. Any other failure is a bug.
+        onDiskFailure: () => monitor.afterCrash(id),
+        onFailure: (_node, why, cause) => {
+          if (cause instanceof ScenarioDriverError) throw cause;
+          monitor.reportViolation({
+            invariant: 'node-assertion',
+            node: id,
+            reason: `${why}: ${cause.stack}`,
+          });
+        },
+        onTrace: (events) => this.#recordEvents(events),
+        onStartOrCrash: () => links.update(),
+      });
+      nodes.set(id, node);
+    });
+    return { kind: protocol.kind, nodes, router, monitor };
+  }
+
+  #start(node: VirtualNode): void {
+    node.start();
+    this.#applyCuts(node);
+  }
+
+  #crash(node: VirtualNode, survivingWrites: number): void {
+    if (!node.up) throw new ScenarioDriverError(`${node.id} is down already`);
+    const { pendingWrites } = node.disk;
+    if (survivingWrites > pendingWrites) {
+      throw new ScenarioDriverError(
+        `${node.id} has ${pendingWrites} pending writes: it can't keep ${survivingWrites}`,
+      );
+    }
+    node.crash(survivingWrites);
+    this.#opened().monitor.afterCrash(node.id);
+  }
+
+  #applyCuts(node: VirtualNode): void {
+    const entries = this.#cuts.map(({ from, to }) => ({
+      id: `cut ${from} ${to}`,
+      fault: { kind: 'cut' as const, from, to },
+    }));
+    node.runtime?.setFaults(scenarioRun, entries);
+  }
+
+  #failWrite(node: VirtualNode): void {
+    if (!node.up) throw new ScenarioDriverError(`${node.id} is down: it writes nothing`);
+    node.disk.failNext();
+  }
+
+  #fire(node: VirtualNode, timer: string): void {
+    const instance = node.runtime?.run(scenarioRun)?.instance(serverInstanceName);
+    if (instance?.fireTimer(timer) === true) return;
+    const running = Object.keys(instance?.timers() ?? {});
+    throw new ScenarioDriverError(
+      `${node.id} has no timer ${timer} now: there is ${running.join(', ') || 'none'}`,
+    );
+  }
+
+  #recordEvents(events: readonly TraceEvent[]): void {
+    // Use machine time, because a node's cluster time restarts with each incarnation.
+    for (const event of events) this.#events.push({ atMs: event.wallMs, event });
+  }
+}
+
+function parseOptions(protocol: AnyProtocol, options: unknown): unknown {
+  try {
+    return protocol.parseOptions(options);
+  } catch (error) {
+    if (error instanceof OptionsError) throw new ScenarioDriverError(error.message);
+    throw error;
+  }
+}
+
+function choiceOf(result: Uint8Array): ChosenValue {
+  const { by, payload } = decodeDecision(result);
+  return {
+    ok: true,
+    op: 'propose',
+    value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json,
+    by,
+  };
+}
+
+function decodeAnswer(answer: RequestResult): ScenarioRequestAnswer {
+  return answer.ok ? { ok: true, result: decodeResult(answer.result) } : answer;
+}

@@ -1,0 +1,256 @@
+import { describe, expect, test } from 'vitest';
+import { type AnyProtocol, assert, serverInstanceName } from '../../core/index.js';
+import { parseFault } from '../../faults/index.js';
+import { multiPaxos } from '../../protocols/multi-paxos/index.js';
+import { raft } from '../../protocols/raft/index.js';
+import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
+import { perfectNetwork } from '../network.js';
+import type { VirtualNode } from '../node.js';
+import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
+import { PlaybackFaultInjector } from './controls.js';
+
+const slow = 1 / 20;
+const path = '/x';
+
+type Request = { value: Json | undefined; isDone: boolean };
+
+/**
+ * A test cluster of three servers with leases and one non-voting client. The leader holds a lease, and the
+ * stored value is "old".
+ */
+class Cluster {
+  readonly world: SimulatedCluster;
+  readonly leader: VirtualNode;
+  readonly followers: readonly [VirtualNode, VirtualNode];
+  readonly client: VirtualNode;
+
+  constructor(protocol: AnyProtocol, speed = 1) {
+    const nodes = createSimulatedNodeIds(3);
+    this.world = new SimulatedCluster({
+      protocol,
+      nodes,
+      voters: nodes,
+      seed: 1,
+      network: perfectNetwork,
+      diskLatencyMaxMs: 1,
+      protocolOptions: protocol.parseOptions({ leaseReads: true }),
+      transcript: null,
+    });
+    for (const node of this.world.nodes) node.start();
+    this.client = this.world.addGuest('client', (to, frame) => this.world.network.send('client', to, frame));
+    this.run(2_000);
+    const { leader } = this.world;
+    const [first, second] = this.world.nodes.filter((node) => node !== leader);
+    assert(leader !== null && first !== undefined && second !== undefined, 'a leader was elected');
+    this.leader = leader;
+    this.followers = [first, second];
+    for (const node of [first, leader, this.client]) this.write(node, 'old');
+    this.setSpeed(this.world.nodes, speed);
+    this.run(500 / speed);
+  }
+
+  /** Advances the simulation by `ms`, and fails on any violated invariant. */
+  run(ms: number, isDone?: () => boolean): void {
+    const { scheduler } = this.world;
+    scheduler.schedule(ms, () => undefined);
+    this.world.run(scheduler.nowMs + ms, Number.POSITIVE_INFINITY, isDone);
+    expect(this.world.violation).toBeNull();
+  }
+
+  setSpeed(nodes: readonly VirtualNode[], speed: number, isPaused = false): void {
+    for (const node of nodes) node.setSpeed(speed, isPaused);
+  }
+
+  isolateLeader(): void {
+    for (const { id } of this.followers) {
+      this.world.network.cut(id, this.leader.id);
+      this.world.network.cut(this.leader.id, id);
+    }
+  }
+
+  submit(node: VirtualNode, command: BasicStoreCommand): Request {
+    const request: Request = { value: undefined, isDone: false };
+    node.request(
+      command.op === 'get' ? 'read' : 'propose',
+      encodeOperation(command),
+      simulatedRunId,
+      (answer) => {
+        const result = answer.ok ? decodeResult(answer.result) : null;
+        request.isDone = answer.ok;
+        if (result?.ok && result.op === 'get') request.value = result.value;
+      },
+    );
+    return request;
+  }
+
+  /**
+   * Writes `value` through `node` and waits for the answer. Returns the simulated time that this took, in ms.
+   */
+  write(node: VirtualNode, value: string): number {
+    const startMs = this.world.scheduler.nowMs;
+    const request = this.submit(node, { op: 'put', path, value });
+    this.run(60_000, () => request.isDone);
+    expect(request.isDone).toBe(true);
+    return this.world.scheduler.nowMs - startMs;
+  }
+
+  /**
+   * Reads the value at the original leader without delivering any messages. Returns undefined if the leader
+   * cannot answer from its lease alone.
+   */
+  readLocally(): Json | undefined {
+    const request = this.submit(this.leader, { op: 'get', path });
+    this.run(0);
+    return request.value;
+  }
+
+  /** Partitions the leader, overwrites the value through a follower, and then reads at the old leader. */
+  readAfterFailover(): Json | undefined {
+    this.isolateLeader();
+    this.write(this.followers[0], 'new');
+    return this.readLocally();
+  }
+}
+
+describe.each([multiPaxos, raft])('$name with leases', (protocol) => {
+  describe('serves no stale read when', () => {
+    test("the leader misses a command to speed up the cluster's clocks", () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.setSpeed(cluster.followers, 1);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test("the leader misses a command to speed up the cluster's clocks and keeps renewing its lease", () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.setSpeed(cluster.followers, 1);
+      cluster.run(10_000);
+      expect(cluster.readLocally()).toBe('old');
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the leader misses several changes of clock speed in a row', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.isolateLeader();
+      for (const speed of [1 / 2, 1 / 1000, 1 / 5, 1]) {
+        cluster.setSpeed(cluster.followers, speed);
+        cluster.run(10);
+      }
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test("the followers miss a command to slow down the cluster's clocks", () => {
+      const cluster = new Cluster(protocol);
+      cluster.setSpeed([cluster.leader], slow);
+      cluster.run(5_000);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('the followers restart at a higher clock speed while the lease that they granted is still valid', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.isolateLeader();
+      for (const node of cluster.followers) cluster.world.crash(node, 0);
+      cluster.setSpeed(cluster.followers, 1);
+      for (const node of cluster.followers) node.start();
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+
+    test('only the leader is paused, and a user delivers a read request to it by hand', () => {
+      const cluster = new Cluster(protocol);
+      cluster.setSpeed([cluster.leader], 1, true);
+      cluster.isolateLeader();
+      cluster.write(cluster.followers[0], 'new');
+      const request = cluster.submit(cluster.client, { op: 'get', path });
+      cluster.run(20);
+      const { runtime } = cluster.leader;
+      const waiting = runtime?.run(simulatedRunId)?.waitingMessages() ?? [];
+      expect(waiting.map((message) => runtime?.step(simulatedRunId, { kind: 'deliver', message }))).toContain(
+        null,
+      );
+      cluster.run(20);
+      expect(request.value).toBeUndefined();
+    });
+
+    test.each([1, 0.95, 2])(
+      'the leader resumes later than its followers and its clock runs at rate %d',
+      (rate) => {
+        const cluster = new Cluster(protocol);
+        const fault = parseFault({ kind: 'clock', node: cluster.leader.id, rate });
+        cluster.leader.runtime?.setFaults(simulatedRunId, [{ id: 'f', fault }]);
+        cluster.setSpeed([cluster.leader], 1, true);
+        cluster.isolateLeader();
+        cluster.write(cluster.followers[0], 'new');
+        cluster.setSpeed([cluster.leader], 1);
+        expect(cluster.readLocally()).toBeUndefined();
+      },
+    );
+
+    test('a user fires the election timers of paused followers by hand', () => {
+      const cluster = new Cluster(protocol, slow);
+      cluster.isolateLeader();
+      cluster.setSpeed(cluster.followers, 1, true);
+      const step = { kind: 'fire', instance: serverInstanceName, timer: 'election' } as const;
+      for (const { runtime } of cluster.followers) expect(runtime?.step(simulatedRunId, step)).toBeNull();
+      cluster.setSpeed(cluster.followers, 1);
+      expect(cluster.readAfterFailover()).toBeUndefined();
+    });
+  });
+
+  test.each([1, slow, 1 / 1000])(
+    "serves reads from the leader's lease, without messages, at clock speed %d",
+    (speed) => {
+      expect(new Cluster(protocol, speed).readLocally()).toBe('old');
+    },
+  );
+
+  test('recovers from a crash of all nodes within the usual time after their clocks were sped up', () => {
+    const cluster = new Cluster(protocol, 1 / 1000);
+    cluster.setSpeed(cluster.world.nodes, 1);
+    expect(cluster.write(cluster.followers[0], 'newer')).toBeLessThan(100);
+    cluster.run(100);
+    for (const node of cluster.world.nodes) cluster.world.crash(node, 0);
+    for (const node of [cluster.leader, cluster.followers[0]]) node.start();
+    expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
+  });
+
+  test("does not restart the wait for an old leader's lease to expire each time the cluster is paused", () => {
+    const cluster = new Cluster(protocol, slow);
+    cluster.isolateLeader();
+    for (let i = 0; i < 30; i++) {
+      cluster.setSpeed(cluster.followers, 1, true);
+      cluster.setSpeed(cluster.followers, 1);
+      cluster.run(100);
+    }
+    expect(cluster.write(cluster.followers[0], 'new')).toBeLessThan(2_000);
+  });
+});
+
+describe('speed, pause and stop commands injected as faults', () => {
+  const stateOf = ({ runtime }: VirtualNode): string =>
+    runtime === null
+      ? 'stop'
+      : runtime.paused
+        ? 'pause'
+        : runtime.internals.context.clock.timeScale < 1
+          ? 'speed'
+          : 'normal';
+
+  test.each(['speed', 'pause', 'stop'] as const)(
+    'a `%s` command at first reaches only some nodes, and the others catch up later',
+    (command) => {
+      const cluster = new Cluster(multiPaxos);
+      const { world } = cluster;
+      const later = (afterMs: number, callback: () => void): void =>
+        void world.scheduler.schedule(afterMs, callback);
+      const controls = new PlaybackFaultInjector({ world, later, isolate: () => undefined });
+      const seen = new Set<string>();
+      for (let seed = 1; seed <= 5; seed++) {
+        controls.operate({ type: 'control', command, speed: slow, forMs: 200, seed });
+        cluster.run(100);
+        seen.add([...new Set(world.nodes.map(stateOf))].sort().join());
+        cluster.run(4_500);
+        expect(world.nodes.map(stateOf)).toEqual(['normal', 'normal', 'normal']);
+      }
+      expect(seen).toContain(`normal,${command}`);
+    },
+  );
+});

@@ -1,0 +1,26 @@
+import { expect, test } from 'vitest';
+import { seedRandom } from '../../core/index.js';
+import { findProtocol } from '../../registry.js';
+import { perfectNetwork } from '../network.js';
+import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
+import { MembershipChangeDriver } from './membership.js';
+
+test('a simulated administrator removes voters one at a time until one is left, and then adds them back', () => {
+  const protocol = findProtocol('raft');
+  if (protocol === null) throw new Error('there is no raft');
+  const nodes = createSimulatedNodeIds(4);
+  const protocolOptions = protocol.parseOptions({});
+  const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs: 1, transcript: null };
+  const world = new SimulatedCluster({ ...common, nodes, seed: 1, network: perfectNetwork });
+  for (const node of world.nodes) node.start();
+  const plan = { voters: nodes, changeEveryMs: 300, transferChance: 0, isStepwise: true };
+  const changes = new MembershipChangeDriver(world, plan, seedRandom(1));
+  const sizes: number[] = [];
+  world.run(20_000, Number.POSITIVE_INFINITY, () => {
+    const size = world.leader === null ? undefined : world.observed(world.leader.id)?.voters?.length;
+    if (size !== undefined && size !== sizes.at(-1)) sizes.push(size);
+    return false;
+  });
+  expect(changes.done).toBeGreaterThan(6);
+  expect(sizes.join(' ')).toContain('4 3 2 1 2 3 4 3 2 1');
+});

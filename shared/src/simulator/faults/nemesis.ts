@@ -1,0 +1,264 @@
+import type { NodeId } from '../../core/index.js';
+import { encodeOperation } from '../../store/index.js';
+import type { VirtualNode } from '../node.js';
+import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import type { InjectedFault, ScheduledFault } from './actions.js';
+import { PlaybackFaultInjector } from './controls.js';
+import type { DirectedLink } from './partitions.js';
+
+/**
+ * Maximum time to wait for a leadership transfer to start a new epoch, at which point the old leader is
+ * isolated.
+ */
+const maxHandOverMs = 500;
+const pollIntervalMs = 0.5;
+/** Interval between the writes that are submitted to an isolated leader, in ms. */
+const isolatedWriteIntervalMs = 100;
+/**
+ * Determines when followers are restarted in the fault that tests leases. The delay is the fault's duration
+ * divided by this number.
+ */
+const restartDelayDivisor = 8;
+
+/**
+ * Starts a period without faults in which liveness is checked, or returns false if none is possible. Calls
+ * `ended` asynchronously when it is over.
+ */
+export type StablePeriodStarter = (seed: number, ended: () => void) => boolean;
+
+/**
+ * Injects scheduled faults into a simulation. The schedule is suspended during the fault-free periods in
+ * which liveness is checked.
+ */
+export class Nemesis {
+  /** The scheduled faults that have been injected so far, in order. */
+  readonly done: ScheduledFault[] = [];
+  readonly #world: SimulatedCluster;
+  readonly #actions: readonly ScheduledFault[];
+  readonly #beginStablePeriod: StablePeriodStarter;
+  readonly #controls: PlaybackFaultInjector;
+  #next = 0;
+  #active = true;
+  /** Start time of the current fault-free (stable) period, or null if none is in progress. */
+  #stableSinceMs: number | null = null;
+  /** Total duration of the fault-free (stable) periods that have ended. */
+  #totalStableMs = 0;
+  /**
+   * Callbacks postponed because they fell due during the current fault-free period, each with its offset from
+   * the period's start.
+   */
+  readonly #waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
+
+  /** Creates a fault injector for the scheduled faults in `actions`, which must be sorted by time. */
+  constructor(
+    world: SimulatedCluster,
+    actions: readonly ScheduledFault[],
+    beginStablePeriod: StablePeriodStarter = () => false,
+  ) {
+    this.#world = world;
+    this.#actions = actions;
+    this.#beginStablePeriod = beginStablePeriod;
+    this.#controls = new PlaybackFaultInjector({
+      world,
+      later: (afterMs, callback) => this.#later(afterMs, callback),
+      isolate: (node, forMs) => this.#cut(this.#linksOf(node), forMs),
+    });
+    this.#waitForNext();
+  }
+
+  get isStable(): boolean {
+    return this.#stableSinceMs !== null;
+  }
+
+  /** Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. */
+  startStablePeriod(seed: number): void {
+    const { scheduler } = this.#world;
+    if (this.isStable || !this.#beginStablePeriod(seed, () => this.#resume())) return;
+    this.#stableSinceMs = scheduler.nowMs;
+    // A slow leader outside the stable set would hold back the nodes inside it.
+    this.#controls.reset();
+  }
+
+  #resume(): void {
+    this.#totalStableMs += this.#world.scheduler.nowMs - (this.#stableSinceMs ?? 0);
+    this.#stableSinceMs = null;
+    for (const { afterMs, act } of this.#waiting.splice(0)) this.#later(afterMs, act);
+  }
+
+  /**
+   * Ends all faults: heals links, resumes paused nodes, and restarts crashed nodes that are not lost
+   * permanently.
+   */
+  stop(): void {
+    this.#active = false;
+    this.#controls.reset();
+    this.#world.heal();
+  }
+
+  #waitForNext(): void {
+    const action = this.#actions[this.#next];
+    if (action === undefined) return;
+    this.#next += 1;
+    this.#later(action.atMs + this.#totalStableMs - this.#world.scheduler.nowMs, () => {
+      this.done.push(action);
+      this.#world.noteAction(action);
+      this.#inject(action.fault);
+      this.#waitForNext();
+    });
+  }
+
+  #later(afterMs: number, act: () => void): void {
+    const { scheduler } = this.#world;
+    scheduler.schedule(afterMs, () => {
+      if (!this.#active) return;
+      if (this.#stableSinceMs === null) act();
+      else this.#waiting.push({ afterMs: scheduler.nowMs - this.#stableSinceMs, act });
+    });
+  }
+
+  #inject(fault: InjectedFault): void {
+    const { network, leader } = this.#world;
+    switch (fault.type) {
+      case 'cut':
+        return this.#cut(fault.links, fault.forMs);
+      case 'cut-leader':
+        return leader === null ? undefined : this.#cutLeader(leader, fault.forMs);
+      case 'transfer-leadership':
+        return this.#transferLeadership(fault);
+      case 'clog':
+        network.clog(fault.from, fault.to);
+        return this.#later(fault.forMs, () => network.unclog(fault.from, fault.to));
+      case 'sleep':
+        return this.#sleep(fault.node === null ? leader : this.#world.node(fault.node), fault);
+      case 'control':
+        return this.#controls.operate(fault);
+      case 'stable-period':
+        return this.startStablePeriod(fault.seed);
+      default:
+        return this.#injectAtNode(this.#world.node(fault.node), fault);
+    }
+  }
+
+  #cut(links: readonly DirectedLink[], forMs: number): void {
+    const { network } = this.#world;
+    for (const [from, to] of links) network.cut(from, to);
+    this.#later(forMs, () => {
+      for (const [from, to] of links) network.uncut(from, to);
+    });
+  }
+
+  /**
+   * Isolates the leader and keeps submitting writes to it, so that its log grows past those of the other
+   * nodes.
+   */
+  #cutLeader(leader: VirtualNode, forMs: number): void {
+    this.#cut(this.#linksOf(leader), forMs);
+    if (!this.#world.hasLog) return;
+    for (let value = 0; value < forMs / isolatedWriteIntervalMs; value += 1) {
+      const write = encodeOperation({ op: 'put', path: '/pending', value });
+      leader.request('propose', write, simulatedRunId, () => {
+        // The invariant checkers verify the outcome.
+      });
+    }
+  }
+
+  #sleep(
+    node: VirtualNode | null,
+    { forMs, offlineMs }: Extract<InjectedFault, { readonly type: 'sleep' }>,
+  ): void {
+    if (node === null) return;
+    this.#cut(this.#linksOf(node), forMs + offlineMs);
+    node.machine.sleep(this.#world.scheduler.nowMs + forMs);
+  }
+
+  /**
+   * Starts a leadership transfer, if there is a leader. For a protocol that has leases but no transfer, calls
+   * `#challengeLease` instead.
+   */
+  #transferLeadership({ to, forMs }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
+    const { leader, nodes, scheduler } = this.#world;
+    const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
+    const successor = leader?.id === to ? next : this.#world.node(to);
+    if (leader === null || successor === undefined) return;
+    const epoch = this.#world.observed(leader.id)?.epoch ?? 0;
+    if (this.#world.hasLeasesWithoutTransfer) return this.#challengeLease(leader, successor, epoch, forMs);
+    leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
+      // The invariant checkers verify the outcome.
+    });
+    const untilMs = scheduler.nowMs + maxHandOverMs;
+    const poll = (): void => {
+      const isOver = (this.#world.observed(successor.id)?.epoch ?? 0) > epoch;
+      if (isOver) this.#cut(this.#linksOf(leader), forMs);
+      else if (scheduler.nowMs < untilMs) this.#later(pollIntervalMs, poll);
+    };
+    poll();
+  }
+
+  /**
+   * Tests that followers still honour the leader's lease after a restart. It makes `successor` start an
+   * election, isolates the leader, and restarts the other nodes.
+   */
+  #challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
+    const { nodes, scheduler } = this.#world;
+    this.#cut(
+      [
+        [leader.id, successor.id],
+        [successor.id, leader.id],
+      ],
+      maxHandOverMs,
+    );
+    const untilMs = scheduler.nowMs + maxHandOverMs;
+    const restartOthers = (): void => {
+      this.#cut(this.#linksOf(leader), forMs);
+      for (const node of nodes) {
+        if (node === leader || node === successor || !node.up) continue;
+        this.#world.crash(node, 0);
+        node.start();
+      }
+    };
+    const poll = (): void => {
+      const hasTried = (this.#world.observed(successor.id)?.epoch ?? 0) > epoch;
+      if (hasTried) this.#later(forMs / restartDelayDivisor, restartOthers);
+      else if (scheduler.nowMs < untilMs) this.#later(pollIntervalMs, poll);
+    };
+    poll();
+  }
+
+  /** Returns all links to and from the node. */
+  #linksOf(node: VirtualNode): DirectedLink[] {
+    const others = this.#world.nodes.filter((other) => other !== node);
+    return others.flatMap(({ id }): DirectedLink[] => [
+      [node.id, id],
+      [id, node.id],
+    ]);
+  }
+
+  #injectAtNode(node: VirtualNode, fault: Extract<InjectedFault, { readonly node: NodeId }>): void {
+    const world = this.#world;
+    const untilMs = world.scheduler.nowMs + ('forMs' in fault ? fault.forMs : 0);
+    switch (fault.type) {
+      case 'crash':
+        if (!node.up) return;
+        world.crash(node, fault.survivingWrites);
+        return this.#later(fault.downMs, () => node.start());
+      case 'fail-write':
+        node.failNextWrite(fault.survivingWrites, () => this.#later(fault.downMs, () => node.start()));
+        return;
+      case 'stall-disk':
+        return node.stallDisk(untilMs);
+      case 'drift-clock':
+        return node.driftClock(fault.rate, fault.offsetMs, untilMs);
+      case 'jump-clock':
+        return node.jumpClock(fault.byMs);
+      case 'pause':
+        return node.pause(untilMs);
+      case 'throttle':
+        return node.machine.throttle(fault.everyMs, untilMs);
+      case 'freeze':
+        return node.machine.freeze(untilMs);
+      case 'lose-disk':
+      case 'leave-down':
+        return world.remove(node, fault.type === 'lose-disk');
+    }
+  }
+}

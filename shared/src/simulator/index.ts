@@ -1,0 +1,46 @@
+export { describeInvariant } from './checks/invariant-descriptions.js';
+export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
+export {
+  type DetectorUnderTest,
+  type MeasurementConditions,
+  measureFailureDetectionTimes,
+  measureFalseSuspicions,
+  type TabFailure,
+} from './detector/measure.js';
+export {
+  createMemoryDisk,
+  type DurableDiskAreas,
+  type MemoryDisk,
+  type MemoryDiskOptions,
+} from './disk/memory-disk.js';
+export { type CommandCost, expectedMessageCounts, measureSingleCommandCost } from './driver/cost.js';
+export { measureCommandCostUnderLoad } from './driver/load-cost.js';
+export { SimulatedScenarioDriver } from './driver/virtual-driver.js';
+export { formatScheduledFault, type InjectedFault, type ScheduledFault } from './faults/actions.js';
+export { measureLeaderlessTime } from './faults/downtime.js';
+export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
+export { maxFaultPhaseMs } from './faults/schedule.js';
+export { Scheduler } from './scheduler.js';
+export {
+  runSeedSimulation,
+  type SeedSimulationOptions,
+  type SeedSimulationReport,
+} from './seeds/run-seed.js';
+export {
+  createSeedOptions,
+  formatSeedQuery,
+  maxSeed,
+  parseSeedQuery,
+  type SimulationTask,
+} from './seeds/seed-task.js';
+export { type ShrinkResult, shrinkFailingFaults } from './seeds/shrink.js';
+export {
+  describeTraceEventBody,
+  formatTraceEventLine,
+  formatTranscriptLine,
+  formatTranscriptMessage,
+} from './seeds/transcript.js';
+export { TranscriptLog } from './seeds/transcript-log.js';
+export { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
+export type { SeedVerdict } from './workloads/workload-types.js';
+export { simulatedRunId } from './world.js';

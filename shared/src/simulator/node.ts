@@ -1,0 +1,447 @@
+import {
+  type AdminAction,
+  type AnyProtocol,
+  type ClientNotification,
+  type Effect,
+  getProcessNamesForNode,
+  type NodeId,
+  type ProcessEvent,
+  type RequestId,
+} from '../core/index.js';
+import type { ByzantineSpec } from '../faults/index.js';
+import { isValidationError } from '../fuzz/index.js';
+import {
+  type ClusterClock,
+  createRun,
+  DiskError,
+  type EquivocationProof,
+  LinkRequests,
+  type ManualStep,
+  type Network,
+  parseCheckpoint,
+  type RequestResult,
+  type Run,
+  type RunSpec,
+  Runtime,
+  type RuntimeOptions,
+  restoreRuntime,
+  takeCheckpoint,
+} from '../runtime/index.js';
+import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
+import { createIdealisedCrypto } from './checks/oracle.js';
+import { createMemoryDisk, type MemoryDisk } from './disk/memory-disk.js';
+import { SimulatedMachine } from './machine.js';
+import type { Scheduler } from './scheduler.js';
+
+/** Default time after which a connection attempt fails, in ms. */
+export const connectTimeoutMs = 1_000;
+
+/**
+ * Maximum number of event-loop tasks queued on a frozen machine. Further frames are dropped, as by a full
+ * socket buffer.
+ */
+const maxQueuedTurns = 20_000;
+
+export type VirtualNodeOptions = {
+  readonly id: NodeId;
+  readonly seed: number;
+  readonly scheduler: Scheduler;
+  readonly spec: (node: NodeId) => RunSpec;
+  /** The node's Byzantine behaviour, or null if it is correct. */
+  readonly byzantineSpec?: ByzantineSpec | null;
+  readonly flushMs: () => number;
+  /**
+   * Time after which a connection attempt fails. With 0 it fails immediately, as when a page knows that the
+   * peer is absent.
+   */
+  readonly connectTimeoutMs?: number;
+  readonly send: (to: NodeId, frame: Uint8Array) => void;
+  /**
+   * Whether the simulation includes a malicious client. If so, receiving an unparsable frame does not fail
+   * the run.
+   */
+  readonly expectsHostileFrames?: boolean;
+  /** Returns whether another node may request a change of voters or leader. */
+  readonly isAdministrator?: (node: NodeId) => boolean;
+  /** The nodes that run the protocol's server role. Defaults to the initial voters. */
+  readonly servers?: readonly NodeId[];
+  /** Called when this node holds two conflicting statements from one signer. */
+  readonly onEvidence?: (node: NodeId, contradiction: EquivocationProof) => void;
+  readonly onStep: (
+    node: NodeId,
+    instance: string,
+    state: unknown,
+    event: ProcessEvent<unknown>,
+    effects: readonly Effect<unknown>[],
+  ) => void;
+  /** Called after an injected write failure has crashed the node. */
+  readonly onDiskFailure: (node: NodeId) => void;
+  /** Called when the runtime fails for any other reason, such as a failed assertion. */
+  readonly onFailure: (node: NodeId, why: string, cause: Error) => void;
+  /** Called when the node starts or crashes. */
+  readonly onStartOrCrash: () => void;
+  /** Called when the node's store client emits a notification, such as a watch event. */
+  readonly onNotice?: (notice: ClientNotification) => void;
+  /** Receives the runtime's trace. Null disables tracing. */
+  readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
+};
+
+/** A simulated node: a disk that survives crashes and, while the node is up, the production `Runtime`. */
+export class VirtualNode {
+  readonly id: NodeId;
+  readonly disk: MemoryDisk;
+  readonly machine: SimulatedMachine;
+  readonly #options: VirtualNodeOptions;
+  readonly #peersUp = new Set<NodeId>();
+  readonly #linkRequests = new LinkRequests();
+  /**
+   * The callbacks of the requests submitted since the node last started, kept so that they can be reattached
+   * after a checkpoint is restored.
+   */
+  readonly #pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
+  #runtime: Runtime | null = null;
+  #clock: ClusterClock | undefined;
+  #incarnation = 0;
+  #gone = false;
+  #stalledUntilMs = 0;
+  #pausedUntilMs = 0;
+  /** Whether a `pause` fault has paused this node alone, as opposed to the whole cluster being paused. */
+  #isPausedAlone = false;
+  /** The speed and pause settings that the node last received. They survive a simulated crash. */
+  #controls = { speed: 1, isPaused: false };
+  #clockRate = 1;
+  #clockOffsetMs = 0;
+  #driftsUntilMs = 0;
+  #afterDiskFailure: (() => void) | null = null;
+
+  constructor(options: VirtualNodeOptions) {
+    this.#options = options;
+    const { id, scheduler, flushMs } = options;
+    this.id = id;
+    this.machine = new SimulatedMachine(scheduler);
+    this.disk = createMemoryDisk({
+      schedule: (afterMs, callback) => void scheduler.schedule(afterMs, callback),
+      flushMs: () => Math.max(flushMs(), this.#stalledUntilMs - scheduler.nowMs),
+    });
+  }
+
+  get up(): boolean {
+    return this.#runtime !== null;
+  }
+
+  /** Whether the node has been removed permanently. */
+  get gone(): boolean {
+    return this.#gone;
+  }
+
+  /**
+   * The name that identifies the node's current incarnation (the period since its last start), or null while
+   * the node is down.
+   */
+  get incarnation(): string | null {
+    return this.#runtime === null ? null : `${this.id}.${this.#incarnation}`;
+  }
+
+  get runtime(): Runtime | null {
+    return this.#runtime;
+  }
+
+  /** The clock that the protocol sees on this node, or undefined while the node is down. */
+  get clock(): ClusterClock | undefined {
+    return this.#runtime === null ? undefined : this.#clock;
+  }
+
+  /** Starts a new runtime on the existing disk. Does nothing if the node is up or permanently removed. */
+  start(): void {
+    if (this.#runtime !== null || this.#gone) return;
+    const { id, spec, byzantineSpec = null, onStartOrCrash } = this.#options;
+    this.#incarnation += 1;
+    const runtime = new Runtime({ self: id, incarnation: this.#incarnation, ...this.#runtimeOptions() });
+    this.#runtime = runtime;
+    this.#isPausedAlone = false;
+    runtime.setTimeScale(this.#controls.speed, this.#controls.isPaused);
+    const runSpec = spec(id);
+    runtime.startRun(runSpec);
+    this.#clock = runtime.run(runSpec.run)?.clock;
+    if (this.#clockOffsetMs > 0) this.clock?.move(this.#clockOffsetMs);
+    if (this.#clockRate !== 1) this.clock?.setTimeScale(this.#clockRate);
+    runtime.setByzantine(runSpec.run, byzantineSpec);
+    onStartOrCrash();
+  }
+
+  /** Returns a checkpoint of the runtime, or null unless it is up, paused and idle. */
+  checkpoint(): Uint8Array | null {
+    return this.#runtime && takeCheckpoint(this.#runtime);
+  }
+
+  /**
+   * Replaces the runtime with one restored from a checkpoint taken at this instant. The old runtime stays
+   * paused and is never called again.
+   */
+  restoreFromCheckpoint(bytes: Uint8Array): void {
+    const { id, spec } = this.#options;
+    const { run, protocol } = spec(id);
+    // The old runtime has no pending operations, so it can simply be dropped.
+    this.#runtime = null;
+    const checkpoint = parseCheckpoint(bytes);
+    const runtime = new Runtime({
+      ...this.#runtimeOptions(),
+      self: checkpoint.self,
+      incarnation: checkpoint.incarnation,
+    });
+    restoreRuntime(runtime, checkpoint, () => protocol);
+    this.#runtime = runtime;
+    this.#clock = runtime.run(run)?.clock;
+    for (const [request, done] of this.#pendingRequests) runtime.run(run)?.reattachRequest(request, done);
+  }
+
+  #runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
+    const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.#options;
+    const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.#options;
+    const membership = servers === undefined ? null : { servers, isGroup: false, removed: [] };
+    const incarnation = this.#incarnation;
+    const alive = (): boolean => this.#incarnation === incarnation && this.#runtime !== null;
+    return {
+      createRun,
+      seed: (seed + Math.imul(incarnation, 0x9e3779b9)) >>> 0,
+      ports: {
+        disk: this.machine.disk(this.disk),
+        network: this.#network(alive),
+        clock: this.machine.clock(alive),
+        crypto: createIdealisedCrypto(id),
+      },
+      wallMs: () => scheduler.nowMs,
+      onTrace,
+      // Flush immediately, because a crash discards unflushed events.
+      traceEveryMs: 0,
+      traceLimits: unlimitedTraceLimits,
+      onFailure: (why, cause) => this.#onFailure(why, cause),
+      onViolation: (_from, cause) => {
+        if (!(expectsHostileFrames && isValidationError(cause)))
+          onFailure(id, 'a frame could not be read', cause);
+      },
+      onEvidence: (_run, contradiction) => onEvidence?.(id, contradiction),
+      onStep: (_run, instance, state, event, effects) => onStep(id, instance, state, event, effects),
+      isAdministrator,
+      membershipOf: () => membership,
+      onNotify: (_run, notice) => onNotice?.(notice),
+    };
+  }
+
+  /** Notifies the node that a link went up or down. Ignored while the node is down. */
+  link(peer: NodeId, up: boolean): void {
+    if (this.#runtime === null) return;
+    this.machine.turn(() => this.#linked(peer, up));
+  }
+
+  /** Crashes the node. Pending writes are lost, except for the first `survivingWrites`. */
+  crash(survivingWrites = 0): void {
+    this.#runtime?.close();
+    this.#runtime = null;
+    this.#pendingRequests.clear();
+    this.#peersUp.clear();
+    this.#linkRequests.clear();
+    this.machine.reset();
+    this.disk.crash(survivingWrites);
+    this.#options.onStartOrCrash();
+  }
+
+  /** Crashes the node permanently, and erases its disk if `isDiskLost` is set. */
+  removePermanently(isDiskLost: boolean): void {
+    this.#gone = true;
+    this.crash();
+    if (isDiskLost) this.disk.lose();
+  }
+
+  /** Queues a frame. Returns false if the node is down or its queue is full. */
+  receive(from: NodeId, frame: Uint8Array): boolean {
+    if (this.#runtime === null || this.machine.waiting >= maxQueuedTurns) return false;
+    this.machine.turn(() => this.#runtime?.receive(from, frame));
+    return true;
+  }
+
+  request(
+    kind: 'propose' | 'read',
+    operation: Uint8Array,
+    run: string,
+    done: (answer: RequestResult) => void,
+  ): void {
+    const stopped = (): void => done({ ok: false, error: 'stopped' });
+    if (this.#runtime === null) return stopped();
+    this.machine.turn(() => {
+      if (this.#runtime === null) stopped();
+      else this.#trackRequest(this.#runtime.request(run, kind, operation, done), done);
+    }, stopped);
+  }
+
+  /**
+   * Submits a request to change the voters or the leader. It fails with a `stopped` error if the node is
+   * down.
+   */
+  control(action: AdminAction, run: string, done: (answer: RequestResult) => void): void {
+    const stopped = (): void => done({ ok: false, error: 'stopped' });
+    this.machine.turn(() => {
+      if (this.#runtime === null) stopped();
+      else this.#trackRequest(this.#runtime.control(run, action, done), done);
+    }, stopped);
+  }
+
+  #trackRequest(request: RequestId | null, done: (answer: RequestResult) => void): void {
+    if (request !== null) this.#pendingRequests.set(request, done);
+  }
+
+  /**
+   * Makes the next flush fail, which crashes the node and then calls `crashed`. Cancelled if the node crashes
+   * first.
+   */
+  failNextWrite(survivingWrites: number, crashed: () => void): void {
+    if (this.#runtime === null) return;
+    this.#afterDiskFailure = crashed;
+    this.disk.failNext(survivingWrites);
+  }
+
+  /** Prevents any flush from completing before `untilMs` of simulated time. */
+  stallDisk(untilMs: number): void {
+    this.#stalledUntilMs = Math.max(this.#stalledUntilMs, untilMs);
+  }
+
+  /** Pauses the runtime until `untilMs` of simulated time. */
+  pause(untilMs: number): void {
+    if (this.#runtime === null) return;
+    this.#pausedUntilMs = Math.max(this.#pausedUntilMs, untilMs);
+    this.#setPaused(true);
+    this.#at(this.#pausedUntilMs, (atMs) => {
+      if (atMs === this.#pausedUntilMs) this.#setPaused(false);
+    });
+  }
+
+  /**
+   * Sets the speed of the node's cluster time and whether it is paused. The settings also apply after a
+   * restart.
+   */
+  setSpeed(speed: number, isPaused: boolean): void {
+    this.#controls = { speed, isPaused };
+    this.machine.turn(() => this.#runtime?.setTimeScale(speed, isPaused || this.#isPausedAlone));
+  }
+
+  /**
+   * Performs one manual step on a paused node, such as delivering a message. `choose` selects the step. Does
+   * nothing unless the node was paused with `setSpeed`.
+   */
+  step(id: string, choose: (run: Run) => ManualStep | null): void {
+    this.machine.turn(() => {
+      const run = this.#isPausedAlone ? undefined : this.#runtime?.run(id);
+      const step = run === undefined ? null : choose(run);
+      if (step !== null) this.#runtime?.step(id, step);
+    });
+  }
+
+  /**
+   * Runs the clock at `rate` until `untilMs` of simulated time. If the node restarts in the meantime, its
+   * clock starts `offsetMs` ahead.
+   */
+  driftClock(rate: number, offsetMs: number, untilMs: number): void {
+    this.#clockRate = rate;
+    this.#clockOffsetMs = offsetMs;
+    this.#driftsUntilMs = untilMs;
+    this.clock?.setTimeScale(rate);
+    this.#at(untilMs, (atMs) => {
+      if (atMs === this.#driftsUntilMs) this.#resetClock();
+    });
+  }
+
+  jumpClock(byMs: number): void {
+    this.machine.turn(() => this.clock?.move(byMs));
+  }
+
+  /** Ends all of the node's faults and starts it if it is down, unless it was removed permanently. */
+  heal(): void {
+    this.disk.cancelFailure();
+    this.#stalledUntilMs = 0;
+    this.#resetClock();
+    this.machine.release();
+    this.#setPaused(false);
+    this.start();
+  }
+
+  #network(alive: () => boolean): Network {
+    return {
+      send: (to, frame) => {
+        this.#options.send(to, frame);
+        return true;
+      },
+      // Simulated links come up automatically, so connecting only means waiting for the link.
+      connect: (peer, owner, done) => {
+        if (this.#runtime === null) return;
+        const { scheduler, connectTimeoutMs: timeoutMs = connectTimeoutMs } = this.#options;
+        this.#linkRequests.add(peer, owner, done);
+        const delayMs = this.#peersUp.has(peer) ? 0 : timeoutMs;
+        scheduler.schedule(delayMs, () =>
+          this.machine.turn(() => {
+            if (alive()) this.#linkRequests.settle(peer, this.#peersUp.has(peer));
+          }),
+        );
+      },
+      // Links also stay up. An overlay's topology shows only in where it sends messages.
+      disconnect: (peer, owner) => this.#linkRequests.drop(peer, owner),
+    };
+  }
+
+  #linked(peer: NodeId, up: boolean): void {
+    if (this.#runtime === null || up === this.#peersUp.has(peer)) return;
+    if (up) {
+      this.#peersUp.add(peer);
+      this.#runtime.peerUp(peer);
+      this.#linkRequests.settle(peer, true);
+    } else {
+      this.#peersUp.delete(peer);
+      this.#runtime.peerDown(peer);
+    }
+  }
+
+  #onFailure(why: string, cause: Error): void {
+    // The only I/O errors in a simulation are injected ones.
+    const isDisk = cause instanceof DiskError && cause.code === 'io';
+    this.crash();
+    if (!isDisk) return this.#options.onFailure(this.id, why, cause);
+    this.#options.onDiskFailure(this.id);
+    this.#afterDiskFailure?.();
+  }
+
+  /**
+   * Pauses or resumes the runtime. If the machine is frozen, the change takes effect when the freeze ends.
+   */
+  #setPaused(paused: boolean): void {
+    this.machine.turn(() => {
+      if (this.#isPausedAlone === paused) return;
+      this.#isPausedAlone = paused;
+      this.#runtime?.setTimeScale(this.#controls.speed, paused || this.#controls.isPaused);
+    });
+  }
+
+  #resetClock(): void {
+    this.#clockOffsetMs = 0;
+    if (this.#clockRate === 1) return;
+    this.#clockRate = 1;
+    this.clock?.setTimeScale(1);
+  }
+
+  #at(untilMs: number, callback: (untilMs: number) => void): void {
+    const { scheduler } = this.#options;
+    scheduler.schedule(untilMs - scheduler.nowMs, () => callback(untilMs));
+  }
+}
+
+/**
+ * Builds the configuration with which a simulated node runs the protocol. The node always runs a client, and
+ * also a server if `hasServer` is set.
+ */
+export function createSimulatedRunSpec(
+  run: string,
+  protocol: AnyProtocol,
+  voters: readonly NodeId[],
+  options: unknown,
+  hasServer = true,
+): RunSpec {
+  return { run, protocol, voters, options, instances: getProcessNamesForNode(protocol, hasServer) };
+}

@@ -1,0 +1,65 @@
+import { describe, expect, test } from 'vitest';
+import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
+import { TraceInvariantChecker } from '../../check/index.js';
+import { type AnyProtocol, getProcessNamesForNode } from '../../core/index.js';
+import { UnsignedEquivocationDetector } from '../../evidence/index.js';
+import type { ByzantineStrategy } from '../../faults/index.js';
+import { listProtocolNames } from '../../manifest.js';
+import { findProtocol } from '../../registry.js';
+import { encodeValue } from '../../wire/index.js';
+
+function known(name: string): AnyProtocol {
+  const protocol = findProtocol(name);
+  if (protocol === null) throw new Error(`there is no ${name}`);
+  return protocol;
+}
+
+/** Runs four nodes, the first of which is Byzantine and broadcasts a message. */
+function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
+  const protocol = known(name);
+  const options = protocol.parseOptions({});
+  const harness = new RuntimeHarness({ nodes: 4 });
+  for (const node of harness.nodes) {
+    node.boot();
+    harness.startRun(node, { protocol, options, instances: getProcessNamesForNode(protocol, true) });
+  }
+  harness.run(2_000);
+  const byzantineNode = harness.node(1);
+  byzantineNode.runtime.setByzantine(harnessRunId, {
+    strategies: [strategy],
+    plan: 1,
+    colluders: [byzantineNode.id],
+  });
+  byzantineNode.request('propose', encodeValue('meet at 5'));
+  harness.run(5_000);
+  const events = harness.nodes.flatMap(({ trace }) => trace);
+  const checker = new TraceInvariantChecker(protocol.invariants.traceInvariants?.(options) ?? []);
+  for (const event of events) checker.add(event);
+  return {
+    texts: harness.nodes.map((node) => node.traced('delivery').map(({ preview }) => preview)),
+    failures: harness.nodes.flatMap(({ failures }) => failures),
+    violated: checker
+      .verdict(new Set([byzantineNode.id]))
+      .invariants.flatMap(({ invariant, verdict }) => (verdict === 'violated' ? [invariant] : [])),
+    evidence: new UnsignedEquivocationDetector().addEvents(events),
+  };
+}
+
+describe.each(listProtocolNames('broadcast'))('%s broadcast', (name) => {
+  test('an equivocating sender makes correct nodes deliver different payloads for one message id', () => {
+    const { texts, failures, violated, evidence } = broadcastFromByzantine(name, 'equivocating');
+    expect(texts[0]).toEqual(['meet at 5']);
+    // Each correct node delivers once, but they disagree.
+    expect(texts.slice(1).map(({ length }) => length)).toEqual([1, 1, 1]);
+    expect(new Set(texts.slice(1).flat())).toEqual(new Set(['meet at 4', 'meet at 5']));
+    expect(violated).toEqual(['integrity']);
+    expect(evidence).toMatchObject([{ sender: 'n1', slot: 'broadcast 1/1' }]);
+    expect(failures).toEqual([]);
+  });
+
+  test('a sender that only replays old messages is not accused of equivocation', () => {
+    const { texts, violated, evidence } = broadcastFromByzantine(name, 'replay');
+    expect(texts).toEqual(Array(4).fill(['meet at 5']));
+    expect({ violated, evidence }).toEqual({ violated: [], evidence: [] });
+  });
+});

@@ -1,0 +1,127 @@
+import process from 'node:process';
+import { describe, expect, it } from 'vitest';
+import type { AnyProtocol, InvariantChecker, NodeId, Signed } from '../../core/index.js';
+import type { ByzantineStrategy } from '../../faults/index.js';
+import { pbft } from '../../protocols/pbft/index.js';
+import { findProtocol } from '../../registry.js';
+import { faultKinds, runSeedSimulation, type SeedSimulationReport } from '../index.js';
+
+function run(
+  protocol: AnyProtocol,
+  seed: number,
+  nodes: number,
+  strategy?: ByzantineStrategy,
+  byzantineNode = 'node1',
+): SeedSimulationReport {
+  const colluders = [byzantineNode];
+  const byzantineNodes = new Map(
+    strategy === undefined
+      ? []
+      : [[byzantineNode, { strategies: [strategy], plan: seed, colluders }] as const],
+  );
+  return runSeedSimulation({
+    protocol,
+    nodes,
+    seed,
+    steps: 1_500,
+    faults: new Set(faultKinds),
+    byzantineNodes,
+  });
+}
+
+/** Returns `count` seeds, or three times as many in a full run. */
+const seeds = (count: number): number[] =>
+  Array.from({ length: process.env['QUORATE_FULL'] === '1' ? 3 * count : count }, (_, i) => i + 1);
+
+describe('an equivocating PBFT replica', () => {
+  it.each<ByzantineStrategy>(['equivocating', 'corrupt-digest', 'targeted'])(
+    'is exposed by its own conflicting signed messages when it uses the strategy %s',
+    (strategy) => {
+      const reports = seeds(4).map((seed) => run(pbft, seed, 4, strategy));
+      const proven = reports.filter((report) => report.provenByzantine.includes('node1'));
+      // In some seeds it is lost, or never becomes primary.
+      expect(proven.length).toBeGreaterThanOrEqual(0.75 * reports.length);
+      expect(reports.map(({ invariant }) => invariant)).not.toContain('false-evidence');
+    },
+  );
+});
+
+describe('a Byzantine PBFT replica that does not equivocate', () => {
+  it.each<ByzantineStrategy>(['silent', 'delaying', 'corrupt-replies'])(
+    'leaves no proof of equivocation when it uses the strategy %s',
+    (strategy) => {
+      expect(seeds(2).flatMap((seed) => run(pbft, seed, 4, strategy).provenByzantine)).toEqual([]);
+    },
+  );
+});
+
+describe('a correct replica', () => {
+  it('is never accused of equivocation, even if it crashes or has Byzantine peers', () => {
+    const reports = seeds(6).map((seed) => run(pbft, seed, seed % 3 === 0 ? 7 : 4, 'random'));
+    expect(
+      reports.flatMap(({ provenByzantine }) => provenByzantine).filter((node) => node !== 'node1'),
+    ).toEqual([]);
+  });
+
+  it('fails the simulation if a bug causes it to be accused of equivocation', () => {
+    const careless: AnyProtocol = {
+      ...pbft,
+      signed: {
+        statementsIn: () => [],
+        ...pbft.signed,
+        claimOf: (statement: Signed<unknown>, voters: readonly NodeId[]) => {
+          const claim = pbft.signed?.claimOf?.(statement, voters) ?? null;
+          return claim === null ? null : { what: claim.what, slot: 'one for all' };
+        },
+      },
+    };
+    expect(run(careless, 1, 4)).toMatchObject({ verdict: 'violated', invariant: 'false-evidence' });
+  });
+});
+
+/**
+ * Returns a copy of the protocol that records in `contradictions` whenever a sender contradicts itself. An
+ * example is two different requests for the same view and sequence number.
+ */
+function listeningTo(protocol: AnyProtocol, contradictions: string[]): AnyProtocol {
+  const received = new Map<string, string>();
+  const listen = (node: NodeId, from: NodeId, message: unknown): void => {
+    for (const { slot, what } of protocol.invariants.claims?.(message, node) ?? []) {
+      const key = `${from} ${slot}`;
+      const claim = what();
+      if ((received.get(key) ?? claim) !== claim) contradictions.push(key);
+      received.set(key, claim);
+    }
+  };
+  const createChecker = (): InvariantChecker<unknown, unknown> => ({
+    invariants: [],
+    afterStep: (node, _state, event) => {
+      if (event.type === 'deliver') listen(node, event.from, event.message);
+      return null;
+    },
+    afterCrash: () => undefined,
+  });
+  return { ...protocol, invariants: { ...protocol.invariants, createChecker } };
+}
+
+describe('unsigned messages from one sender', () => {
+  it.each([
+    ['raft', 'node1'],
+    ['zab', 'node3'],
+    ['paxos', 'node1'],
+    ['best-effort', 'node1'],
+    ['reliable', 'node1'],
+    ['gossip', 'node1'],
+  ])('never contradict each other in %s unless the sender is Byzantine', (name, byzantineNode) => {
+    const protocol = findProtocol(name);
+    if (protocol === null) throw new Error(`there is no ${name}`);
+    const contradictions: string[] = [];
+    for (const seed of seeds(5)) run(listeningTo(protocol, contradictions), seed, 3);
+    expect(contradictions).toEqual([]);
+    const isDetected = seeds(10).some((seed) => {
+      run(listeningTo(protocol, contradictions), seed, 3, 'equivocating', byzantineNode);
+      return contradictions.length > 0;
+    });
+    expect(isDetected).toBe(true);
+  });
+});

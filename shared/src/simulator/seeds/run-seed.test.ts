@@ -1,0 +1,300 @@
+import process from 'node:process';
+import { describe, expect, test } from 'vitest';
+import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
+import { type AnyProtocol, type Effect, nextInt, seedRandom } from '../../core/index.js';
+import { findProtocol } from '../../registry.js';
+import { decodeOperation } from '../../store/index.js';
+import { encodeValue } from '../../wire/index.js';
+import { sampleFaultBudget } from '../faults/budget.js';
+import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
+import { createSimulatedNodeIds } from '../world.js';
+import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+import { TranscriptLog } from './transcript-log.js';
+
+const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);
+const none: ReadonlySet<FaultKind> = new Set();
+const steps = 1500;
+
+function known(name: string): AnyProtocol {
+  const protocol = findProtocol(name);
+  if (protocol === null) throw new Error(`there is no ${name}`);
+  return protocol;
+}
+
+const raft = known('raft');
+const pbft = known('pbft');
+
+/**
+ * Returns a faulty version of Raft in which `change` rewrites the actions (effects) that a server requests.
+ */
+function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>[]): AnyProtocol {
+  return withPatchedProtocolRole(raft, 'server', (server) => ({
+    step: (state, event) => change(server.step(state, event)),
+  }));
+}
+
+/** Runs seeds from 1 upwards and returns the first report with a violation. */
+function firstViolation(protocol: AnyProtocol, maxSeeds: number): SeedSimulationReport | null {
+  for (let seed = 1; seed <= maxSeeds; seed++) {
+    const report = runSeedSimulation({ protocol, nodes: 3, seed, steps, faults: swarm });
+    if (report.verdict === 'violated') return report;
+  }
+  return null;
+}
+
+describe('runSeedSimulation', () => {
+  test('is deterministic under every kind of fault', () => {
+    const kinds = new Set<string>();
+    for (let seed = 9; kinds.size < 12; seed++) {
+      expect(seed).toBeLessThan(60);
+      const options = { protocol: raft, nodes: 5, seed, steps, faults: swarm };
+      const report = runSeedSimulation(options);
+      // Repeat only the seeds that contain a new kind of fault.
+      if (report.schedule.every(({ fault }) => kinds.has(fault.type))) continue;
+      expect(runSeedSimulation(options)).toEqual(report);
+      for (const { fault } of report.schedule) kinds.add(fault.type);
+    }
+  });
+
+  test('executes identically whether or not a transcript is recorded', () => {
+    const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
+    const transcript = new TranscriptLog();
+    expect(runSeedSimulation({ ...options, transcript })).toEqual(runSeedSimulation(options));
+    const lines = transcript.lines();
+    for (const part of [
+      'nemesis',
+      'sends AppendEntries(',
+      'receives ',
+      'is lost: ',
+      'is leader in epoch',
+      '/user',
+    ])
+      expect(
+        lines.some((line) => line.includes(part)),
+        part,
+      ).toBe(true);
+    const times = lines.map((line) => Number.parseFloat(line));
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+  });
+
+  test('executes identically whether or not tracing is on, even with a hostile client', () => {
+    for (const seed of [8, 9]) {
+      const options = { protocol: raft, nodes: 3, seed, steps: 400, faults: swarm };
+      expect(runSeedSimulation({ ...options, onTrace: () => undefined })).toEqual(runSeedSimulation(options));
+    }
+  });
+
+  test('reads back the written paths after all faults have ended', () => {
+    const transcript = new TranscriptLog();
+    runSeedSimulation({ protocol: raft, nodes: 3, seed: 1, steps, faults: swarm, transcript });
+    const lines = transcript.lines();
+    const after = lines.slice(lines.findIndex((line) => line.includes('all faults end')));
+    const readers = new Set(after.flatMap((line) => /(node\d)\/user +ok of get/.exec(line)?.[1] ?? []));
+    expect(readers).toEqual(new Set(['node1', 'node2', 'node3']));
+  });
+
+  test('stops injecting faults when the step limit or the time limit is reached', () => {
+    const options = { protocol: raft, nodes: 3, seed: 1, faults: swarm };
+    const bySteps = runSeedSimulation({ ...options, steps });
+    expect(bySteps.steps).toBeGreaterThanOrEqual(steps);
+    expect(bySteps.faultyMs).toBeGreaterThan(700);
+    const byTime = runSeedSimulation({ ...options, steps, untilMs: 700 });
+    expect(byTime.faultyMs).toBeLessThanOrEqual(700);
+    expect(byTime.schedule.every(({ atMs }) => atMs <= 700)).toBe(true);
+  });
+
+  test('injects only the scheduled faults whose ids are given', () => {
+    const options = { protocol: raft, nodes: 3, seed: 1, steps, faults: swarm };
+    const [first, , third] = runSeedSimulation(options).schedule;
+    const actions = new Set([first?.id ?? '', third?.id ?? '']);
+    expect(runSeedSimulation({ ...options, actions }).schedule).toEqual([first, third]);
+  });
+
+  test('gives different runs for different seeds', () => {
+    const options = { protocol: raft, nodes: 3, steps, faults: swarm };
+    expect(runSeedSimulation({ ...options, seed: 1 }).hash).not.toBe(
+      runSeedSimulation({ ...options, seed: 2 }).hash,
+    );
+  });
+
+  test('commits writes when there are no faults', () => {
+    const report = runSeedSimulation({ protocol: raft, nodes: 5, seed: 3, steps, faults: none });
+    expect(report).toMatchObject({ verdict: 'clean', violation: null });
+    expect(report.acknowledged).toBeGreaterThan(5);
+  });
+
+  test('notifies leaders and followers when links go down and up', () => {
+    const seen = new Set<string>();
+    const watched = withPatchedProtocolRole(raft, 'server', (server) => ({
+      step: (state, event) => {
+        if (event.type === 'peerUp' || event.type === 'peerDown')
+          seen.add(`${server.observe(state).role} ${event.type}`);
+        return server.step(state, event);
+      },
+    }));
+    for (let seed = 1; seed <= 6; seed++) {
+      runSeedSimulation({ protocol: watched, nodes: 3, seed, steps, faults: swarm });
+    }
+    for (const role of ['leader', 'follower']) {
+      expect(seen).toContain(`${role} peerDown`);
+      expect(seen).toContain(`${role} peerUp`);
+    }
+  });
+
+  test('runs a single-node cluster', () => {
+    expect(runSeedSimulation({ protocol: raft, nodes: 1, seed: 1, steps, faults: swarm }).verdict).toBe(
+      'clean',
+    );
+  });
+
+  test('never reports a run as passed if it loses more nodes than the cluster tolerates', () => {
+    const verdicts = new Set<string>();
+    // About one seed in 25 loses two or all nodes, and some of those runs end before it happens.
+    for (let seed = 95; seed <= 115 || (verdicts.size < 2 && seed <= 400); seed++) {
+      const faults = new Set(['lost-disks', 'left-down'] as const);
+      const { verdict, schedule } = runSeedSimulation({
+        protocol: raft,
+        nodes: 3,
+        seed,
+        steps: 2_000,
+        faults,
+      });
+      expect(verdict).toBe(schedule.length > 1 ? 'too-few-nodes' : 'clean');
+      verdicts.add(verdict);
+    }
+    expect(verdicts.size).toBe(2);
+  });
+});
+
+/** Reduces a report to what tests compare. `reason` is empty if there was no violation. */
+function summarise({ seed, reason }: SeedSimulationReport): { seed: number; reason: string } {
+  return { seed, reason };
+}
+
+/** Multiplier for the number of seeds: 5 in the full test suite, and otherwise 1. */
+const seedFactor = process.env['QUORATE_FULL'] === '1' ? 5 : 1;
+
+describe('Raft under all fault kinds', () => {
+  test.each([3, 4, 5, 7])('keeps its invariants on fixed seeds with %i nodes', (nodes) => {
+    for (let seed = 1; seed <= 6 * seedFactor; seed++) {
+      expect(summarise(runSeedSimulation({ protocol: raft, nodes, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        reason: '',
+      });
+    }
+  });
+
+  test("keeps its invariants on seeds derived from today's date", () => {
+    // New seeds each day cover more over time than a fixed set, and the date makes them reproducible.
+    const day = Math.floor(Date.now() / 86_400_000);
+    const random = seedRandom(day, 'seeds of the day');
+    const seeds = Array.from({ length: 8 }, () => nextInt(random, 1, 1_000_000_000));
+    console.info(
+      `raft: seeds 1 to ${6 * seedFactor} with 3, 4, 5 and 7 nodes; with 5, those of day ${day}: ${seeds.join(' ')}`,
+    );
+    for (const seed of seeds) {
+      expect(summarise(runSeedSimulation({ protocol: raft, nodes: 5, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        reason: '',
+      });
+    }
+  });
+});
+
+describe('PBFT under all fault kinds, including Byzantine nodes', () => {
+  test.each([
+    [4, 4],
+    [5, 2],
+    [7, 2],
+    [10, 1],
+  ])('keeps its invariants on fixed seeds with %i nodes', (nodes, seeds) => {
+    for (let seed = 1; seed <= seeds * seedFactor; seed++) {
+      expect(summarise(runSeedSimulation({ protocol: pbft, nodes, seed, steps, faults: swarm }))).toEqual({
+        seed,
+        reason: '',
+      });
+    }
+  });
+});
+
+describe('the invariant checkers', () => {
+  test('detect a node that replies before its write is durable', () => {
+    const eager = broken((effects) =>
+      effects.map((effect) => {
+        if (effect.type !== 'send') return effect;
+        const { after: _, ...send } = effect;
+        return send;
+      }),
+    );
+    expect(firstViolation(eager, 20)?.violation).not.toBeNull();
+  });
+
+  test('detect a node that does not persist its term and vote', () => {
+    const forgetful = broken((effects) =>
+      effects.map((effect) =>
+        effect.type === 'persist' ? { ...effect, ops: effect.ops.filter((op) => op.kind !== 'set') } : effect,
+      ),
+    );
+    expect(firstViolation(forgetful, 60)?.verdict).toBe('violated');
+  });
+
+  test('detect a cluster that never answers after all faults have ended', () => {
+    const mute = broken((effects) => effects.filter((effect) => effect.type !== 'commit'));
+    expect(firstViolation(mute, 3)?.invariant).toBe('progress');
+  });
+
+  test('excuse stale reads only if clocks drifted more than the protocol assumes', () => {
+    const nothing = encodeValue({ ok: true, op: 'get', path: '/', value: 'old', version: 1 });
+    const lying = withPatchedProtocolRole(raft, 'client', (client) => ({
+      step: (state, event) => {
+        if (event.type !== 'read') return client.step(state, event);
+        const { request } = event;
+        return decodeOperation(event.operation).op === 'get'
+          ? [{ type: 'reply', request, result: nothing }]
+          : [{ type: 'refuse', request, error: 'busy' }];
+      },
+    }));
+    const stale: AnyProtocol = {
+      ...lying,
+      faultModel: { ...lying.faultModel, clocks: () => ({ driftPercent: 10, jumps: false }) },
+    };
+    const seen = new Set<string>();
+    // Few seeds include a clock jump, so start near one that does.
+    for (let seed = 200; seed <= 1_200 && seen.size < 2; seed++) {
+      const faults = new Set(['clock-jumps'] as const);
+      const { verdict, invariant, schedule } = runSeedSimulation({
+        protocol: stale,
+        nodes: 3,
+        seed,
+        steps: 300,
+        faults,
+      });
+      if (invariant !== 'linearizability') continue;
+      expect(verdict).toBe(schedule.length > 0 ? 'beyond-clock-bound' : 'violated');
+      seen.add(verdict);
+    }
+    expect(seen.size).toBe(2);
+  });
+
+  test('detect a cluster that answers a write without a quorum', () => {
+    const result = { ok: false, op: 'put', path: '/', reason: 'full', value: null, version: 0 };
+    const hasty = withPatchedProtocolRole(raft, 'client', () => ({
+      step: (_state, event) => {
+        if (event.type === 'propose')
+          return [{ type: 'reply', request: event.request, result: encodeValue(result) }];
+        return event.type === 'read' ? [{ type: 'refuse', request: event.request, error: 'busy' }] : [];
+      },
+    }));
+    const faults = new Set(['left-down', 'lost-disks'] as const);
+    let beyond = 0;
+    for (let seed = 91; seed <= 120; seed++) {
+      // If all three nodes are lost, none can answer.
+      if (sampleFaultBudget(seed, createSimulatedNodeIds(3)).gone.length !== 2) continue;
+      const { invariant, schedule } = runSeedSimulation({ protocol: hasty, nodes: 3, seed, steps, faults });
+      if (schedule.length < 2) continue;
+      expect(invariant).toBe('no-quorum');
+      beyond += 1;
+    }
+    expect(beyond).toBeGreaterThan(0);
+  });
+});

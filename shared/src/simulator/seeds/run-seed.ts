@@ -1,0 +1,353 @@
+import {
+  type AnyProtocol,
+  maxToleratedCrashes,
+  type NodeId,
+  nextBoolean,
+  nextInt,
+  nextUint32,
+  pickRandom,
+  seedRandom,
+} from '../../core/index.js';
+import type { ByzantineStrategy } from '../../faults/index.js';
+import type { TraceEvent } from '../../trace/index.js';
+import { takeRuntimeCheckpoints } from '../checkpoints.js';
+import { StablePeriod } from '../checks/stable-period.js';
+import { simulateFailureDetector } from '../detector/run-seed.js';
+import { standaloneDetector } from '../detector/standalone.js';
+import type { ScheduledFault } from '../faults/actions.js';
+import { type FaultBudget, sampleFaultBudget } from '../faults/budget.js';
+import {
+  type ByzantineNodes,
+  exceedsByzantineBound,
+  noByzantineNodes,
+  sampleByzantineNodes,
+  sampleExcessByzantineNodes,
+} from '../faults/byzantine-nodes.js';
+import type { FaultKind } from '../faults/fault-kinds.js';
+import { HostileClient } from '../faults/hostile-client.js';
+import { MembershipChangeDriver, sampleMembershipPlan, sampleVoters } from '../faults/membership.js';
+import { Nemesis } from '../faults/nemesis.js';
+import { maxFaultPhaseMs, sampleFaultSchedule } from '../faults/schedule.js';
+import { LogWorkload } from '../workloads/log-workload.js';
+import { BroadcastOrProposeWorkload } from '../workloads/payload-workload.js';
+import { WatchAndEphemeralClients } from '../workloads/session-clients.js';
+import {
+  createViolationOutcome,
+  type SeedOutcome,
+  type SeedVerdict,
+  type Workload,
+} from '../workloads/workload-types.js';
+import { createSimulatedNodeIds, SimulatedCluster, type SimulationViolation } from '../world.js';
+import { sampleFaultAndLoadPlan } from './swarm.js';
+import { TraceHash } from './trace-hash.js';
+import type { TranscriptLog } from './transcript-log.js';
+
+/**
+ * How long a run with too many Byzantine nodes continues after its first violation. This gives the replicas
+ * time to execute conflicting requests, so that their states visibly diverge.
+ */
+const divergenceWaitMs = 5_000;
+/**
+ * How long before a fault the proposals of a single-decree run may start, at most. It is short so that the
+ * fault strikes while they are in progress.
+ */
+const maxLeadTimeMs = 200;
+/** Tracing is enabled for one in this many seeds, so that simulations also exercise the tracing code. */
+const tracedEvery = 10;
+const hostileChance = 0.25;
+/** The invariants that are violated when correct nodes execute or choose different values. */
+const disagreementInvariants: ReadonlySet<string> = new Set([
+  'agreement',
+  'equal-stores',
+  'one-value-chosen',
+]);
+
+/**
+ * Fraction of runs whose clients also use watches and ephemeral entries. The other runs omit them, because
+ * their keep-alive traffic could hide a stalled server.
+ */
+const sessionClientsChance = 0.3;
+
+export type SeedSimulationOptions = {
+  readonly protocol: AnyProtocol;
+  readonly nodes: number;
+  readonly seed: number;
+  /**
+   * Number of protocol steps to simulate while faults are injected. The fault-free phase that follows is not
+   * counted.
+   */
+  readonly steps: number;
+  /** Virtual time at which the faults end even if steps remain. The default and maximum is one minute. */
+  readonly untilMs?: number | undefined;
+  readonly faults: ReadonlySet<FaultKind>;
+  /** Ids of the scheduled faults to inject. By default all are injected. */
+  readonly actions?: ReadonlySet<string> | undefined;
+  readonly transcript?: TranscriptLog | undefined;
+  /** Receives the runtimes' trace events as they are emitted. */
+  readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
+  /**
+   * The Byzantine nodes to use instead of randomly chosen ones. `beyond` selects one more colluding node than
+   * the protocol tolerates.
+   */
+  readonly byzantineNodes?: ByzantineNodes | 'beyond' | undefined;
+  /** Whether to checkpoint all runtimes mid-run and verify that restored ones behave identically. */
+  readonly checkpoints?: boolean | undefined;
+};
+
+export type SeedSimulationReport = {
+  readonly seed: number;
+  readonly verdict: SeedVerdict;
+  /**
+   * The name of the violated invariant, or null if there is none. It is one of the protocol's or one of the
+   * simulator's own (see `describeInvariant`).
+   */
+  readonly invariant: string | null;
+  readonly violation: SimulationViolation | null;
+  /**
+   * All violated invariants in order. There can be several only if more nodes were Byzantine than the
+   * protocol tolerates.
+   */
+  readonly violatedInvariants: readonly string[];
+  readonly reason: string;
+  readonly steps: number;
+  readonly virtualMs: number;
+  /** The time at which the faults ended. */
+  readonly faultyMs: number;
+  readonly operations: number;
+  /** Number of writes that were answered, or of broadcasts that were accepted. */
+  readonly acknowledged: number;
+  /** The scheduled faults that were injected, in order. */
+  readonly schedule: readonly ScheduledFault[];
+  /** The Byzantine nodes and their strategies. */
+  readonly byzantineNodes: { readonly [node: NodeId]: readonly ByzantineStrategy[] };
+  /** The nodes against which some node holds proof of equivocation. */
+  readonly provenByzantine: readonly NodeId[];
+  /** Number of successful reconfigurations and leadership transfers. */
+  readonly changes: number;
+  /** Number of nodes whose runtime state was saved to a checkpoint during the run. */
+  readonly checkpoints: number;
+  readonly hash: string;
+};
+
+/**
+ * Runs the simulation that one random seed determines. If `checkpoints` is set, it also checks that saving
+ * and restoring the nodes mid-run does not change the execution. Throws the same errors as `runOnce`.
+ */
+export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulationReport {
+  if (options.checkpoints !== true) return runOnce(options, null);
+  if (options.protocol === standaloneDetector)
+    throw new RangeError('checkpoints need a protocol run: the detector alone has none');
+  const run = (
+    shouldRestore: boolean,
+  ): { readonly report: SeedSimulationReport; readonly traceHash: string } => {
+    const traceHash = new TraceHash();
+    const onTrace = (events: readonly TraceEvent[]): void => traceHash.add(JSON.stringify(events));
+    const isTraced = options.seed % tracedEvery === 0;
+    const correctOptions = {
+      ...options,
+      byzantineNodes: noByzantineNodes,
+      onTrace: isTraced ? onTrace : undefined,
+    };
+    return { report: runOnce(correctOptions, shouldRestore), traceHash: traceHash.digest() };
+  };
+  const before = run(false);
+  const after = run(true);
+  const isSame = before.report.hash === after.report.hash && before.traceHash === after.traceHash;
+  const reason = 'runtimes restored from checkpoints behaved or traced differently';
+  return isSame ? after.report : { ...after.report, ...createViolationOutcome('checkpoints', reason) };
+}
+
+/**
+ * Runs one simulation: injects faults under client load, ends the faults, and checks liveness and the
+ * clients' history. Throws a `RangeError` for an unknown fault id, or if the protocol does not support the
+ * requested Byzantine nodes.
+ */
+function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null): SeedSimulationReport {
+  if (options.byzantineNodes === 'beyond' && options.protocol.mutator === undefined) {
+    throw new RangeError('this protocol does not support Byzantine nodes: it has no message mutator');
+  }
+  if (options.protocol === standaloneDetector) return simulateFailureDetector(options);
+  const run = sampleRun(options);
+  const { protocol, seed, steps } = options;
+  const { world, budget, byzantineNodes } = run;
+  for (const node of world.nodes) node.start();
+  const workload = startWorkload(options, run);
+  const hostile = run.isHostile ? new HostileClient(world, protocol, seed) : null;
+  let isLast = false;
+  const nemesis = new Nemesis(
+    world,
+    selectActions(run.sampled, options.actions),
+    (periodSeed, ended) =>
+      StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
+  );
+  const changes = new MembershipChangeDriver(world, run.membership, seedRandom(seed, 'changes'));
+  const checkpoints = shouldRestore === null ? 0 : takeRuntimeCheckpoints(world, seed, steps, shouldRestore);
+  world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
+  const faultyMs = world.scheduler.nowMs;
+  for (const activity of [workload, changes, hostile]) activity?.stop();
+  awaitStablePeriod(world, nemesis);
+  isLast = true;
+  if (endsWithStablePeriod(options)) nemesis.startStablePeriod(nextUint32(seedRandom(seed, 'last lull')));
+  awaitStablePeriod(world, nemesis);
+  nemesis.stop();
+  const goneCount = world.nodes.length - world.remaining.length;
+  const hasViolation = options.byzantineNodes === 'beyond' && world.violation !== null;
+  if (hasViolation) world.run(world.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
+  const checked = (hasViolation ? world.violationOutcome : null) ?? workload.check(budget, nemesis.done);
+  const exceedsBound = exceedsByzantineBound(
+    protocol,
+    run.protocolOptions,
+    run.initialVoters,
+    byzantineNodes,
+    goneCount,
+  );
+  const outcome: SeedOutcome = exceedsBound ? { ...checked, verdict: 'too-many-byzantine' } : checked;
+  const report: SeedSimulationReport = {
+    seed,
+    ...outcome,
+    violation: world.violation,
+    violatedInvariants: [
+      ...new Set([...world.violatedInvariants, ...(outcome.invariant === null ? [] : [outcome.invariant])]),
+    ],
+    steps: world.steps,
+    virtualMs: world.scheduler.nowMs,
+    faultyMs,
+    operations: workload.operations,
+    acknowledged: workload.acknowledged,
+    schedule: nemesis.done,
+    byzantineNodes: Object.fromEntries(
+      [...byzantineNodes].map(([node, { strategies }]) => [node, strategies]),
+    ),
+    provenByzantine: world.provenByzantine,
+    changes: changes.done,
+    checkpoints,
+    hash: world.hash.digest(),
+  };
+  if (options.onTrace !== undefined) world.drainTraces();
+  return report;
+}
+
+/** Samples a seed's configuration and creates its simulation, with no node started yet. */
+function sampleRun(options: SeedSimulationOptions) {
+  const { protocol, seed, faults, transcript = null, onTrace } = options;
+  const nodes = createSimulatedNodeIds(options.nodes);
+  const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
+  const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
+  const initialVoters = sampleVoters(protocol, protocolOptions, nodes, seed);
+  const tolerated =
+    protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
+    maxToleratedCrashes(initialVoters.length);
+  // A log protocol does not depend on its observers, so only voters are lost permanently.
+  const needed = protocol.kind === 'log' ? initialVoters : nodes;
+  const budget = sampleFaultBudget(
+    seed,
+    needed,
+    protocol.faultModel.clocks?.(protocolOptions) ?? null,
+    tolerated,
+  );
+  const sampled = sampleFaultSchedule(seed, nodes, budget, faults);
+  const byzantineNodes = selectByzantineNodes(options, protocolOptions, initialVoters, budget);
+  const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
+  const { voters } = membership;
+  const isHostile =
+    faults.has('hostile-clients') && nextBoolean(seedRandom(seed, 'hostile clients'), hostileChance);
+  const world = new SimulatedCluster({
+    protocol,
+    nodes,
+    voters,
+    seed,
+    network,
+    diskLatencyMaxMs,
+    protocolOptions,
+    transcript,
+    onTrace: onTrace ?? (seed % tracedEvery === 0 ? () => undefined : undefined),
+    byzantineNodes,
+    respectsClockBound: budget.respectsClockBound,
+    expectsHostileFrames: isHostile,
+    stopOnInvariants: options.byzantineNodes === 'beyond' ? disagreementInvariants : null,
+  });
+  const sampledRun = {
+    world,
+    protocolOptions,
+    initialVoters,
+    voters,
+    budget,
+    sampled,
+    byzantineNodes,
+    membership,
+  };
+  return { ...sampledRun, load, isHostile, diskLatencyMaxMs };
+}
+
+function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {
+  const { world, load, sampled, protocolOptions, membership } = run;
+  const { kind, faultModel } = options.protocol;
+  const users = seedRandom(options.seed, 'workload');
+  if (kind === 'log') {
+    const owners = seedRandom(options.seed, 'owners');
+    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(world, load, users);
+    // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
+    // after another.
+    const expectsExpiry =
+      membership.changeEveryMs === 0 ||
+      faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
+    return new LogWorkload(world, load, users, new WatchAndEphemeralClients(world, owners, expectsExpiry));
+  }
+  return new BroadcastOrProposeWorkload(world, load, users, {
+    kind,
+    fromMs: firstRequestMs(options, sampled),
+  });
+}
+
+/**
+ * Returns the time at which the simulated users start submitting. Single-decree consensus finishes so quickly
+ * that it would rarely meet a fault, so its users start just before one. Other workloads start immediately.
+ */
+function firstRequestMs(
+  { protocol, seed }: SeedSimulationOptions,
+  sampled: readonly ScheduledFault[],
+): number {
+  if (protocol.kind !== 'decision' || sampled.length === 0) return 0;
+  const random = seedRandom(seed, 'first request');
+  return Math.max(0, pickRandom(random, sampled).atMs - nextInt(random, 0, maxLeadTimeMs));
+}
+
+/**
+ * Returns whether the run ends by submitting test requests to check liveness. Half of the single-decree runs
+ * do not, to check that pending proposals finish without the help of new requests.
+ */
+function endsWithStablePeriod({ protocol, seed, faults }: SeedSimulationOptions): boolean {
+  return (
+    faults.has('stable-periods') &&
+    (protocol.kind !== 'decision' || nextBoolean(seedRandom(seed, 'lull'), 0.5))
+  );
+}
+
+function awaitStablePeriod(world: SimulatedCluster, nemesis: Nemesis): void {
+  world.run(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, () => !nemesis.isStable);
+}
+
+function selectByzantineNodes(
+  { protocol, seed, faults, byzantineNodes }: SeedSimulationOptions,
+  protocolOptions: unknown,
+  voters: readonly NodeId[],
+  budget: FaultBudget,
+): ByzantineNodes {
+  if (byzantineNodes === 'beyond') return sampleExcessByzantineNodes(seed, protocol, voters, budget);
+  if (byzantineNodes !== undefined) return byzantineNodes;
+  return faults.has('byzantine')
+    ? sampleByzantineNodes(seed, protocol, protocolOptions, voters, budget)
+    : noByzantineNodes;
+}
+
+function selectActions(
+  sampled: readonly ScheduledFault[],
+  ids: ReadonlySet<string> | undefined,
+): readonly ScheduledFault[] {
+  if (ids === undefined) return sampled;
+  const known = new Set(sampled.map(({ id }) => id));
+  for (const id of ids) {
+    if (!known.has(id)) throw new RangeError(`with these faults, the seed's schedule has no action ${id}`);
+  }
+  return sampled.filter(({ id }) => ids.has(id));
+}

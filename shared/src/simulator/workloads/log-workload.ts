@@ -1,0 +1,168 @@
+import { checkLinearizability } from '../../check/index.js';
+import type { RandomState, Violation } from '../../core/index.js';
+import type { ScheduledFault } from '../faults/actions.js';
+import { type FaultBudget, getLivenessExpectation, type LivenessExpectation } from '../faults/budget.js';
+import { exceedsClockBound } from '../faults/clocks.js';
+import type { VirtualNode } from '../node.js';
+import type { SimulatedCluster } from '../world.js';
+import type { WatchAndEphemeralClients } from './session-clients.js';
+import { type ClientLoad, StoreClients } from './store-clients.js';
+import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
+
+/** Time within which a healed cluster must answer a write at every node. Enough for hundreds of elections. */
+const healingMs = 30_000;
+/** How long a cluster without a quorum is observed to confirm that it answers no write. */
+const watchingMs = 5_000;
+
+/**
+ * The workload for replicated-log protocols. Checks that a healed cluster answers its clients and that their
+ * history is linearizable.
+ */
+export class LogWorkload implements Workload {
+  readonly #world: SimulatedCluster;
+  readonly #clients: StoreClients;
+  readonly #owners: WatchAndEphemeralClients | null;
+
+  /**
+   * Creates the workload. If `owners` is set, it also simulates ZooKeeper-style clients that watch paths and
+   * own ephemeral entries.
+   */
+  constructor(
+    world: SimulatedCluster,
+    load: ClientLoad,
+    random: RandomState,
+    owners: WatchAndEphemeralClients | null = null,
+  ) {
+    this.#world = world;
+    this.#clients = new StoreClients(world, load, random);
+    this.#owners = owners;
+  }
+
+  get operations(): number {
+    return this.#clients.lines.length;
+  }
+
+  get acknowledged(): number {
+    return this.#clients.acknowledged;
+  }
+
+  probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
+    this.#clients.writeAndRead(node, isWanted, answered);
+  }
+
+  stop(): void {
+    this.#clients.stop();
+    this.#owners?.stop();
+  }
+
+  /**
+   * Checks progress and linearizability after the faults have ended, and returns the outcome. An invariant
+   * violation takes precedence over any other outcome.
+   */
+  check(budget: FaultBudget, done: readonly ScheduledFault[]): SeedOutcome {
+    const world = this.#world;
+    const goneCount = world.nodes.length - world.remaining.length;
+    const expected = getLivenessExpectation(budget, goneCount);
+    const { answered, readBack } = this.#probeAfterHealing(expected);
+    const open = expected === 'progress' && readBack ? this.#awaitLiveness() : null;
+    if (readBack) this.#owners?.checkSessionsSurvive();
+    if (world.violationOutcome !== null) return world.violationOutcome;
+    if (expected === 'progress' && !readBack) {
+      const who = `${answered} of ${world.remaining.length} nodes`;
+      return createViolationOutcome(
+        'progress',
+        `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or ephemeral entries outlived their sessions`,
+      );
+    }
+    if (expected === 'too-few-nodes' && answered > 0) {
+      return createViolationOutcome(
+        'no-quorum',
+        `a write was answered with ${goneCount} of ${world.nodes.length} nodes gone`,
+      );
+    }
+    if (open !== null) {
+      const { invariant, node, reason } = open;
+      return createViolationOutcome(
+        invariant,
+        `${invariant} at ${node}, ${healingMs} ms after clients had their answers: ${reason}`,
+      );
+    }
+    return this.#checkHistory(expected, budget, done);
+  }
+
+  /**
+   * Runs the simulation until all liveness properties hold. Returns a violation if one does not hold in time,
+   * and otherwise null.
+   */
+  #awaitLiveness(): Violation | null {
+    const world = this.#world;
+    world.run(
+      world.scheduler.nowMs + healingMs,
+      Number.POSITIVE_INFINITY,
+      () => world.atQuiescence() === null,
+    );
+    return world.atQuiescence();
+  }
+
+  #checkHistory(
+    expected: LivenessExpectation,
+    { clockBound }: FaultBudget,
+    done: readonly ScheduledFault[],
+  ): SeedOutcome {
+    const exceedsBound =
+      clockBound !== null && done.some(({ fault }) => exceedsClockBound(fault, clockBound));
+    const { lines } = this.#clients;
+    // Reads that may be stale were already checked when they were answered.
+    const checked =
+      this.#world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
+    const history = checkLinearizability(checked, { order: 'lines' });
+    if (history.verdict === 'linearizable') {
+      if (exceedsBound) return { verdict: 'beyond-clock-bound', invariant: null, reason: '' };
+      return { verdict: expected === 'progress' ? 'clean' : expected, invariant: null, reason: '' };
+    }
+    const reason = `history of ${history.key}: ${history.reason}`;
+    if (history.verdict === 'violated') {
+      return exceedsBound
+        ? { verdict: 'beyond-clock-bound', invariant: 'linearizability', reason }
+        : createViolationOutcome('linearizability', reason);
+    }
+    return { verdict: 'undecided', invariant: null, reason };
+  }
+
+  /**
+   * Submits one more write at every remaining node and then reads back the latest changes. Returns how many
+   * nodes answered the write, and whether all reads were answered.
+   */
+  #probeAfterHealing(expected: LivenessExpectation): {
+    readonly answered: number;
+    readonly readBack: boolean;
+  } {
+    const world = this.#world;
+    const { remaining } = world;
+    let answered = 0;
+    let readBack = false;
+    for (const node of remaining) {
+      this.#clients.writeOnce(node, () => {
+        answered += 1;
+        if (answered < remaining.length) return;
+        this.#clients.readBack(remaining, () => {
+          const [node] = remaining;
+          const owners = this.#owners;
+          if (owners === null || node === undefined) readBack = true;
+          else
+            this.#clients.listUntil(
+              node,
+              '/owned',
+              (paths) => owners.isSettled(paths),
+              () => {
+                readBack = true;
+              },
+            );
+        });
+      });
+    }
+    const forMs = expected === 'progress' ? healingMs : watchingMs;
+    world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, () => readBack);
+    return { answered, readBack };
+  }
+}

@@ -1,0 +1,300 @@
+import type { HistoryLine } from '../../check/index.js';
+import { nextBoolean, nextInt, pickRandom, type RandomState } from '../../core/index.js';
+import {
+  type BasicStoreCommand,
+  CommandError,
+  type CommandResult,
+  decodeResult,
+  encodeOperation,
+  isReadCommand,
+} from '../../store/index.js';
+import { WireError } from '../../wire/index.js';
+import { sampleExponential } from '../faults/sampling.js';
+import type { VirtualNode } from '../node.js';
+import type { FaultAndLoadPlan } from '../seeds/swarm.js';
+import { type SimulatedCluster, simulatedRunId } from '../world.js';
+
+/**
+ * Clients move to new keys after about this many operations, because checking one key's history can take
+ * quadratic time or worse.
+ */
+const operationsPerKey = 50;
+/**
+ * Probability that an operation uses the paths reserved for testing `list`. These paths are kept apart,
+ * because a `list` makes the linearizability check of all keys below it expensive.
+ */
+const listedChance = 0.1;
+const operationsPerList = 80;
+/**
+ * Probability that a client submits a `sync` command, which makes its later reads up to date. Used only in
+ * runs where reads may be stale.
+ */
+const syncChance = 0.1;
+/** Number of most recently written paths that are read back at the end. */
+const maxReadBackPaths = 40;
+
+export type ClientLoad = Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'>;
+
+/**
+ * Simulates store clients that submit one command at a time, at their own or a random node, and record the
+ * history of requests and results.
+ */
+export class StoreClients {
+  readonly lines: HistoryLine[] = [];
+  readonly #world: SimulatedCluster;
+  readonly #plan: ClientLoad;
+  readonly #random: RandomState;
+  /** Paths that clients have tried to change, newest last. */
+  readonly #changed = new Set<string>();
+  #active = true;
+  #nextOp = 1;
+  #nextValue = 1;
+  #acknowledged = 0;
+
+  constructor(world: SimulatedCluster, plan: ClientLoad, random: RandomState) {
+    this.#world = world;
+    this.#plan = plan;
+    this.#random = random;
+    for (let client = 0; client < plan.clients + plan.readers; client++) this.#scheduleNext(client);
+  }
+
+  /** Number of writes that were answered. */
+  get acknowledged(): number {
+    return this.#acknowledged;
+  }
+
+  stop(): void {
+    this.#active = false;
+  }
+
+  /** Submits one extra write, retrying as needed. Calls `done` once it has a result. */
+  writeOnce(node: VirtualNode, done: () => void): void {
+    this.#submitUntilAnswered(node, { op: 'put', path: '/healed', value: this.#nextValue++ }, done);
+  }
+
+  /** Submits an extra write and then a read, retrying each while `isWanted` returns true. */
+  writeAndRead(node: VirtualNode, isWanted: () => boolean, done: () => void): void {
+    const path = `/live${this.#nextValue}`;
+    const read = (): void => this.#submitUntilAnswered(node, { op: 'get', path }, done, isWanted);
+    this.#submitUntilAnswered(node, { op: 'put', path, value: this.#nextValue++ }, read, isWanted);
+  }
+
+  /**
+   * Reads the most recently written paths through `nodes`, so that the linearizability check notices any lost
+   * write. Calls `done` when all reads are answered.
+   */
+  readBack(nodes: readonly VirtualNode[], done: () => void): void {
+    const paths = [...this.#changed];
+    let waiting = nodes.length;
+    nodes.forEach((node, i) => {
+      const own = paths.filter((_, at) => at % nodes.length === i);
+      const next = (): void => {
+        const path = own.shift();
+        if (path !== undefined) return this.#submitUntilAnswered(node, { op: 'get', path }, next);
+        waiting -= 1;
+        if (waiting === 0) done();
+      };
+      next();
+    });
+  }
+
+  /** Lists a path repeatedly until the result satisfies `predicate`. */
+  listUntil(
+    node: VirtualNode,
+    path: string,
+    predicate: (paths: readonly string[]) => boolean,
+    done: () => void,
+  ): void {
+    node.request('propose', encodeOperation({ op: 'list', path }), simulatedRunId, (answer) => {
+      const result = answer.ok ? resultIn(answer.result) : null;
+      if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
+      this.#world.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
+    });
+  }
+
+  /** Retries a command until it has a result or `isWanted` returns false. */
+  #submitUntilAnswered(
+    node: VirtualNode,
+    command: BasicStoreCommand,
+    done: () => void,
+    isWanted = (): boolean => true,
+  ): void {
+    if (!isWanted()) return;
+    this.#submit(node, command, (ok) => {
+      if (ok) done();
+      else
+        this.#world.scheduler.schedule(100, () =>
+          this.#submitUntilAnswered(node, this.#withFreshValue(command), done, isWanted),
+        );
+    });
+  }
+
+  /** Gives a retried write a new value, because the outcome of the earlier attempt is unknown. */
+  #withFreshValue(command: BasicStoreCommand): BasicStoreCommand {
+    return command.op === 'put' ? { ...command, value: this.#nextValue++ } : command;
+  }
+
+  #scheduleNext(client: number): void {
+    const { clients, thinkMs, readerThinkMs } = this.#plan;
+    const isReader = client >= clients;
+    this.#world.scheduler.schedule(
+      sampleExponential(this.#random, isReader ? readerThinkMs : thinkMs),
+      () => {
+        if (!this.#active) return;
+        const node = this.#nodeOf(client, isReader);
+        if (node === null) return this.#scheduleNext(client);
+        const command = isReader ? this.#sampleGet() : this.#sampleCommand();
+        const next = (): void => this.#scheduleNext(client);
+        this.#submit(
+          node,
+          command,
+          command.op === 'sync' ? () => this.#submit(node, this.#getNewest(), next) : next,
+        );
+      },
+    );
+  }
+
+  /** Returns the node at which a client submits its next command, or null if there is none. */
+  #nodeOf(client: number, isReader: boolean): VirtualNode | null {
+    const { nodes } = this.#world;
+    const up = nodes.filter((node) => node.up);
+    const leaders = this.#plan.readers > 0 ? this.#world.leaders : [];
+    if (isReader) return leaders[0] ?? null;
+    // Keep writers off the readers' nodes: a stuck write would make that client process, and the readers with
+    // it, look for another leader.
+    const others = up.filter((node) => !leaders.includes(node));
+    const candidates = others.length > 0 ? others : up;
+    if (candidates.length === 0) return null;
+    const home = nodes[client % nodes.length];
+    const isHome = this.#plan.usesHomeNode && home !== undefined && candidates.includes(home);
+    return isHome ? home : pickRandom(this.#random, candidates);
+  }
+
+  #sampleCommand(): BasicStoreCommand {
+    const path = this.#samplePath();
+    if (this.#world.consistencyChecker !== null && nextBoolean(this.#random, syncChance))
+      return { op: 'sync', path: '/' };
+    if (nextBoolean(this.#random, listedChance)) return this.#sampleListOperation();
+    if (nextBoolean(this.#random, this.#plan.readChance)) return { op: 'get', path };
+    const value = this.#nextValue++;
+    switch (nextInt(this.#random, 0, 5)) {
+      case 0:
+        return { op: 'cas', path, from: nextInt(this.#random, 1, value), to: value };
+      case 1:
+        return { op: 'delete', path };
+      case 2:
+        return { op: 'put', path, value, ifVersion: nextInt(this.#random, 0, 5) };
+      default:
+        return { op: 'put', path, value };
+    }
+  }
+
+  /** Returns a read of the most recently written path, which is the most likely to expose a stale read. */
+  #getNewest(): BasicStoreCommand {
+    return { op: 'get', path: [...this.#changed].at(-1) ?? this.#samplePath() };
+  }
+
+  #sampleGet(): BasicStoreCommand {
+    return { op: 'get', path: this.#samplePath() };
+  }
+
+  #samplePath(): string {
+    const era = Math.floor(this.#nextOp / (operationsPerKey * this.#plan.keys));
+    return `/e${era}/k${nextInt(this.#random, 1, this.#plan.keys)}`;
+  }
+
+  #sampleListOperation(): BasicStoreCommand {
+    const parent = `/l${Math.floor(this.#nextOp / operationsPerList)}`;
+    const path = `${parent}/k${nextInt(this.#random, 1, 3)}`;
+    switch (nextInt(this.#random, 0, 3)) {
+      case 0:
+        return { op: 'delete', path };
+      case 1:
+        return { op: 'put', path, value: this.#nextValue++ };
+      default:
+        return { op: 'list', path: parent };
+    }
+  }
+
+  #submit(node: VirtualNode, command: BasicStoreCommand, done: (ok: boolean) => void): void {
+    const op = this.#nextOp++;
+    const what = `${command.op} ${command.path} (operation ${op})`;
+    const written =
+      command.op === 'put' ? command.value : command.op === 'cas' ? [command.from, command.to] : null;
+    const line = (type: HistoryLine['type'], value: HistoryLine['value']): void => {
+      this.#log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
+      this.lines.push({
+        op,
+        process: node.id,
+        type,
+        f: command.op,
+        key: command.path,
+        value,
+        ...('ifVersion' in command && command.ifVersion !== undefined
+          ? { ifVersion: command.ifVersion }
+          : {}),
+        timeMs: this.#world.scheduler.nowMs,
+      });
+    };
+    line('invoke', written);
+    if (!isReadCommand(command)) this.#noteChanged(command.path);
+    const checkAnswer = this.#world.consistencyChecker?.onRequest(node.id, command);
+    const kind = isReadCommand(command) ? 'read' : 'propose';
+    node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
+      if (!answer.ok) {
+        line('info', written);
+        return done(false);
+      }
+      const result = resultIn(answer.result);
+      // Only a Byzantine node produces such bytes, and the client has accepted them.
+      if (result === null) {
+        line('info', written);
+        return this.#world.reportViolation({
+          invariant: 'linearizability',
+          node: node.id,
+          reason: `${what} was answered with an invalid result`,
+        });
+      }
+      const reason = checkAnswer?.(result, answer.result) ?? null;
+      if (reason !== null)
+        this.#world.reportViolation({
+          invariant: 'sequential-consistency',
+          node: node.id,
+          reason: `${what} ${reason}`,
+        });
+      // A `full` result does not reveal whether the command's condition held.
+      if (!result.ok) line(result.reason === 'full' ? 'info' : 'fail', written);
+      else if (result.op === 'get') line('ok', result.value);
+      else if (result.op === 'list') line('ok', result.paths);
+      else if (result.op === 'sync') line('ok', null);
+      else {
+        this.#acknowledged += 1;
+        line('ok', written);
+      }
+      done(true);
+    });
+  }
+
+  #noteChanged(path: string): void {
+    this.#changed.delete(path);
+    this.#changed.add(path);
+    for (const oldest of this.#changed) {
+      if (this.#changed.size <= maxReadBackPaths) return;
+      this.#changed.delete(oldest);
+    }
+  }
+
+  #log(node: VirtualNode, text: string): void {
+    this.#world.transcript?.add(this.#world.scheduler.nowMs, `${node.id}/user`, text);
+  }
+}
+
+/** Decodes a result, or returns null if the bytes are invalid or reject a valid command. */
+function resultIn(bytes: Uint8Array): CommandResult | null {
+  try {
+    return decodeResult(bytes);
+  } catch (error) {
+    if (error instanceof WireError || error instanceof CommandError) return null;
+    throw error;
+  }
+}

@@ -1,0 +1,298 @@
+import type { ClientNotification, Effect, NodeId, ProcessEvent } from '../../src/core/index.js';
+import {
+  type Clock,
+  type Crypto,
+  createRun,
+  type Network,
+  parseCheckpoint,
+  type RequestResult,
+  type RunSpec,
+  Runtime,
+  type RuntimeOptions,
+  restoreRuntime,
+} from '../../src/runtime/index.js';
+import { createMemoryDisk, type MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
+import { Scheduler } from '../../src/simulator/scheduler.js';
+import { type TraceEvent, unlimitedTraceLimits } from '../../src/trace/index.js';
+import { encodeFrame } from '../../src/wire/index.js';
+import { type ToyEffect, type ToyMessage, type ToyOptions, toyProtocol } from './toy-protocol.js';
+
+export type RecordedStep = {
+  readonly instance: string;
+  readonly event: ProcessEvent<unknown>;
+  readonly effects: readonly Effect<unknown>[];
+};
+
+export type HarnessOptions = {
+  readonly nodes: number;
+  /** Transit time of a frame in ms. */
+  readonly transitMs?: number;
+  readonly flushMs?: number;
+  readonly toy?: ToyOptions;
+  readonly crypto?: (node: NodeId, scheduler: Scheduler) => Crypto;
+  readonly runtime?: Partial<RuntimeOptions>;
+  /** Called for each frame. Returning false drops it. */
+  readonly passes?: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
+};
+
+/**
+ * Synchronous test crypto whose signature is the signer's name and the signed bytes, so that any change is
+ * detected.
+ */
+export function createFakeCrypto(self: NodeId): Crypto {
+  const signatureOf = (signer: NodeId, bytes: Uint8Array): string => `${signer}:${bytes.join()}`;
+  const encode = (text: string): Uint8Array => Uint8Array.from(text, (letter) => letter.charCodeAt(0));
+  const decode = (bytes: Uint8Array): string =>
+    Array.from(bytes, (code) => String.fromCharCode(code)).join('');
+  return {
+    sign: (bytes, done) => done(encode(signatureOf(self, bytes))),
+    verify: (signer, bytes, signature, done) => done(decode(signature) === signatureOf(signer, bytes)),
+  };
+}
+
+export const harnessRunId = 'run1';
+
+/**
+ * One node of a `RuntimeHarness`. Its disk survives crashes, and it records every step, trace event and
+ * failure.
+ */
+export class HarnessNode {
+  readonly id: NodeId;
+  readonly disk: MemoryDisk;
+  readonly #harness: RuntimeHarness;
+  #runtime: Runtime | null = null;
+  incarnation = 0;
+  steps: RecordedStep[] = [];
+  trace: TraceEvent[] = [];
+  readonly failures: string[] = [];
+  readonly violations: string[] = [];
+  readonly indications: unknown[] = [];
+  readonly notices: ClientNotification[] = [];
+  /**
+   * The connections that this node's runtime has requested, each identified by its requester and the peer.
+   */
+  readonly requestedLinks = new Set<string>();
+
+  constructor(id: NodeId, harness: RuntimeHarness) {
+    this.id = id;
+    this.#harness = harness;
+    this.disk = createMemoryDisk({
+      schedule: (afterMs, callback) => void harness.scheduler.schedule(afterMs, callback),
+      flushMs: () => harness.options.flushMs ?? 1,
+    });
+  }
+
+  get runtime(): Runtime {
+    if (this.#runtime === null) throw new Error(`${this.id} is down`);
+    return this.#runtime;
+  }
+
+  get isUp(): boolean {
+    return this.#runtime !== null;
+  }
+
+  /** Starts the node's runtime without starting a protocol on it. */
+  boot(): void {
+    this.incarnation += 1;
+    this.#runtime = new Runtime({ self: this.id, incarnation: this.incarnation, ...this.#options() });
+    for (const peer of this.#harness.nodes) if (peer.id !== this.id) this.#runtime.peerUp(peer.id);
+  }
+
+  /** Replaces the runtime with one restored from a checkpoint. Throws a `CheckpointError` if that fails. */
+  restoreFromCheckpoint(checkpoint: Uint8Array): void {
+    const read = parseCheckpoint(checkpoint);
+    this.#runtime = new Runtime({ ...this.#options(), self: read.self, incarnation: read.incarnation });
+    restoreRuntime(this.#runtime, read, () => toyProtocol);
+  }
+
+  #options(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
+    const { scheduler, options, nodes } = this.#harness;
+    const { incarnation } = this;
+    const alive = (): boolean => this.incarnation === incarnation && this.#runtime !== null;
+    const network: Network = {
+      send: (to, frame) => this.#harness.carry(this.id, to, frame),
+      connect: (peer, owner, done) => {
+        this.requestedLinks.add(`${owner} ${peer}`);
+        scheduler.schedule(this.#harness.options.transitMs ?? 1, () => {
+          if (alive()) done(nodes.some((node) => node.id === peer && node.isUp));
+        });
+      },
+      disconnect: (peer, owner) => this.requestedLinks.delete(`${owner} ${peer}`),
+    };
+    return {
+      createRun,
+      // A different seed for each node and incarnation, because equal seeds would time out together forever.
+      seed: incarnation * 1_000 + nodes.indexOf(this),
+      ports: {
+        disk: this.disk,
+        network,
+        clock: this.#harness.clock(alive),
+        crypto: options.crypto?.(this.id, scheduler) ?? createFakeCrypto(this.id),
+      },
+      wallMs: () => scheduler.nowMs,
+      onTrace: (events) => this.trace.push(...events),
+      traceEveryMs: 10,
+      traceLimits: unlimitedTraceLimits,
+      onFailure: (why, cause) => {
+        this.failures.push(`${why}: ${cause.message}`);
+        this.crash();
+      },
+      onViolation: (from, error) => this.violations.push(`${from}: ${error.message}`),
+      onIndicate: (_run, _instance, output) => this.indications.push(output),
+      onNotify: (_run, notice) => this.notices.push(notice),
+      onStep: (_run, instance, _state, event, effects) => this.steps.push({ instance, event, effects }),
+      membershipOf: () => ({ servers: nodes.map(({ id }) => id), isGroup: false, removed: [] }),
+      ...options.runtime,
+    };
+  }
+
+  crash(survivingWrites = 0): void {
+    this.#runtime?.close();
+    this.#runtime = null;
+    this.disk.crash(survivingWrites);
+  }
+
+  receive(from: NodeId, frame: Uint8Array): void {
+    this.#runtime?.receive(from, frame);
+  }
+
+  /**
+   * Makes the test protocol on this node request the given effects (sends, writes, timers) from the runtime.
+   */
+  performEffects(effects: readonly ToyEffect[], instance = 'server'): void {
+    this.injectMessage('puppeteer', { type: 'do', effects }, instance);
+  }
+
+  /** Delivers a message to the node immediately, as if `from` had sent it. */
+  injectMessage(from: NodeId, message: unknown, instance = 'server', run = harnessRunId): void {
+    this.receive(from, encodeTestMessageFrame(message, instance, run));
+  }
+
+  /** Sends a text from this node's server to another node's server. */
+  sendText(to: HarnessNode, text: string): void {
+    this.performEffects([{ type: 'send', to: to.id, message: { type: 'say', text } }]);
+  }
+
+  request(kind: 'propose' | 'read', operation: Uint8Array): RequestResult[] {
+    const answers: RequestResult[] = [];
+    this.runtime.request(harnessRunId, kind, operation, (answer) => answers.push(answer));
+    return answers;
+  }
+
+  /** Returns the events of one type that the node's protocol process has received, oldest first. */
+  eventsOfType<Type extends ProcessEvent<ToyMessage>['type']>(
+    type: Type,
+    instance = 'server',
+  ): Extract<ProcessEvent<ToyMessage>, { type: Type }>[] {
+    const events = this.steps.filter((step) => step.instance === instance).map((step) => step.event);
+    return events.filter((event) => event.type === type) as Extract<
+      ProcessEvent<ToyMessage>,
+      { type: Type }
+    >[];
+  }
+
+  /** Returns the texts that the node has received, oldest first. */
+  texts(): string[] {
+    return this.eventsOfType('deliver').flatMap(({ message }) => {
+      if (message.type === 'claim') return [message.claim.body.text];
+      return message.type === 'say' ? [message.text] : [];
+    });
+  }
+
+  /** Returns the trace events of one type that have been flushed so far. */
+  traced<Type extends TraceEvent['type']>(type: Type): Extract<TraceEvent, { type: Type }>[] {
+    return this.trace.filter((event) => event.type === type) as Extract<TraceEvent, { type: Type }>[];
+  }
+}
+
+let outsiderMessages = 0;
+
+/** Encodes a message frame for a test to inject. Each frame gets a unique message number. */
+export function encodeTestMessageFrame(body: unknown, to = 'server', run = harnessRunId): Uint8Array {
+  outsiderMessages += 1;
+  return encodeFrame({
+    kind: 'message',
+    run,
+    from: to,
+    to,
+    message: outsiderMessages,
+    incarnation: 1,
+    clock: 0,
+    body,
+  });
+}
+
+/**
+ * A test harness that runs several nodes' runtimes in virtual time over ordered links. By default they run
+ * `toyProtocol`, a stub that tests control.
+ */
+export class RuntimeHarness {
+  readonly scheduler = new Scheduler();
+  readonly options: HarnessOptions;
+  readonly nodes: readonly HarnessNode[];
+  #asleepMs = 0;
+  #clockStoppedMs = 0;
+
+  constructor(options: HarnessOptions) {
+    this.options = options;
+    this.nodes = Array.from({ length: options.nodes }, (_, i) => new HarnessNode(`n${i + 1}`, this));
+  }
+
+  node(number: number): HarnessNode {
+    const node = this.nodes[number - 1];
+    if (node === undefined) throw new RangeError(`there is no node ${number}`);
+    return node;
+  }
+
+  /** Boots every node, starts the run on each, and waits until all have opened their disks. */
+  start(spec: Partial<RunSpec> = {}): this {
+    for (const node of this.nodes) {
+      node.boot();
+      this.startRun(node, spec);
+    }
+    this.run(100);
+    return this;
+  }
+
+  startRun(node: HarnessNode, spec: Partial<RunSpec> = {}, ready?: () => void): void {
+    const voters = this.nodes.map(({ id }) => id);
+    const options = this.options.toy ?? {};
+    const instances = ['server', 'client'];
+    node.runtime.startRun(
+      { run: harnessRunId, protocol: toyProtocol, voters, options, instances, ...spec },
+      ready,
+    );
+  }
+
+  /** Advances virtual time. */
+  run(forMs: number): void {
+    const untilMs = this.scheduler.nowMs + forMs;
+    this.scheduler.schedule(forMs, () => undefined);
+    while (this.scheduler.runNext(untilMs));
+  }
+
+  /** Simulates the machines sleeping: their clocks jump ahead without any callback running. */
+  sleep(forMs: number): void {
+    this.#asleepMs += forMs;
+  }
+
+  /** Simulates sleep on machines whose monotonic clock stops, so that only the date advances. */
+  sleepWithStoppedClock(forMs: number): void {
+    this.#clockStoppedMs += forMs;
+  }
+
+  clock(alive: () => boolean): Clock {
+    const clock = this.scheduler.clock(alive);
+    const nowMs = (): number => clock.nowMs() + this.#asleepMs;
+    return { nowMs, dateMs: () => nowMs() + this.#clockStoppedMs, schedule: clock.schedule };
+  }
+
+  /** Delivers a frame after the transit time. Returns false if the receiver is not a node of the harness. */
+  carry(from: NodeId, to: NodeId, frame: Uint8Array): boolean {
+    const passes = this.options.passes?.(from, to, frame) ?? true;
+    const receiver = this.nodes.find(({ id }) => id === to);
+    if (receiver === undefined) return false;
+    if (passes) this.scheduler.schedule(this.options.transitMs ?? 1, () => receiver.receive(from, frame));
+    return true;
+  }
+}
