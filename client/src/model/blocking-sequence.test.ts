@@ -1,8 +1,8 @@
 import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { findBlockingSequenceNumber } from './blocking-sequence.js';
-import { newNodeView } from './reduce.js';
-import { emptyViewState, type ViewState } from './state.js';
+import { newNodeView } from './view-state/reduce.js';
+import { emptyViewState, type ViewState } from './view-state/state.js';
 
 /**
  * Builds a view state from each PBFT replica's last executed sequence number and its batch digest at sequence

@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findDivergentNodes } from './digests.js';
 import { findSkippedSequenceNumber } from './slots.js';
-import type { ViewState } from './state.js';
+import { findDivergentNodes } from './view-state/digests.js';
+import type { ViewState } from './view-state/state.js';
 
 /**
  * Returns the sequence number at which a PBFT replica is stuck, or null. The replica is stuck if it has

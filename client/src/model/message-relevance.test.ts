@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { getProtocolProfile } from '../screens/protocol-profiles.js';
 import { didMessageContributeToEvent } from './message-relevance.js';
 import type { TimelineEvent } from './narration/index.js';
-import { applyEventsToViewState } from './reduce.js';
-import { emptyViewState, type TrackedMessage } from './state.js';
+import { applyEventsToViewState } from './view-state/reduce.js';
+import { emptyViewState, type TrackedMessage } from './view-state/state.js';
 
 /**
  * Returns the message kinds that contributed to the first timeline event of each given kind, in a run without

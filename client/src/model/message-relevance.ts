@@ -1,6 +1,6 @@
 import { getMessageShape, type ProtocolDisplayProfile } from '../screens/protocol-profiles.js';
 import type { TimelineEvent } from './narration/index.js';
-import type { TrackedMessage } from './state.js';
+import type { TrackedMessage } from './view-state/state.js';
 
 /**
  * Returns whether a message helped to cause an event on the timeline.

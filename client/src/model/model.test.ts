@@ -2,18 +2,23 @@ import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../testing/api/tab.js';
 import { parseRoomCode } from '../screens/home/invitation.js';
-import { computeLabelBox, layOutRing } from './geometry.js';
-import { computeLogColumns, getLogCell } from './log-strip.js';
-import { getNodeAppearance, isNodeIsolated } from './node-appearance.js';
-import { newNodeView } from './reduce.js';
-import { sliderPositionToSpeed, slowdownFactor, speedSteps, speedToSliderPosition } from './speed.js';
+import { computeLabelBox, layOutRing } from './layout/geometry.js';
+import { computeLogColumns, getLogCell } from './layout/log-strip.js';
+import { getNodeAppearance, isNodeIsolated } from './layout/node-appearance.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
   moveOwnTabToEnd,
   rotateVoters,
   suggestVoters,
-} from './voters.js';
+} from './membership/voters.js';
+import {
+  sliderPositionToSpeed,
+  slowdownFactor,
+  speedSteps,
+  speedToSliderPosition,
+} from './timeline/speed.js';
+import { newNodeView } from './view-state/reduce.js';
 
 const observation: Observation = {
   role: 'follower',

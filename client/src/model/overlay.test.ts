@@ -1,8 +1,12 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import type { ClusterMember } from '../screens/members.js';
-import { type GossipStatsByMessage, recordGossipReceipt, relativeMessageRedundancy } from './gossip-stats.js';
 import { getOverlayLinks, getPassiveView, linkKey } from './overlay.js';
+import {
+  type GossipStatsByMessage,
+  recordGossipReceipt,
+  relativeMessageRedundancy,
+} from './view-state/gossip-stats.js';
 
 const none = (): number => 0;
 

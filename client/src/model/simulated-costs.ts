@@ -1,4 +1,4 @@
-import type { CommandCost } from './costs.js';
+import type { CommandCost } from './commands/costs.js';
 
 const cost = (messages: number, bytes: number, writes: number, delays: number): CommandCost => ({
   messages,

@@ -2,17 +2,17 @@ import type { Observation, ProtocolKind } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { ByzantineStrategy, ClusterStatus, GroupInfo, TabInfo } from '../api/types.js';
 import { findBlockingSequenceNumber } from '../model/blocking-sequence.js';
-import { getPaxosNodeState } from '../model/narration/index.js';
 import {
   findCurrentLeader,
   getNodeAppearance,
   isNodeIsolated,
   isNodeShownAsRunning,
   type NodeAppearance,
-} from '../model/node-appearance.js';
-import { newNodeView } from '../model/reduce.js';
-import { emptyViewState, type NodeView, type ViewState } from '../model/state.js';
-import { isTabRunning } from '../model/waiting.js';
+} from '../model/layout/node-appearance.js';
+import { isTabRunning } from '../model/membership/waiting.js';
+import { getPaxosNodeState } from '../model/narration/index.js';
+import { newNodeView } from '../model/view-state/reduce.js';
+import { emptyViewState, type NodeView, type ViewState } from '../model/view-state/state.js';
 import { type ProtocolText, runStrings } from '../strings/index.js';
 import type { ActiveFault } from './app.js';
 import { findAgreementViolation } from './cluster/violation.js';

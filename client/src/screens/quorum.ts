@@ -1,7 +1,7 @@
 import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
+import { isTabRunning } from '../model/membership/waiting.js';
 import type { QuorumConfig } from '../model/narration/index.js';
-import { isTabRunning } from '../model/waiting.js';
 import type { Screen } from './screen.js';
 
 /**

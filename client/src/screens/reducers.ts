@@ -1,5 +1,5 @@
-import { TraceRecording } from '../model/recording.js';
-import { applyEventsToRunViews } from '../model/reduce-runs.js';
+import { TraceRecording } from '../model/view-state/recording.js';
+import { applyEventsToRunViews } from '../model/view-state/reduce-runs.js';
 
 /**
  * The functions that turn trace events into view state. They are loaded lazily with the run screens, after a

@@ -15,14 +15,14 @@ import type {
   SuggestedCommandValues,
   TabInfo,
 } from '../api/types.js';
-import type { CommandCost } from '../model/costs.js';
+import type { CommandCost } from '../model/commands/costs.js';
+import { findCurrentLeader } from '../model/layout/node-appearance.js';
+import { getEligibleVoterTabs } from '../model/membership/voters.js';
 import {
   convertTimelinePositionToTime,
   previousEventIndex,
   type ReplayRange,
 } from '../model/narration/index.js';
-import { findCurrentLeader } from '../model/node-appearance.js';
-import { getEligibleVoterTabs } from '../model/voters.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import { language, strings } from '../strings/index.js';
 import { abbreviateNames } from '../ui/abbreviate.js';

@@ -1,7 +1,7 @@
 import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { afterEach, expect, test, vi } from 'vitest';
-import { applyEventsToViewState } from '../model/reduce.js';
-import { emptyViewState } from '../model/state.js';
+import { applyEventsToViewState } from '../model/view-state/reduce.js';
+import { emptyViewState } from '../model/view-state/state.js';
 import { reducers } from './reducers.js';
 import { TimeTravel } from './time-travel.js';
 

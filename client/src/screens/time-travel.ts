@@ -1,9 +1,9 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
-import { clusterToLocalTime, type DisplayClock, localToClusterTime } from '../model/clock.js';
 import type { TimelineEvent } from '../model/narration/index.js';
-import type { RecordedItem, TraceRecording } from '../model/recording.js';
-import type { ViewState } from '../model/state.js';
+import { clusterToLocalTime, type DisplayClock, localToClusterTime } from '../model/view-state/clock.js';
+import type { RecordedItem, TraceRecording } from '../model/view-state/recording.js';
+import type { ViewState } from '../model/view-state/state.js';
 import type { ActiveFault } from './app.js';
 
 /**

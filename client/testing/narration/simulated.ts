@@ -10,7 +10,7 @@ import type { MessageId, TraceEvent } from '@quorate/shared/trace';
 import { emptyNarration } from '../../src/model/narration/empty-narration.js';
 import type { QuorumConfig } from '../../src/model/narration/headline.js';
 import { applyTraceEvent, markNodeCrashed, type Narration } from '../../src/model/narration/narration.js';
-import type { EventTime } from '../../src/model/narration/timeline-events.js';
+import type { EventTime } from '../../src/model/timeline/timeline-events.js';
 
 /** The actual state of every simulated node at one time. A node that was down maps to null. */
 export type ActualNodeStates = {

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
-import { applyEventsToRunViews, type ViewStatesByRun } from '../../src/model/reduce-runs.js';
-import type { ViewState } from '../../src/model/state.js';
+import { applyEventsToRunViews, type ViewStatesByRun } from '../../src/model/view-state/reduce-runs.js';
+import type { ViewState } from '../../src/model/view-state/state.js';
 
 /**
  * Builds the cluster view's state from a tab's trace events as they arrive. Returns a function that reads the

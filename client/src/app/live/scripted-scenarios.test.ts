@@ -5,6 +5,7 @@ import { simulatedRoomCode } from '../../cluster/simulated-room/simulated-room.j
 import { closePollAndResume } from '../../features/polls/close-poll.js';
 import { getPollContext } from '../../features/polls/poll-context.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
+import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
 import {
   type ByzantineScenario,
   getActiveSecretScenario,
@@ -13,14 +14,7 @@ import {
 import { crashMidBroadcast, crashMidProposal } from '../../lessons/scenarios/mid-send-crashes.js';
 import { startSplitVoteScenario } from '../../lessons/scenarios/split-vote.js';
 import { startStaleReadScenario } from '../../lessons/scenarios/stale-read-scenario.js';
-import {
-  createRecapForLateJoiner,
-  findCorrectPollChoice,
-  findLeaders,
-  type PollTopic,
-  suggestPolls,
-  type TimelineEvent,
-} from '../../model/narration/index.js';
+import { createRecapForLateJoiner, findLeaders, type TimelineEvent } from '../../model/narration/index.js';
 import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
 import { reducers } from '../../screens/reducers.js';
 import { Screen } from '../../screens/screen.js';

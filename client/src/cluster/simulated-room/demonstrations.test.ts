@@ -1,20 +1,22 @@
 import { majority } from '@quorate/shared/core';
 import { beforeEach, expect, test } from 'vitest';
 import { tabsExcept, waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
-import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../../model/digests.js';
+import {
+  findCorrectPollChoice,
+  type KnownByzantineNodes,
+  type PollTopic,
+  type SuggestedPoll,
+  suggestPolls,
+} from '../../features/polls/templates/index.js';
+import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
 import {
   applyTraceEvent,
   createPartitionFaults,
   emptyNarration,
-  findCorrectPollChoice,
-  type KnownByzantineNodes,
   markNodeCrashed,
   type Narration,
-  type PollTopic,
-  type SuggestedPoll,
-  suggestPolls,
 } from '../../model/narration/index.js';
-import { createLeaseBreakingClockFault } from '../../model/node-faults.js';
+import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../../model/view-state/digests.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 
 /*

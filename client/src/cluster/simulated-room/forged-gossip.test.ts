@@ -1,7 +1,7 @@
 import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
 import { getTabByIndex } from '../../../testing/simulated-room/room-helpers.js';
-import { getLatestMessageCounts } from '../../model/summaries.js';
+import { getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { encodeControlMessage, type RoomBroadcast } from '../../room/control-plane/messages.js';
 import { createSimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';

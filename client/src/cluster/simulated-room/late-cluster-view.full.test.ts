@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { observeViewState, toComparableViewState } from '../../../testing/simulated-room/cluster-view.js';
-import type { ViewState } from '../../model/state.js';
+import type { ViewState } from '../../model/view-state/state.js';
 import { createSimulatedRoom } from './simulated-room.js';
 
 /** Returns the text of each committed command, in log order. */

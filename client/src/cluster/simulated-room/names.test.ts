@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { findRejoinedVoters } from '../../model/rejoined-voters.js';
+import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { checkDisplayName } from '../../room/index.js';
 import { assignUniqueNames } from '../../room/tabs/unique-names.js';
 import { abbreviateNames } from '../../ui/abbreviate.js';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getLatestMessageCounts } from '../../model/summaries.js';
+import { getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { createSimulatedRoom } from './simulated-room.js';
 
 const words = { topic: 'What is for lunch?', values: ['kimbap', 'pizza'], allowFreeText: false };

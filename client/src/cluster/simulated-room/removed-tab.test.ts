@@ -1,6 +1,6 @@
 import { getQueueEntryPrefix, reservedQueuePaths, storeLimits } from '@quorate/shared/store';
 import { expect, test } from 'vitest';
-import { getLatestMessageCounts } from '../../model/summaries.js';
+import { getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 
 /** Starts a run in which the first `count` tabs vote, and one more does not. */

@@ -2,7 +2,7 @@ import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ByzantineNodeInfo, RoomInfo } from '../../api/types.js';
-import { getByzantineStrategyChoices } from '../../model/byzantine-strategies.js';
+import { getByzantineStrategyChoices } from '../../model/faults/byzantine-strategies.js';
 import type { ClusterMember } from '../../screens/members.js';
 import { type Screen, useScreen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';

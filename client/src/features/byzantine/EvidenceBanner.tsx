@@ -1,6 +1,6 @@
 import type { EquivocationEvidence as EvidencePiece } from '../../api/types.js';
-import { eventToLocalTime } from '../../model/clock.js';
-import { getAccusedNodes } from '../../model/evidence.js';
+import { getAccusedNodes } from '../../model/faults/evidence.js';
+import { eventToLocalTime } from '../../model/view-state/clock.js';
 import { getSimulationLagBehindPageMs } from '../../screens/cluster/displayed-safety.js';
 import { type Screen, useScreen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';

@@ -1,6 +1,10 @@
 import { useSignal } from '@preact/signals';
 import type { EquivocationEvidence as Piece } from '../../api/types.js';
-import { buildEvidenceRows, type EvidenceRow, parseEquivocationPosition } from '../../model/evidence.js';
+import {
+  buildEvidenceRows,
+  type EvidenceRow,
+  parseEquivocationPosition,
+} from '../../model/faults/evidence.js';
 import { getProposalCommands } from '../../model/narration/index.js';
 import { redact } from '../../screens/redaction/redact.js';
 import { useScreen } from '../../screens/screen.js';

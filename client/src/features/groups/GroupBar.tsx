@@ -1,5 +1,5 @@
 import type { GroupInfo } from '../../api/types.js';
-import { getEligibleVoterTabs } from '../../model/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { useScreen } from '../../screens/screen.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';

@@ -1,4 +1,4 @@
-import { getEligibleVoterTabs } from '../../model/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
 import { useScreen } from '../../screens/screen.js';
 import { strings } from '../../strings/index.js';

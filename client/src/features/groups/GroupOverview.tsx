@@ -1,8 +1,8 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
-import { findFirstDivergence } from '../../model/digests.js';
+import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { getPaxosNodeStates } from '../../model/narration/index.js';
-import { isNodeShownAsRunning } from '../../model/node-appearance.js';
+import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
 import { PaxosOutcome } from '../../screens/parts/PaxosOutcome.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';

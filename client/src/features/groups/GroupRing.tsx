@@ -7,7 +7,7 @@ import {
   type NodePlacement,
   pointTowards,
   type RingLayout,
-} from '../../model/geometry.js';
+} from '../../model/layout/geometry.js';
 import { type ClusterMember, describeMemberState } from '../../screens/members.js';
 import { NodeCircleSymbols } from '../../screens/parts/NodeCircleSymbols.js';
 import { fitTextParts } from '../../ui/fit-text.js';

@@ -1,5 +1,5 @@
 import { getOrCreateScreen } from '../../app/screens.js';
-import type { Point } from '../../model/geometry.js';
+import type { Point } from '../../model/layout/geometry.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
 import type { Screen } from '../../screens/screen.js';
 

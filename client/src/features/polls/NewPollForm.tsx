@@ -1,12 +1,12 @@
 import { useState } from 'preact/hooks';
 import type { PollInput } from '../../api/types.js';
-import { suggestPolls } from '../../model/narration/index.js';
 import { useScreen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { getPollContext } from './poll-context.js';
 import { getChoiceLetter, getPollText } from './poll-text.js';
+import { suggestPolls } from './templates/index.js';
 
 /** Maximum number of choices in a custom poll. */
 const maxChoices = 6;

@@ -1,10 +1,10 @@
-import { suggestPolls } from '../../model/narration/index.js';
 import { useScreen } from '../../screens/screen.js';
 import { parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
 import { getPollText } from './poll-text.js';
+import { suggestPolls } from './templates/index.js';
 
 /** A button that starts the built-in poll that best fits the current state of the run. */
 export function SuggestedPollButton() {

@@ -1,5 +1,5 @@
 import type { PollInfo } from '../../api/types.js';
-import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/geometry.js';
+import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/layout/geometry.js';
 import { redact } from '../../screens/redaction/redact.js';
 import { useScreen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';

@@ -1,10 +1,10 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { findCorrectPollChoice } from '../../model/narration/index.js';
 import { type Screen, useScreen } from '../../screens/screen.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
 import { isPollVoid } from './poll-validity.js';
 import { secretByzantinePollTopics } from './scenario-pauses.js';
+import { findCorrectPollChoice } from './templates/index.js';
 
 /**
  * Publishes the correct answer of a poll in which students predict what the cluster will do.

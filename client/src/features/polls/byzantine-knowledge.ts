@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findFirstDivergence } from '../../model/digests.js';
-import type { KnownByzantineNodes } from '../../model/narration/index.js';
+import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { findAgreementViolation } from '../../screens/cluster/violation.js';
 import type { Screen } from '../../screens/screen.js';
+import type { KnownByzantineNodes } from './templates/index.js';
 
 /**
  * The scripted scenarios that secretly make some nodes Byzantine.

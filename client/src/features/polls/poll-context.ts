@@ -1,9 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findPartitions, type PollSuggestionInput } from '../../model/narration/index.js';
-import { findNextTimer } from '../../model/node-appearance.js';
+import { findNextTimer } from '../../model/layout/node-appearance.js';
+import { findPartitions } from '../../model/narration/index.js';
 import { getQuorumConfig } from '../../screens/quorum.js';
 import type { Screen } from '../../screens/screen.js';
 import { getByzantineKnowledge } from './byzantine-knowledge.js';
+import { type PollSuggestionInput } from './templates/index.js';
 
 /**
  * Collects the live state of the displayed run that classroom polls depend on. It reads signals, so a calling

@@ -1,5 +1,6 @@
 import type { PollInfo, TabInfo } from '../../api/types.js';
-import type { Narration, PollTopic } from '../../model/narration/index.js';
+import type { Narration } from '../../model/narration/index.js';
+import type { PollTopic } from './templates/index.js';
 
 /** The poll topics whose answer depends on which nodes are running. */
 const livenessDependentTopics: ReadonlySet<string> = new Set<PollTopic>([

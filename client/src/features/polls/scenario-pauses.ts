@@ -1,7 +1,7 @@
 import { effect, untracked } from '@preact/signals';
-import { type PollSuggestionInput, type PollTopic, suggestPolls } from '../../model/narration/index.js';
 import type { Screen } from '../../screens/screen.js';
 import { getPollContext } from './poll-context.js';
+import { type PollSuggestionInput, type PollTopic, suggestPolls } from './templates/index.js';
 
 /** For each scripted scenario, the kinds of classroom poll for which it pauses the run. */
 const topicsByScenario = {

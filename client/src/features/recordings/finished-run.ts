@@ -1,8 +1,8 @@
 import { isTraceEvent, type RecordedRun } from '../../cluster/recordings/index.js';
-import { createDisplayClock, localToClusterTime } from '../../model/clock.js';
-import { TraceRecording } from '../../model/recording.js';
-import { applyEventsToViewState } from '../../model/reduce.js';
-import { emptyViewState } from '../../model/state.js';
+import { createDisplayClock, localToClusterTime } from '../../model/view-state/clock.js';
+import { TraceRecording } from '../../model/view-state/recording.js';
+import { applyEventsToViewState } from '../../model/view-state/reduce.js';
+import { emptyViewState } from '../../model/view-state/state.js';
 import type { FinishedRun } from '../../screens/time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */

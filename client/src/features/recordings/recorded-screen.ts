@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { localToClusterTime } from '../../model/clock.js';
+import { localToClusterTime } from '../../model/view-state/clock.js';
 import type { App } from '../../screens/app.js';
 import { reducers } from '../../screens/reducers.js';
 import { Screen } from '../../screens/screen.js';

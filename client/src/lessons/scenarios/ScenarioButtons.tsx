@@ -1,8 +1,8 @@
 import { submitPresetMessages } from '../../features/polls/close-poll.js';
 import { NewPollButton, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
+import { findCurrentLeader, isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { createPartitionFaults } from '../../model/narration/index.js';
-import { findCurrentLeader, isNodeShownAsRunning } from '../../model/node-appearance.js';
 import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect.js';
 import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
 import { getProtocolStrings, useProtocolTerms } from '../../screens/parts/protocol-terms.js';

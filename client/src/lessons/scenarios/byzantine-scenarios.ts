@@ -2,7 +2,7 @@ import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { getByzantineKnowledge } from '../../features/polls/byzantine-knowledge.js';
 import { submitPresetMessages } from '../../features/polls/close-poll.js';
 import { waitForCondition } from '../../features/polls/scenario-pauses.js';
-import { countColludersNeededToBreakSafety } from '../../model/narration/index.js';
+import { countColludersNeededToBreakSafety } from '../../features/polls/templates/index.js';
 import { getQuorumConfig } from '../../screens/quorum.js';
 import type { Screen } from '../../screens/screen.js';
 

@@ -1,7 +1,7 @@
 import { getPollContext } from '../../features/polls/poll-context.js';
 import { pauseForScenarioPolls, waitForCondition } from '../../features/polls/scenario-pauses.js';
+import { createBidirectionalFaults } from '../../model/faults/node-faults.js';
 import { findLeaders } from '../../model/narration/index.js';
-import { createBidirectionalFaults } from '../../model/node-faults.js';
 import type { Screen } from '../../screens/screen.js';
 
 /**

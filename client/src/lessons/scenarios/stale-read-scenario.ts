@@ -1,7 +1,7 @@
 import { pickSubmittingNode } from '../../features/polls/close-poll.js';
 import { pauseForScenarioPolls, waitForCondition } from '../../features/polls/scenario-pauses.js';
+import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
 import { createPartitionFaults, findLeaders } from '../../model/narration/index.js';
-import { createLeaseBreakingClockFault } from '../../model/node-faults.js';
 import type { Screen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';
 

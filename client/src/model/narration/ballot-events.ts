@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
+import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 import type { Narration } from './narration.js';
-import type { EventTime, TimelineEvent } from './timeline-events.js';
 
 type Note = Extract<TraceEvent, { readonly type: 'note' }>;
 

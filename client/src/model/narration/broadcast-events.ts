@@ -1,7 +1,7 @@
 import { evictOldest, formatBroadcastId, type NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 import type { Narration } from './narration.js';
-import type { EventTime, TimelineEvent } from './timeline-events.js';
 
 /** A broadcast message, with its sender, the sender's incarnation and the nodes that have delivered it. */
 export type TrackedBroadcast = {

@@ -1,8 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import { findConnectedComponents } from '../faults/network-partitions.js';
+import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 import type { Narration } from './narration.js';
-import { findConnectedComponents } from './network-partitions.js';
-import type { EventTime, TimelineEvent } from './timeline-events.js';
 
 /** A list of directed links that are cut. */
 export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];

@@ -1,10 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { type CommandLogEntry, hasLogEntry, isSameRequest, type SubmittedCommand } from './command-entry.js';
 import { isActingAsLeader, isEntryRetried, type Narration, type NodeStateForNarration } from './narration.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
 import type { ReceivedProposal } from './proposals.js';
 import { isViewChanging } from './protocol-phase.js';
-import type { TimelineEvent } from './timeline-events.js';
 
 /** The voters of a run and the number of them that form a quorum. */
 export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed: number };

@@ -1,12 +1,16 @@
+export { findPartitions, type NetworkPartition } from '../faults/network-partitions.js';
+export { createLinkCutFaults, createPartitionFaults } from '../faults/partition-faults.js';
+export { computeLeadershipSpans, type LeadershipSpan } from '../timeline/leadership-spans.js';
+export { createRecapForLateJoiner } from '../timeline/recap.js';
+export type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
 export {
-  countColludersNeededToBreakSafety,
-  findCorrectPollChoice,
-  type KnownByzantineNodes,
-  type PollSuggestionInput,
-  type PollTopic,
-  type SuggestedPoll,
-  suggestPolls,
-} from '../../features/polls/templates/index.js';
+  computeReplayRange,
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+  previousEventIndex,
+  type ReplayRange,
+  simultaneousEventToleranceMs,
+} from '../timeline/timeline-position.js';
 export {
   computePaxosProgress,
   getPaxosNodeState,
@@ -27,7 +31,6 @@ export {
   headlineDisplayDurationMs,
   type QuorumConfig,
 } from './headline.js';
-export { computeLeadershipSpans, type LeadershipSpan } from './leadership-spans.js';
 export { type LogBranch, type LogSegment, type MergedLog, mergeLogs } from './merged-log.js';
 export {
   applyTraceEvent,
@@ -36,19 +39,7 @@ export {
   markNodeReachableAgain,
   type Narration,
 } from './narration.js';
-export { findPartitions, type NetworkPartition } from './network-partitions.js';
-export { createLinkCutFaults, createPartitionFaults } from './partition-faults.js';
 export { computePaxosHeadline, type PaxosHeadline } from './paxos-headline.js';
 export { computePbftPrepareProgress, type PbftPrepareProgress } from './prepare-progress.js';
 export { getProposalCommands, type ReceivedProposal } from './proposals.js';
 export { getClusterPhase, getNodePhase, protocolPhases } from './protocol-phase.js';
-export { createRecapForLateJoiner } from './recap.js';
-export type { EventTime, TimelineEvent } from './timeline-events.js';
-export {
-  computeReplayRange,
-  convertTimelinePositionToTime,
-  convertTimeToTimelinePosition,
-  previousEventIndex,
-  type ReplayRange,
-  simultaneousEventToleranceMs,
-} from './timeline-position.js';

@@ -2,11 +2,11 @@ import { majority, type NodeId, type Observation } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
 import { type ActualNodeStates, checkNarrationInSimulations } from '../../../testing/narration/simulated.js';
+import { createRecapForLateJoiner } from '../timeline/recap.js';
+import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { type CommandLogEntry, hasLogEntry } from './command-entry.js';
 import { computeHeadline, type Headline, type LeaderChangeStep } from './headline.js';
 import { type MergedLog, mergeLogs } from './merged-log.js';
-import { createRecapForLateJoiner } from './recap.js';
-import type { TimelineEvent } from './timeline-events.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
 

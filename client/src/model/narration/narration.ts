@@ -7,6 +7,12 @@ import {
   serverInstanceName,
 } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import {
+  appendTimelineEvent,
+  type EventTime,
+  markLeadershipEnded,
+  type TimelineEvent,
+} from '../timeline/timeline-events.js';
 import { convertPaxosStepToTimelineEvent } from './ballot-events.js';
 import { applyDeliveryEvent, type TrackedBroadcast } from './broadcast-events.js';
 import {
@@ -23,12 +29,6 @@ import {
   findCutLinksReportedByMajority,
 } from './cuts.js';
 import { type AcceptedProposals, addProposal, findEquivocation } from './proposals.js';
-import {
-  appendTimelineEvent,
-  type EventTime,
-  markLeadershipEnded,
-  type TimelineEvent,
-} from './timeline-events.js';
 
 /** The state of one node, limited to what is needed to describe the run on screen. */
 export type NodeStateForNarration = {

@@ -1,10 +1,10 @@
 import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
-import { findVotersWithClosedTabs } from '../../model/closed-voters.js';
 import {
   type ClockFaultListItem,
   groupFaultsForDisplay,
   type LinkFaultListItem,
-} from '../../model/fault-lines.js';
+} from '../../model/faults/fault-lines.js';
+import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { type Screen, useScreen } from '../screen.js';

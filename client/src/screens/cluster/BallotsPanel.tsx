@@ -1,5 +1,6 @@
 import type { Observation } from '@quorate/shared/core';
 import { Fragment } from 'preact';
+import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import {
   computePaxosProgress,
   getPaxosNodeState,
@@ -7,7 +8,6 @@ import {
   isSamePaxosValue,
   type ReportedPaxosValue,
 } from '../../model/narration/index.js';
-import { findCurrentLeader } from '../../model/node-appearance.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';

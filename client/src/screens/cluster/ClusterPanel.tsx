@@ -1,7 +1,11 @@
 import { useMemo } from 'preact/hooks';
 import { useMessagePicker } from '../../features/playground/MessageChoice.js';
-import { layOutRing } from '../../model/geometry.js';
-import { type LayoutArea, layOutPartitions, type PartitionLayout } from '../../model/partition-layout.js';
+import { layOutRing } from '../../model/layout/geometry.js';
+import {
+  type LayoutArea,
+  layOutPartitions,
+  type PartitionLayout,
+} from '../../model/layout/partition-layout.js';
 import { runStrings } from '../../strings/index.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { rootFontPx } from '../../ui/font.js';

@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import type { CommandCost } from '../../model/costs.js';
+import type { CommandCost } from '../../model/commands/costs.js';
 import { getSimulatedCommandCost } from '../../model/simulated-costs.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';

@@ -4,9 +4,9 @@ import {
   type DeliveredMessage,
   type DeliveryOrderComparison,
   dropRepeatedDeliveries,
-} from '../../model/deliveries.js';
-import { relativeMessageRedundancy } from '../../model/gossip-stats.js';
-import { countMissingEvents } from '../../model/trace-counts.js';
+} from '../../model/view-state/deliveries.js';
+import { relativeMessageRedundancy } from '../../model/view-state/gossip-stats.js';
+import { countMissingEvents } from '../../model/view-state/trace-counts.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { useIsVisible } from '../../ui/useIsVisible.js';

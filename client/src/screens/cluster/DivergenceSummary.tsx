@@ -1,10 +1,10 @@
+import type { LogColumn } from '../../model/layout/log-strip.js';
 import {
   findDivergentNodes,
   findFirstDivergence,
   findNodesWithDivergentStore,
   type NodeDigests,
-} from '../../model/digests.js';
-import type { LogColumn } from '../../model/log-strip.js';
+} from '../../model/view-state/digests.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { ClusterMember } from '../members.js';

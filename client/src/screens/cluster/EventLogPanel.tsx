@@ -1,5 +1,5 @@
 import { SaveRunButtons } from '../../features/recordings/SaveRunButtons.js';
-import type { EventLogItem } from '../../model/state.js';
+import type { EventLogItem } from '../../model/view-state/state.js';
 import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { redact } from '../redaction/redact.js';

@@ -2,7 +2,7 @@ import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import { EvidenceBanner, getAccusedNodesAtDisplayedTime } from '../../features/byzantine/EvidenceBanner.js';
-import { eventToLocalTime, localToClusterTime } from '../../model/clock.js';
+import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';

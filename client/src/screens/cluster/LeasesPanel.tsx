@@ -1,5 +1,5 @@
-import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/lease-spans.js';
-import { findCurrentLeader } from '../../model/node-appearance.js';
+import { findCurrentLeader } from '../../model/layout/node-appearance.js';
+import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-state/lease-spans.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';

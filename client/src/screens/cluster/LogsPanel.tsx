@@ -4,8 +4,8 @@ import {
   getLastReportedIndex,
   getLogCell,
   type LogColumn,
-} from '../../model/log-strip.js';
-import { findCurrentLeader } from '../../model/node-appearance.js';
+} from '../../model/layout/log-strip.js';
+import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import { runStrings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';

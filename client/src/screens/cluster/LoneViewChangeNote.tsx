@@ -1,5 +1,5 @@
+import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { findPrimaryDuringLoneViewChange } from '../../model/lone-view-change.js';
-import { isNodeShownAsRunning } from '../../model/node-appearance.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { ClusterMember } from '../members.js';

@@ -1,6 +1,6 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { TabInfo } from '../../api/types.js';
-import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../../model/voters.js';
+import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../../model/membership/voters.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';

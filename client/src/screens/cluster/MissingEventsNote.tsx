@@ -1,4 +1,4 @@
-import { countMissingEvents } from '../../model/trace-counts.js';
+import { countMissingEvents } from '../../model/view-state/trace-counts.js';
 import { runStrings } from '../../strings/index.js';
 import { useScreen } from '../screen.js';
 

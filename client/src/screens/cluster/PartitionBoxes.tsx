@@ -1,6 +1,6 @@
-import type { Box } from '../../model/geometry.js';
+import type { Box } from '../../model/layout/geometry.js';
+import { hasTwoLineTitle, titleLineHeightEm } from '../../model/layout/partition-layout.js';
 import type { NetworkPartition } from '../../model/narration/index.js';
-import { hasTwoLineTitle, titleLineHeightEm } from '../../model/partition-layout.js';
 import { runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';
 import { useScreen } from '../screen.js';

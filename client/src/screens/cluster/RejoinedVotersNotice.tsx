@@ -1,5 +1,5 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
-import { findRejoinedVoters, restoreRejoinedVoters } from '../../model/rejoined-voters.js';
+import { findRejoinedVoters, restoreRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';

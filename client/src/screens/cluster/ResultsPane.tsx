@@ -1,4 +1,4 @@
-import { findFirstDivergence } from '../../model/digests.js';
+import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { runStrings } from '../../strings/index.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { CoordinationPanel } from '../parts/CoordinationPanel.js';

@@ -2,6 +2,7 @@ import { affectsLink } from '@quorate/shared/faults';
 import type { ComponentChildren } from 'preact';
 import { getLinkPathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
+import type { LinkFaultKind } from '../../model/faults/node-faults.js';
 import {
   type Box,
   computeLabelOffset,
@@ -11,9 +12,8 @@ import {
   type Point,
   pointAlongLink,
   pointTowards,
-} from '../../model/geometry.js';
+} from '../../model/layout/geometry.js';
 import type { NetworkPartition } from '../../model/narration/index.js';
-import type { LinkFaultKind } from '../../model/node-faults.js';
 import { getOverlayLinks, linkKey, type OverlayLink } from '../../model/overlay.js';
 import { runStrings } from '../../strings/index.js';
 import { fitTextLines, fitTextParts } from '../../ui/fit-text.js';

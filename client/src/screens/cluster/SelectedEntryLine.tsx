@@ -1,4 +1,4 @@
-import { getLogCell } from '../../model/log-strip.js';
+import { getLogCell } from '../../model/layout/log-strip.js';
 import { runStrings } from '../../strings/index.js';
 import type { ClusterMember } from '../members.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';

@@ -1,6 +1,6 @@
 import type { Observation, SequenceWindowProgress } from '@quorate/shared/core';
-import { computeLogColumns, type LogColumn } from '../../model/log-strip.js';
-import { findCurrentLeader } from '../../model/node-appearance.js';
+import { computeLogColumns, type LogColumn } from '../../model/layout/log-strip.js';
+import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import {
   findSkippedSequenceNumber,
   getDisplayedSequenceNumberRange,

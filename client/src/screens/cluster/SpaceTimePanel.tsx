@@ -1,5 +1,5 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
-import type { TrackedMessage } from '../../model/state.js';
+import type { TrackedMessage } from '../../model/view-state/state.js';
 import { type ProtocolText, runStrings } from '../../strings/index.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { rootFontPx } from '../../ui/font.js';

@@ -1,5 +1,5 @@
 import type { SafetyReport } from '../../api/types.js';
-import { getSafetyReportAtTime } from '../../model/safety-at-time.js';
+import { getSafetyReportAtTime } from '../../model/view-state/safety-at-time.js';
 import type { Screen } from '../screen.js';
 
 /** Returns the status of the invariants as of the displayed time. */

@@ -1,5 +1,5 @@
 import type { QuorateApi } from '../../api/types.js';
-import { type CommandCost, measureCommandCost } from '../../model/costs.js';
+import { type CommandCost, measureCommandCost } from '../../model/commands/costs.js';
 
 export const measuredCommandCount = 10;
 /** The pause between two measured commands, in cluster ms, so that they do not overlap. */

@@ -1,5 +1,5 @@
 import { useEffect, useReducer, useRef } from 'preact/hooks';
-import type { NodePlacement } from '../../model/geometry.js';
+import type { NodePlacement } from '../../model/layout/geometry.js';
 import { reducedMotion } from '../../ui/motion.js';
 
 /** The duration of the animation in ms, long enough to follow each node. */

@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
+import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { findPartitions, type NetworkPartition } from '../../model/narration/index.js';
-import { isNodeShownAsRunning } from '../../model/node-appearance.js';
 import type { ClusterMember } from '../members.js';
 import { getQuorumConfig } from '../quorum.js';
 import { useScreen } from '../screen.js';

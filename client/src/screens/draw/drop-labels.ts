@@ -4,7 +4,7 @@ import {
   isBoxClearOfNodes,
   type Point,
   type RingLayout,
-} from '../../model/geometry.js';
+} from '../../model/layout/geometry.js';
 import { fontFamily } from '../../ui/font.js';
 import type { Palette } from '../../ui/theme.js';
 

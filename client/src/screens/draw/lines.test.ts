@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { TrackedMessage } from '../../model/state.js';
+import type { TrackedMessage } from '../../model/view-state/state.js';
 import { getProtocolProfile } from '../protocol-profiles.js';
 import { computeMessageLineSampling, isMessageSampled, MessageLineCache } from './lines.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';

@@ -1,4 +1,4 @@
-import type { TrackedMessage } from '../../model/state.js';
+import type { TrackedMessage } from '../../model/view-state/state.js';
 import { epochColour } from '../../ui/theme.js';
 import { getMessageShape, messageColourIndex } from '../protocol-profiles.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';

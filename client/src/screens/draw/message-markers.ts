@@ -1,9 +1,9 @@
-import { isBackgroundProcess } from '../../model/auxiliary.js';
-import type { RingLayout } from '../../model/geometry.js';
-import { type Box, type Point, pointAlongLink } from '../../model/geometry.js';
+import type { RingLayout } from '../../model/layout/geometry.js';
+import { type Box, type Point, pointAlongLink } from '../../model/layout/geometry.js';
+import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { didMessageContributeToEvent } from '../../model/message-relevance.js';
-import { findNextTimer } from '../../model/node-appearance.js';
-import type { TrackedMessage, ViewState } from '../../model/state.js';
+import { isBackgroundProcess } from '../../model/view-state/auxiliary.js';
+import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import type { RenderFrame } from '../../ui/store.js';
 import { epochColour, type Palette } from '../../ui/theme.js';
 import {

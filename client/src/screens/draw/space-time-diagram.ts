@@ -1,5 +1,5 @@
-import { findPhasesInRange, type ProtocolPhase } from '../../model/phases.js';
-import type { TrackedMessage, ViewState } from '../../model/state.js';
+import { findPhasesInRange, type ProtocolPhase } from '../../model/layout/phases.js';
+import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import { fontFamily } from '../../ui/font.js';
 import type { RenderFrame } from '../../ui/store.js';
 import { epochColour, type Palette } from '../../ui/theme.js';

@@ -1,8 +1,8 @@
 import { useMemo } from 'preact/hooks';
 import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../api/link-path.js';
 import type { TabInfo } from '../../api/types.js';
-import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/geometry.js';
-import { getEligibleVoterTabs } from '../../model/voters.js';
+import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/layout/geometry.js';
+import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { strings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getNameInitial } from '../../ui/initial.js';

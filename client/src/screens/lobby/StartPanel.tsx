@@ -8,7 +8,7 @@ import {
   findVoterSelectionProblem,
   getMinVoterCount,
   moveOwnTabToEnd,
-} from '../../model/voters.js';
+} from '../../model/membership/voters.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { protocolDescription, protocolName } from '../parts/protocol-names.js';

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { groupChoice } from '../../features/groups/group-choice.js';
-import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../../model/voters.js';
+import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../../model/membership/voters.js';
 import type { Screen } from '../screen.js';
 import { getChosenProtocol } from './protocol-choice.js';
 

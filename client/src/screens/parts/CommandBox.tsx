@@ -1,7 +1,7 @@
 import { formatValueText } from '@quorate/shared/store';
 import { useState } from 'preact/hooks';
-import { type CommandParseError, parseCommand } from '../../model/parse-command.js';
-import { getCommandWaitReason } from '../../model/waiting.js';
+import { type CommandParseError, parseCommand } from '../../model/commands/parse-command.js';
+import { getCommandWaitReason } from '../../model/membership/waiting.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';

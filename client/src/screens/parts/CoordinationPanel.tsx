@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import { reservedQueuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
-import { DistributedQueue, type QueueEntry } from '../../model/queue.js';
+import { DistributedQueue, type QueueEntry } from '../../model/commands/queue.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { type Screen, useScreen } from '../screen.js';

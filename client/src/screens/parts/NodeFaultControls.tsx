@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
 import { ByzantineControls } from '../../features/byzantine/ByzantineControls.js';
-import { isNodeIsolated, isNodeShownAsRunning } from '../../model/node-appearance.js';
 import {
   type ClockFaultPreset,
   createBidirectionalFaults,
@@ -9,7 +8,8 @@ import {
   type LinkFaultKind,
   presetDelayMs,
   presetDropRate,
-} from '../../model/node-faults.js';
+} from '../../model/faults/node-faults.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import type { ClusterMember } from '../members.js';

@@ -1,6 +1,6 @@
+import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
+import { isTabRunning } from '../../model/membership/waiting.js';
 import { getClusterPhase, getNodePhase, protocolPhases } from '../../model/narration/index.js';
-import { isNodeShownAsRunning } from '../../model/node-appearance.js';
-import { isTabRunning } from '../../model/waiting.js';
 import { runStrings } from '../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { useScreen } from '../screen.js';

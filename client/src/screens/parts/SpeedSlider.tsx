@@ -4,7 +4,7 @@ import {
   slowdownFactor,
   speedSteps,
   speedToSliderPosition,
-} from '../../model/speed.js';
+} from '../../model/timeline/speed.js';
 import { strings } from '../../strings/index.js';
 
 /**

@@ -1,5 +1,5 @@
-import { findVotersWithClosedTabs } from '../../model/closed-voters.js';
-import { getEligibleVoterTabs } from '../../model/voters.js';
+import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { language, setLanguage, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';

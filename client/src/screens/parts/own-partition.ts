@@ -1,5 +1,5 @@
+import { isTabRunning } from '../../model/membership/waiting.js';
 import { findPartitions, type NetworkPartition } from '../../model/narration/index.js';
-import { isTabRunning } from '../../model/waiting.js';
 import { getQuorumConfig } from '../quorum.js';
 import type { Screen } from '../screen.js';
 

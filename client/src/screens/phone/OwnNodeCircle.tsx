@@ -1,4 +1,4 @@
-import { layOutRing } from '../../model/geometry.js';
+import { layOutRing } from '../../model/layout/geometry.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { reducedMotion } from '../../ui/motion.js';
 import { getCurrentPalette } from '../../ui/theme.js';

@@ -1,8 +1,8 @@
 import { findLeader, majority, type Observation } from '@quorate/shared/core';
+import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findPrimaryDuringLoneViewChange } from '../../model/lone-view-change.js';
-import { findNextTimer } from '../../model/node-appearance.js';
-import { findRejoinedVoters } from '../../model/rejoined-voters.js';
-import { isTabRunning } from '../../model/waiting.js';
+import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
+import { isTabRunning } from '../../model/membership/waiting.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';

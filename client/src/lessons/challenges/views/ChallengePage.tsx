@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { useEffect, useRef } from 'preact/hooks';
-import { localToClusterTime } from '../../../model/clock.js';
+import { localToClusterTime } from '../../../model/view-state/clock.js';
 import type { ChallengeControls, ChallengeState } from '../../../screens/app.js';
 import { ClusterPanel } from '../../../screens/cluster/ClusterPanel.js';
 import { LeasesPanel } from '../../../screens/cluster/LeasesPanel.js';

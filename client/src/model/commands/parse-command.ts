@@ -1,0 +1,60 @@
+import { parseValueText } from '@quorate/shared/store';
+import type { Command } from '../../api/types.js';
+import { preservesNumberPrecision } from './number-precision.js';
+
+/** The reason why a line is not a valid command. Each value has a message in the UI strings. */
+export type CommandParseError = 'empty' | 'unknown' | 'path' | 'value' | 'cas' | 'extra' | 'number';
+
+export type CommandParseResult =
+  | { readonly ok: true; readonly command: Command }
+  | { readonly ok: false; readonly problem: CommandParseError };
+
+const problem = (which: CommandParseError): CommandParseResult => ({ ok: false, problem: which });
+
+/**
+ * Parses a command line such as `put /class/a 42`, `get /class/a`, `delete /class/a`, `cas /class/a 42 43`,
+ * `list /class` or `sync`. A value is parsed as JSON if possible and is otherwise a string. In `cas`, a
+ * string with spaces needs double quotes.
+ */
+export function parseCommand(line: string): CommandParseResult {
+  const [, verb = '', given = '', rest = ''] = /^\s*(\S*)\s*(\S*)\s*(.*?)\s*$/s.exec(line) ?? [];
+  const op = verb.toLowerCase();
+  if (op === '') return problem('empty');
+  if (!['put', 'get', 'delete', 'cas', 'list', 'sync'].includes(op)) return problem('unknown');
+  // `sync` covers all paths, so its path is optional.
+  const path = op === 'sync' && given === '' ? '/' : given;
+  if (!path.startsWith('/')) return problem('path');
+  switch (op) {
+    case 'put':
+      if (rest === '') return problem('value');
+      if (isInexact(rest)) return problem('number');
+      return { ok: true, command: { op, path, value: parseValueText(rest) } };
+    case 'cas': {
+      const values = split(rest);
+      const [from, to] = values;
+      if (values.length !== 2 || from === undefined || to === undefined) return problem('cas');
+      if (isInexact(from) || isInexact(to)) return problem('number');
+      return { ok: true, command: { op, path, from: parseValueText(from), to: parseValueText(to) } };
+    }
+    case 'get':
+    case 'delete':
+    case 'list':
+    case 'sync':
+      return rest === '' ? { ok: true, command: { op, path } } : problem('extra');
+    default:
+      return problem('unknown');
+  }
+}
+
+/**
+ * Returns whether parsing the value as JSON would lose digits. Input that is not JSON stays a string and
+ * loses nothing.
+ */
+function isInexact(typed: string): boolean {
+  return typeof parseValueText(typed) !== 'string' && !preservesNumberPrecision(typed);
+}
+
+/** Splits a text at whitespace, keeping quoted strings and bracketed values intact. */
+function split(text: string): readonly string[] {
+  return text.match(/"(?:[^"\\]|\\.)*"|\[[^\]]*\]|\{[^}]*\}|\S+/g) ?? [];
+}

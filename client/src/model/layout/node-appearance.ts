@@ -1,0 +1,92 @@
+import { findLeader, isLeader, type NodeId } from '@quorate/shared/core';
+import { affectsLink } from '@quorate/shared/faults';
+import type { TabInfo } from '../../api/types.js';
+import type { ActiveFault } from '../../screens/app.js';
+import type { NodeView, ViewState } from '../view-state/state.js';
+
+/**
+ * The display state of a node. Each state has its own shape and label, so that none relies on colour alone.
+ */
+export type NodeAppearance =
+  | 'unknown'
+  | 'running'
+  | 'candidate'
+  | 'leader'
+  | 'stale-leader'
+  | 'cut'
+  | 'silent'
+  | 'crashed'
+  | 'left'
+  | 'stopped';
+
+export type NodeAppearanceInput = {
+  readonly node: NodeView | undefined;
+  readonly tab: TabInfo | undefined;
+  readonly isCut: boolean;
+  /** The current leader of the node's run, or null. */
+  readonly leader: NodeId | null;
+};
+
+/**
+ * Returns a node's display state. If several states apply, the most severe wins, so a crashed node is never
+ * shown as partitioned.
+ */
+export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
+  const { node, tab } = known;
+  if (tab?.presence === 'left') return 'left';
+  if (tab?.presence === 'crashed' || tab?.nodeState === 'crashed' || node?.nodeState === 'crashed')
+    return 'crashed';
+  if (node?.nodeState === 'stopped') return 'stopped';
+  if (tab?.link === 'silent' || tab?.link === 'closed' || tab?.link === 'backoff') return 'silent';
+  const observation = node?.observation ?? null;
+  if (observation === null) return known.isCut ? 'cut' : 'unknown';
+  // Do not compare the role's name, because PBFT calls its leader the primary.
+  if (node !== undefined && isLeader(node.id, observation))
+    return node.id === known.leader ? 'leader' : 'stale-leader';
+  if (known.isCut) return 'cut';
+  return observation.votes === undefined ? 'running' : 'candidate';
+}
+
+/** Returns whether a node in this display state is running. */
+export function isNodeShownAsRunning(look: NodeAppearance): boolean {
+  return look !== 'crashed' && look !== 'left' && look !== 'stopped';
+}
+
+/** Returns the current leader according to the running nodes, or null if there is none. */
+export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
+  return findLeader(
+    [...nodes.values()].flatMap(({ id, nodeState, observation }) =>
+      nodeState === 'running' && observation !== null ? [[id, observation]] : [],
+    ),
+  );
+}
+
+/** Returns whether the link between `id` and every other node in `nodes` is cut in at least one direction. */
+export function isNodeIsolated(
+  id: NodeId,
+  nodes: readonly NodeId[],
+  faults: readonly ActiveFault[],
+): boolean {
+  const cuts = faults.map((active) => active.fault).filter((fault) => fault.kind === 'cut');
+  const others = nodes.filter((node) => node !== id);
+  if (cuts.length === 0 || others.length === 0) return false;
+  return others.every((other) =>
+    cuts.some((cut) => affectsLink(cut, id, other) || affectsLink(cut, other, id)),
+  );
+}
+
+/**
+ * Returns the node's timer named `only` or, if that is null, the timer that expires next. Returns null if
+ * there is no such timer.
+ */
+export function findNextTimer(
+  node: NodeView | undefined,
+  only: string | null,
+): { readonly name: string; readonly setMs: number; readonly dueMs: number } | null {
+  let next: { name: string; setMs: number; dueMs: number } | null = null;
+  for (const [name, timer] of Object.entries(node?.timers ?? {})) {
+    if (only !== null && name !== only) continue;
+    if (next === null || timer.dueMs < next.dueMs) next = { name, ...timer };
+  }
+  return next;
+}

@@ -1,0 +1,90 @@
+import { maxToleratedCrashes } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TabInfo } from '../../api/types.js';
+
+export const minVoters = 3;
+export const maxVoters = 9;
+/** Maximum number of voters to suggest. More than five are hard to follow on screen. */
+const maxSuggestedVoters = 5;
+
+/**
+ * The number of crashed nodes and, separately, of Byzantine nodes that a cluster tolerates. `byzantineNodes`
+ * is null if the protocol assumes that all nodes are correct.
+ */
+export type FaultTolerance = { readonly crashes: number; readonly byzantineNodes: number | null };
+
+export function computeFaultTolerance(protocol: string, voters: number): FaultTolerance {
+  const found = findManifest(protocol);
+  const options = found?.parseOptions({});
+  return {
+    crashes: found?.faultModel.maxCrashes?.(voters, options) ?? maxToleratedCrashes(voters),
+    byzantineNodes: found?.faultModel.maxByzantineNodes?.(voters, options) ?? null,
+  };
+}
+
+/**
+ * Returns the minimum number of voters for a protocol, not counting the special case of a single-node run.
+ */
+export function getMinVoterCount(protocol: string): number {
+  return Math.max(minVoters, findManifest(protocol)?.voters.min ?? minVoters);
+}
+
+/** Returns the tabs that can become voters: those that are present and are not spectators. */
+export function getEligibleVoterTabs(tabs: readonly TabInfo[]): readonly TabInfo[] {
+  return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
+}
+
+const hardToReach: ReadonlySet<TabInfo['link']> = new Set(['backoff', 'silent'] as const);
+
+/**
+ * Suggests up to five voters, preferring well-connected tabs that joined early. It leaves out voters that
+ * would add no fault tolerance, and suggests only one if there are too few tabs for the protocol.
+ */
+export function suggestVoters(tabs: readonly TabInfo[], protocol: string): readonly string[] {
+  const all = getEligibleVoterTabs(tabs);
+  const good = all.filter((tab) => !hardToReach.has(tab.link));
+  const fewest = getMinVoterCount(protocol);
+  // For a Byzantine protocol, prefer a size that tolerates at least one Byzantine node.
+  const wanted = computeFaultTolerance(protocol, fewest).byzantineNodes === 0 ? fewest + 1 : fewest;
+  const isEnough = good.length >= wanted;
+  const pool = isEnough ? good : [...good, ...all.filter((tab) => !good.includes(tab))];
+  let count = Math.min(pool.length, isEnough ? maxSuggestedVoters : wanted);
+  while (count > fewest && isOneTooMany(protocol, count)) count -= 1;
+  return pool.slice(0, count < fewest ? 1 : count).map((tab) => tab.id);
+}
+
+/**
+ * Returns an equally large set of voters for the next run, rotating through the tabs in order of joining so
+ * that every tab gets a turn. Returns null if every tab already votes.
+ */
+export function rotateVoters(tabs: readonly TabInfo[], voters: readonly string[]): readonly string[] | null {
+  const ids = getEligibleVoterTabs(tabs).map(({ id }) => id);
+  const votes = (at: number): boolean => voters.includes(ids[at % ids.length] ?? '');
+  const first = ids.findIndex((_, at) => !votes(at) && votes(at + ids.length - 1));
+  if (first < 0) return null;
+  return [...ids.slice(first), ...ids.slice(0, first)].slice(0, voters.length);
+}
+
+/** Returns whether one voter fewer would tolerate the same faults. */
+function isOneTooMany(protocol: string, voters: number): boolean {
+  const [all, less] = [computeFaultTolerance(protocol, voters), computeFaultTolerance(protocol, voters - 1)];
+  return all.crashes === less.crashes && all.byzantineNodes === less.byzantineNodes;
+}
+
+/** Returns why a run cannot start with these voters, or null if it can. A single voter is always allowed. */
+export function findVoterSelectionProblem(
+  voters: readonly string[],
+  protocol: string,
+): 'none' | 'few' | 'many' | null {
+  if (voters.length === 0) return 'none';
+  if (voters.length > 1 && voters.length < getMinVoterCount(protocol)) return 'few';
+  return voters.length > maxVoters ? 'many' : null;
+}
+
+/**
+ * Moves this tab to the end of the voter list, so that it is not PBFT's first primary. That keeps the host's
+ * own node correct in scenarios that make the primary Byzantine.
+ */
+export function moveOwnTabToEnd(voters: readonly string[], own: string | undefined): readonly string[] {
+  return [...voters.filter((id) => id !== own), ...voters.filter((id) => id === own)];
+}

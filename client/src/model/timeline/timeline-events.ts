@@ -1,0 +1,131 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { CommandLogEntry } from '../narration/command-entry.js';
+import type { CutLinks } from '../narration/cuts.js';
+import type { ReceivedProposal } from '../narration/proposals.js';
+
+/** The time of an event, in cluster time (`atMs`) and on this tab's own clock (`seenMs`). */
+export type EventTime = { readonly atMs: number; readonly seenMs: number };
+
+/** A notable event of a run, such as an election, a crash or a commit. */
+export type TimelineEvent = EventTime &
+  /** A node became leader. `untilMs` is when its leadership ended, or null while it lasts. */
+  (
+    | {
+        readonly kind: 'elected';
+        readonly node: NodeId;
+        readonly epoch: number;
+        readonly untilMs: number | null;
+      }
+    /**
+     * Nodes crashed at about the same time. `nodes` is sorted, and `leader` is the one that was leader, if
+     * any.
+     */
+    | { readonly kind: 'crashed'; readonly nodes: readonly NodeId[]; readonly leader: NodeId | null }
+    | { readonly kind: 'restarted'; readonly node: NodeId }
+    /** The set of disconnected network links changed. `links` is the new set. */
+    | { readonly kind: 'cut'; readonly links: CutLinks }
+    /** `count` consecutive entries were committed, of which `entry` is the last. */
+    | { readonly kind: 'committed'; readonly entry: CommandLogEntry; readonly count: number }
+    /** `node` discarded an uncommitted entry, which another entry has replaced or will replace. */
+    | { readonly kind: 'overwritten'; readonly entry: CommandLogEntry; readonly node: NodeId }
+    /** Paxos: `node` started a new ballot. */
+    | { readonly kind: 'prepare'; readonly node: NodeId; readonly epoch: number }
+    /**
+     * Paxos: `node` proposed a value. If `isBound`, it had to adopt a previously accepted value instead of
+     * its own.
+     */
+    | {
+        readonly kind: 'proposes';
+        readonly node: NodeId;
+        readonly epoch: number;
+        readonly value: string;
+        readonly isBound: boolean;
+      }
+    /** Paxos: the value that `node` originally proposed was chosen. */
+    | { readonly kind: 'chosen'; readonly node: NodeId; readonly epoch: number; readonly value: string }
+    /** The leader of this epoch equivocated: it sent conflicting proposals to two nodes. */
+    | {
+        readonly kind: 'equivocation';
+        readonly node: NodeId;
+        readonly epoch: number;
+        readonly proposals: readonly [ReceivedProposal, ReceivedProposal];
+      }
+    /** `count` consecutive messages were broadcast. The last one is `text`, sent by `node`. */
+    | { readonly kind: 'broadcast'; readonly node: NodeId; readonly text: string; readonly count: number }
+    /** Every running node has delivered the broadcast. */
+    | { readonly kind: 'delivered-by-all'; readonly node: NodeId; readonly text: string }
+  );
+
+/** Maximum number of timeline events to keep, which is enough for a one-hour class. */
+const maxTimelineEvents = 400;
+
+/** Crashes that are less than this far apart, in real-time ms, are merged into one timeline event. */
+const simultaneousCrashMs = 1_000;
+
+/**
+ * Returns the timeline with an event added. An event that continues an earlier one, such as another commit or
+ * a simultaneous crash, is merged into it.
+ */
+export function appendTimelineEvent(
+  events: readonly TimelineEvent[],
+  event: TimelineEvent,
+): readonly TimelineEvent[] {
+  const last = events.at(-1);
+  if (
+    (event.kind === 'committed' && last?.kind === 'committed') ||
+    (event.kind === 'broadcast' && last?.kind === 'broadcast')
+  )
+    return [...events.slice(0, -1), { ...event, count: last.count + event.count }];
+  // Sort the nodes, because each page learns of simultaneous crashes in a different order.
+  if (
+    event.kind === 'crashed' &&
+    last?.kind === 'crashed' &&
+    event.seenMs - last.seenMs < simultaneousCrashMs
+  ) {
+    const nodes = [...new Set([...last.nodes, ...event.nodes])].sort();
+    return [...events.slice(0, -1), { ...event, nodes, leader: last.leader ?? event.leader }];
+  }
+  if (event.kind === 'elected') {
+    // A node becomes leader at most once per epoch, so a second report is a late duplicate.
+    const known = events.findLast(
+      (each) => each.kind === 'elected' && each.node === event.node && each.epoch === event.epoch,
+    );
+    if (known !== undefined)
+      return events.map((each) => (each === known ? { ...known, untilMs: null } : each));
+  }
+  // Every node that stored the entry reports the overwrite. Keep only the first.
+  if (event.kind === 'overwritten') {
+    const row = events.slice(events.findLastIndex(({ kind }) => kind !== 'overwritten') + 1);
+    if (row.some((each) => each.kind === 'overwritten' && each.entry === event.entry)) return events;
+  }
+  // Clock skew can exceed the time it takes to choose a value, so insert a ballot before its own outcome.
+  const chosenIndex =
+    event.kind === 'prepare' || event.kind === 'proposes'
+      ? events.findIndex((each) => each.kind === 'chosen' && each.epoch >= event.epoch)
+      : -1;
+  const outcome = events[chosenIndex];
+  if (outcome !== undefined) {
+    const { atMs, seenMs } = outcome;
+    return events.toSpliced(chosenIndex, 0, { ...event, atMs, seenMs }).slice(-maxTimelineEvents);
+  }
+  const known =
+    event.kind === 'equivocation'
+      ? events.findLast((each) => each.kind === 'equivocation' && each.epoch === event.epoch)
+      : undefined;
+  if (known !== undefined)
+    return events.map((each) =>
+      each === known ? { ...event, atMs: known.atMs, seenMs: known.seenMs } : each,
+    );
+  return [...events, event].slice(-maxTimelineEvents);
+}
+
+/** Returns the timeline with the node's current leadership marked as ended at `untilMs`. */
+export function markLeadershipEnded(
+  events: readonly TimelineEvent[],
+  node: NodeId,
+  untilMs: number,
+): readonly TimelineEvent[] {
+  const last = events.findLast((event) => event.kind === 'elected' && event.node === node);
+  if (last?.kind !== 'elected' || last.untilMs !== null) return events;
+  return events.map((event) => (event === last ? { ...last, untilMs } : event));
+}

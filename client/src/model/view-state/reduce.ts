@@ -1,0 +1,415 @@
+import {
+  type NodeId,
+  type Observation,
+  type RunId,
+  type SequenceNumberProgress,
+  serverInstanceName,
+} from '@quorate/shared/core';
+import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
+import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/index.js';
+import { isBackgroundProcess } from './auxiliary.js';
+import {
+  type DisplayClock,
+  estimateClockOffsets,
+  eventToLocalTime,
+  localToClusterTime,
+  recordSpeedChange,
+  startClock,
+} from './clock.js';
+import { addDeliveredMessage } from './deliveries.js';
+import { addNodeDigests, removeNodeDigests } from './digests.js';
+import { addEventLogItem, createPbftPhaseLogItem, toEventLogItem } from './event-log.js';
+import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
+import { recordGossipReceipt } from './gossip-stats.js';
+import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
+import { detectPbftPhaseChange } from './slot-progress.js';
+import {
+  type EpochSpan,
+  emptyViewState,
+  maxEpochSpans,
+  type NodeView,
+  type TrackedMessage,
+  type TrafficRate,
+  type ViewState,
+  type ViewTimer,
+} from './state.js';
+import { countMissingEvents, countTraceEvent, type TraceCounts } from './trace-counts.js';
+
+/**
+ * A batch of trace events that reached this tab at `nowMs` on its own clock. `run` is the room's current run,
+ * if known.
+ */
+export type ViewStateEventBatch = {
+  readonly run: RunId | null;
+  readonly events: readonly TraceEvent[];
+  readonly nowMs: number;
+  /** The nodes that the room knows to be down. A node that was killed cannot record its own crash. */
+  readonly down?: readonly NodeId[];
+  /** True if all nodes run in this page and therefore share its clock. */
+  readonly hasSharedClock?: boolean;
+  /** The clock to use when replaying recorded events, instead of estimating offsets from this batch. */
+  readonly clock?: DisplayClock;
+};
+
+/**
+ * Returns the view state after a batch of trace events. It is pure and reuses unchanged parts, so that views
+ * can skip them. Events of other runs are ignored, and a new run starts from an empty state.
+ */
+export function applyEventsToViewState(before: ViewState, input: ViewStateEventBatch): ViewState {
+  const isNewRun = input.run !== null && input.run !== before.run;
+  const start = isNewRun ? emptyViewState(input.run) : before;
+  const run = start.run ?? input.events[0]?.run ?? null;
+  const events = input.events.filter((event) => event.run === run);
+  const down = input.down ?? [];
+  const isSame = down.length === start.down.size && down.every((node) => start.down.has(node));
+  if (events.length === 0 && isSame && !hasExpiredInFlightMessages(start.flights, input.nowMs))
+    return start.run === run ? start : { ...start, run };
+  const clock =
+    input.clock ??
+    (input.hasSharedClock ? start.clock : estimateClockOffsets(start.clock, events, input.nowMs));
+  const draft = new ViewStateDraft({ ...start, run, clock }, input.nowMs, historyBeforeMs(input));
+  for (const event of sortByTime(clock, events)) draft.takeEvent(event);
+  if (!isSame) draft.takeDown(down);
+  return draft.finish();
+}
+
+/** A trace event that is older than this many ms on arrival is applied without animation. */
+const historyAgeMs = 1_000;
+
+/**
+ * Returns the time on this tab's clock before which messages count as past history and are not animated as
+ * new.
+ */
+function historyBeforeMs({ clock, hasSharedClock, nowMs }: ViewStateEventBatch): number {
+  if (clock !== undefined) return Number.POSITIVE_INFINITY;
+  // Across machines an event may only seem old, because of clock skew or a slow link.
+  return hasSharedClock ? nowMs - historyAgeMs : Number.NEGATIVE_INFINITY;
+}
+
+/** Sorts a batch by time, because it arrives grouped by node. Events with equal times keep their order. */
+function sortByTime(clock: DisplayClock, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const timed = events.map((event) => ({ event, atMs: eventToLocalTime(clock, event.node, event.wallMs) }));
+  return timed.sort((a, b) => a.atMs - b.atMs).map(({ event }) => event);
+}
+
+type TallyOf = TraceCounts extends ReadonlyMap<string, infer Tally> ? Tally : never;
+type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
+
+/** Applies one batch of events to a view state, copying each part of the state at most once. */
+class ViewStateDraft {
+  #state: ViewState;
+  #nodes: Map<NodeId, NodeView> | null = null;
+  readonly #flights: InFlightMessageTracker;
+  readonly #nowMs: number;
+  readonly #historyBeforeMs: number;
+  #sent = 0;
+  #tallies: Map<string, TallyOf> | null = null;
+
+  constructor(state: ViewState, nowMs: number, historyBeforeMs: number) {
+    this.#state = state;
+    this.#nowMs = nowMs;
+    this.#historyBeforeMs = historyBeforeMs;
+    this.#flights = new InFlightMessageTracker(state);
+  }
+
+  takeEvent(event: TraceEvent): void {
+    this.#tallies ??= new Map(this.#state.tallies);
+    countTraceEvent(this.#tallies, event);
+    const localMs = eventToLocalTime(this.#state.clock, event.node, event.wallMs);
+    this.#takeTimeScale(event, localMs);
+    const atMs = localToClusterTime(this.#state.clock, localMs);
+    if (this.#takeMessage(event, atMs, localMs <= this.#historyBeforeMs ? localMs : this.#nowMs)) return;
+    // The room may have reported the crash before the trace did.
+    const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
+    this.#takeNode(event, atMs);
+    const narration = applyTraceEvent(this.#state.narration, event, { atMs, seenMs: localMs });
+    if (narration !== this.#state.narration) this.#state = { ...this.#state, narration };
+    const logItem = wasDown ? null : toEventLogItem(event, atMs);
+    if (logItem !== null) this.#state = addEventLogItem(this.#state, logItem);
+  }
+
+  /**
+   * Updates which nodes are down. Nodes in `down` are marked as crashed, and nodes that are no longer in it
+   * are marked as back.
+   */
+  takeDown(down: readonly NodeId[]): void {
+    const atMs = localToClusterTime(this.#state.clock, this.#nowMs);
+    for (const id of down) {
+      const node = this.#node(id);
+      if (this.#state.down.has(id) || node === undefined || node.nodeState !== 'running') continue;
+      this.#goDown({ node: id, incarnation: node.incarnation }, 'crashed', atMs);
+      const logItem = { atMs, node: id, epoch: 0, code: 'crashed', data: {} };
+      const narration = markNodeCrashed(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
+      this.#state = { ...addEventLogItem(this.#state, logItem), narration };
+    }
+    for (const id of this.#state.down) {
+      if (down.includes(id)) continue;
+      const narration = markNodeReachableAgain(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
+      this.#state = { ...this.#state, narration };
+    }
+    this.#state = { ...this.#state, down: new Set(down) };
+  }
+
+  finish(): ViewState {
+    const state = this.#state;
+    return {
+      ...state,
+      ...this.#flights.finish(this.#nowMs, localToClusterTime(state.clock, this.#nowMs), state.clock.paused),
+      nodes: this.#nodes ?? state.nodes,
+      traffic: countTraffic(state.traffic, this.#sent, this.#nowMs),
+      tallies: this.#tallies ?? state.tallies,
+    };
+  }
+
+  #takeTimeScale(event: TraceEvent, localMs: number): void {
+    const clock = startClock(this.#state.clock, localMs);
+    const reportsSpeed = event.type === 'pace' || (event.type === 'keyframe' && clock.isGuessed);
+    const next = reportsSpeed ? recordSpeedChange(clock, localMs, event.timeScale, event.paused) : clock;
+    if (next !== this.#state.clock) this.#state = { ...this.#state, clock: next };
+  }
+
+  /** Applies the event if it concerns a message, and returns whether it did. */
+  #takeMessage(event: TraceEvent, atMs: number, seenMs: number): boolean {
+    switch (event.type) {
+      case 'sent':
+        if (!isBackgroundProcess(event.instance)) this.#sent += 1;
+        this.#flights.sent(event, atMs, seenMs);
+        return true;
+      case 'arrived':
+        this.#flights.arrived(event, atMs, atMs + event.dueAtMs - event.atMs, seenMs);
+        return true;
+      case 'delivered':
+        this.#flights.delivered(event, atMs, seenMs);
+        this.#takeCopy(event);
+        return true;
+      case 'lost':
+        this.#flights.ended(event.message, 'lost', atMs, event.reason);
+        return true;
+      case 'faultApplied':
+        this.#flights.touched(event.message, event.by);
+        return true;
+      default:
+        return false;
+    }
+  }
+
+  #takeCopy(event: TraceEvent & { readonly type: 'delivered' }): void {
+    const gossipStats = recordGossipReceipt(
+      this.#state.gossipStats,
+      event,
+      () => countMissingEvents(this.#tallies ?? this.#state.tallies).events,
+    );
+    if (gossipStats !== this.#state.gossipStats) this.#state = { ...this.#state, gossipStats };
+  }
+
+  #takeNode(event: TraceEvent, atMs: number): void {
+    switch (event.type) {
+      case 'keyframe':
+        if (event.observation !== null && event.instance === serverInstanceName) {
+          const { observation, digest } = event;
+          this.#takeBatches(event.node, observation);
+          this.#observe(event, atMs, {
+            observation,
+            digest,
+            timers: toViewTimers(event.timers, event.atMs, atMs),
+          });
+        }
+        return;
+      case 'state':
+        if (event.instance !== serverInstanceName) return;
+        this.#takeSlots(event, atMs);
+        this.#takeBatches(event.node, event.observation);
+        this.#observe(event, atMs, {
+          observation: event.observation,
+          timers: toViewTimers(event.timers, event.atMs, atMs),
+        });
+        return;
+      case 'role':
+        if (event.instance === serverInstanceName) this.#takeRole(event, atMs);
+        return;
+      case 'snapshot':
+        if (event.phase === 'installed' && event.instance === serverInstanceName)
+          this.#discardSkippedBatches(event.node);
+        return;
+      case 'delivery':
+        this.#state = { ...this.#state, deliveries: addDeliveredMessage(this.#state.deliveries, event) };
+        return;
+      case 'applied':
+        this.#change(event, (node) => ({ ...node, digest: event.digest }));
+        this.#takeStore(event);
+        return;
+      case 'started':
+        this.#change(event, (node) => ({ ...node, ...this.#startStateOf(node, event), sinceMs: atMs }));
+        return;
+      case 'stopped':
+      case 'crashed':
+        this.#goDown(event, event.type, atMs);
+        return;
+      default:
+    }
+  }
+
+  /**
+   * Applies a node's role change without waiting for its next full state report, so that jumping to an
+   * election already shows the new leader.
+   */
+  #takeRole(event: TraceEvent & { readonly type: 'role' }, atMs: number): void {
+    const node = this.#node(event.node);
+    if (node?.incarnation !== event.incarnation || node.observation === null) return;
+    const { role, epoch, leader } = event;
+    const observation = { ...node.observation, role, epoch, leader };
+    this.#change(event, () => ({ ...node, observation, epochs: withSpan(node.epochs, atMs, epoch) }));
+  }
+
+  /**
+   * Adds an event log item if a PBFT sequence number has reached a new phase since the node's previous state.
+   */
+  #takeSlots(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
+    const node = this.#node(event.node);
+    const before = node?.incarnation === event.incarnation ? node.observation : null;
+    const progress = detectPbftPhaseChange(before, event.observation);
+    if (progress !== null)
+      this.#state = addEventLogItem(this.#state, createPbftPhaseLogItem(event.node, atMs, progress));
+  }
+
+  #takeStore({ node, last, digest, earlier = [] }: TraceEvent & { readonly type: 'applied' }): void {
+    const stores = addNodeDigests(this.#state.stores, node, [...earlier, [last, digest]]);
+    if (stores !== this.#state.stores) this.#state = { ...this.#state, stores };
+  }
+
+  /**
+   * Stores the PBFT batch digests from a node's state report. They must be accumulated, because each report
+   * covers only the latest sequence numbers.
+   */
+  #takeBatches(node: NodeId, { slots }: Observation): void {
+    if (slots === undefined) return;
+    // A state transfer can skip batches that the node holds but that never got a quorum of commits.
+    const isOwn = ({ phase, commits }: SequenceNumberProgress): boolean =>
+      phase !== 'executed' || commits >= slots.quorum;
+    const reported = slots.shown.filter(isOwn).map(({ sequence, digest }) => [sequence, digest] as const);
+    const batches = addNodeDigests(this.#state.batches, node, reported);
+    if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
+  }
+
+  /**
+   * Discards the digests of the batches that a node had not executed, after a state transfer has skipped
+   * them.
+   */
+  #discardSkippedBatches(node: NodeId): void {
+    const executed = this.#node(node)?.observation?.slots?.executed ?? 0;
+    const batches = removeNodeDigests(this.#state.batches, node, (position) => position > executed);
+    if (batches !== this.#state.batches) this.#state = { ...this.#state, batches };
+  }
+
+  /**
+   * Returns a node's state after a `started` event. A late event does not revive a node that has gone down
+   * since.
+   */
+  #startStateOf(
+    node: NodeView,
+    { node: id, incarnation }: NodeIncarnation,
+  ): Pick<NodeView, 'nodeState' | 'incarnation'> {
+    const isGone = this.#state.down.has(id) && incarnation === node.incarnation;
+    return { nodeState: isGone ? node.nodeState : 'running', incarnation };
+  }
+
+  #goDown(target: NodeIncarnation, nodeState: 'crashed' | 'stopped', atMs: number): void {
+    if (target.incarnation < (this.#node(target.node)?.incarnation ?? 0)) return;
+    this.#flights.inboxLost(target.node, atMs);
+    this.#change(target, (node) => ({
+      ...node,
+      nodeState,
+      sinceMs: atMs,
+      timers: {},
+      epochs: withSpan(node.epochs, atMs, null),
+      leases: endLeases(node.leases, atMs),
+    }));
+  }
+
+  #observe(event: TraceEvent, atMs: number, change: Partial<NodeView>): void {
+    this.#change(event, (node) => {
+      const epoch = change.observation?.epoch ?? 0;
+      return {
+        ...node,
+        ...change,
+        nodeState: 'running',
+        incarnation: event.incarnation,
+        sinceMs: node.nodeState === 'running' ? node.sinceMs : atMs,
+        epochs: withSpan(node.epochs, atMs, epoch),
+        leases: updateLeaseSpans(node.leases, atMs, change.observation?.lease, atMs - event.atMs),
+      };
+    });
+  }
+
+  #node(id: NodeId): NodeView | undefined {
+    return (this.#nodes ?? this.#state.nodes).get(id);
+  }
+
+  #newNodeView({ node, incarnation }: NodeIncarnation): NodeView {
+    const made = newNodeView(node, incarnation);
+    return this.#state.down.has(node) ? { ...made, nodeState: 'crashed' } : made;
+  }
+
+  /** Updates a node's view, ignoring late events from an earlier incarnation. */
+  #change(event: NodeIncarnation, change: (node: NodeView) => NodeView): void {
+    const node = this.#node(event.node) ?? this.#newNodeView(event);
+    if (event.incarnation < node.incarnation) return;
+    this.#nodes ??= new Map(this.#state.nodes);
+    this.#nodes.set(event.node, change(node));
+  }
+}
+
+/** Returns the initial view of a node that has reported nothing yet. */
+export function newNodeView(id: NodeId, incarnation: number): NodeView {
+  const unknown = { observation: null, digest: null, timers: {}, epochs: [], leases: noLeases };
+  return { id, incarnation, nodeState: 'running', sinceMs: 0, ...unknown };
+}
+
+/**
+ * Converts a node's timers to the view's clock. The event that reported them has the time `nodeMs` at the
+ * node and `viewMs` in the view.
+ */
+function toViewTimers(
+  timers: { readonly [timer: string]: RunningTimer },
+  nodeMs: number,
+  viewMs: number,
+): { readonly [timer: string]: ViewTimer } {
+  const shift = viewMs - nodeMs;
+  return Object.fromEntries(
+    Object.entries(timers).map(([name, timer]) => [
+      name,
+      { setMs: timer.setAtMs + shift, dueMs: timer.dueAtMs + shift },
+    ]),
+  );
+}
+
+function withSpan(spans: readonly EpochSpan[], atMs: number, epoch: number | null): readonly EpochSpan[] {
+  if (spans.at(-1)?.epoch === epoch && spans.length > 0) return spans;
+  return [...spans, { atMs, epoch }].slice(-maxEpochSpans);
+}
+
+function countTraffic(traffic: TrafficRate, sent: number, nowMs: number): TrafficRate {
+  const counted = traffic.counted + sent;
+  const elapsedMs = nowMs - traffic.sinceMs;
+  if (elapsedMs < 1000) return { ...traffic, counted };
+  return { sinceMs: nowMs, counted: 0, perSecond: Math.round((counted * 1000) / elapsedMs) };
+}
+
+/** Returns the messages queued at `node`, ordered by due time. */
+export function getInboxMessages(state: ViewState, node: NodeId): readonly TrackedMessage[] {
+  const waiting = [...state.flights.values()].filter(
+    (flight) => flight.to === node && flight.end === 'waiting',
+  );
+  return waiting.sort((a, b) => (a.endMs ?? 0) - (b.endMs ?? 0));
+}
+
+/**
+ * Returns whether a message is the next to be delivered from its sender to its receiving process. Messages
+ * between two processes are delivered in order.
+ */
+export function isNextMessageOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
+  const first = getInboxMessages(state, to).find(
+    (other) => other.from === from && other.instance === instance,
+  );
+  return first === undefined || first.id === id;
+}

@@ -1,0 +1,133 @@
+import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
+import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
+import { emptyNarration, type Narration } from '../narration/index.js';
+import { createDisplayClock, type DisplayClock } from './clock.js';
+import type { DeliveriesByNode } from './deliveries.js';
+import type { NodeDigests } from './digests.js';
+import type { GossipStatsByMessage } from './gossip-stats.js';
+import type { LeaseSpans } from './lease-spans.js';
+import type { TraceCounts } from './trace-counts.js';
+
+/** A node's timer, with its start and due times in the view's cluster time. */
+export type ViewTimer = { readonly setMs: number; readonly dueMs: number };
+
+/**
+ * A node's epoch from `atMs` onwards, or null while it is down. It colours the node's column in the
+ * space-time diagram.
+ */
+export type EpochSpan = { readonly atMs: number; readonly epoch: number | null };
+
+/** The state of one node as reconstructed from its trace. Times are in the view's cluster time. */
+export type NodeView = {
+  readonly id: NodeId;
+  readonly incarnation: number;
+  readonly nodeState: 'running' | 'crashed' | 'stopped';
+  /** When the node last started, stopped or crashed. */
+  readonly sinceMs: number;
+  readonly observation: Observation | null;
+  readonly digest: string | null;
+  readonly timers: { readonly [timer: string]: ViewTimer };
+  readonly epochs: readonly EpochSpan[];
+  readonly leases: LeaseSpans;
+};
+
+/**
+ * One protocol message, tracked from its sending to its delivery or loss. It is first `in-transit`, and then
+ * `waiting` in the receiver's inbox until `endMs`. `seenMs` is when this tab first learned of it, on the
+ * tab's own clock.
+ */
+export type TrackedMessage = {
+  readonly id: MessageId;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /**
+   * Which of a node's processes, such as its server or its client, has the message: the sending one while it
+   * is in transit, and the receiving one afterwards.
+   */
+  readonly instance: InstanceName;
+  readonly info: MessageDisplayInfo;
+  readonly sentMs: number;
+  readonly endMs: number | null;
+  readonly end: 'in-transit' | 'waiting' | 'delivered' | 'lost';
+  readonly reason: MessageLossReason | null;
+  readonly touched: readonly MessageFaultKind[];
+  readonly seenMs: number;
+};
+
+type Scalars = { readonly [key: string]: string | number | boolean | null };
+
+/**
+ * One line of the event log. `code` identifies the kind of event, and starts with `note:` for a
+ * protocol-specific one. `count` is the number of repetitions merged into the line.
+ */
+export type EventLogItem = {
+  readonly key: number;
+  /** The cluster time of the event's first occurrence. */
+  readonly atMs: number;
+  readonly lastMs: number;
+  readonly node: NodeId;
+  readonly code: string;
+  readonly data: Scalars;
+  readonly epoch: number;
+  readonly count: number;
+};
+
+/**
+ * The number of messages sent per second of this tab's clock, excluding auxiliary layers such as the failure
+ * detector.
+ */
+export type TrafficRate = { readonly sinceMs: number; readonly counted: number; readonly perSecond: number };
+
+/** The state from which the cluster view is drawn, derived from the trace events of one run. */
+export type ViewState = {
+  readonly run: RunId | null;
+  readonly clock: DisplayClock;
+  readonly nodes: ReadonlyMap<NodeId, NodeView>;
+  /** The messages that are in transit or in an inbox, oldest first. */
+  readonly flights: ReadonlyMap<MessageId, TrackedMessage>;
+  /** The messages that were delivered or lost, oldest first. */
+  readonly completed: readonly TrackedMessage[];
+  readonly deliveries: DeliveriesByNode;
+  /** The digest of each node's store after each log entry. */
+  readonly stores: NodeDigests;
+  readonly batches: NodeDigests;
+  readonly gossipStats: GossipStatsByMessage;
+  readonly narration: Narration;
+  /** The event log, oldest first. */
+  readonly eventLog: readonly EventLogItem[];
+  readonly traffic: TrafficRate;
+  /** The nodes whose tab or worker the room knows to be down. A killed node cannot report this itself. */
+  readonly down: ReadonlySet<NodeId>;
+  /** Counts of the trace events that the nodes emitted and of those that reached this tab. */
+  readonly tallies: TraceCounts;
+};
+
+/** Maximum number of in-flight messages that the view state tracks. */
+export const maxInFlightMessages = 2000;
+export const maxCompletedMessages = 1500;
+export const maxEventLogItems = 120;
+export const maxEpochSpans = 40;
+/**
+ * Maximum number of recorded events. It covers one hour of nine tabs in slow motion, at about 28,000 events
+ * per ten minutes.
+ */
+export const maxRecordedItems = 170_000;
+
+export function emptyViewState(run: RunId | null): ViewState {
+  return {
+    run,
+    clock: createDisplayClock(),
+    nodes: new Map(),
+    flights: new Map(),
+    completed: [],
+    deliveries: new Map(),
+    stores: new Map(),
+    batches: new Map(),
+    gossipStats: new Map(),
+    narration: emptyNarration,
+    eventLog: [],
+    traffic: { sinceMs: 0, counted: 0, perSecond: 0 },
+    down: new Set(),
+    tallies: new Map(),
+  };
+}

@@ -1,0 +1,112 @@
+import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { describe, expect, it } from 'vitest';
+import { epochColourIndex, getProtocolProfile, messageColourIndex } from '../../screens/protocol-profiles.js';
+import { findCurrentLeader, findNextTimer, getNodeAppearance } from '../layout/node-appearance.js';
+import { applyEventsToViewState, newNodeView } from './reduce.js';
+import { emptyViewState } from './state.js';
+
+type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
+
+function seen({ phase, ...given }: Given): Observation {
+  const slot = { sequence: 1, epoch: 0, prepares: 3, commits: 0, digest: 'a41f09c2', isNull: false };
+  const shown = phase === undefined ? [] : [{ ...slot, phase }];
+  const slots = { low: 0, high: 16, executed: 0, last: 1, quorum: 3, shown };
+  return { ...emptyLogObservation, role: 'backup', leader: 'a', slots, detail: {}, ...given };
+}
+
+let events = 0;
+
+function state(node: string, given: Given): TraceEvent {
+  events += 1;
+  const when = { clock: events, atMs: events, wallMs: 1_000 + events };
+  const envelope = {
+    node,
+    incarnation: 1,
+    seq: events,
+    count: events,
+    run: 'run',
+    instance: 'server',
+    ...when,
+  };
+  return { type: 'state', observation: seen(given), timers: {}, ...envelope };
+}
+
+function viewOf(...traceEvents: readonly TraceEvent[]) {
+  return applyEventsToViewState(emptyViewState('run'), { run: 'run', events: traceEvents, nowMs: 2_000 });
+}
+
+describe('display of PBFT views', () => {
+  it('keeps the primary as leader while a requested view change has not completed', () => {
+    const asks = {
+      role: 'view-change',
+      epoch: 1,
+      leader: null,
+      votesNeeded: 3,
+      votes: { b: 'yes' },
+    } as const;
+    const view = viewOf(state('a', { role: 'primary' }), state('b', asks), state('c', {}));
+    expect(findCurrentLeader(view)).toBe('a');
+    const known = { tab: undefined, isCut: false, leader: findCurrentLeader(view) };
+    expect(getNodeAppearance({ ...known, node: view.nodes.get('a') })).toBe('leader');
+    expect(getNodeAppearance({ ...known, node: view.nodes.get('b') })).toBe('candidate');
+  });
+
+  it('colours messages by their view number, starting with view 0', () => {
+    const pbft = getProtocolProfile('pbft');
+    const message = { epoch: 0, entries: 0, summary: {} };
+    expect([
+      epochColourIndex(pbft, 0),
+      epochColourIndex(getProtocolProfile('raft'), 0),
+      epochColourIndex(getProtocolProfile('raft'), 1),
+    ]).toEqual([1, 0, 1]);
+    expect(messageColourIndex(pbft, { ...message, kind: 'Prepare' })).toBe(1);
+    expect(messageColourIndex(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
+  });
+
+  it('draws the view-change timer as the countdown arc around a node, even if another timer expires sooner', () => {
+    const timers = { status: { setMs: 0, dueMs: 5 }, view: { setMs: 0, dueMs: 9 } };
+    const node = { ...newNodeView('a', 1), timers };
+    expect(findNextTimer(node, getProtocolProfile('pbft').arcTimer)?.name).toBe('view');
+    expect(findNextTimer(node, getProtocolProfile('raft').arcTimer)?.name).toBe('status');
+  });
+});
+
+describe('event log for PBFT sequence numbers', () => {
+  it('merges the nodes that reach the same phase into one log item', () => {
+    const view = viewOf(
+      ...['a', 'b'].map((node) => state(node, {})),
+      ...['a', 'b'].map((node) => state(node, { phase: 'prepared' })),
+      ...['a', 'b'].map((node) => state(node, { phase: 'prepared' })),
+    );
+    expect(view.eventLog).toMatchObject([
+      { code: 'slot:prepared', data: { sequence: 1, digest: 'a41f', quorum: 3, nodes: 'a b' } },
+    ]);
+  });
+});
+
+describe('a batch of trace events from a simulated cluster’s past', () => {
+  it('does not animate message losses that happened long ago', () => {
+    const info = { kind: 'ping', epoch: 1, entries: 0, summary: {} };
+    const sentAt = (wallMs: number): TraceEvent => {
+      const envelope = {
+        node: 'a',
+        incarnation: 1,
+        seq: wallMs,
+        count: wallMs,
+        run: 'run',
+        instance: 'server',
+      };
+      const when = { clock: wallMs, atMs: wallMs, wallMs };
+      return { type: 'sent', message: `a:1:${wallMs}`, to: 'b', info, bytes: 1, ...envelope, ...when };
+    };
+    const events = [sentAt(8_000), sentAt(9_900)];
+    const { flights } = applyEventsToViewState(emptyViewState('run'), {
+      run: 'run',
+      events,
+      nowMs: 10_000,
+      hasSharedClock: true,
+    });
+    expect([...flights.values()].map(({ seenMs }) => seenMs)).toEqual([8_000, 10_000]);
+  });
+});
