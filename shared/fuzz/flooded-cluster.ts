@@ -32,18 +32,6 @@ const maxCorpusFrames = 400;
  * retained values. No input may push a part beyond it.
  */
 const maxRetained = 60_000;
-/**
- * Protocol options with smaller limits than in production, so that all bounded data structures fill up early.
- * Any later memory growth therefore indicates a leak.
- */
-const smallOptions: { readonly [protocol: string]: object } = {
-  raft: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
-  'multi-paxos': { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
-  zab: { snapshotEveryTransactions: 32, snapshotTrailingTransactions: 16 },
-  pbft: { checkpointInterval: 16, window: 32 },
-  reliable: { storeMax: 256 },
-  gossip: { storedMessagesMax: 256 },
-};
 const recordInputs = { maxEvents: 512, maxBytes: 512 * 1024 };
 /** Virtual time within which the correct nodes must respond after the flood. */
 const responseTimeoutMs = 60_000;
@@ -164,7 +152,7 @@ export class FloodedCluster {
     node.boot();
     this.#harness.startRun(node, {
       protocol,
-      options: protocol.parseOptions(smallOptions[protocol.name] ?? {}),
+      options: protocol.parseOptions(protocol.faultModel.smallLimits ?? {}),
       instances,
     });
   }

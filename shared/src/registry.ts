@@ -1,4 +1,4 @@
-import type { AnyProtocol } from './core/index.js';
+import { type AnyProtocol, isProtocolName, type ProtocolName } from './core/index.js';
 import { bestEffortProtocol } from './protocols/best-effort/index.js';
 import { gossipProtocol } from './protocols/gossip/index.js';
 import { multiPaxos } from './protocols/multi-paxos/index.js';
@@ -9,18 +9,18 @@ import { reliableBroadcastProtocol } from './protocols/reliable/index.js';
 import { zab } from './protocols/zab/index.js';
 
 /** All registered protocols. CONTRIBUTING.md explains how to add one. */
-const protocols: readonly AnyProtocol[] = [
+export const protocols: Readonly<Record<ProtocolName, AnyProtocol>> = {
   paxos,
-  multiPaxos,
+  'multi-paxos': multiPaxos,
   raft,
   zab,
   pbft,
-  bestEffortProtocol,
-  reliableBroadcastProtocol,
-  gossipProtocol,
-];
+  'best-effort': bestEffortProtocol,
+  reliable: reliableBroadcastProtocol,
+  gossip: gossipProtocol,
+};
 
 /** Returns the named protocol, or null if there is none. */
 export function findProtocol(name: string): AnyProtocol | null {
-  return protocols.find((protocol) => protocol.name === name) ?? null;
+  return isProtocolName(name) ? protocols[name] : null;
 }

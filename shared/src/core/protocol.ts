@@ -9,17 +9,25 @@ import type { Signed } from './signed.js';
 import type { TraceInvariant } from './trace-invariants.js';
 import type { RandomState } from './util/random.js';
 
+/**
+ * The names of all protocols, in the order in which they are offered. `registry.ts` and `manifest.ts` do not
+ * compile until they have an entry for each name.
+ */
 export const protocolNames = [
+  'paxos',
+  'multi-paxos',
+  'raft',
+  'zab',
+  'pbft',
   'best-effort',
   'reliable',
   'gossip',
-  'paxos',
-  'multi-paxos',
-  'zab',
-  'raft',
-  'pbft',
 ] as const;
 export type ProtocolName = (typeof protocolNames)[number];
+
+export function isProtocolName(name: string): name is ProtocolName {
+  return protocolNames.some((each) => each === name);
+}
 
 /**
  * The service that a protocol provides.
@@ -128,7 +136,23 @@ export interface FaultModel<Options> {
    * rare code paths.
    */
   sampleOptions(random: RandomState): Options;
+  /**
+   * Options that lower the protocol's memory limits, so that its bounded data structures fill up early. The
+   * fuzzer treats any later growth as a leak.
+   */
+  readonly smallLimits?: OptionOverrides;
 }
+
+/** Values for some of a protocol's numeric options. `parseOptions` validates them. */
+export type OptionOverrides = { readonly [option: string]: number };
+
+/** Describes how to measure the cost of one command, and what result to expect (see docs/costs.md). */
+export type CostModel = {
+  /** Returns the number of messages that, according to the paper, are sent before the client gets its reply. */
+  messagesPerCommand(nodes: number): number;
+  /** Options that slow the protocol's timers down as far as possible, so that few heartbeats are counted. */
+  readonly quietOptions: OptionOverrides;
+};
 
 /** A protocol's invariants and the hooks that detect their violation. */
 export interface ProtocolInvariants<State, Message, Options> {
@@ -215,6 +239,8 @@ export interface Protocol<State, ClientState, Message, Options> {
   readonly mutator?: MessageMutator<Message>;
   readonly faultModel: FaultModel<Options>;
   readonly invariants: ProtocolInvariants<State, Message, Options>;
+  /** Absent if the protocol is not included in the cost measurements. */
+  readonly cost?: CostModel;
 }
 
 /**

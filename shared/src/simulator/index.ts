@@ -13,7 +13,7 @@ export {
   type MemoryDisk,
   type MemoryDiskOptions,
 } from './disk/memory-disk.js';
-export { type CommandCost, expectedMessageCounts, measureSingleCommandCost } from './driver/cost.js';
+export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './driver/cost.js';
 export { measureCommandCostUnderLoad } from './driver/load-cost.js';
 export { SimulatedScenarioDriver } from './driver/virtual-driver.js';
 export { formatScheduledFault, type InjectedFault, type ScheduledFault } from './faults/actions.js';

@@ -21,6 +21,7 @@ export const gossipProtocol: Protocol<GossipState, never, GossipMessage, GossipO
   faultModel: {
     ...gossipManifest.faultModel,
     sampleOptions,
+    smallLimits: { storedMessagesMax: 256 },
   },
   invariants: {
     ...gossipManifest.invariants,

@@ -51,11 +51,16 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
       heartbeatMs,
     }),
     sampleOptions: sampleMultiPaxosOptions,
+    smallLimits: { snapshotEverySlots: 32, snapshotTrailingSlots: 16 },
   },
   invariants: {
     ...manifest.invariants,
     createChecker: (voters, options) => new MultiPaxosInvariantChecker(voters, options),
     holdsLease: (state, now) => state.role.name === 'leading' && canReadByLease(state, state.role.lease, now),
     evidenceNotes: [leaseReadTraceCode],
+  },
+  cost: {
+    messagesPerCommand: (n) => 2 * (n - 1),
+    quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
   },
 };

@@ -36,4 +36,6 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
     createChecker: (voters, options) => new PaxosInvariantChecker(voters, options),
     evidenceNotes: ['accepted', 'chosen'],
   },
+  // The count covers both phases, and assumes that each acceptor notifies every learner.
+  cost: { messagesPerCommand: (n) => (n - 1) * (n + 3), quietOptions: {} },
 };

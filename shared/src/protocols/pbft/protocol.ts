@@ -57,9 +57,14 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
       toleratesPartialConnectivity: true,
     }),
     sampleOptions: samplePbftOptions,
+    smallLimits: { checkpointInterval: 16, window: 32 },
   },
   invariants: {
     ...manifest.invariants,
     createChecker: (voters, options) => new PbftInvariantChecker(voters, options),
+  },
+  cost: {
+    messagesPerCommand: (n) => (n - 1) * (2 * n + 1),
+    quietOptions: { statusMs: 5_000, viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 },
   },
 };

@@ -68,6 +68,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
       toleratesPartialConnectivity: preVote && checkQuorum,
     }),
     sampleOptions: sampleRaftOptions,
+    smallLimits: { snapshotEveryEntries: 32, snapshotTrailingEntries: 16 },
   },
   invariants: {
     ...manifest.invariants,
@@ -75,5 +76,9 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
     holdsLease: (state, now) => state.role.name === 'leader' && canReadByLease(state, state.role.lease, now),
     // These notes are evidence of double votes, a second leader and stale reads.
     evidenceNotes: ['vote-granted', 'second-leader', leaseReadTraceCode],
+  },
+  cost: {
+    messagesPerCommand: (n) => 2 * (n - 1),
+    quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
   },
 };

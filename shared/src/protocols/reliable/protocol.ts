@@ -57,6 +57,7 @@ export const reliableBroadcastProtocol: Protocol<
     // rounds. They stay pending until then.
     links: ({ syncEveryMs }) => ({ toleratesPartialConnectivity: syncEveryMs > 0 }),
     sampleOptions,
+    smallLimits: { storeMax: 256 },
   },
   invariants: {
     ...reliableBroadcastManifest.invariants,

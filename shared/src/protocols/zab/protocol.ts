@@ -65,10 +65,12 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
       toleratesPartialConnectivity: true,
     }),
     sampleOptions,
+    smallLimits: { snapshotEveryTransactions: 32, snapshotTrailingTransactions: 16 },
   },
   invariants: {
     ...zabManifest.invariants,
     createChecker: (voters) => new ZabChecker(voters),
     evidenceNotes: ['epoch-promised'],
   },
+  cost: { messagesPerCommand: (n) => 2 * (n - 1), quietOptions: { tickMs: 250 } },
 };

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { expectedMessageCounts, measureSingleCommandCost } from './cost.js';
+import { listMeasuredProtocols, measureSingleCommandCost } from './cost.js';
 
 /** The documentation page, with one row per protocol and size as printed by `npm run cost`. */
 const page = readFileSync(new URL('../../../../docs/costs.md', import.meta.url), 'utf8');
@@ -14,27 +14,30 @@ const delays: { readonly [protocol: string]: readonly [atLeader: number, elsewhe
   pbft: [4, 5],
 };
 
-describe.each(Object.keys(expectedMessageCounts))('the cost of a command under %s', (protocol) => {
-  test.each([4, 5])(
-    "matches the message counts and delays given in the protocol's paper and in docs/costs.md, with %i nodes",
-    async (nodes) => {
-      const atLeader = await measureSingleCommandCost(protocol, nodes, 'leader');
-      const elsewhere = await measureSingleCommandCost(protocol, nodes, 'other');
-      expect(atLeader.messages).toBe(expectedMessageCounts[protocol]?.(nodes));
-      expect([atLeader.delays, elsewhere.delays]).toEqual(delays[protocol]);
-      const { messages, bytes, messagesAfter, writes } = atLeader;
-      const row = [
-        protocol,
-        nodes,
-        atLeader.delays,
-        elsewhere.delays,
-        messages,
-        messages,
-        bytes,
-        messagesAfter,
-        writes,
-      ];
-      expect(page).toContain(`\n| ${row.join(' | ')} |\n`);
-    },
-  );
-});
+describe.each(listMeasuredProtocols())(
+  'the cost of a command under $name',
+  ({ name: protocol, messagesPerCommand }) => {
+    test.each([4, 5])(
+      "matches the message counts and delays given in the protocol's paper and in docs/costs.md, with %i nodes",
+      async (nodes) => {
+        const atLeader = await measureSingleCommandCost(protocol, nodes, 'leader');
+        const elsewhere = await measureSingleCommandCost(protocol, nodes, 'other');
+        expect(atLeader.messages).toBe(messagesPerCommand(nodes));
+        expect([atLeader.delays, elsewhere.delays]).toEqual(delays[protocol]);
+        const { messages, bytes, messagesAfter, writes } = atLeader;
+        const row = [
+          protocol,
+          nodes,
+          atLeader.delays,
+          elsewhere.delays,
+          messages,
+          messages,
+          bytes,
+          messagesAfter,
+          writes,
+        ];
+        expect(page).toContain(`\n| ${row.join(' | ')} |\n`);
+      },
+    );
+  },
+);

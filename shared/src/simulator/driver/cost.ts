@@ -1,4 +1,5 @@
-import { assert, type NodeId } from '../../core/index.js';
+import { assert, type CostModel, type NodeId, type ProtocolName } from '../../core/index.js';
+import { protocols } from '../../registry.js';
 import type { ScenarioRequestAnswer } from '../../scenario/index.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
 import type { SimulatedScenarioDriver } from './virtual-driver.js';
@@ -22,17 +23,24 @@ export type CommandCost = {
   readonly writes: number;
 };
 
-/**
- * For each protocol, the number of messages that its paper says are sent before the client gets an answer.
- * The Paxos count covers both phases and assumes that each acceptor notifies every learner.
- */
-export const expectedMessageCounts: { readonly [protocol: string]: (nodes: number) => number } = {
-  raft: (n) => 2 * (n - 1),
-  'multi-paxos': (n) => 2 * (n - 1),
-  zab: (n) => 2 * (n - 1),
-  paxos: (n) => (n - 1) * (n + 3),
-  pbft: (n) => (n - 1) * (2 * n + 1),
+/** A protocol whose cost is measured, and the cluster sizes at which that is done. */
+export type MeasuredProtocol = CostModel & {
+  readonly name: ProtocolName;
+  readonly sizes: readonly number[];
+  /** The cluster size for the measurement under load, or null if the protocol decides only one value. */
+  readonly sizeUnderLoad: number | null;
 };
+
+/** Returns the protocols that have a cost model. */
+export function listMeasuredProtocols(): readonly MeasuredProtocol[] {
+  return Object.values(protocols).flatMap(({ name, kind, cost, faultModel }) => {
+    if (cost === undefined) return [];
+    // Tolerating a Byzantine node takes four nodes.
+    const [sizes, size] = faultModel.maxByzantineNodes === undefined ? [[3, 4, 5, 7], 5] : [[4, 5, 7], 4];
+    return [{ ...cost, name, sizes, sizeUnderLoad: kind === 'decision' ? null : size }];
+  });
+}
+
 const commands = 9;
 const messageMs = 1;
 /** Maximum wait for an answer, and the time allowed for follow-up messages, in ms. */
@@ -43,16 +51,16 @@ const [answerMs, settleMs] = [200_000, 30];
  * Messages take 1 ms and writes take none, so the latency equals the number of message delays.
  */
 export async function measureSingleCommandCost(
-  protocol: string,
+  protocol: ProtocolName,
   nodes: number,
   client: 'leader' | 'other',
 ): Promise<CommandCost> {
   const costs: CommandCost[] = [];
   let cluster = await openCluster(protocol, nodes, client, 1);
-  // Single-decree Paxos decides only once, so it needs a new cluster for each command.
+  // A protocol that decides only once needs a new cluster for each command.
   for (let i = 1; i <= commands; i += 1) {
     costs.push(await cluster.run());
-    if (protocol === 'paxos') cluster = await openCluster(protocol, nodes, client, i + 1);
+    if (protocols[protocol].kind === 'decision') cluster = await openCluster(protocol, nodes, client, i + 1);
   }
   const median = (of: (cost: CommandCost) => number): number =>
     costs.map(of).sort((a, b) => a - b)[(commands - 1) / 2] ?? Number.NaN;
@@ -66,7 +74,7 @@ export async function measureSingleCommandCost(
 }
 
 async function openCluster(
-  protocol: string,
+  protocol: ProtocolName,
   nodes: number,
   client: 'leader' | 'other',
   seed: number,
@@ -74,7 +82,7 @@ async function openCluster(
   const { driver, ids } = await openCostMeasurementCluster(protocol, nodes, seed);
   const at = ids[client === 'leader' ? 0 : 1];
   assert(at !== undefined, 'a cluster has more than one node');
-  if (protocol === 'paxos') return { run: () => costOf(driver, at, 'propose') };
+  if (protocols[protocol].kind === 'decision') return { run: () => costOf(driver, at, 'propose') };
   // The first command opens a session.
   await costOf(driver, at, 'put');
   return { run: () => costOf(driver, at, 'put') };

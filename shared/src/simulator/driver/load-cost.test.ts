@@ -1,14 +1,16 @@
 import { expect, test } from 'vitest';
-import { listProtocolNames } from '../../manifest.js';
-import { expectedMessageCounts } from './cost.js';
+import { listMeasuredProtocols } from './cost.js';
 import { measureCommandCostUnderLoad } from './load-cost.js';
 
-test.each(listProtocolNames('log'))(
-  '%s batches messages and writes for a hundred concurrent commands',
-  async (protocol) => {
-    const nodes = protocol === 'pbft' ? 4 : 5;
-    const { messages, writes } = await measureCommandCostUnderLoad(protocol, nodes, 100);
-    expect(messages).toBeLessThan(expectedMessageCounts[protocol]?.(nodes) ?? 0);
+const loaded = listMeasuredProtocols().flatMap(({ sizeUnderLoad: nodes, ...protocol }) =>
+  nodes === null ? [] : [{ ...protocol, nodes }],
+);
+
+test.each(loaded)(
+  '$name batches messages and writes for a hundred concurrent commands',
+  async ({ name, nodes, messagesPerCommand }) => {
+    const { messages, writes } = await measureCommandCostUnderLoad(name, nodes, 100);
+    expect(messages).toBeLessThan(messagesPerCommand(nodes));
     expect(writes).toBeLessThan(nodes);
   },
 );

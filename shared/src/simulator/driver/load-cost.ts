@@ -1,4 +1,4 @@
-import { assert, type NodeId } from '../../core/index.js';
+import { assert, type NodeId, type ProtocolName } from '../../core/index.js';
 import type { CommandCost } from './cost.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
 import type { SimulatedScenarioDriver } from './virtual-driver.js';
@@ -12,7 +12,7 @@ const [answersMs, settleMs] = [200_000, 30];
  * virtual time. The nodes' clients take turns. Messages sent after the answers are included.
  */
 export async function measureCommandCostUnderLoad(
-  protocol: string,
+  protocol: ProtocolName,
   nodes: number,
   concurrency: number,
 ): Promise<Pick<CommandCost, 'messages' | 'bytes' | 'writes'>> {

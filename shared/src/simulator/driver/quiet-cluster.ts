@@ -1,16 +1,8 @@
-import { assert, clientInstanceName, type NodeId } from '../../core/index.js';
-import type { Json } from '../../store/index.js';
+import { assert, clientInstanceName, type NodeId, type ProtocolName } from '../../core/index.js';
+import { protocols } from '../../registry.js';
 import type { MessageId, TraceEvent } from '../../trace/index.js';
 import { SimulatedScenarioDriver } from './virtual-driver.js';
 
-/** The slowest timers that each protocol allows, so that few heartbeats are counted. */
-const quietElections = { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 };
-const quietOptions: { readonly [protocol: string]: Json } = {
-  raft: quietElections,
-  'multi-paxos': quietElections,
-  zab: { tickMs: 250 },
-  pbft: { statusMs: 5_000, viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 },
-};
 /** Time allowed for all links to come up, and for an election, in ms. */
 const [connectMs, electionMs] = [1_000, 200_000];
 
@@ -19,16 +11,18 @@ const [connectMs, electionMs] = [1_000, 200_000];
  * nodes with the leader first.
  */
 export async function openCostMeasurementCluster(
-  protocol: string,
+  protocol: ProtocolName,
   nodes: number,
   seed: number,
 ): Promise<{ readonly driver: SimulatedScenarioDriver; readonly ids: readonly NodeId[] }> {
+  const { kind, cost } = protocols[protocol];
+  assert(cost !== undefined, 'a measured protocol has a cost model');
   const driver = new SimulatedScenarioDriver();
-  const ids = await driver.open({ nodes, protocol, seed, options: quietOptions[protocol] ?? {} });
+  const ids = await driver.open({ nodes, protocol, seed, options: cost.quietOptions });
   for (const node of ids) await driver.act({ type: 'slowDisk', node, writeMs: 0 });
   await driver.run(connectMs, () => false);
-  // Single-decree Paxos has no leader before a value is proposed.
-  if (protocol === 'paxos') return { driver, ids };
+  // A single-decision protocol has no leader before a value is proposed.
+  if (kind === 'decision') return { driver, ids };
   const leads = (node: NodeId): boolean => driver.inspect(node).observation?.leader === node;
   await driver.run(electionMs, () => ids.some(leads));
   const leader = ids.find(leads);
