@@ -10,25 +10,15 @@ import { type Screen, ScreenProvider, useScreen } from '../screens/screen.js';
 import { formatDateTime, language, strings } from '../strings/index.js';
 import { Button } from '../ui/Button.js';
 import { keepScreenAwake } from '../ui/keep-awake.js';
+import { loadFonts } from '../ui/mount-page.js';
 import { Overlay } from '../ui/Overlay.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
-
-/**
- * Loads the web fonts. It is called only after joining a room, because the fonts would add 50% to a phone's
- * initial download.
- */
-function loadFonts(): void {
-  import('../ui/fonts.js').catch((cause: unknown) => console.warn('The fonts could not be loaded:', cause));
-}
 
 /** The root component of the application. */
 export function Root(props: { readonly screen: Screen }) {
   const { screen } = props;
   const isWrongHost = screen.app.room.value?.hostMismatch ?? false;
   const isRoom = screen.app.page.value === 'room' && !isWrongHost;
-  useEffect(() => {
-    document.documentElement.lang = language.value;
-  }, [language.value]);
   const isChallenge = screen.app.playground?.challenge?.value != null;
   const shown = isChallenge
     ? 'challenge'

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import type { App } from '../screens/app.js';
-import { loadKorean, strings } from '../strings/index.js';
+import { strings } from '../strings/index.js';
+import { preloadLanguages } from '../ui/text/language.js';
 import { loadedReducers } from './screens.js';
 
 const loaded = signal<typeof import('./run-screens.js') | 'missing' | null>(null);
@@ -32,7 +33,7 @@ export function loadRunScreens(room: App['room']): void {
 
 /** Preloads the chunks that a tab may first need after the server has gone offline. */
 function preloadRemainingChunks(): void {
-  Promise.all([loadKorean(), import('../ui/qr-drawing.js')]).catch((cause: unknown) =>
+  Promise.all([preloadLanguages(), import('../ui/qr-drawing.js')]).catch((cause: unknown) =>
     console.warn('Some parts of the page could not be loaded:', cause),
   );
 }

@@ -2,22 +2,16 @@ import '../screens/styles/index.css';
 import { render } from 'preact';
 import type { App } from '../screens/app.js';
 import { installKeyboardShortcuts } from '../screens/keyboard-shortcuts.js';
-import { restoreLanguage } from '../strings/index.js';
-import { applyTheme, theme } from '../ui/theme.js';
+import { mountPage } from '../ui/mount-page.js';
 import { Root } from './Root.js';
 import { getOrCreateScreen } from './screens.js';
 
 /** Renders an app into an element, restoring its previous UI state. Returns a function that unmounts it. */
 export function mountApp(app: App, element: Element): () => void {
-  applyTheme(theme.peek());
   const screen = getOrCreateScreen(app);
   // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
   const removeShortcuts = installKeyboardShortcuts(screen);
-  const show = (): void => render(<Root screen={screen} />, element);
-  restoreLanguage().then(show, (cause: unknown) => {
-    console.warn(cause);
-    show();
-  });
+  mountPage(<Root screen={screen} />, element);
   return () => {
     removeShortcuts();
     render(null, element);

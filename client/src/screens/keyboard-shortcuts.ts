@@ -1,4 +1,4 @@
-import { language, setLanguage } from '../strings/index.js';
+import { nextLanguage, setLanguage } from '../ui/text/language.js';
 import { setTheme, theme } from '../ui/theme.js';
 import type { Screen, ViewName } from './screen.js';
 
@@ -72,7 +72,7 @@ function handleShortcut(screen: Screen, event: KeyboardEvent, isClicked: boolean
   if (key === ' ') return (isRoom && togglePause(screen)) || focused.matches(buttons);
   if (opens !== null) overlay.value = overlay.value === null ? opens : null;
   else if (key === 't') setTheme(theme.value === 'dark' ? 'light' : 'dark');
-  else if (key === 'l') screen.act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'));
+  else if (key === 'l') void setLanguage(nextLanguage.value);
   // In a challenge, the digits select moves and `z` undoes one.
   else if (isChallenge && playground.challenge !== null && /^[1-9z]$/.test(key))
     screen.act(() => (key === 'z' ? playground.undo() : playground.playMove(Number(key) - 1)));

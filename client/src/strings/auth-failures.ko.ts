@@ -1,5 +1,5 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { authFailuresEn } from './auth-failures.en.js';
-import { appendKoreanParticle } from './josa.js';
 
 /** Korean warnings about peers that failed authentication and about packets that the relay tampered with. */
 export const authFailuresKo: typeof authFailuresEn = {

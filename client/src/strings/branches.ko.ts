@@ -1,5 +1,5 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { branchesEn } from './branches.en.js';
-import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for playground branches, undo and links that replay a run. */
 export const branchesKo: typeof branchesEn = {

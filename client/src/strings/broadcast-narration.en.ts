@@ -1,4 +1,4 @@
-import { formatCount, formatNumber, pluralize } from './sentence.js';
+import { formatCount, formatNumber, pluralize } from '../ui/text/sentence.js';
 
 /**
  * English text that describes the progress of a broadcast. Callers pass names and messages already formatted

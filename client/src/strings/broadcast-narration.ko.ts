@@ -1,6 +1,6 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { broadcastNarrationEn } from './broadcast-narration.en.js';
-import { appendKoreanParticle } from './josa.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean text for the narration of a broadcast. */
 export const broadcastNarrationKo: typeof broadcastNarrationEn = {

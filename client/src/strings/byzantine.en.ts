@@ -1,4 +1,4 @@
-import { formatCount } from './sentence.js';
+import { formatCount } from '../ui/text/sentence.js';
 
 /** English text for Byzantine behaviours and the controls that enable and reveal them. */
 export const byzantineEn = {

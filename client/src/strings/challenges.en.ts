@@ -1,4 +1,4 @@
-import { pluralize } from './sentence.js';
+import { pluralize } from '../ui/text/sentence.js';
 
 /**
  * The text of one challenge. `cast` holds the display-ready names of the nodes involved, in the order that

@@ -1,5 +1,5 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { challengesEn } from './challenges.en.js';
-import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for the challenges, in which the learner must reach a goal in a simulated cluster. */
 export const challengesKo: typeof challengesEn = {

@@ -1,5 +1,5 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { clockEn, leasesEn } from './clock.en.js';
-import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for clock faults: a clock that runs at the wrong rate, jumps ahead or stops. */
 export const clockKo: typeof clockEn = {

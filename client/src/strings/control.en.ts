@@ -1,4 +1,4 @@
-import { formatNumber } from './sentence.js';
+import { formatNumber } from '../ui/text/sentence.js';
 
 /** English text for room permissions, the host's identity and rejected changes to the room. */
 export const roomControlEn = {

@@ -1,5 +1,5 @@
+import { formatNumber } from '../ui/text/sentence.js';
 import type { roomControlEn, signalingEn } from './control.en.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean text for room permissions, the host's identity and rejected changes to the room. */
 export const roomControlKo: typeof roomControlEn = {

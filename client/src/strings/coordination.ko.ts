@@ -1,5 +1,5 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { coordinationEn } from './coordination.en.js';
-import { appendKoreanParticle } from './josa.js';
 
 /** Korean text for the presence list and the lock, which are built on the replicated store. */
 export const coordinationKo: typeof coordinationEn = {

@@ -1,4 +1,4 @@
-import { formatCount } from './sentence.js';
+import { formatCount } from '../ui/text/sentence.js';
 
 /** English text for two dialogs: the keyboard shortcuts and the rejected changes to the room. */
 export const dialogsEn = {

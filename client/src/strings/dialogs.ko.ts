@@ -1,6 +1,6 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { dialogsEn } from './dialogs.en.js';
-import { appendKoreanParticle } from './josa.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean text for two dialogs: the keyboard shortcuts and the rejected changes to the room. */
 export const dialogsKo: typeof dialogsEn = {

@@ -1,5 +1,5 @@
-import { summarizeNames } from './names.en.js';
-import { formatNumber, pluralize } from './sentence.js';
+import { summarizeNames } from '../ui/text/names.en.js';
+import { formatNumber, pluralize } from '../ui/text/sentence.js';
 
 /**
  * English text for replicas whose state has diverged, and for replicas that are waiting to rejoin the others.

@@ -1,7 +1,7 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { divergenceEn } from './divergence.en.js';
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
-import { formatNumber } from './sentence.js';
 
 /**
  * Korean text for replicas whose state has diverged, and for replicas that are waiting to rejoin the others.

@@ -1,19 +1,17 @@
+import { formatCount, formatNumber } from '../ui/text/sentence.js';
 import { roomControlEn, signalingEn } from './control.en.js';
 import { errorsEn } from './errors.en.js';
 import { groupsEn } from './groups.en.js';
 import { protocolNamesEn } from './protocol-names.en.js';
-import { formatCount, formatNumber } from './sentence.js';
 
 /**
  * English text for the pages outside a run. The text for the screens of a run is in `run.en.ts`. Other
  * languages must have the same keys in order to compile.
  */
 export const en = {
-  otherLanguage: '한국어',
   tagline: 'Every tab is a node.',
 
   theme: { dark: 'Dark', light: 'Light', title: 'Switch between dark and light' },
-  languageTitle: '한국어로 보기',
 
   common: {
     you: 'this tab',

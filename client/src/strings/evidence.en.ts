@@ -1,6 +1,6 @@
 import type { ClaimSlotKind } from '@quorate/shared/core';
-import { joinNames } from './names.en.js';
-import { formatNumber, pluralize } from './sentence.js';
+import { joinNames } from '../ui/text/names.en.js';
+import { formatNumber, pluralize } from '../ui/text/sentence.js';
 
 /**
  * Phrases that name the protocol step in which a node equivocated, such as "its PREPARE for sequence number 6

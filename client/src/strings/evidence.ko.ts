@@ -1,7 +1,7 @@
 import type { ClaimSlotKind } from '@quorate/shared/core';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { evidenceEn } from './evidence.en.js';
-import { appendKoreanParticle } from './josa.js';
-import { formatNumber } from './sentence.js';
 
 const places: { readonly [Kind in ClaimSlotKind]: (a: number, b: number) => string } = {
   'pre-prepare': (view, sequence) => `뷰 ${formatNumber(view)}, 순번 ${formatNumber(sequence)}의 PRE-PREPARE`,

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from '../ui/text/sentence.js';
 
 /** English text for groups, which are separate clusters that run side by side in one room. */
 export const groupsEn = {

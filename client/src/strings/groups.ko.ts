@@ -1,6 +1,6 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { groupsEn } from './groups.en.js';
-import { appendKoreanParticle } from './josa.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean text for groups, which are separate clusters that run side by side in one room. */
 export const groupsKo: typeof groupsEn = {

@@ -1,18 +1,16 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import { roomControlKo, signalingKo } from './control.ko.js';
 import type { Strings } from './en.js';
 import { errorsKo } from './errors.ko.js';
 import { groupsKo } from './groups.ko.js';
-import { appendKoreanParticle } from './josa.js';
 import { protocolNamesKo } from './protocol-names.ko.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean text for the pages outside a run. */
 export const ko: Strings = {
-  otherLanguage: 'English',
   tagline: '탭 하나가 노드 하나입니다.',
 
   theme: { dark: '어둡게', light: '밝게', title: '어두운 화면과 밝은 화면을 바꿉니다' },
-  languageTitle: 'Show in English',
 
   common: {
     you: '이 탭',

@@ -1,5 +1,5 @@
-import { summarizeNames } from './names.en.js';
-import { formatCount, formatNumber, pluralize } from './sentence.js';
+import { summarizeNames } from '../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../ui/text/sentence.js';
 
 /** Joins up to two node names into one string. A longer list becomes a count of nodes. */
 function shortNames(names: readonly string[]): string {

@@ -1,7 +1,7 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { narrationEn } from './narration.en.js';
-import { formatNumber } from './sentence.js';
 
 function shortNames(names: readonly string[]): string {
   return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');

@@ -1,7 +1,4 @@
-import { summarizeNames } from './names.en.js';
-import { paxosNotesEn } from './paxos.en.js';
-import { pbftNotesEn } from './pbft-notes.en.js';
-import { formatEntryRange } from './run.en.js';
+import { summarizeNames } from '../ui/text/names.en.js';
 import {
   type EventSentenceFormatter,
   type EventSentenceFormatters,
@@ -14,7 +11,10 @@ import {
   getReasonText,
   getRejectionReasonText,
   getReportingNodeNames,
-} from './sentence.js';
+} from '../ui/text/sentence.js';
+import { paxosNotesEn } from './paxos.en.js';
+import { pbftNotesEn } from './pbft-notes.en.js';
+import { formatEntryRange } from './run.en.js';
 import { zabNotesEn } from './zab.en.js';
 
 const broadcasts = (first: number, last: number): string =>

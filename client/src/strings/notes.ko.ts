@@ -1,9 +1,5 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
-import type { EventSentenceTable } from './notes.en.js';
-import { paxosNotesKo } from './paxos.ko.js';
-import { pbftNotesKo } from './pbft-notes.ko.js';
-import { formatEntryRange } from './run.ko.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
 import {
   formatEventField,
   formatNumber,
@@ -13,7 +9,11 @@ import {
   getReasonText,
   getRejectionReasonText,
   getReportingNodeNames,
-} from './sentence.js';
+} from '../ui/text/sentence.js';
+import type { EventSentenceTable } from './notes.en.js';
+import { paxosNotesKo } from './paxos.ko.js';
+import { pbftNotesKo } from './pbft-notes.ko.js';
+import { formatEntryRange } from './run.ko.js';
 import { zabNotesKo } from './zab.ko.js';
 
 const voteRejections: { readonly [reason: string]: (to: string) => string } = {

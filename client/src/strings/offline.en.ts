@@ -1,4 +1,4 @@
-import { summarizeNames } from './names.en.js';
+import { summarizeNames } from '../ui/text/names.en.js';
 
 /**
  * English text about tabs that are offline, and about tabs that rejoin as a new node because their browser

@@ -1,5 +1,5 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
 import type { offlineEn } from './offline.en.js';
 
 /**

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from '../ui/text/sentence.js';
 
 /** English labels for the switch between showing one merged replicated log and each node's own log. */
 export const logViewsEn = {

@@ -1,3 +1,4 @@
+import { formatNumber } from '../ui/text/sentence.js';
 import type {
   broadcastStateFieldsEn,
   chatEn,
@@ -7,7 +8,6 @@ import type {
   singleStepEn,
   traceGapsEn,
 } from './panels.en.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean labels for the switch between showing one merged replicated log and each node's own log. */
 export const logViewsKo: typeof logViewsEn = {

@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from '../ui/text/sentence.js';
 
 /** English labels for the network partitions in the cluster view. */
 export const partitionsEn = {

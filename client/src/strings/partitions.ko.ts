@@ -1,5 +1,5 @@
+import { formatNumber } from '../ui/text/sentence.js';
 import type { partitionsEn } from './partitions.en.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean labels for the network partitions in the cluster view. */
 export const partitionsKo: typeof partitionsEn = {

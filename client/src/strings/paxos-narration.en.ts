@@ -1,4 +1,4 @@
-import { formatNumber, pluralize } from './sentence.js';
+import { formatNumber, pluralize } from '../ui/text/sentence.js';
 
 /**
  * English sentences that describe what is happening in single-decree Paxos. Callers pass names and values

@@ -1,6 +1,6 @@
-import { appendKoreanParticle } from './josa.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { paxosNarrationEn } from './paxos-narration.en.js';
-import { formatNumber } from './sentence.js';
 
 /** Korean text for the narration of single-decree Paxos. */
 export const paxosNarrationKo: typeof paxosNarrationEn = {

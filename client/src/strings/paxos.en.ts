@@ -1,4 +1,4 @@
-import { summarizeNames } from './names.en.js';
+import { summarizeNames } from '../ui/text/names.en.js';
 import {
   type EventSentenceFormatters,
   formatCount,
@@ -7,7 +7,7 @@ import {
   getNodeNameFromField,
   getReportingNodeNames,
   pluralize,
-} from './sentence.js';
+} from '../ui/text/sentence.js';
 
 /** English text for the table of Paxos ballots. */
 export const ballotsEn = {

@@ -1,7 +1,12 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getReportingNodeNames,
+} from '../ui/text/sentence.js';
 import type { ballotsEn, paxosNotesEn, proposeEn } from './paxos.en.js';
-import { formatEventField, formatNumber, getNodeNameFromField, getReportingNodeNames } from './sentence.js';
 
 /** Korean text for the table of Paxos ballots. */
 export const ballotsKo: typeof ballotsEn = {

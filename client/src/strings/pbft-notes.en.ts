@@ -1,4 +1,4 @@
-import { summarizeNames } from './names.en.js';
+import { summarizeNames } from '../ui/text/names.en.js';
 import {
   type EventSentenceFormatters,
   formatCount,
@@ -6,7 +6,7 @@ import {
   getNodeNameFromField,
   getReasonText,
   getReportingNodeNames,
-} from './sentence.js';
+} from '../ui/text/sentence.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': 'a request timed out',

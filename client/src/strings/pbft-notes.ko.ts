@@ -1,6 +1,5 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
-import type { pbftNotesEn } from './pbft-notes.en.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
 import {
   type EventSentenceFormatter,
   formatEventField,
@@ -8,7 +7,8 @@ import {
   getNodeNameFromField,
   getReasonText,
   getReportingNodeNames,
-} from './sentence.js';
+} from '../ui/text/sentence.js';
+import type { pbftNotesEn } from './pbft-notes.en.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
   'request-not-executed': '요청이 타임아웃되었습니다',

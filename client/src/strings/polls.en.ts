@@ -1,5 +1,5 @@
-import { summarizeNames } from './names.en.js';
-import { formatNumber, pluralize } from './sentence.js';
+import { summarizeNames } from '../ui/text/names.en.js';
+import { formatNumber, pluralize } from '../ui/text/sentence.js';
 
 /**
  * The outcome of a classroom poll, which is used to explain the correct answer. Names and commands are

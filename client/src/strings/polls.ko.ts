@@ -1,7 +1,7 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { PollOutcome, pollsEn } from './polls.en.js';
-import { formatNumber } from './sentence.js';
 
 const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
 

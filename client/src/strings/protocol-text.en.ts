@@ -1,5 +1,5 @@
 import type { Observation } from '@quorate/shared/core';
-import { formatCount, formatNumber } from './sentence.js';
+import { formatCount, formatNumber } from '../ui/text/sentence.js';
 
 /** The UI text that differs between protocols, such as the names of roles, messages and epochs. */
 export type ProtocolText = {

@@ -1,6 +1,6 @@
-import { appendKoreanParticle } from './josa.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import type { ProtocolTextTable, pbftSequenceTableEn } from './protocol-text.en.js';
-import { formatNumber } from './sentence.js';
 
 /**
  * Korean text for each protocol, keyed by the `terminology` field of its profile in

@@ -1,4 +1,4 @@
-import { appendKoreanParticle } from './josa.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { quizEn } from './quiz.en.js';
 
 /**

@@ -1,5 +1,5 @@
 import type { RecordingParseProblem } from '../cluster/recordings/index.js';
-import { formatCount } from './sentence.js';
+import { formatCount } from '../ui/text/sentence.js';
 
 /** English text for saving a run and for replaying one from a link or a file. */
 export const recordingsEn = {

@@ -1,3 +1,13 @@
+import { summarizeNames } from '../ui/text/names.en.js';
+import {
+  type EventSentenceFormatters,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  getNodeNamesFromField,
+  getReportingNodeNames,
+  pluralize,
+} from '../ui/text/sentence.js';
 import { authFailuresEn } from './auth-failures.en.js';
 import { branchesEn } from './branches.en.js';
 import { broadcastNarrationEn } from './broadcast-narration.en.js';
@@ -5,11 +15,9 @@ import { byzantineEn } from './byzantine.en.js';
 import { challengesEn } from './challenges.en.js';
 import { clockEn, leasesEn } from './clock.en.js';
 import { coordinationEn } from './coordination.en.js';
-import { costsEn } from './costs.en.js';
 import { dialogsEn } from './dialogs.en.js';
 import { divergenceEn } from './divergence.en.js';
 import { evidenceEn } from './evidence.en.js';
-import { summarizeNames } from './names.en.js';
 import { narrationEn } from './narration.en.js';
 import { offlineEn } from './offline.en.js';
 import {
@@ -30,15 +38,6 @@ import { quizEn } from './quiz.en.js';
 import { recordingsEn } from './recordings.en.js';
 import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
-import {
-  type EventSentenceFormatters,
-  formatCount,
-  formatEventField,
-  formatNumber,
-  getNodeNamesFromField,
-  getReportingNodeNames,
-  pluralize,
-} from './sentence.js';
 import { submitEn } from './submit.en.js';
 import { protocolTextOverridesEn } from './variants.en.js';
 
@@ -75,7 +74,6 @@ export const runScreensEn = {
   broadcastDetail: broadcastStateFieldsEn,
   evidence: evidenceEn,
   notShown: traceGapsEn,
-  costs: costsEn,
   safety: safetyEn,
   divergence: divergenceEn,
   offline: offlineEn,

@@ -1,3 +1,11 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  getNodeNamesFromField,
+  getReportingNodeNames,
+} from '../ui/text/sentence.js';
 import { authFailuresKo } from './auth-failures.ko.js';
 import { branchesKo } from './branches.ko.js';
 import { broadcastNarrationKo } from './broadcast-narration.ko.js';
@@ -5,12 +13,9 @@ import { byzantineKo } from './byzantine.ko.js';
 import { challengesKo } from './challenges.ko.js';
 import { clockKo, leasesKo } from './clock.ko.js';
 import { coordinationKo } from './coordination.ko.js';
-import { costsKo } from './costs.ko.js';
 import { dialogsKo } from './dialogs.ko.js';
 import { divergenceKo } from './divergence.ko.js';
 import { evidenceKo } from './evidence.ko.js';
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
 import { narrationKo } from './narration.ko.js';
 import { offlineKo } from './offline.ko.js';
 import {
@@ -32,7 +37,6 @@ import { recordingsKo } from './recordings.ko.js';
 import { roomSettingsKo } from './room-settings.ko.js';
 import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
-import { formatEventField, formatNumber, getNodeNamesFromField, getReportingNodeNames } from './sentence.js';
 import { submitKo } from './submit.ko.js';
 import { protocolTextOverridesKo } from './variants.ko.js';
 
@@ -66,7 +70,6 @@ export const runScreensKo: RunStrings = {
   broadcastDetail: broadcastStateFieldsKo,
   evidence: evidenceKo,
   notShown: traceGapsKo,
-  costs: costsKo,
   safety: safetyKo,
   divergence: divergenceKo,
   offline: offlineKo,

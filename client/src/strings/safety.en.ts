@@ -1,6 +1,6 @@
+import { joinNames } from '../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../ui/text/sentence.js';
 import { evidenceEn } from './evidence.en.js';
-import { joinNames } from './names.en.js';
-import { formatCount, formatNumber, pluralize } from './sentence.js';
 
 /**
  * Display names of invariants. An invariant that is not listed is shown as its code, with spaces for hyphens.

@@ -1,7 +1,7 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import { evidenceKo } from './evidence.ko.js';
-import { appendKoreanParticle } from './josa.js';
 import type { safetyEn } from './safety.en.js';
-import { formatNumber } from './sentence.js';
 
 const names: { readonly [invariant: string]: string } = {
   'one-prepared': '순번당 요청 하나',

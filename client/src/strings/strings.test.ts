@@ -1,13 +1,13 @@
 import type { Observation } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { markUpNodeName, markUpUserText, parseSentenceMarkup } from '../ui/text/sentence.js';
 import { en } from './en.js';
-import { appendKoreanParticle } from './josa.js';
 import { ko } from './ko.js';
 import { protocolNotesEn } from './notes.en.js';
 import { protocolNotesKo } from './notes.ko.js';
 import { runScreensEn } from './run.en.js';
 import { runScreensKo } from './run.ko.js';
-import { markUpNodeName, markUpUserText, parseSentenceMarkup } from './sentence.js';
 
 /**
  * Lists the key path of every entry in a table of UI text. PBFT's message names are skipped, because only the

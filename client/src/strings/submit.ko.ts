@@ -1,4 +1,4 @@
-import { appendKoreanParticle } from './josa.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
 import type { submitEn } from './submit.en.js';
 
 /** Korean text for submitting a preset or typed command and for reporting its outcome. */

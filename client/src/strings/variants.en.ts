@@ -1,9 +1,9 @@
+import { formatCount, formatNumber, pluralize } from '../ui/text/sentence.js';
 import type { branchesEn } from './branches.en.js';
 import type { groupsEn } from './groups.en.js';
 import { narrationEn } from './narration.en.js';
 import type { offlineEn } from './offline.en.js';
 import type { PollTopicText } from './polls.en.js';
-import { formatCount, formatNumber, pluralize } from './sentence.js';
 import type { submitEn } from './submit.en.js';
 
 /**

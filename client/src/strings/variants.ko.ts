@@ -1,6 +1,6 @@
-import { appendKoreanParticle } from './josa.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { formatNumber } from '../ui/text/sentence.js';
 import { narrationKo } from './narration.ko.js';
-import { formatNumber } from './sentence.js';
 import type { protocolTextOverridesEn } from './variants.en.js';
 
 /**

@@ -1,4 +1,4 @@
-import { summarizeNames } from './names.en.js';
+import { summarizeNames } from '../ui/text/names.en.js';
 import {
   type EventSentenceFormatters,
   formatCount,
@@ -7,7 +7,7 @@ import {
   getReasonText,
   getReportingNodeNames,
   pluralize,
-} from './sentence.js';
+} from '../ui/text/sentence.js';
 
 /** Text for each reason why a ZAB node enters the election phase. */
 const reasons: { readonly [reason: string]: string } = {

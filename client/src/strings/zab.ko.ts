@@ -1,6 +1,11 @@
-import { appendKoreanParticle } from './josa.js';
-import { summarizeNames } from './names.ko.js';
-import { formatEventField, getNodeNameFromField, getReasonText, getReportingNodeNames } from './sentence.js';
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import {
+  formatEventField,
+  getNodeNameFromField,
+  getReasonText,
+  getReportingNodeNames,
+} from '../ui/text/sentence.js';
 import type { zabNotesEn } from './zab.en.js';
 
 const reasons: { readonly [reason: string]: string } = {

@@ -5,7 +5,7 @@ import { RunLayout } from '../../screens/cluster/ClusterView.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
 import { PreferenceButtons } from '../../screens/parts/TopBar.js';
 import { ScreenProvider } from '../../screens/screen.js';
-import { language, runStrings } from '../../strings/index.js';
+import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/file-drop.js';
 import { Overlay } from '../../ui/Overlay.js';
@@ -33,9 +33,6 @@ export function RecordedPage({ runs }: Props) {
   const text = runStrings.value.recordings;
   const { recorded = null } = screen.app;
   const error = runs.error.value;
-  useEffect(() => {
-    document.documentElement.lang = language.value;
-  }, [language.value]);
   useEffect(() => {
     document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
   }, [recorded]);

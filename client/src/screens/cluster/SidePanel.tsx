@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { CostsPanel } from '../../features/costs/CostsPanel.js';
 import { strings } from '../../strings/index.js';
 import { type SidePanelName, useScreen } from '../screen.js';
-import { CostsPanel } from './CostsPanel.js';
 import { EventLogPanel } from './EventLogPanel.js';
 import { InvariantsPanel } from './InvariantsPanel.js';
 import { LeasesPanel } from './LeasesPanel.js';

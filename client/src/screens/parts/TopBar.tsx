@@ -1,10 +1,11 @@
 import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
-import { language, setLanguage, strings } from '../../strings/index.js';
+import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
 import { Tabs } from '../../ui/Tabs.js';
+import { languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
 import { setTheme, theme } from '../../ui/theme.js';
 import { useTransientText } from '../../ui/useTransientText.js';
 import { type Screen, useScreen, type ViewName } from '../screen.js';
@@ -162,17 +163,14 @@ function RunControls() {
   );
 }
 
-/** The buttons that switch the language and theme. `act` runs an action and displays any error. */
-export function LanguageAndThemeButtons({ act }: Pick<Screen, 'act'>) {
+/** The buttons that switch the language and theme. */
+export function LanguageAndThemeButtons() {
   const text = strings.value;
+  const next = nextLanguage.value;
   return (
     <>
-      <button
-        type="button"
-        title={text.languageTitle}
-        onClick={() => act(() => setLanguage(language.value === 'en' ? 'ko' : 'en'))}
-      >
-        {text.otherLanguage}
+      <button type="button" title={languages[next].switchTitle} onClick={() => setLanguage(next)}>
+        {languages[next].name}
       </button>
       <button
         type="button"
@@ -191,7 +189,7 @@ export function PreferenceButtons() {
   const text = strings.value;
   return (
     <div class="preferences">
-      <LanguageAndThemeButtons act={(action) => screen.act(action)} />
+      <LanguageAndThemeButtons />
       <button
         type="button"
         class="wide-only"

@@ -1,5 +1,5 @@
 import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/parts/invite.js';
-import { networkCheckStrings, strings } from '../../../strings/index.js';
+import { strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import {
@@ -13,13 +13,14 @@ import { formatAddress } from './check-text.js';
 import { PhoneResultsTable } from './PhoneResultsTable.js';
 import { PrintableReport } from './PrintableReport.js';
 import { CheckSummary, TextWithCode } from './parts.js';
+import { networkCheckText } from './text.js';
 
 /**
  * The teacher's page of the network check: a QR code, every phone's results, and advice. Printing it produces
  * a report for network administrators.
  */
 export function NetworkCheckHostPage({ check }: { readonly check: HostNetworkCheck }) {
-  const text = networkCheckStrings.value.host;
+  const text = networkCheckText.value.host;
   const opened = check.opened.value;
   const phones = check.phones.value;
   const all = phones.map((phone) => phone.found);
@@ -49,7 +50,7 @@ export function NetworkCheckHostPage({ check }: { readonly check: HostNetworkChe
 }
 
 function HostSummary({ check }: { readonly check: HostNetworkCheck }) {
-  const { host: text, phone, errors } = networkCheckStrings.value;
+  const { host: text, phone, errors } = networkCheckText.value;
   const error = check.error.value;
   const phones = check.phones.value;
   const summary = summariseChecks(phones.map(({ found }) => found));
@@ -69,7 +70,7 @@ function HostSummary({ check }: { readonly check: HostNetworkCheck }) {
 }
 
 function Invitation({ opened: { code, addresses } }: { readonly opened: RunningNetworkCheck }) {
-  const text = networkCheckStrings.value.host;
+  const text = networkCheckText.value.host;
   const { orOpen, andType, certificateWarning } = strings.value.lobby;
   const link = new URL(`?${new URLSearchParams({ room: code })}`, addresses.page).href;
   return (
@@ -91,7 +92,7 @@ function Invitation({ opened: { code, addresses } }: { readonly opened: RunningN
 }
 
 function Help({ opened: { addresses } }: { readonly opened: RunningNetworkCheck }) {
-  const text = networkCheckStrings.value.host;
+  const text = networkCheckText.value.host;
   const port = listRequiredFirewallRules(addresses, [])[0]?.ports.join() ?? '';
   const steps = [
     text.sameWifi,

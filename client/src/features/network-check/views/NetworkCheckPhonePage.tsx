@@ -1,4 +1,3 @@
-import { networkCheckStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import {
   computePhoneVerdict,
@@ -9,10 +8,11 @@ import {
 } from '../index.js';
 import { describeOutcome } from './check-text.js';
 import { CheckSummary, StatusIcon } from './parts.js';
+import { networkCheckText } from './text.js';
 
 /** Shows one phone's network check results, with advice. */
 export function NetworkCheckPhonePage({ check }: { readonly check: PhoneNetworkCheck }) {
-  const { phone: text, names, errors } = networkCheckStrings.value;
+  const { phone: text, names, errors } = networkCheckText.value;
   const found = check.found.value;
   const verdict = computePhoneVerdict(found);
   // A finished result stays valid after the teacher closes the check, so ignore later errors.

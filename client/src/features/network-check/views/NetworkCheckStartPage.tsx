@@ -1,9 +1,10 @@
-import { networkCheckStrings, strings } from '../../../strings/index.js';
+import { strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
+import { networkCheckText } from './text.js';
 
 /** The start page of the network check, which offers to join a check by code or to host a new one. */
 export function NetworkCheckStartPage() {
-  const { title, what, entry } = networkCheckStrings.value;
+  const { title, what, entry } = networkCheckText.value;
   const { codeHint } = strings.value.home;
   return (
     <main class="home">

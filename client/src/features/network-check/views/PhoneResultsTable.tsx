@@ -1,5 +1,4 @@
 import { formatBrowserName } from '../../../screens/parts/tab-text.js';
-import { networkCheckStrings } from '../../../strings/index.js';
 import {
   computePhoneVerdict,
   getNetworkCheckStatus,
@@ -9,6 +8,7 @@ import {
 } from '../index.js';
 import { describeOutcome } from './check-text.js';
 import { StatusIcon } from './parts.js';
+import { networkCheckText } from './text.js';
 
 /**
  * The checks that get a column in the table. The check that the page loads is omitted, because every listed
@@ -18,7 +18,7 @@ const columns = networkCheckNames.filter((check) => check !== 'page');
 
 /** A table of every phone's network check results, with the phones that cannot take part first. */
 export function PhoneResultsTable({ phones }: { readonly phones: readonly PhoneStatus[] }) {
-  const { host: text, names } = networkCheckStrings.value;
+  const { host: text, names } = networkCheckText.value;
   const isOut = (phone: PhoneStatus): number => Number(computePhoneVerdict(phone.found)?.path === 'out');
   return (
     <div class="panel">
@@ -46,7 +46,7 @@ export function PhoneResultsTable({ phones }: { readonly phones: readonly PhoneS
 }
 
 function Row({ phone }: { readonly phone: PhoneStatus }) {
-  const { host: text, names, trying } = networkCheckStrings.value;
+  const { host: text, names, trying } = networkCheckText.value;
   const { found, isHere } = phone;
   const verdict = computePhoneVerdict(found);
   return (

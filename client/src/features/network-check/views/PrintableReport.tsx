@@ -1,4 +1,4 @@
-import { formatDateTime, networkCheckStrings } from '../../../strings/index.js';
+import { formatDateTime } from '../../../strings/index.js';
 import {
   computePhoneVerdict,
   getNetworkCheckStatus,
@@ -6,6 +6,7 @@ import {
   type PartialNetworkCheckResults,
   type RunningNetworkCheck,
 } from '../index.js';
+import { networkCheckText } from './text.js';
 
 type Props = { readonly opened: RunningNetworkCheck; readonly all: readonly PartialNetworkCheckResults[] };
 
@@ -14,7 +15,7 @@ type Props = { readonly opened: RunningNetworkCheck; readonly all: readonly Part
  * of listing phones, so its length is constant.
  */
 export function PrintableReport({ opened, all }: Props) {
-  const text = networkCheckStrings.value.sheet;
+  const text = networkCheckText.value.sheet;
   const checked = all.filter((found) => computePhoneVerdict(found) !== null);
   return (
     <article class="check-report">
@@ -42,7 +43,7 @@ export function PrintableReport({ opened, all }: Props) {
 }
 
 function Counts({ all }: Pick<Props, 'all'>) {
-  const text = networkCheckStrings.value.sheet;
+  const text = networkCheckText.value.sheet;
   const paths = ['server', 'direct', 'neighbour', 'turn', 'relay'] as const;
   const count = (path: (typeof paths)[number], ...outcomes: readonly unknown[]): number =>
     all.filter((found) => outcomes.includes(found[path])).length;
@@ -74,7 +75,7 @@ function Counts({ all }: Pick<Props, 'all'>) {
 }
 
 function FirewallRules({ opened }: Pick<Props, 'opened'>) {
-  const text = networkCheckStrings.value.sheet;
+  const text = networkCheckText.value.sheet;
   const rules = listRequiredFirewallRules(opened.addresses, opened.iceServers);
   const needed = rules.flatMap(({ purpose }, at) =>
     purpose === 'server' || purpose === 'page' ? at + 1 : [],

@@ -1,5 +1,6 @@
-import { language, networkCheckStrings } from '../../../strings/index.js';
+import { language } from '../../../strings/index.js';
 import { getNetworkCheckStatus, type NetworkCheckName, type PartialNetworkCheckResults } from '../index.js';
+import { networkCheckText } from './text.js';
 
 const units = [
   ['day', 86_400_000],
@@ -21,7 +22,7 @@ export function describeOutcome(
   check: NetworkCheckName,
   found: PartialNetworkCheckResults,
 ): readonly [label: string, line: string] {
-  const text = networkCheckStrings.value;
+  const text = networkCheckText.value;
   const { outcomes } = text;
   const mark = getNetworkCheckStatus(check, found);
   const trying = [text.trying, text.trying] as const;

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { protocolName } from '../../../screens/parts/protocol-names.js';
 import { LanguageAndThemeButtons } from '../../../screens/parts/TopBar.js';
-import { language, runStrings } from '../../../strings/index.js';
+import { runStrings } from '../../../strings/index.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import type { QuizProtocol, QuizQuestion } from '../index.js';
 import { QuizRunner } from './QuizRunner.js';
@@ -33,9 +33,6 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
     setError(null);
     action().catch((cause: unknown) => setError(cause instanceof Error ? cause.message : String(cause)));
   };
-  useEffect(() => {
-    document.documentElement.lang = language.value;
-  }, [language.value]);
   useEffect(() => updateUrl(run), [run]);
   return (
     <>
@@ -53,7 +50,7 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
           {text.toChallenges}
         </a>
         <div class="preferences">
-          <LanguageAndThemeButtons act={act} />
+          <LanguageAndThemeButtons />
         </div>
       </header>
       {error !== null && (

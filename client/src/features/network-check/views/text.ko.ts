@@ -1,7 +1,7 @@
-import type { networkCheckEn } from './network-check.en.js';
+import type { networkCheckText } from './text.js';
 
 /** Korean text for the network check before class. */
-export const networkCheckKo: typeof networkCheckEn = {
+export const networkCheck: typeof networkCheckText.value = {
   title: '네트워크 점검',
   what: '이 교실의 네트워크에서 휴대폰이 참여할 수 있는지 1분 만에 알아봅니다.',
   entry: {

@@ -1,11 +1,12 @@
 import { useSignal } from '@preact/signals';
 import type { CommandCost } from '../../model/commands/costs.js';
 import { getSimulatedCommandCost } from '../../model/simulated-costs.js';
-import { formatNumber, runStrings } from '../../strings/index.js';
+import { protocolName } from '../../screens/parts/protocol-names.js';
+import { useScreen } from '../../screens/screen.js';
+import { formatNumber } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { protocolName } from '../parts/protocol-names.js';
-import { useScreen } from '../screen.js';
 import { type MeasurementFailure, measureCommandCostInRoom, measuredCommandCount } from './measure-cost.js';
+import { costsText } from './text.js';
 
 /**
  * A table that compares protocols by the cost of one command, such as its number of messages. It shows this
@@ -17,7 +18,7 @@ export function CostsPanel() {
   const error = useSignal<MeasurementFailure | null>(null);
   const { quorate, status } = screen.app;
   const { protocol, voters } = status.value;
-  const text = runStrings.value.costs;
+  const text = costsText.value;
   const rows = screen.costs.value;
   const count = async (): Promise<void> => {
     if (protocol === null) return;

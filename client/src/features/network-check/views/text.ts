@@ -1,3 +1,4 @@
+import { defineText } from '../../../ui/text/language.js';
 import type {
   FirewallRule,
   NetworkAdvice,
@@ -5,7 +6,7 @@ import type {
   NetworkCheckName,
   NetworkCheckResults,
   PhoneVerdict,
-} from '../features/network-check/index.js';
+} from '../index.js';
 
 type Texts<Key extends string> = { readonly [key in Key]: string };
 /**
@@ -141,8 +142,8 @@ const purposes: Texts<FirewallRule['purpose']> = {
   turn: 'TURN: one of these ports is enough',
 };
 
-/** English text for the network check before class. Text in backticks is rendered as code. */
-export const networkCheckEn = {
+/** Text for the network check before class. Text in backticks is rendered as code. */
+export const networkCheckText = defineText('networkCheck', {
   title: 'Network check',
   what: 'Find out in a minute whether phones can join on this classroom’s network.',
   entry: {
@@ -253,4 +254,4 @@ export const networkCheckEn = {
       'If the server is the teacher’s computer, please give it a fixed address. Its own firewall must also allow these ports.',
     again: (address: string) => `To repeat the check: ${address}`,
   },
-};
+});

@@ -1,7 +1,8 @@
-import { formatCount } from './sentence.js';
+import { defineText } from '../../ui/text/language.js';
+import { formatCount } from '../../ui/text/sentence.js';
 
-/** English text for the panel that compares the cost of one command across protocols. */
-export const costsEn = {
+/** Text for the panel that compares the cost of one command across protocols. */
+export const costsText = defineText('costs', {
   title: 'Cost per command',
   hint: 'commands, sent one at a time. Heartbeats are not counted.',
   count: (commands: number) => `Measure ${commands}`,
@@ -19,4 +20,4 @@ export const costsEn = {
   bytesHint: 'A real room sends more bytes because its node IDs are longer.',
   delays: 'message delays',
   delaysHint: 'The longest chain of messages in which each depends on the previous one',
-};
+});

@@ -1,0 +1,55 @@
+import { Signal } from '@preact/signals';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import { defineText, language, languageCodes, languageError, languages, setLanguage } from './language.js';
+
+const textFiles = import.meta.glob<object>(['../../**/text.ts', '../../**/*.text.ts'], { eager: true });
+const tables = Object.entries(textFiles).flatMap(([file, exports]) =>
+  Object.entries(exports).flatMap(([name, table]) =>
+    table instanceof Signal ? [{ name: `${file}: ${name}`, table }] : [],
+  ),
+);
+
+/** Lists the key path of every entry in a table. PBFT's message names are skipped: only Korean has them. */
+function keyPaths(value: unknown, path: string): readonly string[] {
+  if (/pbft.*\/kinds$/.test(path)) return [];
+  if (typeof value !== 'object' || value === null) return [path];
+  return Object.entries(value).flatMap(([key, each]) => keyPaths(each, `${path}/${key}`));
+}
+
+const allKeyPaths = () => tables.flatMap(({ name, table }) => keyPaths(table.value, name));
+
+afterEach(async () => {
+  vi.restoreAllMocks();
+  await setLanguage('en');
+});
+
+describe('UI text', () => {
+  it.each(languageCodes)('has every table, with the same keys as in English, in "%s"', async (code) => {
+    const english = allKeyPaths();
+    expect(english).not.toEqual([]);
+    await setLanguage(code);
+    expect(language.value).toBe(code);
+    expect(allKeyPaths()).toEqual(english);
+  });
+
+  it('throws when a table without a translation is read', async () => {
+    const text = defineText('untranslated', { title: 'Title' });
+    expect(text.value.title).toBe('Title');
+    await setLanguage('ko');
+    expect(() => text.value).toThrow('no text.ko.ts file exports "untranslated"');
+  });
+
+  it('keeps the current language and reports an error if another fails to load', async () => {
+    vi.spyOn(console, 'warn').mockImplementation(() => undefined);
+    vi.spyOn(languages.ko.chunk, 'load').mockRejectedValueOnce(new Error('offline'));
+    await setLanguage('ko');
+    expect([language.value, languageError.value]).toEqual(['en', languages.ko.chunk.loadError]);
+    await setLanguage('ko');
+    expect([language.value, languageError.value]).toEqual(['ko', null]);
+  });
+
+  it('uses the language that was selected last, even if an earlier one loads later', async () => {
+    await Promise.all([setLanguage('ko'), setLanguage('en')]);
+    expect(language.value).toBe('en');
+  });
+});

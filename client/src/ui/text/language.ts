@@ -1,0 +1,112 @@
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { loadPreference, savePreference } from '../../preferences.js';
+
+/*
+ * UI text lives beside the code that shows it, in one file per language:
+ *
+ *   text.ts      export const costsText = defineText('costs', { title: 'Cost per command' });
+ *   text.ko.ts   export const costs: typeof costsText.value = { title: '명령당 비용' };
+ *
+ * A folder with several tables names them NAME.text.ts and NAME.text.ko.ts. English is bundled with the code
+ * that imports it. Every other language is one lazily loaded chunk, so its files import only types from the
+ * English ones.
+ */
+
+/** All text tables of one language, by the ID that was passed to `defineText`. */
+type Translations = { readonly [id: string]: unknown };
+
+type Language = {
+  /** The language's name, written in that language like the other strings here. */
+  readonly name: string;
+  /** Tooltip of the button that switches to this language. */
+  readonly switchTitle: string;
+  /** BCP 47 tag for formatting dates and times. */
+  readonly locale: string;
+  /** Null for English, in which the tables are defined. */
+  readonly chunk: {
+    readonly load: () => Promise<{ readonly modules: { readonly [path: string]: Translations } }>;
+    readonly loadError: string;
+  } | null;
+};
+
+/** The UI languages by ISO 639-1 code, in the order in which the language button cycles through them. */
+export const languages = {
+  en: { name: 'English', switchTitle: 'Show in English', locale: 'en-GB', chunk: null },
+  ko: {
+    name: '한국어',
+    switchTitle: '한국어로 보기',
+    locale: 'ko',
+    chunk: {
+      load: () => import('./korean.js'),
+      loadError:
+        '한국어를 불러오지 못했습니다. 서버가 업데이트되었거나 응답하지 않습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
+    },
+  },
+} satisfies { readonly [code: string]: Language };
+
+export type LanguageCode = keyof typeof languages;
+export const languageCodes = Object.keys(languages) as readonly LanguageCode[];
+
+const storageKey = 'quorate.language';
+const current = signal<{ readonly code: LanguageCode; readonly translations: Translations | null }>({
+  code: 'en',
+  translations: null,
+});
+let lastRequested: LanguageCode = 'en';
+
+/** The current UI language. Change it with `setLanguage`. */
+export const language = computed(() => current.value.code);
+
+/** The language that the language button switches to. */
+export const nextLanguage = computed(() => languageCodes[languageCodes.indexOf(language.value) + 1] ?? 'en');
+
+/** The message to show if the most recently selected language failed to load, otherwise null. */
+export const languageError = signal<string | null>(null);
+
+/**
+ * Defines a table of English text and returns a signal of that table in the current language. Each translation
+ * is exported under the name `id`, which must be unique in the client.
+ */
+/* @__NO_SIDE_EFFECTS__ */
+export function defineText<Table extends object>(id: string, english: Table): ReadonlySignal<Table> {
+  return computed(() => {
+    const { code, translations } = current.value;
+    if (translations === null) return english;
+    if (!(id in translations)) throw new Error(`no text.${code}.ts file exports "${id}"`);
+    return translations[id] as Table;
+  });
+}
+
+/** Selects the UI language and stores the choice. The page switches once the text has loaded. */
+export function setLanguage(code: LanguageCode): Promise<void> {
+  savePreference(storageKey, code);
+  return applyLanguage(code);
+}
+
+/** Applies the stored language choice, or the browser's language if none is stored. */
+export function restoreLanguage(): Promise<void> {
+  const preferred = loadPreference(storageKey) ?? navigator.language.toLowerCase().split('-')[0];
+  return applyLanguage(languageCodes.find((code) => code === preferred) ?? 'en');
+}
+
+/** Downloads every language, so that the user can still switch after the server has gone offline. */
+export function preloadLanguages(): Promise<unknown> {
+  return Promise.all(languageCodes.map((code) => languages[code].chunk?.load()));
+}
+
+async function applyLanguage(code: LanguageCode): Promise<void> {
+  lastRequested = code;
+  languageError.value = null;
+  const { chunk } = languages[code];
+  let translations: Translations | null = null;
+  if (chunk !== null) {
+    try {
+      translations = Object.assign({}, ...Object.values((await chunk.load()).modules));
+    } catch (cause) {
+      console.warn(`The language "${code}" could not be loaded:`, cause);
+      languageError.value = chunk.loadError;
+      return;
+    }
+  }
+  if (code === lastRequested) current.value = { code, translations };
+}
