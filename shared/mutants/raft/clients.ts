@@ -90,7 +90,7 @@ export const raftClientMutants: readonly Mutant[] = [
       {
         file: 'store/store',
         find: 'return known.answer ?? encodeAnswer(resultDiscardedAnswer);',
-        replace: 'return encodeAnswer(this.#execute(index, envelope));',
+        replace: 'return encodeAnswer(this.execute(index, envelope));',
       },
     ],
     nodes: 3,

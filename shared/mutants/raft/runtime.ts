@@ -15,7 +15,7 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: heldSends,
-        find: 'if (after === undefined || after <= this.#lastDurable)',
+        find: 'if (after === undefined || after <= this.durableUpTo)',
         replace: '',
       },
     ],
@@ -30,8 +30,8 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: heldSends,
-        find: 'const held = this.#held.get(write) ?? [];',
-        replace: 'const held = [...this.#held.values()].flat(); this.#held.clear();',
+        find: 'const held = this.held.get(write) ?? [];',
+        replace: 'const held = [...this.held.values()].flat(); this.held.clear();',
       },
     ],
     nodes: 3,
@@ -44,9 +44,9 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: instance,
-        find: "this.#context.disk.write(this.#area, ops, (error) => { if (this.#phase === 'closed') return; if (error !== null) return this.#context.fail('its disk could not write', error);",
+        find: "this.context.disk.write(this.area, ops, (error) => { if (this.phase === 'closed') return; if (error !== null) return this.context.fail('its disk could not write', error);",
         replace:
-          "const early = (done) => { this.#context.disk.write(this.#area, ops, () => undefined); done(null); }; early((error) => { if (this.#phase === 'closed') return;",
+          "const early = (done) => { this.context.disk.write(this.area, ops, () => undefined); done(null); }; early((error) => { if (this.phase === 'closed') return;",
       },
     ],
     nodes: 3,
@@ -56,7 +56,7 @@ export const runtimeMutants: readonly Mutant[] = [
   {
     name: 'runtime-skips-snapshot-restore',
     description: 'After a restart, the store is restored from the snapshot on disk.',
-    edits: [{ file: instance, find: 'this.#stores.committed.restore(contents.snapshot.data);', replace: '' }],
+    edits: [{ file: instance, find: 'this.stores.committed.restore(contents.snapshot.data);', replace: '' }],
     nodes: 3,
     maxSeeds: 30,
     foundBy: ['node-assertion'],
@@ -67,7 +67,7 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'runtime/disk/group-disk',
-        find: "this.#failure = error instanceof DiskError ? error : new DiskError('io', error.message, error);",
+        find: "this.failure = error instanceof DiskError ? error : new DiskError('io', error.message, error);",
         replace: '',
       },
     ],
@@ -82,7 +82,7 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: 'runtime/runtime',
-        find: 'const unseenMs = Math.max(0, dateMs - this.#lastDateMs - passedMs);',
+        find: 'const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);',
         replace: 'const unseenMs = 0;',
       },
     ],
@@ -126,7 +126,7 @@ export const runtimeMutants: readonly Mutant[] = [
     edits: [
       {
         file: authorisation,
-        find: 'requester === null || this.#runtime.isAdministrator(requester)',
+        find: 'requester === null || this.runtime.isAdministrator(requester)',
         replace: 'true',
       },
     ],

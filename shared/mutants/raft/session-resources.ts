@@ -16,7 +16,7 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [
       {
         file: owned,
-        find: 'if (watches === undefined) return; this.#watches.delete(key);',
+        find: 'if (watches === undefined) return; this.watches.delete(key);',
         replace: 'if (watches === undefined) return;',
       },
     ],
@@ -30,8 +30,8 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [
       {
         file: store,
-        find: 'return withUpdate(result, this.#contents.resources.takeUpdate(session));',
-        replace: `const update = this.#contents.resources.takeUpdate(session);
+        find: 'return withUpdate(result, this.contents.resources.takeUpdate(session));',
+        replace: `const update = this.contents.resources.takeUpdate(session);
           return withUpdate(result, update && { ...update, events: [] });`,
       },
     ],
@@ -45,8 +45,8 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [
       {
         file: store,
-        find: 'return encodeAnswer(withUpdate(result, this.#contents.resources.pendingUpdate(session, lastEventSeen)));',
-        replace: `const update = this.#contents.resources.pendingUpdate(session, lastEventSeen);
+        find: 'return encodeAnswer(withUpdate(result, this.contents.resources.pendingUpdate(session, lastEventSeen)));',
+        replace: `const update = this.contents.resources.pendingUpdate(session, lastEventSeen);
           return encodeAnswer(withUpdate(result, update && { ...update, events: [] }));`,
       },
     ],

@@ -36,7 +36,7 @@ export const snapshotMutants: readonly Mutant[] = [
   {
     name: 'snapshot-without-sessions',
     description: 'A snapshot includes the sessions, because they are part of the state (dissertation 6.3).',
-    edits: [{ file: 'store/store', find: 'sessions: this.#sessions.state(),', replace: 'sessions: [],' }],
+    edits: [{ file: 'store/store', find: 'sessions: this.sessions.state(),', replace: 'sessions: [],' }],
     nodes: 3,
     maxSeeds: 20,
     foundBy: ['equal-stores', 'node-assertion'],

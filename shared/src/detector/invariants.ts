@@ -72,7 +72,7 @@ const initialStatus: ObservedStatus = { status: 'alive', incarnation: 0, since: 
 /** Checks the invariants of all failure detectors in one run. */
 export class DetectorChecker implements InvariantChecker<DetectorState, DetectorMessage> {
   readonly invariants = detectorInvariants;
-  readonly #nodes = new Map<NodeId, NodeHistory>();
+  private readonly nodes = new Map<NodeId, NodeHistory>();
 
   afterStep(
     node: NodeId,
@@ -80,12 +80,12 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     event: ProcessEvent<DetectorMessage>,
     effects: readonly Effect<DetectorMessage>[],
   ): Violation | null {
-    const memory = this.#memoryOf(node);
+    const memory = this.memoryOf(node);
     followDisk(memory, event, effects);
     memory.probing.follow(state, event, effects);
     const found =
       checkIncarnation(memory, state) ??
-      this.#checkVerdicts(memory, state, event) ??
+      this.checkVerdicts(memory, state, event) ??
       checkSent(memory, state, effects) ??
       checkIndications(memory, state, effects) ??
       checkSecondHandSuspicion(memory, state, event, effects) ??
@@ -107,15 +107,15 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
   }
 
   afterCrash(node: NodeId): void {
-    const memory = this.#memoryOf(node);
+    const memory = this.memoryOf(node);
     const { used, reservedLimit } = memory;
-    this.#nodes.set(node, { ...createNodeHistory(), used, usedBefore: used, reservedLimit });
+    this.nodes.set(node, { ...createNodeHistory(), used, usedBefore: used, reservedLimit });
   }
 
   /** Checks completeness and accuracy. Returns the first violation, or null if both hold. */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
-      const { indicated, verdicts, hasStarted } = this.#memoryOf(node);
+      const { indicated, verdicts, hasStarted } = this.memoryOf(node);
       if (!hasStarted) return { invariant: 'completeness', node, reason: 'has not started' };
       for (const other of verdicts.keys()) {
         const isSuspected = indicated.get(other) === true;
@@ -127,13 +127,13 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
     return null;
   }
 
-  #memoryOf(node: NodeId): NodeHistory {
-    const memory = this.#nodes.get(node) ?? createNodeHistory();
-    this.#nodes.set(node, memory);
+  private memoryOf(node: NodeId): NodeHistory {
+    const memory = this.nodes.get(node) ?? createNodeHistory();
+    this.nodes.set(node, memory);
     return memory;
   }
 
-  #checkVerdicts(
+  private checkVerdicts(
     memory: NodeHistory,
     state: DetectorState,
     event: ProcessEvent<DetectorMessage>,
@@ -147,7 +147,7 @@ export class DetectorChecker implements InvariantChecker<DetectorState, Detector
         const reason = `${of}: from ${known.status} ${known.incarnation} to ${status} ${incarnation}`;
         return ['status-monotonic', reason];
       }
-      const used = this.#nodes.get(of)?.used ?? 0;
+      const used = this.nodes.get(of)?.used ?? 0;
       if (incarnation > used) {
         return [
           'incarnation-is-own',

@@ -30,9 +30,9 @@ type Sent = { readonly to: NodeId; readonly message: DetectorMessage };
  * alone.
  */
 export class ProbeTracker {
-  readonly #histories = new Map<NodeId, ProbeHistory>();
-  #awakeMs = 0;
-  #lastAt: number | null = null;
+  private readonly histories = new Map<NodeId, ProbeHistory>();
+  private awakeMs = 0;
+  private lastAt: number | null = null;
 
   follow(
     { options }: DetectorState,
@@ -40,17 +40,17 @@ export class ProbeTracker {
     effects: readonly Effect<DetectorMessage>[],
   ): void {
     // A node that is awake takes a step at every heartbeat, at most half an interval late.
-    if (this.#lastAt !== null) this.#awakeMs += Math.min(event.now - this.#lastAt, 1.5 * options.heartbeatMs);
-    this.#lastAt = event.now;
-    if (event.type === 'deliver') this.#onDeliver(event.from, event.message);
+    if (this.lastAt !== null) this.awakeMs += Math.min(event.now - this.lastAt, 1.5 * options.heartbeatMs);
+    this.lastAt = event.now;
+    if (event.type === 'deliver') this.onDeliver(event.from, event.message);
     if (event.type === 'peerDown' || event.type === 'connectFailed')
-      this.#historyOf(event.peer).isCutOff = true;
+      this.historyOf(event.peer).isCutOff = true;
     const sent = effects.flatMap((effect) => (effect.type === 'send' ? [effect] : []));
     for (const { to, message } of sent) {
       // Each probe round also pings the target directly, even if there are no helpers.
       if (message.type !== 'ping' || message.sequence !== 0) continue;
       const requests = sent.filter(({ message: other }) => other.type === 'pingReq' && other.target === to);
-      this.#onRound(this.#historyOf(to), requests, event.now);
+      this.onRound(this.historyOf(to), requests, event.now);
     }
   }
 
@@ -59,11 +59,11 @@ export class ProbeTracker {
    * paused.
    */
   silenceMs(node: NodeId): number {
-    return this.#awakeMs - this.#historyOf(node).lastSeenAtMs;
+    return this.awakeMs - this.historyOf(node).lastSeenAtMs;
   }
 
   isCutOff(node: NodeId): boolean {
-    return this.#historyOf(node).isCutOff;
+    return this.historyOf(node).isCutOff;
   }
 
   /**
@@ -71,24 +71,24 @@ export class ProbeTracker {
    * probe has failed, or there was no node to ask.
    */
   haveHelpersFinished({ options }: DetectorState, node: NodeId, now: number): boolean {
-    const { askedAt, helpers, refused } = this.#historyOf(node);
+    const { askedAt, helpers, refused } = this.historyOf(node);
     if (askedAt === null) return false;
     return (
       now - askedAt >= options.indirectTimeoutMs - 1 || [...helpers].every((helper) => refused.has(helper))
     );
   }
 
-  #onDeliver(from: NodeId, message: DetectorMessage): void {
-    this.#resetSilence(from);
+  private onDeliver(from: NodeId, message: DetectorMessage): void {
+    this.resetSilence(from);
     if (message.type !== 'pingReqResponse') return;
-    const history = this.#historyOf(message.target);
+    const history = this.historyOf(message.target);
     if (history.sequence === null || message.sequence < history.sequence) return;
     // Ignore successful responses, because a pause may have made them stale and that cannot be seen from
     // outside.
     if (!message.reached) history.refused.add(from);
   }
 
-  #onRound(history: ProbeHistory, requests: readonly Sent[], now: number): void {
+  private onRound(history: ProbeHistory, requests: readonly Sent[], now: number): void {
     history.askedAt ??= now;
     // Helpers that failed are not asked again, so a round with no new requests is already complete.
     history.helpers.clear();
@@ -98,15 +98,15 @@ export class ProbeTracker {
     }
   }
 
-  #resetSilence(node: NodeId): void {
-    const history = this.#historyOf(node);
-    Object.assign(history, { lastSeenAtMs: this.#awakeMs, askedAt: null, sequence: null, isCutOff: false });
+  private resetSilence(node: NodeId): void {
+    const history = this.historyOf(node);
+    Object.assign(history, { lastSeenAtMs: this.awakeMs, askedAt: null, sequence: null, isCutOff: false });
     history.helpers.clear();
     history.refused.clear();
   }
 
-  #historyOf(node: NodeId): ProbeHistory {
-    const known = this.#histories.get(node);
+  private historyOf(node: NodeId): ProbeHistory {
+    const known = this.histories.get(node);
     if (known !== undefined) return known;
     const history: ProbeHistory = {
       lastSeenAtMs: 0,
@@ -116,7 +116,7 @@ export class ProbeTracker {
       refused: new Set(),
       isCutOff: false,
     };
-    this.#histories.set(node, history);
+    this.histories.set(node, history);
     return history;
   }
 }

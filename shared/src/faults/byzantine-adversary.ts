@@ -53,49 +53,49 @@ const replayChance = 0.3;
  * example, `equivocating` followed by `delaying` delays both conflicting versions.
  */
 export class ByzantineAdversary {
-  readonly #options: ByzantineAdversaryOptions & { readonly mutator: MessageMutator<unknown> };
-  readonly #context: MutationContext<unknown>;
-  readonly #random: RandomState;
+  private readonly options: ByzantineAdversaryOptions & { readonly mutator: MessageMutator<unknown> };
+  private readonly context: MutationContext<unknown>;
+  private readonly random: RandomState;
   /** The strategies from which the `random` strategy picks one for each message. */
-  readonly #randomChoices: readonly ByzantineStrategy[];
+  private readonly randomChoices: readonly ByzantineStrategy[];
   /**
    * The half of the non-colluding voters that receives altered messages. All colluders choose the same half.
    */
-  readonly #targets: ReadonlySet<NodeId>;
+  private readonly targets: ReadonlySet<NodeId>;
   /** Recently sent messages, by the name of the destination process. The `replay` strategy resends them. */
-  readonly #sentHistory = new Map<InstanceName, unknown[]>();
+  private readonly sentHistory = new Map<InstanceName, unknown[]>();
   /**
    * The injected votes as JSON, newest last. Each is sent only once, because two `vote-for-all` nodes would
    * otherwise answer each other forever.
    */
-  readonly #injectedVotes = new Set<string>();
+  private readonly injectedVotes = new Set<string>();
 
   constructor(options: ByzantineAdversaryOptions) {
     const { self, voters, spec, seed } = options;
-    this.#options = { ...options, mutator: options.mutator ?? noopMutator };
-    this.#random = seedRandom(seed, 'liar');
-    this.#randomChoices = getSupportedStrategies(options.mutator ?? undefined).filter(
+    this.options = { ...options, mutator: options.mutator ?? noopMutator };
+    this.random = seedRandom(seed, 'liar');
+    this.randomChoices = getSupportedStrategies(options.mutator ?? undefined).filter(
       (strategy) => strategy !== 'random' && strategy !== 'colluding',
     );
     const isColluding = spec.strategies.includes('colluding');
-    this.#context = {
+    this.context = {
       self,
       voters,
       isColluding,
-      random: this.#random,
+      random: this.random,
       reorderedDigests: new Map(),
       savedMessages: new Map(),
     };
     const others = voters.filter((voter) => !spec.colluders.includes(voter));
     const isOdd = nextInt(seedRandom(spec.plan, 'sides'), 0, 1);
-    this.#targets = new Set(others.filter((_voter, i) => i % 2 === isOdd));
+    this.targets = new Set(others.filter((_voter, i) => i % 2 === isOdd));
   }
 
   /** Returns the messages to send to `to` in place of the process's outgoing message. */
   interceptSend(to: NodeId, target: InstanceName, message: unknown): readonly DelayedMessage[] {
-    const { mutator, spec } = this.#options;
-    mutator.recordProposal(message, this.#context);
-    return this.#applyStrategies(spec.strategies, to, target, message);
+    const { mutator, spec } = this.options;
+    mutator.recordProposal(message, this.context);
+    return this.applyStrategies(spec.strategies, to, target, message);
   }
 
   /**
@@ -109,18 +109,18 @@ export class ByzantineAdversary {
 
   /** Returns the extra messages that the node injects when it receives `message`. */
   onReceive(message: unknown): readonly InjectedMessage[] {
-    const { mutator, spec, voters, self } = this.#options;
-    mutator.recordProposal(message, this.#context);
+    const { mutator, spec, voters, self } = this.options;
+    mutator.recordProposal(message, this.context);
     return spec.strategies.flatMap((strategy, i) => {
       const injectsVotes =
-        strategy === 'vote-for-all' || (strategy === 'random' && nextBoolean(this.#random, 0.1));
+        strategy === 'vote-for-all' || (strategy === 'random' && nextBoolean(this.random, 0.1));
       if (!injectsVotes) return [];
       const laterStrategies = spec.strategies.slice(i + 1);
-      const votes = mutator.voteFor(message, this.#context).filter((vote) => this.#isNew(vote));
+      const votes = mutator.voteFor(message, this.context).filter((vote) => this.isNew(vote));
       const others = voters.filter((to) => to !== self);
       return votes.flatMap((vote) =>
         others.flatMap((to) =>
-          this.#applyStrategies(laterStrategies, to, serverInstanceName, vote).map((delayed) => ({
+          this.applyStrategies(laterStrategies, to, serverInstanceName, vote).map((delayed) => ({
             to,
             ...delayed,
           })),
@@ -130,7 +130,7 @@ export class ByzantineAdversary {
   }
 
   /** Passes a message through the given strategies in order. */
-  #applyStrategies(
+  private applyStrategies(
     among: readonly ByzantineStrategy[],
     to: NodeId,
     target: InstanceName,
@@ -139,92 +139,92 @@ export class ByzantineAdversary {
     let outgoing = immediately(message);
     for (const each of among) {
       outgoing = outgoing.flatMap((before) => {
-        const strategy = each === 'random' ? pickRandom(this.#random, this.#randomChoices) : each;
-        const after = this.#applyStrategy(strategy, to, target, before.message);
+        const strategy = each === 'random' ? pickRandom(this.random, this.randomChoices) : each;
+        const after = this.applyStrategy(strategy, to, target, before.message);
         return after.map((delayed) => ({ ...delayed, afterMs: before.afterMs + delayed.afterMs }));
       });
     }
     return outgoing;
   }
 
-  #isNew(vote: unknown): boolean {
+  private isNew(vote: unknown): boolean {
     const text = JSON.stringify(vote);
-    if (this.#injectedVotes.has(text)) return false;
-    this.#injectedVotes.add(text);
-    evictOldest(this.#injectedVotes, maxRememberedVotes);
+    if (this.injectedVotes.has(text)) return false;
+    this.injectedVotes.add(text);
+    evictOldest(this.injectedVotes, maxRememberedVotes);
     return true;
   }
 
-  #applyStrategy(
+  private applyStrategy(
     strategy: ByzantineStrategy,
     to: NodeId,
     target: InstanceName,
     message: unknown,
   ): readonly DelayedMessage[] {
-    const { kind } = this.#options.mutator.classify(message, this.#options.voters);
+    const { kind } = this.options.mutator.classify(message, this.options.voters);
     switch (strategy) {
       case 'silent':
         return [];
       case 'delaying':
-        return [{ message, afterMs: nextFloat(this.#random) * maxDelayMs }];
+        return [{ message, afterMs: nextFloat(this.random) * maxDelayMs }];
       case 'equivocating':
-        return this.#targets.has(to) ? this.#mutate(message, 'reorder') : immediately(message);
+        return this.targets.has(to) ? this.mutate(message, 'reorder') : immediately(message);
       case 'corrupt-digest':
-        return this.#mutate(
+        return this.mutate(
           message,
-          pickRandom(this.#random, ['alter-digest', 'alter-digest', 'alter-sequence'] as const),
+          pickRandom(this.random, ['alter-digest', 'alter-digest', 'alter-sequence'] as const),
         );
       case 'vote-for-all':
         return immediately(message);
       case 'forge-votes':
-        return this.#impersonateOthers(message);
+        return this.impersonateOthers(message);
       case 'replay':
-        return this.#replay(target, message);
+        return this.replay(target, message);
       case 'corrupt-view-change':
         return kind === 'view-change' || kind === 'new-view'
-          ? this.#mutate(message, 'omit')
+          ? this.mutate(message, 'omit')
           : immediately(message);
       case 'corrupt-checkpoint':
-        return this.#mutate(message, 'alter-state');
+        return this.mutate(message, 'alter-state');
       case 'corrupt-replies':
-        return this.#mutate(message, 'alter-result');
+        return this.mutate(message, 'alter-result');
       case 'targeted':
-        return this.#targets.has(to) ? this.#sabotage(message) : immediately(message);
+        return this.targets.has(to) ? this.sabotage(message) : immediately(message);
       case 'colluding':
-        return this.#collude(to, message);
+        return this.collude(to, message);
       case 'random':
         return immediately(message);
     }
   }
 
   /** Applies the mutation if it fits the message, and otherwise leaves the message unchanged. */
-  #mutate(message: unknown, mutation: MutationKind): readonly DelayedMessage[] {
-    return immediately(this.#options.mutator.mutate(message, mutation, this.#context) ?? message);
+  private mutate(message: unknown, mutation: MutationKind): readonly DelayedMessage[] {
+    return immediately(this.options.mutator.mutate(message, mutation, this.context) ?? message);
   }
 
   /** Drops or corrupts a message to a targeted node. */
-  #sabotage(message: unknown): readonly DelayedMessage[] {
-    if (nextBoolean(this.#random, 0.5)) return [];
-    return this.#mutate(
+  private sabotage(message: unknown): readonly DelayedMessage[] {
+    if (nextBoolean(this.random, 0.5)) return [];
+    return this.mutate(
       message,
-      pickRandom(this.#random, ['alter-digest', 'reorder', 'alter-result', 'alter-state'] as const),
+      pickRandom(this.random, ['alter-digest', 'reorder', 'alter-result', 'alter-state'] as const),
     );
   }
 
   /** Returns the message together with a forged copy in the name of every other voter. */
-  #impersonateOthers(message: unknown): readonly DelayedMessage[] {
-    const { mutator, voters, self } = this.#options;
+  private impersonateOthers(message: unknown): readonly DelayedMessage[] {
+    const { mutator, voters, self } = this.options;
     const forged = voters
       .filter((voter) => voter !== self)
-      .flatMap((voter) => mutator.impersonate(message, voter, this.#context) ?? []);
+      .flatMap((voter) => mutator.impersonate(message, voter, this.context) ?? []);
     return [message, ...forged].map((each) => ({ message: each, afterMs: 0 }));
   }
 
-  #replay(target: InstanceName, message: unknown): readonly DelayedMessage[] {
-    const past = this.#sentHistory.get(target) ?? [];
-    this.#sentHistory.set(target, past);
+  private replay(target: InstanceName, message: unknown): readonly DelayedMessage[] {
+    const past = this.sentHistory.get(target) ?? [];
+    this.sentHistory.set(target, past);
     const again =
-      past.length > 0 && nextBoolean(this.#random, replayChance) ? [pickRandom(this.#random, past)] : [];
+      past.length > 0 && nextBoolean(this.random, replayChance) ? [pickRandom(this.random, past)] : [];
     past.push(message);
     if (past.length > maxReplayHistory) past.shift();
     return [message, ...again].map((each) => ({ message: each, afterMs: 0 }));
@@ -235,12 +235,12 @@ export class ByzantineAdversary {
    * and votes in order to force a leader change. Once a colluder leads, they show each half of the correct
    * nodes a different order of requests, and vote for both.
    */
-  #collude(to: NodeId, message: unknown): readonly DelayedMessage[] {
-    const { mutator, spec, voters } = this.#options;
+  private collude(to: NodeId, message: unknown): readonly DelayedMessage[] {
+    const { mutator, spec, voters } = this.options;
     const { kind, leader } = mutator.classify(message, voters);
     if (kind !== 'proposal' && kind !== 'vote') return immediately(message);
     if (leader !== null && !spec.colluders.includes(leader)) return [];
-    return this.#targets.has(to) ? this.#mutate(message, 'reorder') : immediately(message);
+    return this.targets.has(to) ? this.mutate(message, 'reorder') : immediately(message);
   }
 }
 

@@ -14,37 +14,37 @@ export type FaultsCheckpoint = {
  * node.
  */
 export class FaultTable {
-  #entries: readonly FaultWithId[] = [];
-  #byLink = new Map<string, readonly FaultWithId<LinkFault>[]>();
-  readonly #touched = new Map<string, number>();
+  private entries: readonly FaultWithId[] = [];
+  private byLink = new Map<string, readonly FaultWithId<LinkFault>[]>();
+  private readonly touched = new Map<string, number>();
 
   /** Replaces all faults, keeping the counts of those that remain. */
   replace(entries: readonly FaultWithId[]): void {
-    this.#entries = entries;
-    this.#byLink.clear();
+    this.entries = entries;
+    this.byLink.clear();
     const ids = new Set(entries.map((entry) => entry.id));
-    for (const id of [...this.#touched.keys()]) if (!ids.has(id)) this.#touched.delete(id);
+    for (const id of [...this.touched.keys()]) if (!ids.has(id)) this.touched.delete(id);
   }
 
   checkpoint(): FaultsCheckpoint {
-    return { entries: this.#entries, touched: [...this.#touched] };
+    return { entries: this.entries, touched: [...this.touched] };
   }
 
   restore({ entries, touched }: FaultsCheckpoint): void {
     this.replace(entries);
-    for (const [fault, count] of touched) this.#touched.set(fault, count);
+    for (const [fault, count] of touched) this.touched.set(fault, count);
   }
 
   /** Returns the faults that apply to messages from `from` to `to`, in the order in which they were set. */
   faultsOnLink(from: NodeId, to: NodeId): readonly FaultWithId<LinkFault>[] {
-    if (this.#entries.length === 0) return [];
+    if (this.entries.length === 0) return [];
     const key = `${from}>${to}`;
-    let entries = this.#byLink.get(key);
+    let entries = this.byLink.get(key);
     if (entries === undefined) {
-      entries = this.#entries.filter((entry): entry is FaultWithId<LinkFault> =>
+      entries = this.entries.filter((entry): entry is FaultWithId<LinkFault> =>
         affectsLink(entry.fault, from, to),
       );
-      this.#byLink.set(key, entries);
+      this.byLink.set(key, entries);
     }
     return entries;
   }
@@ -55,11 +55,11 @@ export class FaultTable {
   }
 
   recordHit(entry: FaultWithId): void {
-    this.#touched.set(entry.id, (this.#touched.get(entry.id) ?? 0) + 1);
+    this.touched.set(entry.id, (this.touched.get(entry.id) ?? 0) + 1);
   }
 
   /** Returns the number of messages that each fault has affected at this node, by fault id. */
   counts(): { readonly [fault: string]: number } {
-    return Object.fromEntries(this.#touched);
+    return Object.fromEntries(this.touched);
   }
 }

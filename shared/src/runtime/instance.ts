@@ -73,134 +73,134 @@ export type InstanceCheckpoint = {
  * their results back as events.
  */
 export class Instance {
-  readonly #context: ProcessRunnerContext;
-  readonly #process: AnyProcess;
-  readonly #area: string;
-  readonly #events: QueuedEvent[] = [];
+  private readonly context: ProcessRunnerContext;
+  private readonly process: AnyProcess;
+  private readonly area: string;
+  private readonly events: QueuedEvent[] = [];
   /** User requests and other processes' outputs that arrived before the disk was open. */
-  readonly #earlyEvents: UntimedEvent[] = [];
-  readonly #pausedRequests: PausedRequests<RequestBody>;
-  readonly #timers: Timers;
-  readonly #heldSends = new SendAfterWriteQueue<Send>();
+  private readonly earlyEvents: UntimedEvent[] = [];
+  private readonly pausedRequests: PausedRequests<RequestBody>;
+  private readonly processTimers: Timers;
+  private readonly heldSends = new SendAfterWriteQueue<Send>();
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
-  #receivedSnapshot: Uint8Array | null = null;
-  #state: unknown;
-  readonly #stores: StoreWithTentativeCopy;
-  readonly #sessionExpiry: SessionExpiry;
-  #queries: Query[] = [];
-  #snapshot: LocalSnapshot | null = null;
-  #phase: 'opening' | 'running' | 'closed' = 'opening';
-  readonly #inputs: InputRecorder | null;
-  #draining = false;
-  #role = '';
+  private receivedSnapshot: Uint8Array | null = null;
+  private state: unknown;
+  private readonly stores: StoreWithTentativeCopy;
+  private readonly sessionExpiry: SessionExpiry;
+  private queries: Query[] = [];
+  private snapshot: LocalSnapshot | null = null;
+  private phase: 'opening' | 'running' | 'closed' = 'opening';
+  private readonly inputRecorder: InputRecorder | null;
+  private draining = false;
+  private role = '';
   /** The process's state as it was last written to the trace, as JSON. */
-  #lastTracedState = '';
+  private lastTracedState = '';
 
   constructor(process: AnyProcess, context: ProcessRunnerContext) {
-    this.#process = process;
-    this.#context = context;
-    this.#area = `${context.run}/${context.name}`;
-    this.#pausedRequests = new PausedRequests(context.clock, (request) => this.dispatch(request));
-    this.#timers = new Timers(context.localClock, (timer) => this.#onTimerFired(timer));
-    this.#stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);
-    this.#sessionExpiry = new SessionExpiry({
+    this.process = process;
+    this.context = context;
+    this.area = `${context.run}/${context.name}`;
+    this.pausedRequests = new PausedRequests(context.clock, (request) => this.dispatch(request));
+    this.processTimers = new Timers(context.localClock, (timer) => this.onTimerFired(timer));
+    this.stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);
+    this.sessionExpiry = new SessionExpiry({
       ...context.expiry,
       self: context.self,
       clock: context.localClock,
-      expirableSessions: () => this.#stores.committed.expirableSessions(),
+      expirableSessions: () => this.stores.committed.expirableSessions(),
       isRemoved: context.isRemoved,
-      leadershipStatus: () => this.#roleState(),
+      leadershipStatus: () => this.roleState(),
     });
     const { self, run, voters, options, seed, recordInputs, decode } = context;
-    this.#inputs = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
-    this.#state = process.create({ self, run, voters, options, seed });
+    this.inputRecorder = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
+    this.state = process.create({ self, run, voters, options, seed });
   }
 
   get running(): boolean {
-    return this.#phase === 'running';
+    return this.phase === 'running';
   }
 
   get digest(): string {
-    return this.#stores.committed.digest();
+    return this.stores.committed.digest();
   }
 
   /** Counts the clients by the chat message that each sent last, according to this node's store. */
   tally(): ChatValueCounts {
-    return this.#stores.committed.tally(this.#context.isRemoved);
+    return this.stores.committed.tally(this.context.isRemoved);
   }
 
   /** Call this when a node may have been removed, so that its client sessions expire promptly. */
   membershipChanged(): void {
-    this.#sessionExpiry.scheduleCheck();
+    this.sessionExpiry.scheduleCheck();
   }
 
   timers(): { readonly [timer: string]: RunningTimer } {
-    return this.#timers.running();
+    return this.processTimers.running();
   }
 
   observe(): Observation {
-    const observation = this.#process.observe(this.#state);
+    const observation = this.process.observe(this.state);
     return observation.lease === undefined
       ? observation
-      : { ...observation, lease: this.#toClusterTime(observation.lease) };
+      : { ...observation, lease: this.toClusterTime(observation.lease) };
   }
 
   /** Converts a lease's deadlines from the node's possibly skewed clock to cluster time. */
-  #toClusterTime({ heldUntilMs, grantedUntilMs }: LeaseStatus): LeaseStatus {
+  private toClusterTime({ heldUntilMs, grantedUntilMs }: LeaseStatus): LeaseStatus {
     const when = (ms: number | null): number | null =>
-      ms === null ? null : this.#context.localClock.toParentMs(ms);
+      ms === null ? null : this.context.localClock.toParentMs(ms);
     return { heldUntilMs: when(heldUntilMs), grantedUntilMs: when(grantedUntilMs) };
   }
 
   /** Queries this node's store as of its applied index. The read is not linearizable. */
   queryLocal(operation: Uint8Array): Uint8Array {
-    return this.#stores.committed.query(operation);
+    return this.stores.committed.query(operation);
   }
 
   /** Fires a running timer early. Returns false if no timer has that name. */
   fireTimer(timer: string): boolean {
-    return this.#timers.fireNow(timer);
+    return this.processTimers.fireNow(timer);
   }
 
   /** Returns a `state` trace event, or null if the state has not changed since the last call. */
   takeStateChange(): Extract<TraceEventBody, { type: 'state' }> | null {
     const body = { type: 'state', observation: this.observe(), timers: this.timers() } as const;
     const serialised = JSON.stringify(body);
-    if (serialised === this.#lastTracedState) return null;
-    this.#lastTracedState = serialised;
+    if (serialised === this.lastTracedState) return null;
+    this.lastTracedState = serialised;
     return body;
   }
 
   /** Returns the recorded inputs of the `Process`, or null if recording is off. */
   inputs(): InputRecording | null {
-    return this.#inputs?.recording(this.#state) ?? null;
+    return this.inputRecorder?.recording(this.state) ?? null;
   }
 
   /** Opens the disk area, recovers the store and dispatches `start` to the `Process`. */
   start(opened: () => void): void {
-    this.#context.disk.open(this.#area, (error, contents) => {
-      if (this.#phase === 'closed') return;
-      if (error !== null) return this.#context.fail('its disk could not be opened', error);
+    this.context.disk.open(this.area, (error, contents) => {
+      if (this.phase === 'closed') return;
+      if (error !== null) return this.context.fail('its disk could not be opened', error);
       // Check for sleep before this `Process` starts: `start` must be its first event, and it has no timing
       // assumptions yet.
-      this.#context.detectSleep();
-      this.#guard(() => {
-        if (this.#isClosed()) return;
+      this.context.detectSleep();
+      this.guard(() => {
+        if (this.isClosed()) return;
         const disk = decodeDiskContents(
           contents,
-          this.#context.usesSnapshotDigests ? computeSnapshotDigest : undefined,
+          this.context.usesSnapshotDigests ? computeSnapshotDigest : undefined,
         );
         if (contents.snapshot !== null) {
-          this.#stores.committed.restore(contents.snapshot.data);
-          this.#retainSnapshot(contents.snapshot.index, contents.snapshot.data);
+          this.stores.committed.restore(contents.snapshot.data);
+          this.retainSnapshot(contents.snapshot.index, contents.snapshot.data);
         }
-        this.#phase = 'running';
+        this.phase = 'running';
         const recovered = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
-        this.#context.trace({ type: 'started', recovered });
-        if (contents.snapshot !== null) this.#traceRestored(contents.snapshot.index);
+        this.context.trace({ type: 'started', recovered });
+        if (contents.snapshot !== null) this.traceRestored(contents.snapshot.index);
         this.dispatch({ type: 'start', disk });
         opened();
-        for (const event of this.#earlyEvents.splice(0)) {
+        for (const event of this.earlyEvents.splice(0)) {
           if (isRequest(event)) this.request(event);
           else this.dispatch(event);
         }
@@ -210,51 +210,51 @@ export class Instance {
 
   /** Takes a checkpoint. The cluster must be paused, with no disk or crypto operation pending. */
   checkpoint(): InstanceCheckpoint {
-    assert(this.running && !this.#draining, 'a checkpoint is taken between the steps of a running instance');
+    assert(this.running && !this.draining, 'a checkpoint is taken between the steps of a running instance');
     return {
-      state: this.#state,
-      timers: this.#timers.checkpoint(),
-      lastDurable: this.#heldSends.lastDurable,
-      stores: this.#stores.checkpoint(),
-      sessionExpiry: this.#sessionExpiry.checkpoint(),
-      queries: this.#queries,
-      snapshot: this.#snapshot,
-      pausedRequests: this.#pausedRequests.checkpoint(),
-      role: this.#role,
-      lastTracedState: this.#lastTracedState,
+      state: this.state,
+      timers: this.processTimers.checkpoint(),
+      lastDurable: this.heldSends.lastDurable,
+      stores: this.stores.checkpoint(),
+      sessionExpiry: this.sessionExpiry.checkpoint(),
+      queries: this.queries,
+      snapshot: this.snapshot,
+      pausedRequests: this.pausedRequests.checkpoint(),
+      role: this.role,
+      lastTracedState: this.lastTracedState,
     };
   }
 
   /** Resumes from a checkpoint instead of calling `start`. The `Process` cannot observe the difference. */
   restore(checkpoint: InstanceCheckpoint): void {
     // The disk queues any writes until the area is open.
-    this.#context.disk.open(this.#area, (error) => {
-      if (error !== null && !this.#isClosed()) this.#context.fail('its disk could not be opened', error);
+    this.context.disk.open(this.area, (error) => {
+      if (error !== null && !this.isClosed()) this.context.fail('its disk could not be opened', error);
     });
-    this.#state = checkpoint.state;
-    this.#timers.restore(checkpoint.timers);
-    this.#heldSends.restore(checkpoint.lastDurable);
-    this.#stores.restore(checkpoint.stores);
-    this.#sessionExpiry.restore(checkpoint.sessionExpiry);
-    this.#queries = [...checkpoint.queries];
-    this.#snapshot = checkpoint.snapshot;
-    this.#pausedRequests.restore(checkpoint.pausedRequests);
-    this.#role = checkpoint.role;
-    this.#lastTracedState = checkpoint.lastTracedState;
-    this.#phase = 'running';
+    this.state = checkpoint.state;
+    this.processTimers.restore(checkpoint.timers);
+    this.heldSends.restore(checkpoint.lastDurable);
+    this.stores.restore(checkpoint.stores);
+    this.sessionExpiry.restore(checkpoint.sessionExpiry);
+    this.queries = [...checkpoint.queries];
+    this.snapshot = checkpoint.snapshot;
+    this.pausedRequests.restore(checkpoint.pausedRequests);
+    this.role = checkpoint.role;
+    this.lastTracedState = checkpoint.lastTracedState;
+    this.phase = 'running';
   }
 
   /**
    * Writes the store's digest to the trace after a snapshot is restored, so that the UI need not wait for the
    * next entry.
    */
-  #traceRestored(index: number): void {
-    this.#sessionExpiry.scheduleCheck();
-    this.#context.trace({
+  private traceRestored(index: number): void {
+    this.sessionExpiry.scheduleCheck();
+    this.context.trace({
       type: 'applied',
       first: index,
       last: index,
-      digest: this.#stores.committed.digest(),
+      digest: this.stores.committed.digest(),
     });
   }
 
@@ -263,142 +263,142 @@ export class Instance {
    * The caller limits the number of pending requests.
    */
   request(event: RequestBody): void {
-    if (this.#phase === 'opening') this.#earlyEvents.push(event);
+    if (this.phase === 'opening') this.earlyEvents.push(event);
     // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
     // state.
-    else if (this.#context.clock.paused) this.#pausedRequests.add(event);
+    else if (this.context.clock.paused) this.pausedRequests.add(event);
     else this.dispatch(event);
   }
 
   /** Dispatches an event from another process on this node, deferring it until this process has started. */
   dispatchLocal(event: UntimedEvent): void {
-    if (this.#phase !== 'opening') return this.dispatch(event);
+    if (this.phase !== 'opening') return this.dispatch(event);
     assert(
-      this.#earlyEvents.length < maxEventsBeforeStart,
+      this.earlyEvents.length < maxEventsBeforeStart,
       'the number of events queued before the disk is open stays bounded',
     );
-    this.#earlyEvents.push(event);
+    this.earlyEvents.push(event);
   }
 
   /** Stops the instance. Writes in progress may still reach the disk. */
   close(): void {
-    this.#phase = 'closed';
-    this.#timers.cancelAll();
-    this.#sessionExpiry.close();
-    this.#events.length = 0;
-    this.#earlyEvents.length = 0;
-    this.#heldSends.clear();
-    this.#receivedSnapshot = null;
+    this.phase = 'closed';
+    this.processTimers.cancelAll();
+    this.sessionExpiry.close();
+    this.events.length = 0;
+    this.earlyEvents.length = 0;
+    this.heldSends.clear();
+    this.receivedSnapshot = null;
   }
 
   /** Passes an event to the `Process`, followed in order by any events that its effects cause. */
   dispatch(body: UntimedEvent, frame: Uint8Array | null = null): void {
-    this.#enqueue({ body, frame });
+    this.enqueue({ body, frame });
   }
 
-  #enqueue(queued: QueuedEvent): void {
-    if (this.#phase !== 'running') return;
-    if (this.#draining) {
-      this.#events.push(queued);
+  private enqueue(queued: QueuedEvent): void {
+    if (this.phase !== 'running') return;
+    if (this.draining) {
+      this.events.push(queued);
       return;
     }
-    this.#context.detectSleep();
+    this.context.detectSleep();
     if (!this.running) return;
-    this.#events.push(queued);
-    this.#drain();
+    this.events.push(queued);
+    this.drain();
   }
 
   /** Queues an event that the current step or disk write has caused, to be dispatched afterwards. */
-  #enqueueFollowUp(body: UntimedEvent): void {
-    this.#events.push({ body });
+  private enqueueFollowUp(body: UntimedEvent): void {
+    this.events.push({ body });
   }
 
-  #drain(): void {
-    this.#draining = true;
-    this.#guard(() => {
-      for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift()) this.#step(next);
+  private drain(): void {
+    this.draining = true;
+    this.guard(() => {
+      for (let next = this.events.shift(); next !== undefined; next = this.events.shift()) this.step(next);
     });
-    this.#draining = false;
+    this.draining = false;
   }
 
   /** Delivers a completely received snapshot together with the message that announced it. */
   deliverSnapshot(from: NodeId, message: unknown, data: Uint8Array): void {
-    this.#enqueue({
-      body: { type: 'deliver', from, message, snapshot: this.#digestField(data) },
+    this.enqueue({
+      body: { type: 'deliver', from, message, snapshot: this.digestField(data) },
       snapshot: data,
     });
   }
 
-  #digestField(data: Uint8Array): { readonly digest?: string } {
-    return this.#context.usesSnapshotDigests ? { digest: computeSnapshotDigest(data) } : {};
+  private digestField(data: Uint8Array): { readonly digest?: string } {
+    return this.context.usesSnapshotDigests ? { digest: computeSnapshotDigest(data) } : {};
   }
 
   /** Returns whether the instance is closed. A method avoids TypeScript's narrowing of the field. */
-  #isClosed(): boolean {
-    return this.#phase === 'closed';
+  private isClosed(): boolean {
+    return this.phase === 'closed';
   }
 
-  #guard(work: () => void): void {
+  private guard(work: () => void): void {
     try {
       work();
     } catch (cause) {
-      this.#context.fail(
+      this.context.fail(
         'an internal assertion failed',
         cause instanceof Error ? cause : new Error(String(cause)),
       );
     }
   }
 
-  #step({ body, frame = null, snapshot = null }: QueuedEvent): void {
-    const event: AnyEvent = { ...body, now: this.#context.localClock.nowMs() };
-    this.#inputs?.record(this.#state, event, frame);
-    if (event.type === 'clockJumped') this.#sessionExpiry.reset();
-    const effects = this.#process.step(this.#state, event);
-    this.#context.onStep?.(this.#state, event, effects);
-    this.#receivedSnapshot = snapshot;
+  private step({ body, frame = null, snapshot = null }: QueuedEvent): void {
+    const event: AnyEvent = { ...body, now: this.context.localClock.nowMs() };
+    this.inputRecorder?.record(this.state, event, frame);
+    if (event.type === 'clockJumped') this.sessionExpiry.reset();
+    const effects = this.process.step(this.state, event);
+    this.context.onStep?.(this.state, event, effects);
+    this.receivedSnapshot = snapshot;
     for (const effect of effects) {
-      if (this.#phase !== 'running') return;
-      this.#performEffect(effect);
+      if (this.phase !== 'running') return;
+      this.performEffect(effect);
     }
-    this.#receivedSnapshot = null;
-    if (this.#context.tracing) this.#traceRole();
-    this.#context.stepped(effects);
+    this.receivedSnapshot = null;
+    if (this.context.tracing) this.traceRole();
+    this.context.stepped(effects);
   }
 
-  #roleState(): LeadershipStatus {
-    return this.#process.leadershipStatus?.(this.#state) ?? this.observe();
+  private roleState(): LeadershipStatus {
+    return this.process.leadershipStatus?.(this.state) ?? this.observe();
   }
 
   /**
    * Writes a change of the node's role to the trace immediately. Other state changes wait for the next
    * `state` event.
    */
-  #traceRole(): void {
-    const { role, epoch, leader } = this.#roleState();
+  private traceRole(): void {
+    const { role, epoch, leader } = this.roleState();
     const key = `${role} ${epoch} ${leader}`;
-    if (key === this.#role) return;
-    this.#role = key;
-    this.#context.trace({ type: 'role', role, epoch, leader });
+    if (key === this.role) return;
+    this.role = key;
+    this.context.trace({ type: 'role', role, epoch, leader });
   }
 
-  #performEffect(effect: AnyEffect): void {
-    const context = this.#context;
+  private performEffect(effect: AnyEffect): void {
+    const context = this.context;
     switch (effect.type) {
       case 'send':
-        return this.#send(effect);
+        return this.send(effect);
       case 'persist':
-        this.#traceWritten(effect.ops);
-        return this.#persist(effect.write, encodeDiskOps(effect.ops));
+        this.traceWritten(effect.ops);
+        return this.persist(effect.write, encodeDiskOps(effect.ops));
       case 'setTimer':
-        return this.#timers.set(effect.timer, effect.afterMs);
+        return this.processTimers.set(effect.timer, effect.afterMs);
       case 'cancelTimer':
-        return this.#timers.cancel(effect.timer);
+        return this.processTimers.cancel(effect.timer);
       case 'commit':
-        return this.#apply(effect);
+        return this.apply(effect);
       case 'rollback':
-        return this.#stores.rollback();
+        return this.stores.rollback();
       case 'query':
-        return this.#query(effect);
+        return this.query(effect);
       case 'reply':
         return context.answer(effect.request, effect.result);
       case 'refuse':
@@ -412,12 +412,12 @@ export class Instance {
       case 'disconnect':
         return context.connect(effect.peer, false);
       case 'takeSnapshot':
-        return this.#takeSnapshot(effect);
+        return this.takeSnapshot(effect);
       case 'sendSnapshot':
-        assert(this.#snapshot !== null, 'a snapshot is sent only after one was taken');
-        return context.sendSnapshot(effect.to, effect.message, this.#snapshot);
+        assert(this.snapshot !== null, 'a snapshot is sent only after one was taken');
+        return context.sendSnapshot(effect.to, effect.message, this.snapshot);
       case 'installSnapshot':
-        return this.#installSnapshot(effect);
+        return this.installSnapshot(effect);
       case 'note':
         return context.trace({ type: 'note', code: effect.code, data: effect.data });
       default:
@@ -425,73 +425,73 @@ export class Instance {
     }
   }
 
-  #traceWritten(ops: readonly DiskOp[]): void {
-    const { tracing, entryIn, reportEntries, onDiskWrite } = this.#context;
+  private traceWritten(ops: readonly DiskOp[]): void {
+    const { tracing, entryIn, reportEntries, onDiskWrite } = this.context;
     if (!tracing) return;
     onDiskWrite(ops);
-    if (entryIn === null || !this.#isLeader()) return;
+    if (entryIn === null || !this.isLeader()) return;
     reportEntries(ops.flatMap((op) => entryIn(op) ?? []));
   }
 
-  #isLeader(): boolean {
-    return this.#roleState().leader === this.#context.self;
+  private isLeader(): boolean {
+    return this.roleState().leader === this.context.self;
   }
 
-  #persist(write: WriteId, ops: readonly EncodedDiskOp[]): void {
-    assert(write > this.#heldSends.lastDurable, 'write ids increase');
-    this.#context.disk.write(this.#area, ops, (error) => {
-      if (this.#phase === 'closed') return;
-      if (error !== null) return this.#context.fail('its disk could not write', error);
-      this.#context.trace({ type: 'persisted', write, ops: ops.length });
+  private persist(write: WriteId, ops: readonly EncodedDiskOp[]): void {
+    assert(write > this.heldSends.lastDurable, 'write ids increase');
+    this.context.disk.write(this.area, ops, (error) => {
+      if (this.phase === 'closed') return;
+      if (error !== null) return this.context.fail('its disk could not write', error);
+      this.context.trace({ type: 'persisted', write, ops: ops.length });
       // Release the held messages first, so that they precede whatever the `Process` sends next.
-      this.#guard(() => {
-        for (const effect of this.#heldSends.release(write)) this.#emit(effect);
+      this.guard(() => {
+        for (const effect of this.heldSends.release(write)) this.emit(effect);
       });
       this.dispatch({ type: 'persisted', write });
     });
   }
 
-  #send(effect: Send): void {
-    const held = this.#heldSends.hold(effect);
-    if (held === 'due') this.#emit(effect);
-    else if (held === 'lost') this.#context.overflow(effect.to);
+  private send(effect: Send): void {
+    const held = this.heldSends.hold(effect);
+    if (held === 'due') this.emit(effect);
+    else if (held === 'lost') this.context.overflow(effect.to);
   }
 
-  #emit({ to, instance, message }: Send): void {
-    const { self, name, send } = this.#context;
+  private emit({ to, instance, message }: Send): void {
+    const { self, name, send } = this.context;
     if (to === self && (instance ?? name) === name) this.dispatch({ type: 'deliver', from: self, message });
     else send(to, instance ?? name, message);
   }
 
-  #onTimerFired(timer: string): void {
-    this.#context.trace({ type: 'timerFired', timer });
+  private onTimerFired(timer: string): void {
+    this.context.trace({ type: 'timerFired', timer });
     this.dispatch({ type: 'timeout', timer });
   }
 
-  #apply({ entries, isTentative }: Commit): void {
+  private apply({ entries, isTentative }: Commit): void {
     if (isTentative) {
-      this.#enqueueFollowUp({ type: 'executed', ...this.#stores.execute(entries), isTentative });
+      this.enqueueFollowUp({ type: 'executed', ...this.stores.execute(entries), isTentative });
       return;
     }
     const first = entries[0];
     const last = entries.at(-1);
     if (first === undefined || last === undefined) return;
-    const outcomes = this.#stores.commit(entries);
-    const digest = this.#stores.committed.digest();
-    this.#context.trace({ type: 'applied', first: first.index, last: last.index, digest });
-    if (this.#context.tracing) {
-      this.#context.committed(entries);
-      if (this.#context.entryIn === null || this.#isLeader())
-        this.#context.reportEntries(entries.filter(isCommand));
-      this.#traceBroadcasts(entries, outcomes);
+    const outcomes = this.stores.commit(entries);
+    const digest = this.stores.committed.digest();
+    this.context.trace({ type: 'applied', first: first.index, last: last.index, digest });
+    if (this.context.tracing) {
+      this.context.committed(entries);
+      if (this.context.entryIn === null || this.isLeader())
+        this.context.reportEntries(entries.filter(isCommand));
+      this.traceBroadcasts(entries, outcomes);
     }
-    this.#sessionExpiry.scheduleCheck();
-    this.#enqueueFollowUp({ type: 'executed', outcomes, digest });
-    this.#answerQueries();
+    this.sessionExpiry.scheduleCheck();
+    this.enqueueFollowUp({ type: 'executed', outcomes, digest });
+    this.answerQueries();
   }
 
   /** Writes a `delivery` trace event for each broadcast command among these committed log entries. */
-  #traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
+  private traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
     entries.forEach(({ index, command }, i) => {
       const broadcast =
         command === null
@@ -501,67 +501,67 @@ export class Instance {
       const { from: origin, payload } = broadcast;
       const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
       // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
-      this.#context.trace(toDeliveryEvent(delivery, true));
+      this.context.trace(toDeliveryEvent(delivery, true));
     });
   }
 
-  #query(effect: Query): void {
-    assert(this.#queries.length < maxPendingQueries, 'queries that wait for the store stay bounded');
-    this.#queries.push(effect);
-    this.#answerQueries();
+  private query(effect: Query): void {
+    assert(this.queries.length < maxPendingQueries, 'queries that wait for the store stay bounded');
+    this.queries.push(effect);
+    this.answerQueries();
   }
 
-  #answerQueries(): void {
-    if (this.#queries.length === 0) return;
-    const index = this.#stores.committed.appliedIndex;
-    const due = this.#queries.filter((query) => query.atIndex <= index);
+  private answerQueries(): void {
+    if (this.queries.length === 0) return;
+    const index = this.stores.committed.appliedIndex;
+    const due = this.queries.filter((query) => query.atIndex <= index);
     if (due.length === 0) return;
-    this.#queries = this.#queries.filter((query) => query.atIndex > index);
+    this.queries = this.queries.filter((query) => query.atIndex > index);
     for (const { query, operation } of due) {
-      this.#enqueueFollowUp({
+      this.enqueueFollowUp({
         type: 'queried',
         query,
         index,
-        result: this.#stores.committed.query(operation),
+        result: this.stores.committed.query(operation),
       });
     }
   }
 
-  #takeSnapshot({ index, meta, ops }: Extract<AnyEffect, { type: 'takeSnapshot' }>): void {
-    assert(index === this.#stores.committed.appliedIndex, 'a snapshot is taken of what has been applied');
-    const data = this.#stores.committed.snapshot();
-    this.#writeSnapshot(index, meta, data, ops, () => {
-      this.#context.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
-      this.dispatch({ type: 'snapshotTaken', index, ...this.#digestField(data) });
+  private takeSnapshot({ index, meta, ops }: Extract<AnyEffect, { type: 'takeSnapshot' }>): void {
+    assert(index === this.stores.committed.appliedIndex, 'a snapshot is taken of what has been applied');
+    const data = this.stores.committed.snapshot();
+    this.writeSnapshot(index, meta, data, ops, () => {
+      this.context.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
+      this.dispatch({ type: 'snapshotTaken', index, ...this.digestField(data) });
     });
   }
 
-  #installSnapshot(effect: Extract<AnyEffect, { type: 'installSnapshot' }>): void {
+  private installSnapshot(effect: Extract<AnyEffect, { type: 'installSnapshot' }>): void {
     const { index, meta, ops } = effect;
-    const data = this.#receivedSnapshot;
+    const data = this.receivedSnapshot;
     assert(data !== null, 'a snapshot is installed once, in the step that receives it');
-    this.#receivedSnapshot = null;
-    const restored = this.#stores.create();
+    this.receivedSnapshot = null;
+    const restored = this.stores.create();
     try {
       restored.restore(data);
       assert(restored.appliedIndex === index, 'a snapshot ends at the index that its message announces');
     } catch (cause) {
       const reason = cause instanceof Error ? cause.message : String(cause);
-      this.#context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
-      this.#enqueueFollowUp({ type: 'snapshotRejected', reason });
+      this.context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
+      this.enqueueFollowUp({ type: 'snapshotRejected', reason });
       return;
     }
-    this.#writeSnapshot(index, meta, data, ops, () => {
-      this.#stores.replace(restored);
-      this.#context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
-      this.#traceRestored(index);
+    this.writeSnapshot(index, meta, data, ops, () => {
+      this.stores.replace(restored);
+      this.context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
+      this.traceRestored(index);
       this.dispatch({ type: 'snapshotInstalled', index });
-      this.#guard(() => this.#answerQueries());
-      this.#drain();
+      this.guard(() => this.answerQueries());
+      this.drain();
     });
   }
 
-  #writeSnapshot(
+  private writeSnapshot(
     index: Index,
     meta: unknown,
     data: Uint8Array,
@@ -572,17 +572,17 @@ export class Instance {
       { kind: 'snapshot', index, meta: encodeValue(meta), data },
       ...encodeDiskOps(ops),
     ];
-    this.#context.disk.write(this.#area, stored, (error) => {
-      if (this.#phase === 'closed') return;
-      if (error !== null) return this.#context.fail('its disk could not write a snapshot', error);
-      this.#retainSnapshot(index, data);
+    this.context.disk.write(this.area, stored, (error) => {
+      if (this.phase === 'closed') return;
+      if (error !== null) return this.context.fail('its disk could not write a snapshot', error);
+      this.retainSnapshot(index, data);
       done();
     });
   }
 
-  #retainSnapshot(index: Index, data: Uint8Array): void {
-    const serial = (this.#snapshot?.serial ?? 0) + 1;
-    this.#snapshot = { serial, index, data };
+  private retainSnapshot(index: Index, data: Uint8Array): void {
+    const serial = (this.snapshot?.serial ?? 0) + 1;
+    this.snapshot = { serial, index, data };
   }
 }
 

@@ -11,36 +11,36 @@ export type PausedRequestsCheckpoint<Request> = readonly (readonly [request: Req
  * Holds user requests that were submitted while the cluster was paused, and dispatches them when it resumes.
  */
 export class PausedRequests<Request> {
-  readonly #clock: ClusterClock;
-  readonly #dispatch: (request: Request) => void;
-  readonly #timers = new Map<Request, CancelCallback>();
+  private readonly clock: ClusterClock;
+  private readonly dispatch: (request: Request) => void;
+  private readonly timers = new Map<Request, CancelCallback>();
 
   constructor(clock: ClusterClock, dispatch: (request: Request) => void) {
-    this.#clock = clock;
-    this.#dispatch = dispatch;
+    this.clock = clock;
+    this.dispatch = dispatch;
   }
 
   add(request: Request): void {
-    const cancel = this.#clock.schedule(0, () => this.#release(request));
-    this.#timers.set(request, cancel);
+    const cancel = this.clock.schedule(0, () => this.release(request));
+    this.timers.set(request, cancel);
   }
 
   checkpoint(): PausedRequestsCheckpoint<Request> {
-    return [...this.#timers].flatMap(([request, cancel]) => {
-      const at = this.#clock.positionOf(cancel);
+    return [...this.timers].flatMap(([request, cancel]) => {
+      const at = this.clock.positionOf(cancel);
       return at === null ? [] : [[request, at] as const];
     });
   }
 
   restore(checkpoint: PausedRequestsCheckpoint<Request>): void {
     for (const [request, at] of checkpoint) {
-      const cancel = this.#clock.scheduleAt(at, () => this.#release(request));
-      this.#timers.set(request, cancel);
+      const cancel = this.clock.scheduleAt(at, () => this.release(request));
+      this.timers.set(request, cancel);
     }
   }
 
-  #release(request: Request): void {
-    this.#timers.delete(request);
-    this.#dispatch(request);
+  private release(request: Request): void {
+    this.timers.delete(request);
+    this.dispatch(request);
   }
 }

@@ -60,98 +60,98 @@ export class Run {
   /** The node's local clock in this run, used by its processes and their timers. Clock faults apply to it. */
   readonly clock: ClusterClock;
   readonly spec: RunSpec;
-  readonly #context: RuntimeContext;
-  readonly #random: RandomState;
-  readonly #authorisation: SenderAuthorisation;
-  readonly #links: FaultyLinks;
-  readonly #signing: MessageSigner;
-  readonly #transmitter: Transmitter;
-  readonly #outbound: OutboundPipeline;
-  readonly #instances = new Map<InstanceName, Instance>();
-  readonly #inbound: InboundPipeline;
-  readonly #snapshots: SnapshotExchange;
-  readonly #equivocationDetector: EquivocationDetector;
-  readonly #requests = new UserRequests();
-  readonly #recentCommands = new RecentCommands();
-  readonly #commandReporter = new CommandReporter();
-  readonly #proposalReporter = new ProposalReporter();
-  readonly #clockFaults: ClockFaults;
-  readonly #connectionRequests = new Map<InstanceName, ConnectionRequests>();
-  readonly #pendingIo = new PendingIoTracker();
+  private readonly context: RuntimeContext;
+  private readonly random: RandomState;
+  private readonly authorisation: SenderAuthorisation;
+  private readonly links: FaultyLinks;
+  private readonly signing: MessageSigner;
+  private readonly transmitter: Transmitter;
+  private readonly outbound: OutboundPipeline;
+  private readonly instancesByName = new Map<InstanceName, Instance>();
+  private readonly inbound: InboundPipeline;
+  private readonly snapshots: SnapshotExchange;
+  private readonly equivocationDetector: EquivocationDetector;
+  private readonly requests = new UserRequests();
+  private readonly recent = new RecentCommands();
+  private readonly commandReporter = new CommandReporter();
+  private readonly proposalReporter = new ProposalReporter();
+  private readonly clockFaults: ClockFaults;
+  private readonly connectionRequests = new Map<InstanceName, ConnectionRequests>();
+  private readonly pendingIo = new PendingIoTracker();
   /** Snapshots that this node is delaying or withholding because it is Byzantine. */
-  readonly #withheldSnapshots = new Set<OutgoingSnapshot>();
-  readonly #peersUp = new Set<NodeId>();
-  #milestone: { readonly watch: PauseTriggerDetector; readonly reached: () => void } | null = null;
-  #closed = false;
+  private readonly withheldSnapshots = new Set<OutgoingSnapshot>();
+  private readonly peersUp = new Set<NodeId>();
+  private milestone: { readonly watch: PauseTriggerDetector; readonly reached: () => void } | null = null;
+  private closed = false;
 
   constructor(spec: RunSpec, runtime: RuntimeContext) {
-    const context = { ...runtime, ports: this.#pendingIo.wrapPorts(runtime.ports) };
+    const context = { ...runtime, ports: this.pendingIo.wrapPorts(runtime.ports) };
     this.spec = spec;
-    this.#context = context;
-    this.#random = seedRandom(context.seed, spec.run);
-    this.#authorisation = new SenderAuthorisation(spec, context);
-    this.#links = new FaultyLinks(context.self, this.#random);
+    this.context = context;
+    this.random = seedRandom(context.seed, spec.run);
+    this.authorisation = new SenderAuthorisation(spec, context);
+    this.links = new FaultyLinks(context.self, this.random);
     this.clock = new ClusterClock(context.clock, context.clock.nowMs());
-    this.#clockFaults = new ClockFaults(context.self, this.clock);
+    this.clockFaults = new ClockFaults(context.self, this.clock);
     const { self, room, ports } = context;
     const { run, protocol, voters, options } = spec;
     const maxParts = protocol.signed?.maxStatements?.(voters.length, options) ?? maxSignaturesPerMessage;
-    this.#signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
-    this.#transmitter = new Transmitter({
+    this.signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
+    this.transmitter = new Transmitter({
       runtime: context,
       spec,
-      links: this.#links,
-      trace: (name, body) => this.#trace(name, body),
-      onFaultHits: (name, message, hits) => this.#traceFaultHits(name, message, hits),
-      lost: (name, message, from, to, reason) => this.#lost(name, message, from, to, reason),
+      links: this.links,
+      trace: (name, body) => this.trace(name, body),
+      onFaultHits: (name, message, hits) => this.traceFaultHits(name, message, hits),
+      lost: (name, message, from, to, reason) => this.lost(name, message, from, to, reason),
     });
-    this.#outbound = new OutboundPipeline({
+    this.outbound = new OutboundPipeline({
       self,
       protocol,
       voters,
-      random: this.#random,
-      signing: this.#signing,
+      random: this.random,
+      signing: this.signing,
       schedule: (afterMs, then) => void context.clock.schedule(afterMs, then),
-      transmit: (name, to, target, message) => this.#transmitter.transmit(name, to, target, message),
-      overflow: (name, to) => this.#transmitter.traceOverflow(name, to),
+      transmit: (name, to, target, message) => this.transmitter.transmit(name, to, target, message),
+      overflow: (name, to) => this.transmitter.traceOverflow(name, to),
     });
-    this.#inbound = new InboundPipeline({
+    this.inbound = new InboundPipeline({
       runtime: context,
       spec,
-      authorisation: this.#authorisation,
-      links: this.#links,
-      signing: this.#signing,
-      trace: (name, body) => this.#trace(name, body),
-      onFaultHits: (name, message, hits) => this.#traceFaultHits(name, message, hits),
-      lost: (name, message, from, to, reason) => this.#lost(name, message, from, to, reason),
-      transitMs: (fullMs) => this.#transitMs(fullMs),
-      deliver: (name, from, arrived) => context.runForPeer(from, () => this.#deliver(name, from, arrived)),
-      onSnapshotDequeued: (name, from) => this.#snapshots.onDequeued(name, from),
+      authorisation: this.authorisation,
+      links: this.links,
+      signing: this.signing,
+      trace: (name, body) => this.trace(name, body),
+      onFaultHits: (name, message, hits) => this.traceFaultHits(name, message, hits),
+      lost: (name, message, from, to, reason) => this.lost(name, message, from, to, reason),
+      transitMs: (fullMs) => this.transitMs(fullMs),
+      deliver: (name, from, arrived) => context.runForPeer(from, () => this.deliver(name, from, arrived)),
+      onSnapshotDequeued: (name, from) => this.snapshots.onDequeued(name, from),
     });
-    this.#snapshots = new SnapshotExchange({
+    this.snapshots = new SnapshotExchange({
       runtime: context,
       spec,
-      links: this.#links,
-      signing: this.#signing,
-      instance: (name) => this.#instances.get(name),
-      trace: (name, body) => this.#trace(name, body),
-      transitMs: (fullMs) => this.#transitMs(fullMs),
-      onArrive: (name, from, snapshot) => this.#inbound.receiveSnapshot(name, from, snapshot),
+      links: this.links,
+      signing: this.signing,
+      instance: (name) => this.instancesByName.get(name),
+      trace: (name, body) => this.trace(name, body),
+      transitMs: (fullMs) => this.transitMs(fullMs),
+      onArrive: (name, from, snapshot) => this.inbound.receiveSnapshot(name, from, snapshot),
     });
-    this.#equivocationDetector = new EquivocationDetector({
+    this.equivocationDetector = new EquivocationDetector({
       runtime: context,
       spec,
-      links: this.#links,
-      colluders: () => this.#outbound.colluders,
-      trace: (body) => this.#trace(serverInstanceName, body),
-      transitMs: (fullMs) => this.#transitMs(fullMs),
+      links: this.links,
+      colluders: () => this.outbound.colluders,
+      trace: (body) => this.trace(serverInstanceName, body),
+      transitMs: (fullMs) => this.transitMs(fullMs),
     });
-    for (const name of spec.instances) this.#add(name);
+    for (const name of spec.instances) this.add(name);
   }
 
   /** Loads each process's data from disk and calls `ready` once all processes have started. */
   start(ready: () => void): void {
-    this.#open([...this.#instances.values()], ready);
+    this.open([...this.instancesByName.values()], ready);
   }
 
   /**
@@ -159,20 +159,20 @@ export class Run {
    * during a run.
    */
   extend(names: readonly InstanceName[]): void {
-    const missing = names.filter((name) => !this.#instances.has(name));
-    this.#open(
-      missing.map((name) => this.#add(name)),
+    const missing = names.filter((name) => !this.instancesByName.has(name));
+    this.open(
+      missing.map((name) => this.add(name)),
       () => undefined,
     );
   }
 
-  #open(instances: readonly Instance[], ready: () => void): void {
+  private open(instances: readonly Instance[], ready: () => void): void {
     let waiting = instances.length;
     for (const instance of instances) {
       instance.start(() => {
-        notifyProtocolOfClockSpeed(this, this.#context.clock);
-        for (const peer of this.#peersUp) {
-          if (!this.#links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
+        notifyProtocolOfClockSpeed(this, this.context.clock);
+        for (const peer of this.peersUp) {
+          if (!this.links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
         }
         waiting -= 1;
         if (waiting === 0) ready();
@@ -182,14 +182,14 @@ export class Run {
 
   /** Stops the run. Pending requests fail with `stopped`. */
   close(): void {
-    this.#closed = true;
-    this.#outbound.close();
-    this.#snapshots.close();
-    this.#equivocationDetector.close();
-    this.#inbound.close();
-    for (const instance of this.#instances.values()) instance.close();
-    for (const connectionRequests of this.#connectionRequests.values()) connectionRequests.close();
-    this.#requests.close();
+    this.closed = true;
+    this.outbound.close();
+    this.snapshots.close();
+    this.equivocationDetector.close();
+    this.inbound.close();
+    for (const instance of this.instancesByName.values()) instance.close();
+    for (const connectionRequests of this.connectionRequests.values()) connectionRequests.close();
+    this.requests.close();
   }
 
   /**
@@ -197,8 +197,8 @@ export class Run {
    * caller should retry shortly.
    */
   checkpoint(): RunCheckpoint | null {
-    const connectionRequests = [...this.#connectionRequests.values()];
-    if (!this.#pendingIo.isIdle || !connectionRequests.every(({ areAllAnswered }) => areAllAnswered))
+    const connectionRequests = [...this.connectionRequests.values()];
+    if (!this.pendingIo.isIdle || !connectionRequests.every(({ areAllAnswered }) => areAllAnswered))
       return null;
     const { run, protocol, voters, options } = this.spec;
     return {
@@ -206,71 +206,71 @@ export class Run {
       protocol: protocol.name,
       voters,
       options,
-      random: this.#random,
-      clock: this.clock.checkpoint(this.#context.clock),
-      faults: this.#links.checkpoint(),
-      clockFaults: this.#clockFaults.checkpoint(),
-      peersUp: [...this.#peersUp],
-      instances: [...this.#instances].map(
+      random: this.random,
+      clock: this.clock.checkpoint(this.context.clock),
+      faults: this.links.checkpoint(),
+      clockFaults: this.clockFaults.checkpoint(),
+      peersUp: [...this.peersUp],
+      instances: [...this.instancesByName].map(
         ([name, instance]) =>
-          [name, instance.checkpoint(), this.#connectionRequests.get(name)?.checkpoint() ?? []] as const,
+          [name, instance.checkpoint(), this.connectionRequests.get(name)?.checkpoint() ?? []] as const,
       ),
-      inbound: this.#inbound.checkpoint(),
-      snapshots: this.#snapshots.checkpoint(),
-      withheldSnapshots: [...this.#withheldSnapshots],
-      equivocationDetector: this.#equivocationDetector.checkpoint(),
-      requests: this.#requests.checkpoint(),
-      recentCommands: this.#recentCommands.checkpoint(),
-      commandReporter: this.#commandReporter.checkpoint(),
-      proposals: this.#proposalReporter.checkpoint(),
+      inbound: this.inbound.checkpoint(),
+      snapshots: this.snapshots.checkpoint(),
+      withheldSnapshots: [...this.withheldSnapshots],
+      equivocationDetector: this.equivocationDetector.checkpoint(),
+      requests: this.requests.checkpoint(),
+      recentCommands: this.recent.checkpoint(),
+      commandReporter: this.commandReporter.checkpoint(),
+      proposals: this.proposalReporter.checkpoint(),
     };
   }
 
   /** Resumes from a checkpoint instead of calling `start`. */
   restore(checkpoint: RunCheckpoint): void {
-    Object.assign(this.#random, checkpoint.random);
-    this.clock.restore(checkpoint.clock, this.#context.clock);
-    this.#links.restore(checkpoint.faults);
-    this.#clockFaults.restore(checkpoint.clockFaults);
-    for (const peer of checkpoint.peersUp) this.#peersUp.add(peer);
-    this.#requests.restore(checkpoint.requests);
+    Object.assign(this.random, checkpoint.random);
+    this.clock.restore(checkpoint.clock, this.context.clock);
+    this.links.restore(checkpoint.faults);
+    this.clockFaults.restore(checkpoint.clockFaults);
+    for (const peer of checkpoint.peersUp) this.peersUp.add(peer);
+    this.requests.restore(checkpoint.requests);
     for (const [name, instance, connectionRequests] of checkpoint.instances) {
-      this.#connectionRequests.get(name)?.restore(connectionRequests);
-      this.#instances.get(name)?.restore(instance);
+      this.connectionRequests.get(name)?.restore(connectionRequests);
+      this.instancesByName.get(name)?.restore(instance);
     }
-    this.#inbound.restore(checkpoint.inbound);
-    this.#snapshots.restore(checkpoint.snapshots);
+    this.inbound.restore(checkpoint.inbound);
+    this.snapshots.restore(checkpoint.snapshots);
     for (const { name, to, announcement, snapshot } of checkpoint.withheldSnapshots)
-      this.#snapshots.send(name, to, announcement, snapshot);
-    this.#equivocationDetector.restore(checkpoint.equivocationDetector);
-    this.#recentCommands.restore(checkpoint.recentCommands);
-    this.#commandReporter.restore(checkpoint.commandReporter);
-    this.#proposalReporter.restore(checkpoint.proposals);
+      this.snapshots.send(name, to, announcement, snapshot);
+    this.equivocationDetector.restore(checkpoint.equivocationDetector);
+    this.recent.restore(checkpoint.recentCommands);
+    this.commandReporter.restore(checkpoint.commandReporter);
+    this.proposalReporter.restore(checkpoint.proposals);
   }
 
   instance(name: InstanceName): Instance | undefined {
-    return this.#instances.get(name);
+    return this.instancesByName.get(name);
   }
 
   instances(): ReadonlyMap<InstanceName, Instance> {
-    return this.#instances;
+    return this.instancesByName;
   }
 
   /** The latest commands that this node has seen committed since it started, newest last. */
   get recentCommands(): readonly string[] {
-    return this.#recentCommands.texts();
+    return this.recent.texts();
   }
 
   /** Counts the clients by their latest chat message, for the most common messages only. */
   get tally(): ChatValueCounts {
-    const counts = this.#instances.get(serverInstanceName)?.tally() ?? [];
+    const counts = this.instancesByName.get(serverInstanceName)?.tally() ?? [];
     return counts
       .slice(0, maxChatValueCounts)
       .map(([value, count]) => [truncateText(value, maxCommandTextLength), count]);
   }
 
   faultCounts(): { readonly [fault: string]: number } {
-    return this.#links.counts();
+    return this.links.counts();
   }
 
   /**
@@ -281,7 +281,7 @@ export class Run {
     operation: Uint8Array,
     done: (answer: RequestResult) => void,
   ): RequestId | null {
-    return this.#requests.submit(this.#requestTarget(), done, (target, request) =>
+    return this.requests.submit(this.requestTarget(), done, (target, request) =>
       target.request({ type: kind, request, operation }),
     );
   }
@@ -292,23 +292,23 @@ export class Run {
       done({ ok: false, error: 'unsupported' });
       return null;
     }
-    return this.#requests.submit(this.#requestTarget(), done, (target, request) =>
+    return this.requests.submit(this.requestTarget(), done, (target, request) =>
       target.request({ type: 'control', request, action }),
     );
   }
 
   /** Attaches `done` to a request that was pending in the checkpoint from which this run was restored. */
   reattachRequest(request: RequestId, done: (answer: RequestResult) => void): void {
-    this.#requests.reattach(request, done);
+    this.requests.reattach(request, done);
   }
 
-  #requestTarget(): Instance | undefined {
-    return this.#instances.get(clientInstanceName) ?? this.#instances.get(serverInstanceName);
+  private requestTarget(): Instance | undefined {
+    return this.instancesByName.get(clientInstanceName) ?? this.instancesByName.get(serverInstanceName);
   }
 
   /** Returns the ids of the queued messages that the `step` method can deliver or drop next. */
   waitingMessages(): readonly string[] {
-    return this.#inbound.nextMessageIds();
+    return this.inbound.nextMessageIds();
   }
 
   /**
@@ -316,70 +316,70 @@ export class Run {
    */
   step(step: ManualStep): ManualStepError | null {
     if (step.kind === 'fire') {
-      return this.#instances.get(step.instance)?.fireTimer(step.timer) === true ? null : 'not-pending';
+      return this.instancesByName.get(step.instance)?.fireTimer(step.timer) === true ? null : 'not-pending';
     }
-    return this.#inbound.deliverOrDrop(step.message, step.kind === 'lose');
+    return this.inbound.deliverOrDrop(step.message, step.kind === 'lose');
   }
 
   /** Calls `reached` once when this node meets the pause condition `until`. Null cancels the condition. */
   watchFor(until: PauseCondition | null, reached: () => void): void {
-    const server = this.#instances.get(serverInstanceName);
-    this.#milestone = null;
+    const server = this.instancesByName.get(serverInstanceName);
+    this.milestone = null;
     if (until === null || server === undefined) return;
-    const watch = new PauseTriggerDetector(until, this.#context.self, server.observe(), this.spec.protocol);
-    this.#milestone = { watch, reached };
+    const watch = new PauseTriggerDetector(until, this.context.self, server.observe(), this.spec.protocol);
+    this.milestone = { watch, reached };
   }
 
   /** Writes buffered diagnostic data, such as the text of recent commands, to the trace. */
   flushReports(): void {
-    this.#equivocationDetector.flushClaims();
-    const written = this.#commandReporter.takeEvent();
-    if (written !== null) this.#trace(serverInstanceName, written);
-    for (const proposed of this.#proposalReporter.takeEvents()) this.#trace(serverInstanceName, proposed);
+    this.equivocationDetector.flushClaims();
+    const written = this.commandReporter.takeEvent();
+    if (written !== null) this.trace(serverInstanceName, written);
+    for (const proposed of this.proposalReporter.takeEvents()) this.trace(serverInstanceName, proposed);
   }
 
-  #stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
-    if (this.#milestone === null || name !== serverInstanceName) return;
-    const [{ watch, reached }, server] = [this.#milestone, this.#instances.get(name)];
+  private stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
+    if (this.milestone === null || name !== serverInstanceName) return;
+    const [{ watch, reached }, server] = [this.milestone, this.instancesByName.get(name)];
     if (server === undefined || !watch.isReached(server.observe(), effects)) return;
-    this.#milestone = null;
+    this.milestone = null;
     reached();
   }
 
   setByzantine(spec: ByzantineSpec | null): void {
-    this.#outbound.setByzantine(spec);
+    this.outbound.setByzantine(spec);
   }
 
   setFaults(entries: readonly FaultWithId[]): void {
-    const before = new Map([...this.#peersUp].map((peer) => [peer, this.#links.isPartitionedFrom(peer)]));
-    const cutBefore = this.#cutLinks();
-    this.#links.replace(entries);
-    const links = this.#cutLinks();
-    if (this.#instances.has(serverInstanceName) && links.join() !== cutBefore.join())
-      this.#trace(serverInstanceName, { type: 'cuts', links });
-    this.#clockFaults.replace(entries);
-    this.#inbound.dropCutMessages();
-    this.#snapshots.dropCutFrames();
+    const before = new Map([...this.peersUp].map((peer) => [peer, this.links.isPartitionedFrom(peer)]));
+    const cutBefore = this.cutLinks();
+    this.links.replace(entries);
+    const links = this.cutLinks();
+    if (this.instancesByName.has(serverInstanceName) && links.join() !== cutBefore.join())
+      this.trace(serverInstanceName, { type: 'cuts', links });
+    this.clockFaults.replace(entries);
+    this.inbound.dropCutMessages();
+    this.snapshots.dropCutFrames();
     for (const [peer, wasCut] of before) {
-      const isCut = this.#links.isPartitionedFrom(peer);
-      if (isCut !== wasCut) this.#notifyPeerChange(peer, !isCut);
+      const isCut = this.links.isPartitionedFrom(peer);
+      if (isCut !== wasCut) this.notifyPeerChange(peer, !isCut);
     }
   }
 
-  #cutLinks(): readonly (readonly [NodeId, NodeId])[] {
+  private cutLinks(): readonly (readonly [NodeId, NodeId])[] {
     const { voters } = this.spec;
     return voters.flatMap((from) =>
-      voters.filter((to) => to !== from && this.#links.isCut(from, to)).map((to) => [from, to] as const),
+      voters.filter((to) => to !== from && this.links.isCut(from, to)).map((to) => [from, to] as const),
     );
   }
 
   peer(peer: NodeId, up: boolean): void {
-    if (up) this.#peersUp.add(peer);
+    if (up) this.peersUp.add(peer);
     else {
-      this.#peersUp.delete(peer);
-      this.#snapshots.peerDown(peer);
+      this.peersUp.delete(peer);
+      this.snapshots.peerDown(peer);
     }
-    if (!this.#links.isPartitionedFrom(peer)) this.#notifyPeerChange(peer, up);
+    if (!this.links.isPartitionedFrom(peer)) this.notifyPeerChange(peer, up);
   }
 
   /**
@@ -388,11 +388,11 @@ export class Run {
    * prevent the stale read that the fault is meant to demonstrate.
    */
   timeScaleChanged(): void {
-    if (!this.#clockFaults.isSlowerThan(getClockDriftBound(this.spec))) this.clockJumped(0);
+    if (!this.clockFaults.isSlowerThan(getClockDriftBound(this.spec))) this.clockJumped(0);
   }
 
   clockJumped(byMs: number): void {
-    for (const instance of this.#instances.values()) instance.dispatch({ type: 'clockJumped', byMs });
+    for (const instance of this.instancesByName.values()) instance.dispatch({ type: 'clockJumped', byMs });
   }
 
   /**
@@ -400,62 +400,62 @@ export class Run {
    * `parseMessage`.
    */
   receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
-    if (!this.#authorisation.permitsFrame(from, frame)) {
+    if (!this.authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
-        this.#lost(frame.to, formatMessageId(from, frame), from, this.#context.self, 'unauthorised');
+        this.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'unauthorised');
       return;
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
-      return this.#snapshots.receive(from, frame, bytes.length);
-    if (frame.kind !== 'message') return this.#equivocationDetector.receive(from, frame, bytes.length);
-    if (this.#instances.get(frame.to)?.running === true) this.#inbound.receiveMessage(from, frame, bytes);
-    else this.#lost(frame.to, formatMessageId(from, frame), from, this.#context.self, 'no-instance');
+      return this.snapshots.receive(from, frame, bytes.length);
+    if (frame.kind !== 'message') return this.equivocationDetector.receive(from, frame, bytes.length);
+    if (this.instancesByName.get(frame.to)?.running === true) this.inbound.receiveMessage(from, frame, bytes);
+    else this.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'no-instance');
   }
 
-  #createConnectionRequests(name: InstanceName): ConnectionRequests {
-    const { network } = this.#context.ports;
+  private createConnectionRequests(name: InstanceName): ConnectionRequests {
+    const { network } = this.context.ports;
     const connectionRequests = new ConnectionRequests(network, `${this.spec.run}/${name}`, (peer, up) => {
       // The `Process` sees a link that is partitioned in both directions as down.
-      if (up && !this.#links.isPartitionedFrom(peer)) return;
-      this.#instances.get(name)?.dispatch({ type: 'connectFailed', peer });
+      if (up && !this.links.isPartitionedFrom(peer)) return;
+      this.instancesByName.get(name)?.dispatch({ type: 'connectFailed', peer });
     });
-    this.#connectionRequests.set(name, connectionRequests);
+    this.connectionRequests.set(name, connectionRequests);
     return connectionRequests;
   }
 
-  #add(name: InstanceName): Instance {
-    const context = this.#context;
+  private add(name: InstanceName): Instance {
+    const context = this.context;
     const { protocol } = this.spec;
     const { process } = getProcessDefinition(protocol, name);
     const toleratesByzantine = this.spec.protocol.faultModel.maxByzantineNodes !== undefined;
-    const connectionRequests = this.#createConnectionRequests(name);
+    const connectionRequests = this.createConnectionRequests(name);
     const instance: Instance = new Instance(process, {
       self: context.self,
       run: this.spec.run,
       name,
       voters: this.spec.voters,
       options: this.spec.options,
-      seed: nextUint32(this.#random),
+      seed: nextUint32(this.random),
       clock: context.clock,
       localClock: this.clock,
       disk: context.ports.disk,
       usesSnapshotDigests: this.spec.protocol.signed?.provesSnapshots ?? false,
       tracing: context.tracing,
-      trace: (body) => this.#trace(name, body),
-      committed: (entries) => this.#recentCommands.commit(entries),
+      trace: (body) => this.trace(name, body),
+      committed: (entries) => this.recent.commit(entries),
       entryIn: name === serverInstanceName ? (protocol.entryIn ?? null) : null,
-      reportEntries: (entries) => this.#commandReporter.add(entries),
+      reportEntries: (entries) => this.commandReporter.add(entries),
       onDiskWrite: (ops) => {
-        if (name === serverInstanceName) this.#proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
+        if (name === serverInstanceName) this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
       },
-      send: (to, target, message) => this.#send(name, to, target, message),
-      overflow: (to) => this.#transmitter.traceOverflow(name, to),
-      sendSnapshot: (to, message, snapshot) => this.#sendSnapshot(name, to, message, snapshot),
+      send: (to, target, message) => this.send(name, to, target, message),
+      overflow: (to) => this.transmitter.traceOverflow(name, to),
+      sendSnapshot: (to, message, snapshot) => this.sendSnapshot(name, to, message, snapshot),
       connect: (peer, wanted) => {
         if (wanted) connectionRequests.connect(peer);
         else connectionRequests.disconnect(peer);
       },
-      answer: (request, answer) => this.#requests.answer(request, answer),
+      answer: (request, answer) => this.requests.answer(request, answer),
       notify: (notice) => context.onNotify(this.spec.run, notice),
       expiry: {
         trustsLeader: !toleratesByzantine,
@@ -463,113 +463,120 @@ export class Run {
         claim: (operation, done) => this.request('propose', operation, ({ ok }) => done(ok)),
         reattachClaim: (request, done) => this.reattachRequest(request, ({ ok }) => done(ok)),
       },
-      isRemoved: (node) => this.#authorisation.isRemoved(node),
-      indicate: (output) => this.#indicate(name, output),
+      isRemoved: (node) => this.authorisation.isRemoved(node),
+      indicate: (output) => this.indicate(name, output),
       onStep:
         context.onStep === null
           ? null
           : (state, event, effects) => context.onStep?.(this.spec.run, name, state, event, effects),
-      stepped: (effects) => this.#stepped(name, effects),
+      stepped: (effects) => this.stepped(name, effects),
       fail: context.fail,
       detectSleep: context.detectSleep,
       recordInputs: context.recordInputs,
       decode: (frame) => parseFrameMessage(protocol, name, frame),
     });
-    this.#instances.set(name, instance);
-    this.#inbound.open(name);
+    this.instancesByName.set(name, instance);
+    this.inbound.open(name);
     return instance;
   }
 
-  #trace(instance: InstanceName, body: TraceEventBody): void {
+  private trace(instance: InstanceName, body: TraceEventBody): void {
     const { run, protocol } = this.spec;
     const isReport = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
-    this.#context.trace(run, instance, isReport ? { ...body, isReport } : body);
+    this.context.trace(run, instance, isReport ? { ...body, isReport } : body);
   }
 
-  #notifyPeerChange(peer: NodeId, up: boolean): void {
-    for (const [name, instance] of this.#instances) {
-      this.#trace(name, { type: 'peer', peer, up });
+  private notifyPeerChange(peer: NodeId, up: boolean): void {
+    for (const [name, instance] of this.instancesByName) {
+      this.trace(name, { type: 'peer', peer, up });
       instance.dispatch({ type: up ? 'peerUp' : 'peerDown', peer });
     }
   }
 
   /** Passes a process's output to the processes layered on it, or to `onIndicate` if there are none. */
-  #indicate(name: InstanceName, output: unknown): void {
+  private indicate(name: InstanceName, output: unknown): void {
     const { run, protocol } = this.spec;
-    if (this.#context.tracing) this.#traceDeliveries(name, output);
+    if (this.context.tracing) this.traceDeliveries(name, output);
     let isConsumed = false;
-    for (const [above, instance] of this.#instances) {
+    for (const [above, instance] of this.instancesByName) {
       const read = protocol.instances[above]?.uses?.[name];
       if (read === undefined) continue;
       isConsumed = true;
       instance.dispatchLocal(read(output, name));
     }
-    if (!isConsumed) this.#context.onIndicate(run, name, output);
+    if (!isConsumed) this.context.onIndicate(run, name, output);
   }
 
-  #traceDeliveries(name: InstanceName, output: unknown): void {
+  private traceDeliveries(name: InstanceName, output: unknown): void {
     const traceDelivery = (delivery: DeliveredBroadcast, isRecovered: boolean): void => {
-      this.#trace(name, toDeliveryEvent(delivery, isRecovered));
-      this.#recentCommands.deliver(delivery);
+      this.trace(name, toDeliveryEvent(delivery, isRecovered));
+      this.recent.deliver(delivery);
     };
     if (isDeliveredBroadcast(output)) traceDelivery(output, false);
     else if (isRecoveredDeliveries(output))
       for (const delivery of output.deliveries) traceDelivery(delivery, true);
   }
 
-  #send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    if (to === this.#context.self) {
-      this.#instances.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
+  private send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    if (to === this.context.self) {
+      this.instancesByName.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
       return;
     }
-    this.#outbound.send(name, to, target, message);
+    this.outbound.send(name, to, target, message);
   }
 
   /**
    * Sends a snapshot. A Byzantine node may withhold it, in which case its `Process` sees a failed transfer.
    */
-  #sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
-    const isCorrect = this.#outbound.colluders.length === 0 || name !== serverInstanceName;
-    if (isCorrect) return this.#snapshots.send(name, to, message, snapshot);
-    const outgoing = this.#outbound.mutateAnnouncement(name, to, message);
+  private sendSnapshot(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
+    const isCorrect = this.outbound.colluders.length === 0 || name !== serverInstanceName;
+    if (isCorrect) return this.snapshots.send(name, to, message, snapshot);
+    const outgoing = this.outbound.mutateAnnouncement(name, to, message);
     const transfer = { name, to, announcement: message, snapshot };
-    this.#withheldSnapshots.add(transfer);
-    this.#context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
-      this.#withheldSnapshots.delete(transfer);
-      if (this.#closed) return;
-      if (outgoing === null) this.#instances.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
-      else this.#snapshots.send(name, to, outgoing.message, snapshot);
+    this.withheldSnapshots.add(transfer);
+    this.context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
+      this.withheldSnapshots.delete(transfer);
+      if (this.closed) return;
+      if (outgoing === null)
+        this.instancesByName.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });
+      else this.snapshots.send(name, to, outgoing.message, snapshot);
     });
   }
 
-  #lost(name: InstanceName, message: string, from: NodeId, to: NodeId, reason: MessageLossReason): void {
-    this.#trace(name, { type: 'lost', message, from, to, reason });
+  private lost(
+    name: InstanceName,
+    message: string,
+    from: NodeId,
+    to: NodeId,
+    reason: MessageLossReason,
+  ): void {
+    this.trace(name, { type: 'lost', message, from, to, reason });
   }
 
-  #traceFaultHits(name: InstanceName, message: string, hits: readonly AppliedFault[]): void {
-    for (const { by, fault } of hits) this.#trace(name, { type: 'faultApplied', message, by, fault });
+  private traceFaultHits(name: InstanceName, message: string, hits: readonly AppliedFault[]): void {
+    for (const { by, fault } of hits) this.trace(name, { type: 'faultApplied', message, by, fault });
   }
 
   /** Returns the transit time that slow motion adds to a message, in cluster ms. Zero at normal speed. */
-  #transitMs(fullMs: number): number {
-    return fullMs * Math.max(0, 1 - this.#context.clock.timeScale);
+  private transitMs(fullMs: number): number {
+    return fullMs * Math.max(0, 1 - this.context.clock.timeScale);
   }
 
-  #deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
+  private deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
     const { message } = arrived;
-    if (name === serverInstanceName) this.#equivocationDetector.observe(from, message);
+    if (name === serverInstanceName) this.equivocationDetector.observe(from, message);
     if (arrived.snapshot !== null)
-      return this.#instances.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
-    if (this.#context.tracing) {
-      this.#trace(name, {
+      return this.instancesByName.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
+    if (this.context.tracing) {
+      this.trace(name, {
         type: 'delivered',
         message: arrived.id,
         from,
         info: this.spec.protocol.describe(message),
       });
     }
-    if (name === serverInstanceName) this.#outbound.observe(message);
-    this.#instances.get(name)?.dispatch({ type: 'deliver', from, message }, arrived.frame);
+    if (name === serverInstanceName) this.outbound.observe(message);
+    this.instancesByName.get(name)?.dispatch({ type: 'deliver', from, message }, arrived.frame);
   }
 }
 

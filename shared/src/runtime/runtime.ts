@@ -81,52 +81,52 @@ export type RuntimeInternals = {
  * simulator and tests all use it.
  */
 export class Runtime {
-  readonly #options: RuntimeOptions;
-  readonly #clock: ClusterClock;
-  readonly #recorder: TraceRecorder;
-  readonly #context: RuntimeContext;
-  readonly #runs = new Map<RunId, Run>();
-  readonly #peersUp = new Set<NodeId>();
-  #lastSeenMs: number;
-  #lastDateMs: number;
-  #cancelWatchdog: CancelCallback | null = null;
-  #cancelTrace: CancelCallback | null = null;
-  #closed = false;
-  #traceEveryMs: number;
+  private readonly options: RuntimeOptions;
+  private readonly clock: ClusterClock;
+  private readonly recorder: TraceRecorder;
+  private readonly context: RuntimeContext;
+  private readonly runs = new Map<RunId, Run>();
+  private readonly peersUp = new Set<NodeId>();
+  private lastSeenMs: number;
+  private lastDateMs: number;
+  private cancelWatchdog: CancelCallback | null = null;
+  private cancelTrace: CancelCallback | null = null;
+  private closed = false;
+  private traceEveryMs: number;
 
   constructor(options: RuntimeOptions) {
-    this.#options = options;
+    this.options = options;
     const { self, incarnation, seed, ports, wallMs } = options;
-    this.#clock = new ClusterClock(ports.clock);
+    this.clock = new ClusterClock(ports.clock);
     const nowMs = (): number => ports.clock.nowMs();
-    this.#recorder = new TraceRecorder({
+    this.recorder = new TraceRecorder({
       node: self,
       incarnation,
       wallMs,
       nowMs,
       limits: options.traceLimits,
     });
-    this.#lastSeenMs = ports.clock.nowMs();
-    this.#lastDateMs = ports.clock.dateMs();
-    this.#traceEveryMs = options.traceEveryMs;
-    this.#context = {
+    this.lastSeenMs = ports.clock.nowMs();
+    this.lastDateMs = ports.clock.dateMs();
+    this.traceEveryMs = options.traceEveryMs;
+    this.context = {
       self,
       room: options.room ?? '',
       incarnation,
       seed,
       ports,
-      clock: this.#clock,
-      recorder: this.#recorder,
+      clock: this.clock,
+      recorder: this.recorder,
       tracing: options.onTrace !== null,
-      trace: (run, instance, body) => this.#trace(run, instance, body),
+      trace: (run, instance, body) => this.trace(run, instance, body),
       encode: encodeFrame,
       onNotify: (run, notice) => options.onNotify?.(run, notice),
       onIndicate: (run, instance, output) => options.onIndicate?.(run, instance, output),
       onEvidence: (run, contradiction) => options.onEvidence?.(run, contradiction),
       onStep: options.onStep ?? null,
-      fail: (why, cause) => this.#fail(why, cause),
-      runForPeer: (from, work) => this.#runForPeer(from, work),
-      detectSleep: () => this.#detectSleep(),
+      fail: (why, cause) => this.fail(why, cause),
+      runForPeer: (from, work) => this.runForPeer(from, work),
+      detectSleep: () => this.detectSleep(),
       recordInputs: options.recordInputs ?? null,
       isAdministrator: options.isAdministrator ?? (() => true),
       membershipOf: options.membershipOf ?? (() => null),
@@ -134,11 +134,11 @@ export class Runtime {
   }
 
   get self(): NodeId {
-    return this.#options.self;
+    return this.options.self;
   }
 
   get paused(): boolean {
-    return this.#clock.paused;
+    return this.clock.paused;
   }
 
   /**
@@ -146,42 +146,42 @@ export class Runtime {
    * started.
    */
   startRun(spec: RunSpec, ready: () => void = () => undefined): void {
-    if (this.#closed) return;
+    if (this.closed) return;
     this.stopRun(spec.run);
-    this.#recorder.openRun(spec.run);
-    const run = this.#options.createRun(spec, this.#context);
-    this.#runs.set(spec.run, run);
-    if (this.#runs.size === 1) this.#resetWatchdog();
+    this.recorder.openRun(spec.run);
+    const run = this.options.createRun(spec, this.context);
+    this.runs.set(spec.run, run);
+    if (this.runs.size === 1) this.resetWatchdog();
     // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
     // report it.
-    this.#traceTimeScale(spec.run);
-    for (const peer of this.#peersUp) run.peer(peer, true);
+    this.traceTimeScale(spec.run);
+    for (const peer of this.peersUp) run.peer(peer, true);
     run.start(ready);
   }
 
   /** Starts additional protocol processes on this node in a run that is in progress. */
   extendRun(id: RunId, names: readonly InstanceName[]): void {
-    this.#runs.get(id)?.extend(names);
+    this.runs.get(id)?.extend(names);
   }
 
   /** Stops this node's processes of a run and keeps their data on disk. */
   stopRun(id: RunId): void {
-    const run = this.#runs.get(id);
+    const run = this.runs.get(id);
     if (run === undefined) return;
-    this.#runs.delete(id);
-    for (const name of run.instances().keys()) this.#trace(id, name, { type: 'stopped' });
+    this.runs.delete(id);
+    for (const name of run.instances().keys()) this.trace(id, name, { type: 'stopped' });
     run.close();
-    if (this.#runs.size === 0) this.#cancelWatchdog?.();
+    if (this.runs.size === 0) this.cancelWatchdog?.();
   }
 
   /** The runtime's internal state, exposed so that checkpoints can save and restore it. */
   get internals(): RuntimeInternals {
-    const hasPendingTrace = this.#cancelTrace !== null;
-    return { context: this.#context, runs: this.#runs, peersUp: this.#peersUp, hasPendingTrace };
+    const hasPendingTrace = this.cancelTrace !== null;
+    return { context: this.context, runs: this.runs, peersUp: this.peersUp, hasPendingTrace };
   }
 
   run(id: RunId): Run | undefined {
-    return this.#runs.get(id);
+    return this.runs.get(id);
   }
 
   /**
@@ -189,7 +189,7 @@ export class Runtime {
    * running.
    */
   inputs(id: RunId, name: InstanceName): InputRecording | null {
-    return this.#runs.get(id)?.instance(name)?.inputs() ?? null;
+    return this.runs.get(id)?.instance(name)?.inputs() ?? null;
   }
 
   /**
@@ -201,16 +201,16 @@ export class Runtime {
     operation: Uint8Array,
     done: (answer: RequestResult) => void,
   ): RequestId | null {
-    return this.#findRunOrFail(id, done)?.request(kind, operation, done) ?? null;
+    return this.findRunOrFail(id, done)?.request(kind, operation, done) ?? null;
   }
 
   /** Submits an administrator's request to change the voters or the leader. Calls `done` exactly once. */
   control(id: RunId, action: AdminAction, done: (answer: RequestResult) => void): RequestId | null {
-    return this.#findRunOrFail(id, done)?.control(action, done) ?? null;
+    return this.findRunOrFail(id, done)?.control(action, done) ?? null;
   }
 
-  #findRunOrFail(id: RunId, done: (answer: RequestResult) => void): Run | undefined {
-    const run = this.#runs.get(id);
+  private findRunOrFail(id: RunId, done: (answer: RequestResult) => void): Run | undefined {
+    const run = this.runs.get(id);
     if (run === undefined) done({ ok: false, error: 'stopped' });
     return run;
   }
@@ -220,33 +220,33 @@ export class Runtime {
    * effect.
    */
   receive(from: NodeId, bytes: Uint8Array): void {
-    if (this.#closed) return;
-    this.#runForPeer(from, () => {
+    if (this.closed) return;
+    this.runForPeer(from, () => {
       const frame = decodeFrame(bytes);
-      const run = this.#runs.get(frame.run);
+      const run = this.runs.get(frame.run);
       if (run !== undefined) run.receive(from, frame, bytes);
-      else this.#dropStale(from, frame);
+      else this.dropStale(from, frame);
     });
   }
 
-  #runForPeer(from: NodeId, work: () => void): void {
+  private runForPeer(from: NodeId, work: () => void): void {
     try {
       work();
     } catch (error) {
-      this.#options.onViolation(from, error instanceof Error ? error : new Error(String(error)));
+      this.options.onViolation(from, error instanceof Error ? error : new Error(String(error)));
     }
   }
 
   peerUp(peer: NodeId): void {
     // A runtime restored from a checkpoint already knows its peers.
-    if (this.#peersUp.has(peer)) return;
-    this.#peersUp.add(peer);
-    for (const run of this.#runs.values()) run.peer(peer, true);
+    if (this.peersUp.has(peer)) return;
+    this.peersUp.add(peer);
+    for (const run of this.runs.values()) run.peer(peer, true);
   }
 
   peerDown(peer: NodeId): void {
-    this.#peersUp.delete(peer);
-    for (const run of this.#runs.values()) run.peer(peer, false);
+    this.peersUp.delete(peer);
+    for (const run of this.runs.values()) run.peer(peer, false);
   }
 
   /**
@@ -254,11 +254,11 @@ export class Runtime {
    * protocol does not support the behaviour.
    */
   setByzantine(id: RunId, spec: ByzantineSpec | null): void {
-    this.#runs.get(id)?.setByzantine(spec);
+    this.runs.get(id)?.setByzantine(spec);
   }
 
   setFaults(id: RunId, entries: readonly FaultWithId[]): void {
-    this.#runs.get(id)?.setFaults(entries);
+    this.runs.get(id)?.setFaults(entries);
   }
 
   /**
@@ -266,32 +266,32 @@ export class Runtime {
    * fires and no message is delivered.
    */
   setTimeScale(timeScale: number, paused: boolean): void {
-    const { timeScale: previousTimeScale, paused: wasPaused } = this.#clock;
+    const { timeScale: previousTimeScale, paused: wasPaused } = this.clock;
     const isChanged = timeScale !== previousTimeScale || paused !== wasPaused;
-    if (isChanged) this.#changeSpeed(timeScale, paused);
-    for (const run of this.#runs.keys()) this.#traceTimeScale(run);
-    if (paused !== wasPaused) this.#resetWatchdog();
+    if (isChanged) this.changeSpeed(timeScale, paused);
+    for (const run of this.runs.keys()) this.traceTimeScale(run);
+    if (paused !== wasPaused) this.resetWatchdog();
     if (!isChanged || paused) return;
-    for (const run of this.#runs.values()) run.timeScaleChanged();
+    for (const run of this.runs.values()) run.timeScaleChanged();
   }
 
   /**
    * Applies a new speed and pause state, and notifies the protocol processes. The clock is stopped meanwhile,
    * so that they can adjust their deadlines before time passes at the new speed.
    */
-  #changeSpeed(timeScale: number, paused: boolean): void {
+  private changeSpeed(timeScale: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
-    this.#detectSleep();
-    this.#clock.setPaused(true);
-    this.#clock.setTimeScale(timeScale);
-    for (const run of this.#runs.values()) notifyProtocolOfClockSpeed(run, { timeScale, paused });
-    this.#clock.setPaused(paused);
+    this.detectSleep();
+    this.clock.setPaused(true);
+    this.clock.setTimeScale(timeScale);
+    for (const run of this.runs.values()) notifyProtocolOfClockSpeed(run, { timeScale, paused });
+    this.clock.setPaused(paused);
   }
 
   /** Performs a single step in a paused run. Returns null on success. */
   step(id: RunId, step: ManualStep): ManualStepError | null {
-    if (!this.#clock.paused) return 'not-paused';
-    const run = this.#runs.get(id);
+    if (!this.clock.paused) return 'not-paused';
+    const run = this.runs.get(id);
     return run === undefined ? 'not-pending' : run.step(step);
   }
 
@@ -300,30 +300,30 @@ export class Runtime {
    * `reached`. Passing null cancels the condition. Other nodes are not paused.
    */
   pauseAt(id: RunId, until: PauseCondition | null, reached: () => void): void {
-    this.#runs.get(id)?.watchFor(until, () => {
-      this.setTimeScale(this.#clock.timeScale, true);
+    this.runs.get(id)?.watchFor(until, () => {
+      this.setTimeScale(this.clock.timeScale, true);
       reached();
     });
   }
 
   /** Sets the trace flush interval (real ms, effective from the next batch) and the trace rate limits. */
   configureTrace(everyMs: number, limits: TraceLimits): void {
-    this.#traceEveryMs = everyMs;
-    this.#recorder.setLimits(limits);
+    this.traceEveryMs = everyMs;
+    this.recorder.setLimits(limits);
   }
 
   /** Writes each process's complete visible state to the trace, for readers that missed earlier events. */
   emitKeyframes(): void {
-    for (const [id, run] of this.#runs) {
+    for (const [id, run] of this.runs) {
       for (const [name, instance] of run.instances()) {
         if (!instance.running) continue;
-        this.#trace(id, name, {
+        this.trace(id, name, {
           type: 'keyframe',
           observation: instance.observe(),
           digest: instance.digest,
           timers: instance.timers(),
-          timeScale: this.#clock.timeScale,
-          paused: this.#clock.paused,
+          timeScale: this.clock.timeScale,
+          paused: this.clock.paused,
         });
       }
     }
@@ -331,39 +331,38 @@ export class Runtime {
 
   /** Stops everything immediately, like a crash. Writes in progress may still reach the disk. */
   close(): void {
-    if (this.#closed) return;
-    this.#closed = true;
-    this.#cancelWatchdog?.();
-    this.#cancelTrace?.();
-    for (const run of this.#runs.values()) run.close();
-    this.#runs.clear();
-    this.#clock.close();
+    if (this.closed) return;
+    this.closed = true;
+    this.cancelWatchdog?.();
+    this.cancelTrace?.();
+    for (const run of this.runs.values()) run.close();
+    this.runs.clear();
+    this.clock.close();
   }
 
-  #fail(why: string, cause: Error): void {
-    if (this.#closed) return;
+  private fail(why: string, cause: Error): void {
+    if (this.closed) return;
     // The failure ends every run on this node, so it must appear in each run's trace.
-    const runs = this.#runs.size === 0 ? [''] : [...this.#runs.keys()];
-    for (const run of runs) this.#trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
+    const runs = this.runs.size === 0 ? [''] : [...this.runs.keys()];
+    for (const run of runs) this.trace(run, '', { type: 'crashed', why: `${why}: ${cause.message}` });
     this.close();
     // Flush without observing state, because a `Process` that violated an invariant may be inconsistent.
-    while (this.#recorder.hasPendingEvents)
-      this.#options.onTrace?.(this.#recorder.flush(this.#clock.nowMs()));
-    this.#options.onFailure(why, cause);
+    while (this.recorder.hasPendingEvents) this.options.onTrace?.(this.recorder.flush(this.clock.nowMs()));
+    this.options.onFailure(why, cause);
   }
 
   /**
    * Drops a frame of a run that has ended or has not started on this node. This is not a violation by the
    * sender.
    */
-  #dropStale(from: NodeId, frame: Frame): void {
+  private dropStale(from: NodeId, frame: Frame): void {
     if (frame.kind !== 'message') return;
     const message = formatMessageId(from, frame);
-    this.#trace(frame.run, frame.to, {
+    this.trace(frame.run, frame.to, {
       type: 'lost',
       message,
       from,
-      to: this.#options.self,
+      to: this.options.self,
       reason: 'stale-run',
     });
   }
@@ -372,74 +371,74 @@ export class Runtime {
    * Detects that the machine slept, and notifies every process so that a leader stops trusting its lease. It
    * checks the date as well as the monotonic clock, because the latter may stop during sleep.
    */
-  #detectSleep(): void {
-    const { clock } = this.#options.ports;
+  private detectSleep(): void {
+    const { clock } = this.options.ports;
     const [nowMs, dateMs] = [clock.nowMs(), clock.dateMs()];
-    const passedMs = nowMs - this.#lastSeenMs;
-    const unseenMs = Math.max(0, dateMs - this.#lastDateMs - passedMs);
-    this.#lastSeenMs = nowMs;
-    this.#lastDateMs = dateMs;
-    const { paused, timeScale } = this.#clock;
-    if (paused || this.#closed) return;
+    const passedMs = nowMs - this.lastSeenMs;
+    const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);
+    this.lastSeenMs = nowMs;
+    this.lastDateMs = dateMs;
+    const { paused, timeScale } = this.clock;
+    if (paused || this.closed) return;
     // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
     if (passedMs * timeScale <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
     const byMs = (passedMs + unseenMs) * timeScale;
-    for (const run of this.#runs.values()) run.clockJumped(byMs);
+    for (const run of this.runs.values()) run.clockJumped(byMs);
   }
 
   /** Restarts sleep detection, which is needed only while a run is active and not paused. */
-  #resetWatchdog(): void {
-    const { clock } = this.#options.ports;
-    [this.#lastSeenMs, this.#lastDateMs] = [clock.nowMs(), clock.dateMs()];
-    this.#cancelWatchdog?.();
-    if (this.#runs.size > 0 && !this.#clock.paused) this.#scheduleWatchdog();
+  private resetWatchdog(): void {
+    const { clock } = this.options.ports;
+    [this.lastSeenMs, this.lastDateMs] = [clock.nowMs(), clock.dateMs()];
+    this.cancelWatchdog?.();
+    if (this.runs.size > 0 && !this.clock.paused) this.scheduleWatchdog();
   }
 
-  #scheduleWatchdog(): void {
-    this.#cancelWatchdog = this.#options.ports.clock.schedule(sleepCheckIntervalMs, () => {
-      this.#detectSleep();
-      if (!this.#closed) this.#scheduleWatchdog();
+  private scheduleWatchdog(): void {
+    this.cancelWatchdog = this.options.ports.clock.schedule(sleepCheckIntervalMs, () => {
+      this.detectSleep();
+      if (!this.closed) this.scheduleWatchdog();
     });
   }
 
-  #traceTimeScale(run: RunId): void {
-    const { timeScale, paused } = this.#clock;
-    this.#trace(run, '', { type: 'pace', timeScale, paused });
+  private traceTimeScale(run: RunId): void {
+    const { timeScale, paused } = this.clock;
+    this.trace(run, '', { type: 'pace', timeScale, paused });
   }
 
-  #trace(run: RunId, instance: InstanceName, body: TraceEventBody): void {
-    if (this.#options.onTrace === null) return;
-    this.#recorder.record(run, instance, this.#clock.nowMs(), body);
-    this.#scheduleFlush();
+  private trace(run: RunId, instance: InstanceName, body: TraceEventBody): void {
+    if (this.options.onTrace === null) return;
+    this.recorder.record(run, instance, this.clock.nowMs(), body);
+    this.scheduleFlush();
   }
 
-  #scheduleFlush(): void {
-    if (this.#cancelTrace !== null || this.#closed) return;
-    this.#cancelTrace = this.#options.ports.clock.schedule(this.#traceEveryMs, () => this.#flushTrace());
+  private scheduleFlush(): void {
+    if (this.cancelTrace !== null || this.closed) return;
+    this.cancelTrace = this.options.ports.clock.schedule(this.traceEveryMs, () => this.flushTrace());
   }
 
   /** Sends the buffered trace events together with each process's current state. */
-  #flushTrace(): void {
-    this.#cancelTrace = null;
-    const { onTrace } = this.#options;
+  private flushTrace(): void {
+    this.cancelTrace = null;
+    const { onTrace } = this.options;
     if (onTrace === null) return;
     try {
-      for (const [id, run] of this.#runs) {
+      for (const [id, run] of this.runs) {
         run.flushReports();
-        for (const [name, instance] of run.instances()) this.#traceState(id, name, instance);
+        for (const [name, instance] of run.instances()) this.traceState(id, name, instance);
       }
     } catch (cause) {
-      return this.#fail(
+      return this.fail(
         'its state could not be observed',
         cause instanceof Error ? cause : new Error(String(cause)),
       );
     }
-    onTrace(this.#recorder.flush(this.#clock.nowMs()));
-    if (this.#recorder.hasPendingEvents) this.#scheduleFlush();
+    onTrace(this.recorder.flush(this.clock.nowMs()));
+    if (this.recorder.hasPendingEvents) this.scheduleFlush();
   }
 
-  #traceState(run: RunId, name: InstanceName, instance: Instance): void {
+  private traceState(run: RunId, name: InstanceName, instance: Instance): void {
     const stateEvent = instance.running ? instance.takeStateChange() : null;
-    if (stateEvent !== null) this.#recorder.record(run, name, this.#clock.nowMs(), stateEvent);
+    if (stateEvent !== null) this.recorder.record(run, name, this.clock.nowMs(), stateEvent);
   }
 }

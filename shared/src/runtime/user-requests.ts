@@ -14,9 +14,9 @@ export type UserRequestsCheckpoint = { readonly next: RequestId; readonly open: 
 
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
-  readonly #pending = new Map<RequestId, (answer: RequestResult) => void>();
-  #next: RequestId = 1;
-  #closed = false;
+  private readonly pending = new Map<RequestId, (answer: RequestResult) => void>();
+  private next: RequestId = 1;
+  private closed = false;
 
   /**
    * Assigns an id to a user's request and calls `dispatch` to pass it to the process `target`. Returns the
@@ -27,40 +27,40 @@ export class UserRequests {
     done: (answer: RequestResult) => void,
     dispatch: (target: Instance, request: RequestId) => void,
   ): RequestId | null {
-    if (target === undefined || this.#closed) return refuse(done, 'stopped');
-    if (this.#pending.size >= maxPendingRequests) return refuse(done, 'busy');
-    const request = this.#next++;
-    this.#pending.set(request, done);
+    if (target === undefined || this.closed) return refuse(done, 'stopped');
+    if (this.pending.size >= maxPendingRequests) return refuse(done, 'busy');
+    const request = this.next++;
+    this.pending.set(request, done);
     dispatch(target, request);
     return request;
   }
 
   /** Attaches `done` to a request restored from a checkpoint. Without this call the result is discarded. */
   reattach(request: RequestId, done: (answer: RequestResult) => void): void {
-    if (this.#pending.has(request)) this.#pending.set(request, done);
+    if (this.pending.has(request)) this.pending.set(request, done);
   }
 
   checkpoint(): UserRequestsCheckpoint {
-    return { next: this.#next, open: [...this.#pending.keys()] };
+    return { next: this.next, open: [...this.pending.keys()] };
   }
 
   restore({ next, open }: UserRequestsCheckpoint): void {
-    this.#next = next;
-    for (const request of open) this.#pending.set(request, () => undefined);
+    this.next = next;
+    for (const request of open) this.pending.set(request, () => undefined);
   }
 
   answer(request: RequestId, answer: Uint8Array | RequestError): void {
-    const done = this.#pending.get(request);
+    const done = this.pending.get(request);
     if (done === undefined) return;
-    this.#pending.delete(request);
+    this.pending.delete(request);
     done(typeof answer === 'string' ? { ok: false, error: answer } : { ok: true, result: answer });
   }
 
   /** Fails all pending and future requests with a `stopped` error. */
   close(): void {
-    this.#closed = true;
-    for (const done of [...this.#pending.values()]) done({ ok: false, error: 'stopped' });
-    this.#pending.clear();
+    this.closed = true;
+    for (const done of [...this.pending.values()]) done({ ok: false, error: 'stopped' });
+    this.pending.clear();
   }
 }
 

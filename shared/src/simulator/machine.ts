@@ -10,37 +10,37 @@ const noop = (): void => undefined;
  * throttled (tasks run in periodic bursts) or asleep (frozen, with its clock stopped).
  */
 export class SimulatedMachine {
-  readonly #scheduler: Scheduler;
-  #waiting: Turn[] = [];
+  private readonly scheduler: Scheduler;
+  private queue: Turn[] = [];
   /** The simulated time until which the machine runs no tasks, or 0 if it is not frozen. */
-  #frozenUntilMs = 0;
-  #throttledUntilMs = 0;
-  #everyMs = 1;
+  private frozenUntilMs = 0;
+  private throttledUntilMs = 0;
+  private everyMs = 1;
   /** Timers fire only at multiples of this many ms, as in a hidden tab. 0 if they fire on time. */
-  #timersEveryMs = 0;
+  private timersEveryMs = 0;
   /**
    * When a throttled machine last ran a burst of tasks. Tasks queued at that same instant run immediately.
    */
-  #awakeAtMs = -1;
+  private awakeAtMs = -1;
   /** When the machine fell asleep, or null while its clock is running. */
-  #asleepAtMs: number | null = null;
+  private asleepAtMs: number | null = null;
   /** Total duration of earlier sleeps. */
-  #previousSleepMs = 0;
-  #isWakeScheduled = false;
-  #draining = false;
+  private previousSleepMs = 0;
+  private isWakeScheduled = false;
+  private draining = false;
 
   constructor(scheduler: Scheduler) {
-    this.#scheduler = scheduler;
+    this.scheduler = scheduler;
   }
 
   /** Number of event-loop tasks that are waiting to run. */
   get waiting(): number {
-    return this.#waiting.length;
+    return this.queue.length;
   }
 
   /** Total time for which the clock has been stopped by sleep. */
   get sleptMs(): number {
-    return this.#previousSleepMs + (this.#asleepAtMs === null ? 0 : this.#scheduler.nowMs - this.#asleepAtMs);
+    return this.previousSleepMs + (this.asleepAtMs === null ? 0 : this.scheduler.nowMs - this.asleepAtMs);
   }
 
   /**
@@ -49,39 +49,38 @@ export class SimulatedMachine {
    */
   turn(run: () => void, dropped: () => void = noop): void {
     const runs =
-      this.#frozenUntilMs === 0 &&
-      (this.#throttledUntilMs === 0 || this.#scheduler.nowMs === this.#awakeAtMs);
-    if (runs && this.#waiting.length === 0 && !this.#draining) return run();
-    this.#waiting.push({ run, dropped });
-    if (!runs) this.#wakeLater();
+      this.frozenUntilMs === 0 && (this.throttledUntilMs === 0 || this.scheduler.nowMs === this.awakeAtMs);
+    if (runs && this.queue.length === 0 && !this.draining) return run();
+    this.queue.push({ run, dropped });
+    if (!runs) this.wakeLater();
   }
 
   /** Runs no event-loop tasks until `untilMs` of simulated time. */
   freeze(untilMs: number): void {
-    if (untilMs <= this.#frozenUntilMs) return;
-    this.#frozenUntilMs = untilMs;
-    this.#at(untilMs, () => {
-      if (this.#frozenUntilMs !== untilMs) return;
-      this.#thaw();
-      this.#wake();
+    if (untilMs <= this.frozenUntilMs) return;
+    this.frozenUntilMs = untilMs;
+    this.at(untilMs, () => {
+      if (this.frozenUntilMs !== untilMs) return;
+      this.thaw();
+      this.wake();
     });
   }
 
   /** Freezes the machine until at least `untilMs` and stops its monotonic clock. Only the date advances. */
   sleep(untilMs: number): void {
-    this.#asleepAtMs ??= this.#scheduler.nowMs;
+    this.asleepAtMs ??= this.scheduler.nowMs;
     this.freeze(untilMs);
   }
 
   /** Runs event-loop tasks only at multiples of `everyMs`, until `untilMs` of simulated time. */
   throttle(everyMs: number, untilMs: number): void {
-    this.#everyMs = everyMs;
-    if (untilMs <= this.#throttledUntilMs) return;
-    this.#throttledUntilMs = untilMs;
-    this.#at(untilMs, () => {
-      if (this.#throttledUntilMs !== untilMs) return;
-      this.#throttledUntilMs = 0;
-      this.#wake();
+    this.everyMs = everyMs;
+    if (untilMs <= this.throttledUntilMs) return;
+    this.throttledUntilMs = untilMs;
+    this.at(untilMs, () => {
+      if (this.throttledUntilMs !== untilMs) return;
+      this.throttledUntilMs = 0;
+      this.wake();
     });
   }
 
@@ -90,46 +89,46 @@ export class SimulatedMachine {
    * immediately. 0 turns this off.
    */
   clampTimers(everyMs: number): void {
-    this.#timersEveryMs = everyMs;
+    this.timersEveryMs = everyMs;
   }
 
   /** Ends any freeze or throttling and runs the queued tasks. */
   release(): void {
     // A sleep cut short may be too brief to be realistic, so treat it as a freeze during which the clock ran.
-    this.#asleepAtMs = null;
-    this.#thaw();
-    this.#throttledUntilMs = 0;
-    this.#wake();
+    this.asleepAtMs = null;
+    this.thaw();
+    this.throttledUntilMs = 0;
+    this.wake();
   }
 
   /** Simulates switching the machine off: drops queued tasks and ends any freeze or throttling. */
   reset(): void {
-    const dropped = this.#waiting;
-    this.#waiting = [];
-    this.#thaw();
-    this.#throttledUntilMs = 0;
+    const dropped = this.queue;
+    this.queue = [];
+    this.thaw();
+    this.throttledUntilMs = 0;
     for (const turn of dropped) turn.dropped();
   }
 
   /** Returns this machine's clock. Its timers stop firing once `alive` returns false. */
   clock(alive: () => boolean): Clock {
     return {
-      nowMs: () => this.#nowMs(),
-      dateMs: () => this.#scheduler.nowMs,
-      schedule: (afterMs, callback) => this.#schedule(this.#clamped(afterMs), alive, callback),
+      nowMs: () => this.nowMs(),
+      dateMs: () => this.scheduler.nowMs,
+      schedule: (afterMs, callback) => this.schedule(this.clamped(afterMs), alive, callback),
     };
   }
 
   /** Schedules a timer, and postpones it if the clock was stopped by sleep in the meantime. */
-  #schedule(afterMs: number, alive: () => boolean, callback: () => void): () => void {
-    const previousSleepMs = this.#previousSleepMs;
-    const dueMs = this.#nowMs() + afterMs;
+  private schedule(afterMs: number, alive: () => boolean, callback: () => void): () => void {
+    const previousSleepMs = this.previousSleepMs;
+    const dueMs = this.nowMs() + afterMs;
     let cancelled = false;
-    let cancel = this.#scheduler.schedule(afterMs, () =>
+    let cancel = this.scheduler.schedule(afterMs, () =>
       this.turn(() => {
         if (cancelled || !alive()) return;
-        const leftMs = this.#previousSleepMs === previousSleepMs ? 0 : dueMs - this.#nowMs();
-        if (leftMs > 0) cancel = this.#schedule(leftMs, alive, callback);
+        const leftMs = this.previousSleepMs === previousSleepMs ? 0 : dueMs - this.nowMs();
+        if (leftMs > 0) cancel = this.schedule(leftMs, alive, callback);
         else callback();
       }),
     );
@@ -153,44 +152,44 @@ export class SimulatedMachine {
     };
   }
 
-  #nowMs(): number {
-    return (this.#asleepAtMs ?? this.#scheduler.nowMs) - this.#previousSleepMs;
+  private nowMs(): number {
+    return (this.asleepAtMs ?? this.scheduler.nowMs) - this.previousSleepMs;
   }
 
-  #clamped(afterMs: number): number {
-    const everyMs = this.#timersEveryMs;
+  private clamped(afterMs: number): number {
+    const everyMs = this.timersEveryMs;
     if (everyMs === 0) return afterMs;
-    const { nowMs } = this.#scheduler;
+    const { nowMs } = this.scheduler;
     return Math.ceil((nowMs + Math.max(0, afterMs)) / everyMs) * everyMs - nowMs;
   }
 
-  #thaw(): void {
-    this.#frozenUntilMs = 0;
-    if (this.#asleepAtMs === null) return;
-    this.#previousSleepMs += this.#scheduler.nowMs - this.#asleepAtMs;
-    this.#asleepAtMs = null;
+  private thaw(): void {
+    this.frozenUntilMs = 0;
+    if (this.asleepAtMs === null) return;
+    this.previousSleepMs += this.scheduler.nowMs - this.asleepAtMs;
+    this.asleepAtMs = null;
   }
 
-  #wakeLater(): void {
+  private wakeLater(): void {
     // A frozen machine already has its thaw scheduled.
-    if (this.#isWakeScheduled || this.#frozenUntilMs !== 0) return;
-    this.#isWakeScheduled = true;
-    const { nowMs } = this.#scheduler;
-    this.#at((Math.floor(nowMs / this.#everyMs) + 1) * this.#everyMs, () => {
-      this.#isWakeScheduled = false;
-      this.#wake();
+    if (this.isWakeScheduled || this.frozenUntilMs !== 0) return;
+    this.isWakeScheduled = true;
+    const { nowMs } = this.scheduler;
+    this.at((Math.floor(nowMs / this.everyMs) + 1) * this.everyMs, () => {
+      this.isWakeScheduled = false;
+      this.wake();
     });
   }
 
-  #wake(): void {
-    if (this.#frozenUntilMs !== 0 || this.#draining) return;
-    this.#awakeAtMs = this.#scheduler.nowMs;
-    this.#draining = true;
-    for (let turn = this.#waiting.shift(); turn !== undefined; turn = this.#waiting.shift()) turn.run();
-    this.#draining = false;
+  private wake(): void {
+    if (this.frozenUntilMs !== 0 || this.draining) return;
+    this.awakeAtMs = this.scheduler.nowMs;
+    this.draining = true;
+    for (let turn = this.queue.shift(); turn !== undefined; turn = this.queue.shift()) turn.run();
+    this.draining = false;
   }
 
-  #at(atMs: number, callback: () => void): void {
-    this.#scheduler.schedule(atMs - this.#scheduler.nowMs, callback);
+  private at(atMs: number, callback: () => void): void {
+    this.scheduler.schedule(atMs - this.scheduler.nowMs, callback);
   }
 }

@@ -67,58 +67,58 @@ export type NetworkOptions = {
  */
 export class VirtualNetwork {
   conditions: NetworkConditions = perfectNetwork;
-  readonly #options: NetworkOptions;
+  private readonly options: NetworkOptions;
   /** If set, this predicate alone decides which links are cut, and cuts made with `cut` are ignored. */
-  #cutOverride: ((from: NodeId, to: NodeId) => boolean) | null = null;
-  readonly #links = new Map<NodeId, Map<NodeId, Link>>();
+  private cutOverride: ((from: NodeId, to: NodeId) => boolean) | null = null;
+  private readonly links = new Map<NodeId, Map<NodeId, Link>>();
 
   constructor(options: NetworkOptions) {
-    this.#options = options;
+    this.options = options;
     for (const from of options.nodes) {
       const links = new Map<NodeId, Link>();
       for (const to of options.nodes) {
         links.set(to, newLink(options.random));
       }
-      this.#links.set(from, links);
+      this.links.set(from, links);
     }
   }
 
   /** Adds a node with links to and from all others. */
   join(node: NodeId): void {
-    const { auxiliaryRandom = this.#options.random } = this.#options;
+    const { auxiliaryRandom = this.options.random } = this.options;
     const own = new Map<NodeId, Link>();
-    for (const [other, links] of this.#links) {
+    for (const [other, links] of this.links) {
       links.set(node, newLink(auxiliaryRandom));
       own.set(other, newLink(auxiliaryRandom));
     }
-    this.#links.set(node, own);
+    this.links.set(node, own);
   }
 
   send(from: NodeId, to: NodeId, frame: Uint8Array): void {
-    const link = this.#link(from, to);
+    const link = this.link(from, to);
     link.sent += 1;
-    const { onLoss } = this.#options;
-    const random = this.#randomFor(frame);
+    const { onLoss } = this.options;
+    const random = this.randomFor(frame);
     const { lossChance, duplicateChance } = this.conditions;
     if (nextBoolean(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
-    this.#scheduleArrival(link, from, to, frame);
-    if (nextBoolean(random, duplicateChance)) this.#scheduleArrival(link, from, to, frame);
+    this.scheduleArrival(link, from, to, frame);
+    if (nextBoolean(random, duplicateChance)) this.scheduleArrival(link, from, to, frame);
   }
 
   cut(from: NodeId, to: NodeId): void {
-    this.#link(from, to).cuts += 1;
-    this.#options.onCutsChange();
+    this.link(from, to).cuts += 1;
+    this.options.onCutsChange();
   }
 
   /** Undoes one call of `cut`. The link works again once all of its cuts are undone. */
   uncut(from: NodeId, to: NodeId): void {
-    const link = this.#link(from, to);
+    const link = this.link(from, to);
     link.cuts = Math.max(0, link.cuts - 1);
-    this.#options.onCutsChange();
+    this.options.onCutsChange();
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
-    return this.#cutOverride?.(from, to) ?? this.#link(from, to).cuts > 0;
+    return this.cutOverride?.(from, to) ?? this.link(from, to).cuts > 0;
   }
 
   /** Returns whether neither direction between two nodes is cut. */
@@ -131,39 +131,39 @@ export class VirtualNetwork {
    * null restores the cuts made with `cut`.
    */
   overrideCuts(isCut: ((from: NodeId, to: NodeId) => boolean) | null): void {
-    this.#cutOverride = isCut;
-    if (isCut !== null) this.#unclogAll();
-    this.#options.onCutsChange();
+    this.cutOverride = isCut;
+    if (isCut !== null) this.unclogAll();
+    this.options.onCutsChange();
   }
 
   /** Returns the number of frames sent on a link so far, including lost ones. */
   sent(from: NodeId, to: NodeId): number {
-    return this.#link(from, to).sent;
+    return this.link(from, to).sent;
   }
 
   /** Makes the link buffer all frames until it is unclogged, when they are delivered at once. */
   clog(from: NodeId, to: NodeId): void {
-    this.#link(from, to).clogs += 1;
+    this.link(from, to).clogs += 1;
   }
 
   unclog(from: NodeId, to: NodeId): void {
-    const link = this.#link(from, to);
+    const link = this.link(from, to);
     link.clogs = Math.max(0, link.clogs - 1);
     if (link.clogs > 0) return;
-    for (const frame of link.held.splice(0)) this.#arrive(link, from, to, frame);
+    for (const frame of link.held.splice(0)) this.arrive(link, from, to, frame);
   }
 
   /** Ends all network faults: no link is cut or stalled, and no frame is lost or duplicated. */
   heal(): void {
     this.conditions = perfectNetwork;
-    this.#cutOverride = null;
-    for (const links of this.#links.values()) for (const link of links.values()) link.cuts = 0;
-    this.#unclogAll();
-    this.#options.onCutsChange();
+    this.cutOverride = null;
+    for (const links of this.links.values()) for (const link of links.values()) link.cuts = 0;
+    this.unclogAll();
+    this.options.onCutsChange();
   }
 
-  #unclogAll(): void {
-    for (const [from, links] of this.#links) {
+  private unclogAll(): void {
+    for (const [from, links] of this.links) {
       for (const [to, link] of links) {
         link.clogs = 1;
         this.unclog(from, to);
@@ -171,31 +171,31 @@ export class VirtualNetwork {
     }
   }
 
-  #link(from: NodeId, to: NodeId): Link {
-    const link = this.#links.get(from)?.get(to);
+  private link(from: NodeId, to: NodeId): Link {
+    const link = this.links.get(from)?.get(to);
     if (link === undefined) throw new RangeError(`there is no link from ${from} to ${to}`);
     return link;
   }
 
-  #randomFor(frame: Uint8Array): RandomState {
-    const { random, auxiliaryRandom = random } = this.#options;
+  private randomFor(frame: Uint8Array): RandomState {
+    const { random, auxiliaryRandom = random } = this.options;
     return isRuntimeFrame(frame) ? auxiliaryRandom : random;
   }
 
-  #scheduleArrival(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
-    const { scheduler } = this.#options;
-    const random = this.#randomFor(frame);
+  private scheduleArrival(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
+    const { scheduler } = this.options;
+    const random = this.randomFor(frame);
     const { delayMinMs, delayMaxMs, straggleChance, isOrdered = false } = this.conditions;
     const delayMs = delayMinMs + nextFloat(random) * (delayMaxMs - delayMinMs) * link.quality;
     const straggles = nextBoolean(random, straggleChance);
     const freeMs = straggles ? delayMs * 10 : delayMs;
     const afterMs = isOrdered ? Math.max(freeMs, link.lastAtMs - scheduler.nowMs) : freeMs;
     if (isOrdered) link.lastAtMs = scheduler.nowMs + afterMs;
-    scheduler.schedule(afterMs, () => this.#arrive(link, from, to, frame));
+    scheduler.schedule(afterMs, () => this.arrive(link, from, to, frame));
   }
 
-  #arrive(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
-    const { deliver, onLoss } = this.#options;
+  private arrive(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
+    const { deliver, onLoss } = this.options;
     // A cut also drops the frames in transit.
     if (this.isCut(from, to)) onLoss(from, to, frame, 'cut');
     else if (link.clogs === 0) {

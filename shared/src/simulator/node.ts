@@ -91,47 +91,47 @@ export class VirtualNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
   readonly machine: SimulatedMachine;
-  readonly #options: VirtualNodeOptions;
-  readonly #peersUp = new Set<NodeId>();
-  readonly #linkRequests = new LinkRequests();
+  private readonly options: VirtualNodeOptions;
+  private readonly peersUp = new Set<NodeId>();
+  private readonly linkRequests = new LinkRequests();
   /**
    * The callbacks of the requests submitted since the node last started, kept so that they can be reattached
    * after a checkpoint is restored.
    */
-  readonly #pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
-  #runtime: Runtime | null = null;
-  #clock: ClusterClock | undefined;
-  #incarnation = 0;
-  #gone = false;
-  #stalledUntilMs = 0;
-  #pausedUntilMs = 0;
+  private readonly pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
+  private liveRuntime: Runtime | null = null;
+  private runClock: ClusterClock | undefined;
+  private startCount = 0;
+  private isRemoved = false;
+  private stalledUntilMs = 0;
+  private pausedUntilMs = 0;
   /** Whether a `pause` fault has paused this node alone, as opposed to the whole cluster being paused. */
-  #isPausedAlone = false;
+  private isPausedAlone = false;
   /** The speed and pause settings that the node last received. They survive a simulated crash. */
-  #controls = { speed: 1, isPaused: false };
-  #clockRate = 1;
-  #clockOffsetMs = 0;
-  #driftsUntilMs = 0;
-  #afterDiskFailure: (() => void) | null = null;
+  private controls = { speed: 1, isPaused: false };
+  private clockRate = 1;
+  private clockOffsetMs = 0;
+  private driftsUntilMs = 0;
+  private afterDiskFailure: (() => void) | null = null;
 
   constructor(options: VirtualNodeOptions) {
-    this.#options = options;
+    this.options = options;
     const { id, scheduler, flushMs } = options;
     this.id = id;
     this.machine = new SimulatedMachine(scheduler);
     this.disk = createMemoryDisk({
       schedule: (afterMs, callback) => void scheduler.schedule(afterMs, callback),
-      flushMs: () => Math.max(flushMs(), this.#stalledUntilMs - scheduler.nowMs),
+      flushMs: () => Math.max(flushMs(), this.stalledUntilMs - scheduler.nowMs),
     });
   }
 
   get up(): boolean {
-    return this.#runtime !== null;
+    return this.liveRuntime !== null;
   }
 
   /** Whether the node has been removed permanently. */
   get gone(): boolean {
-    return this.#gone;
+    return this.isRemoved;
   }
 
   /**
@@ -139,39 +139,39 @@ export class VirtualNode {
    * the node is down.
    */
   get incarnation(): string | null {
-    return this.#runtime === null ? null : `${this.id}.${this.#incarnation}`;
+    return this.liveRuntime === null ? null : `${this.id}.${this.startCount}`;
   }
 
   get runtime(): Runtime | null {
-    return this.#runtime;
+    return this.liveRuntime;
   }
 
   /** The clock that the protocol sees on this node, or undefined while the node is down. */
   get clock(): ClusterClock | undefined {
-    return this.#runtime === null ? undefined : this.#clock;
+    return this.liveRuntime === null ? undefined : this.runClock;
   }
 
   /** Starts a new runtime on the existing disk. Does nothing if the node is up or permanently removed. */
   start(): void {
-    if (this.#runtime !== null || this.#gone) return;
-    const { id, spec, byzantineSpec = null, onStartOrCrash } = this.#options;
-    this.#incarnation += 1;
-    const runtime = new Runtime({ self: id, incarnation: this.#incarnation, ...this.#runtimeOptions() });
-    this.#runtime = runtime;
-    this.#isPausedAlone = false;
-    runtime.setTimeScale(this.#controls.speed, this.#controls.isPaused);
+    if (this.liveRuntime !== null || this.isRemoved) return;
+    const { id, spec, byzantineSpec = null, onStartOrCrash } = this.options;
+    this.startCount += 1;
+    const runtime = new Runtime({ self: id, incarnation: this.startCount, ...this.runtimeOptions() });
+    this.liveRuntime = runtime;
+    this.isPausedAlone = false;
+    runtime.setTimeScale(this.controls.speed, this.controls.isPaused);
     const runSpec = spec(id);
     runtime.startRun(runSpec);
-    this.#clock = runtime.run(runSpec.run)?.clock;
-    if (this.#clockOffsetMs > 0) this.clock?.move(this.#clockOffsetMs);
-    if (this.#clockRate !== 1) this.clock?.setTimeScale(this.#clockRate);
+    this.runClock = runtime.run(runSpec.run)?.clock;
+    if (this.clockOffsetMs > 0) this.clock?.move(this.clockOffsetMs);
+    if (this.clockRate !== 1) this.clock?.setTimeScale(this.clockRate);
     runtime.setByzantine(runSpec.run, byzantineSpec);
     onStartOrCrash();
   }
 
   /** Returns a checkpoint of the runtime, or null unless it is up, paused and idle. */
   checkpoint(): Uint8Array | null {
-    return this.#runtime && takeCheckpoint(this.#runtime);
+    return this.liveRuntime && takeCheckpoint(this.liveRuntime);
   }
 
   /**
@@ -179,34 +179,34 @@ export class VirtualNode {
    * paused and is never called again.
    */
   restoreFromCheckpoint(bytes: Uint8Array): void {
-    const { id, spec } = this.#options;
+    const { id, spec } = this.options;
     const { run, protocol } = spec(id);
     // The old runtime has no pending operations, so it can simply be dropped.
-    this.#runtime = null;
+    this.liveRuntime = null;
     const checkpoint = parseCheckpoint(bytes);
     const runtime = new Runtime({
-      ...this.#runtimeOptions(),
+      ...this.runtimeOptions(),
       self: checkpoint.self,
       incarnation: checkpoint.incarnation,
     });
     restoreRuntime(runtime, checkpoint, () => protocol);
-    this.#runtime = runtime;
-    this.#clock = runtime.run(run)?.clock;
-    for (const [request, done] of this.#pendingRequests) runtime.run(run)?.reattachRequest(request, done);
+    this.liveRuntime = runtime;
+    this.runClock = runtime.run(run)?.clock;
+    for (const [request, done] of this.pendingRequests) runtime.run(run)?.reattachRequest(request, done);
   }
 
-  #runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
-    const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.#options;
-    const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.#options;
+  private runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
+    const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.options;
+    const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.options;
     const membership = servers === undefined ? null : { servers, isGroup: false, removed: [] };
-    const incarnation = this.#incarnation;
-    const alive = (): boolean => this.#incarnation === incarnation && this.#runtime !== null;
+    const incarnation = this.startCount;
+    const alive = (): boolean => this.startCount === incarnation && this.liveRuntime !== null;
     return {
       createRun,
       seed: (seed + Math.imul(incarnation, 0x9e3779b9)) >>> 0,
       ports: {
         disk: this.machine.disk(this.disk),
-        network: this.#network(alive),
+        network: this.network(alive),
         clock: this.machine.clock(alive),
         crypto: createIdealisedCrypto(id),
       },
@@ -215,7 +215,7 @@ export class VirtualNode {
       // Flush immediately, because a crash discards unflushed events.
       traceEveryMs: 0,
       traceLimits: unlimitedTraceLimits,
-      onFailure: (why, cause) => this.#onFailure(why, cause),
+      onFailure: (why, cause) => this.onFailure(why, cause),
       onViolation: (_from, cause) => {
         if (!(expectsHostileFrames && isValidationError(cause)))
           onFailure(id, 'a frame could not be read', cause);
@@ -230,33 +230,33 @@ export class VirtualNode {
 
   /** Notifies the node that a link went up or down. Ignored while the node is down. */
   link(peer: NodeId, up: boolean): void {
-    if (this.#runtime === null) return;
-    this.machine.turn(() => this.#linked(peer, up));
+    if (this.liveRuntime === null) return;
+    this.machine.turn(() => this.linked(peer, up));
   }
 
   /** Crashes the node. Pending writes are lost, except for the first `survivingWrites`. */
   crash(survivingWrites = 0): void {
-    this.#runtime?.close();
-    this.#runtime = null;
-    this.#pendingRequests.clear();
-    this.#peersUp.clear();
-    this.#linkRequests.clear();
+    this.liveRuntime?.close();
+    this.liveRuntime = null;
+    this.pendingRequests.clear();
+    this.peersUp.clear();
+    this.linkRequests.clear();
     this.machine.reset();
     this.disk.crash(survivingWrites);
-    this.#options.onStartOrCrash();
+    this.options.onStartOrCrash();
   }
 
   /** Crashes the node permanently, and erases its disk if `isDiskLost` is set. */
   removePermanently(isDiskLost: boolean): void {
-    this.#gone = true;
+    this.isRemoved = true;
     this.crash();
     if (isDiskLost) this.disk.lose();
   }
 
   /** Queues a frame. Returns false if the node is down or its queue is full. */
   receive(from: NodeId, frame: Uint8Array): boolean {
-    if (this.#runtime === null || this.machine.waiting >= maxQueuedTurns) return false;
-    this.machine.turn(() => this.#runtime?.receive(from, frame));
+    if (this.liveRuntime === null || this.machine.waiting >= maxQueuedTurns) return false;
+    this.machine.turn(() => this.liveRuntime?.receive(from, frame));
     return true;
   }
 
@@ -267,10 +267,10 @@ export class VirtualNode {
     done: (answer: RequestResult) => void,
   ): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
-    if (this.#runtime === null) return stopped();
+    if (this.liveRuntime === null) return stopped();
     this.machine.turn(() => {
-      if (this.#runtime === null) stopped();
-      else this.#trackRequest(this.#runtime.request(run, kind, operation, done), done);
+      if (this.liveRuntime === null) stopped();
+      else this.trackRequest(this.liveRuntime.request(run, kind, operation, done), done);
     }, stopped);
   }
 
@@ -281,13 +281,13 @@ export class VirtualNode {
   control(action: AdminAction, run: string, done: (answer: RequestResult) => void): void {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     this.machine.turn(() => {
-      if (this.#runtime === null) stopped();
-      else this.#trackRequest(this.#runtime.control(run, action, done), done);
+      if (this.liveRuntime === null) stopped();
+      else this.trackRequest(this.liveRuntime.control(run, action, done), done);
     }, stopped);
   }
 
-  #trackRequest(request: RequestId | null, done: (answer: RequestResult) => void): void {
-    if (request !== null) this.#pendingRequests.set(request, done);
+  private trackRequest(request: RequestId | null, done: (answer: RequestResult) => void): void {
+    if (request !== null) this.pendingRequests.set(request, done);
   }
 
   /**
@@ -295,23 +295,23 @@ export class VirtualNode {
    * first.
    */
   failNextWrite(survivingWrites: number, crashed: () => void): void {
-    if (this.#runtime === null) return;
-    this.#afterDiskFailure = crashed;
+    if (this.liveRuntime === null) return;
+    this.afterDiskFailure = crashed;
     this.disk.failNext(survivingWrites);
   }
 
   /** Prevents any flush from completing before `untilMs` of simulated time. */
   stallDisk(untilMs: number): void {
-    this.#stalledUntilMs = Math.max(this.#stalledUntilMs, untilMs);
+    this.stalledUntilMs = Math.max(this.stalledUntilMs, untilMs);
   }
 
   /** Pauses the runtime until `untilMs` of simulated time. */
   pause(untilMs: number): void {
-    if (this.#runtime === null) return;
-    this.#pausedUntilMs = Math.max(this.#pausedUntilMs, untilMs);
-    this.#setPaused(true);
-    this.#at(this.#pausedUntilMs, (atMs) => {
-      if (atMs === this.#pausedUntilMs) this.#setPaused(false);
+    if (this.liveRuntime === null) return;
+    this.pausedUntilMs = Math.max(this.pausedUntilMs, untilMs);
+    this.setPaused(true);
+    this.at(this.pausedUntilMs, (atMs) => {
+      if (atMs === this.pausedUntilMs) this.setPaused(false);
     });
   }
 
@@ -320,8 +320,8 @@ export class VirtualNode {
    * restart.
    */
   setSpeed(speed: number, isPaused: boolean): void {
-    this.#controls = { speed, isPaused };
-    this.machine.turn(() => this.#runtime?.setTimeScale(speed, isPaused || this.#isPausedAlone));
+    this.controls = { speed, isPaused };
+    this.machine.turn(() => this.liveRuntime?.setTimeScale(speed, isPaused || this.isPausedAlone));
   }
 
   /**
@@ -330,9 +330,9 @@ export class VirtualNode {
    */
   step(id: string, choose: (run: Run) => ManualStep | null): void {
     this.machine.turn(() => {
-      const run = this.#isPausedAlone ? undefined : this.#runtime?.run(id);
+      const run = this.isPausedAlone ? undefined : this.liveRuntime?.run(id);
       const step = run === undefined ? null : choose(run);
-      if (step !== null) this.#runtime?.step(id, step);
+      if (step !== null) this.liveRuntime?.step(id, step);
     });
   }
 
@@ -341,12 +341,12 @@ export class VirtualNode {
    * clock starts `offsetMs` ahead.
    */
   driftClock(rate: number, offsetMs: number, untilMs: number): void {
-    this.#clockRate = rate;
-    this.#clockOffsetMs = offsetMs;
-    this.#driftsUntilMs = untilMs;
+    this.clockRate = rate;
+    this.clockOffsetMs = offsetMs;
+    this.driftsUntilMs = untilMs;
     this.clock?.setTimeScale(rate);
-    this.#at(untilMs, (atMs) => {
-      if (atMs === this.#driftsUntilMs) this.#resetClock();
+    this.at(untilMs, (atMs) => {
+      if (atMs === this.driftsUntilMs) this.resetClock();
     });
   }
 
@@ -357,77 +357,77 @@ export class VirtualNode {
   /** Ends all of the node's faults and starts it if it is down, unless it was removed permanently. */
   heal(): void {
     this.disk.cancelFailure();
-    this.#stalledUntilMs = 0;
-    this.#resetClock();
+    this.stalledUntilMs = 0;
+    this.resetClock();
     this.machine.release();
-    this.#setPaused(false);
+    this.setPaused(false);
     this.start();
   }
 
-  #network(alive: () => boolean): Network {
+  private network(alive: () => boolean): Network {
     return {
       send: (to, frame) => {
-        this.#options.send(to, frame);
+        this.options.send(to, frame);
         return true;
       },
       // Simulated links come up automatically, so connecting only means waiting for the link.
       connect: (peer, owner, done) => {
-        if (this.#runtime === null) return;
-        const { scheduler, connectTimeoutMs: timeoutMs = connectTimeoutMs } = this.#options;
-        this.#linkRequests.add(peer, owner, done);
-        const delayMs = this.#peersUp.has(peer) ? 0 : timeoutMs;
+        if (this.liveRuntime === null) return;
+        const { scheduler, connectTimeoutMs: timeoutMs = connectTimeoutMs } = this.options;
+        this.linkRequests.add(peer, owner, done);
+        const delayMs = this.peersUp.has(peer) ? 0 : timeoutMs;
         scheduler.schedule(delayMs, () =>
           this.machine.turn(() => {
-            if (alive()) this.#linkRequests.settle(peer, this.#peersUp.has(peer));
+            if (alive()) this.linkRequests.settle(peer, this.peersUp.has(peer));
           }),
         );
       },
       // Links also stay up. An overlay's topology shows only in where it sends messages.
-      disconnect: (peer, owner) => this.#linkRequests.drop(peer, owner),
+      disconnect: (peer, owner) => this.linkRequests.drop(peer, owner),
     };
   }
 
-  #linked(peer: NodeId, up: boolean): void {
-    if (this.#runtime === null || up === this.#peersUp.has(peer)) return;
+  private linked(peer: NodeId, up: boolean): void {
+    if (this.liveRuntime === null || up === this.peersUp.has(peer)) return;
     if (up) {
-      this.#peersUp.add(peer);
-      this.#runtime.peerUp(peer);
-      this.#linkRequests.settle(peer, true);
+      this.peersUp.add(peer);
+      this.liveRuntime.peerUp(peer);
+      this.linkRequests.settle(peer, true);
     } else {
-      this.#peersUp.delete(peer);
-      this.#runtime.peerDown(peer);
+      this.peersUp.delete(peer);
+      this.liveRuntime.peerDown(peer);
     }
   }
 
-  #onFailure(why: string, cause: Error): void {
+  private onFailure(why: string, cause: Error): void {
     // The only I/O errors in a simulation are injected ones.
     const isDisk = cause instanceof DiskError && cause.code === 'io';
     this.crash();
-    if (!isDisk) return this.#options.onFailure(this.id, why, cause);
-    this.#options.onDiskFailure(this.id);
-    this.#afterDiskFailure?.();
+    if (!isDisk) return this.options.onFailure(this.id, why, cause);
+    this.options.onDiskFailure(this.id);
+    this.afterDiskFailure?.();
   }
 
   /**
    * Pauses or resumes the runtime. If the machine is frozen, the change takes effect when the freeze ends.
    */
-  #setPaused(paused: boolean): void {
+  private setPaused(paused: boolean): void {
     this.machine.turn(() => {
-      if (this.#isPausedAlone === paused) return;
-      this.#isPausedAlone = paused;
-      this.#runtime?.setTimeScale(this.#controls.speed, paused || this.#controls.isPaused);
+      if (this.isPausedAlone === paused) return;
+      this.isPausedAlone = paused;
+      this.liveRuntime?.setTimeScale(this.controls.speed, paused || this.controls.isPaused);
     });
   }
 
-  #resetClock(): void {
-    this.#clockOffsetMs = 0;
-    if (this.#clockRate === 1) return;
-    this.#clockRate = 1;
+  private resetClock(): void {
+    this.clockOffsetMs = 0;
+    if (this.clockRate === 1) return;
+    this.clockRate = 1;
     this.clock?.setTimeScale(1);
   }
 
-  #at(untilMs: number, callback: (untilMs: number) => void): void {
-    const { scheduler } = this.#options;
+  private at(untilMs: number, callback: (untilMs: number) => void): void {
+    const { scheduler } = this.options;
     scheduler.schedule(untilMs - scheduler.nowMs, () => callback(untilMs));
   }
 }

@@ -3,31 +3,31 @@ import type { Clock } from '../runtime/index.js';
 
 /** A discrete-event scheduler that runs callbacks in virtual time, without waiting. */
 export class Scheduler {
-  readonly #queue = new TimerQueue();
-  #nowMs = 0;
+  private readonly queue = new TimerQueue();
+  private currentMs = 0;
 
   get nowMs(): number {
-    return this.#nowMs;
+    return this.currentMs;
   }
 
   schedule(afterMs: number, callback: () => void): () => void {
-    return this.#queue.add(this.#nowMs + Math.max(0, afterMs), callback);
+    return this.queue.add(this.currentMs + Math.max(0, afterMs), callback);
   }
 
   /** Advances time to the next event and runs it. Returns false if no event is due by `untilMs`. */
   runNext(untilMs: number): boolean {
-    const dueMs = this.#queue.firstDueMs;
+    const dueMs = this.queue.firstDueMs;
     if (dueMs === undefined || dueMs > untilMs) return false;
-    this.#nowMs = Math.max(this.#nowMs, dueMs);
-    this.#queue.takeDue(dueMs)?.();
+    this.currentMs = Math.max(this.currentMs, dueMs);
+    this.queue.takeDue(dueMs)?.();
     return true;
   }
 
   /** Returns a machine clock backed by this scheduler. Its timers stop firing once `alive` returns false. */
   clock(alive: () => boolean): Clock {
     return {
-      nowMs: () => this.#nowMs,
-      dateMs: () => this.#nowMs,
+      nowMs: () => this.currentMs,
+      dateMs: () => this.currentMs,
       schedule: (afterMs, callback) =>
         this.schedule(afterMs, () => {
           if (alive()) callback();

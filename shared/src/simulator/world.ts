@@ -98,48 +98,48 @@ export class SimulatedCluster {
   onNotice: ((node: VirtualNode, notice: ClientNotification) => void) | null = null;
   /** Called with every frame that a node sends, except for frames from client-only nodes. */
   onSend: ((to: NodeId, frame: Uint8Array) => void) | null = null;
-  readonly #options: SimulatedClusterOptions;
-  readonly #links: VirtualLinks;
-  readonly #byId: Map<NodeId, VirtualNode>;
+  private readonly options: SimulatedClusterOptions;
+  private readonly links: VirtualLinks;
+  private readonly byId: Map<NodeId, VirtualNode>;
   /** The client-only nodes, which submit requests but run no server. */
-  readonly #guests: VirtualNode[] = [];
-  readonly #diskRandom: RandomState;
-  readonly #checker: InvariantChecker<unknown, unknown>;
-  readonly #durability = new DurabilityChecker();
-  readonly #reads: LinearizableReadChecker | null;
-  readonly #byzantineNodes: ByzantineNodes;
-  readonly #digests = new StoreDigestChecker();
+  private readonly guests: VirtualNode[] = [];
+  private readonly diskRandom: RandomState;
+  private readonly checker: InvariantChecker<unknown, unknown>;
+  private readonly durability = new DurabilityChecker();
+  private readonly reads: LinearizableReadChecker | null;
+  private readonly byzantineNodes: ByzantineNodes;
+  private readonly digests = new StoreDigestChecker();
   /** Each server's state as of its last step. */
-  readonly #states = new Map<NodeId, unknown>();
+  private readonly states = new Map<NodeId, unknown>();
   /**
    * The nodes that are proven Byzantine, because some node holds two conflicting statements that they signed.
    */
-  readonly #provenByzantine = new Set<NodeId>();
-  #steps = 0;
-  #violation: SimulationViolation | null = null;
-  readonly #violatedInvariants = new Set<string>();
+  private readonly proven = new Set<NodeId>();
+  private stepCount = 0;
+  private firstViolation: SimulationViolation | null = null;
+  private readonly violated = new Set<string>();
 
   constructor(options: SimulatedClusterOptions) {
     const { protocol, nodes, voters, seed, network, protocolOptions, transcript } = options;
-    this.#options = options;
+    this.options = options;
     this.transcript = transcript;
-    this.#diskRandom = seedRandom(seed, 'disk');
-    this.#checker = protocol.invariants.createChecker(voters, protocolOptions);
+    this.diskRandom = seedRandom(seed, 'disk');
+    this.checker = protocol.invariants.createChecker(voters, protocolOptions);
     this.consistencyChecker = protocol.voters.allowsObservers?.(protocolOptions)
       ? new SequentialConsistencyChecker()
       : null;
     // Reads may be stale if they are served locally or if clocks exceed their bound.
     const allowsStaleReads = this.consistencyChecker !== null || options.respectsClockBound === false;
-    this.#reads = allowsStaleReads ? null : new LinearizableReadChecker(protocol, protocolOptions);
-    this.#byzantineNodes = options.byzantineNodes ?? noByzantineNodes;
-    for (const [byzantineNode, { strategies }] of this.#byzantineNodes) {
-      this.#checker.markByzantine?.(byzantineNode);
-      this.#log(byzantineNode, `is Byzantine: ${strategies.join(', ')}`);
+    this.reads = allowsStaleReads ? null : new LinearizableReadChecker(protocol, protocolOptions);
+    this.byzantineNodes = options.byzantineNodes ?? noByzantineNodes;
+    for (const [byzantineNode, { strategies }] of this.byzantineNodes) {
+      this.checker.markByzantine?.(byzantineNode);
+      this.log(byzantineNode, `is Byzantine: ${strategies.join(', ')}`);
     }
-    this.#links = new VirtualLinks(
+    this.links = new VirtualLinks(
       this.scheduler,
       seedRandom(seed, 'links'),
-      () => [...this.nodes, ...this.#guests],
+      () => [...this.nodes, ...this.guests],
       (from, to) => this.network.isCut(from, to),
     );
     this.network = new VirtualNetwork({
@@ -147,57 +147,57 @@ export class SimulatedCluster {
       random: seedRandom(seed, 'network'),
       auxiliaryRandom: seedRandom(seed, 'hosts'),
       nodes,
-      deliver: (from, to, frame) => this.#byId.get(to)?.receive(from, frame) ?? false,
-      onCutsChange: () => this.#links.update(),
+      deliver: (from, to, frame) => this.byId.get(to)?.receive(from, frame) ?? false,
+      onCutsChange: () => this.links.update(),
       onLoss: (from, to, frame, reason) => {
         if (transcript === null) return;
-        this.#log(
+        this.log(
           'network',
           `${describeFrameForTranscript(protocol, frame)} from ${from} to ${to} is lost: ${reason}`,
         );
       },
     });
     this.network.conditions = network;
-    this.nodes = nodes.map((id, i) => this.#createNode(id, seed * 31 + i));
-    this.#byId = new Map(this.nodes.map((node) => [node.id, node]));
+    this.nodes = nodes.map((id, i) => this.createNode(id, seed * 31 + i));
+    this.byId = new Map(this.nodes.map((node) => [node.id, node]));
   }
 
   /** Adds and starts a client-only node. `send` receives its outgoing frames and may replace them. */
   addGuest(id: NodeId, send: (to: NodeId, frame: Uint8Array) => void): VirtualNode {
-    const { protocol, voters, protocolOptions, seed } = this.#options;
-    const guest = this.#createNode(id, seed * 31 + guestSeedOffset, {
+    const { protocol, voters, protocolOptions, seed } = this.options;
+    const guest = this.createNode(id, seed * 31 + guestSeedOffset, {
       spec: () => createSimulatedRunSpec(simulatedRunId, protocol, voters, protocolOptions, false),
       send,
     });
     this.network.join(id);
-    this.#byId.set(id, guest);
-    this.#guests.push(guest);
+    this.byId.set(id, guest);
+    this.guests.push(guest);
     guest.start();
     return guest;
   }
 
   get steps(): number {
-    return this.#steps;
+    return this.stepCount;
   }
 
   /** The violated invariants, in order of first violation. */
   get violatedInvariants(): ReadonlySet<string> {
-    return this.#violatedInvariants;
+    return this.violated;
   }
 
   get violation(): SimulationViolation | null {
-    return this.#violation;
+    return this.firstViolation;
   }
 
   /** The nodes against which some node holds proof of equivocation. */
   get provenByzantine(): readonly NodeId[] {
-    return [...this.#provenByzantine].sort();
+    return [...this.proven].sort();
   }
 
   /** The first violation as a run outcome, or null if there is none. */
   get violationOutcome(): SeedOutcome | null {
-    if (this.#violation === null) return null;
-    const { invariant, node, atMs, step, reason } = this.#violation;
+    if (this.firstViolation === null) return null;
+    const { invariant, node, atMs, step, reason } = this.firstViolation;
     return createViolationOutcome(
       invariant,
       `${invariant} at ${node}, ${atMs.toFixed(1)} ms, step ${step}: ${reason}`,
@@ -209,7 +209,7 @@ export class SimulatedCluster {
    * not hold yet, or null.
    */
   atQuiescence(nodes = this.remaining): Violation | null {
-    return this.#checker.atQuiescence?.(nodes.map(({ id }) => id)) ?? null;
+    return this.checker.atQuiescence?.(nodes.map(({ id }) => id)) ?? null;
   }
 
   /** The nodes that have not been removed permanently. */
@@ -219,21 +219,21 @@ export class SimulatedCluster {
 
   /** The remaining nodes that are not Byzantine. */
   get correctNodes(): readonly VirtualNode[] {
-    return this.remaining.filter(({ id }) => !this.#byzantineNodes.has(id));
+    return this.remaining.filter(({ id }) => !this.byzantineNodes.has(id));
   }
 
   /** The run's initial voters and protocol options. */
   get initialConfig(): Pick<SimulatedClusterOptions, 'voters' | 'protocolOptions'> {
-    return this.#options;
+    return this.options;
   }
 
   get hasLog(): boolean {
-    return this.#options.protocol.kind === 'log';
+    return this.options.protocol.kind === 'log';
   }
 
   /** Whether the protocol has leader leases but no leadership transfer. */
   get hasLeasesWithoutTransfer(): boolean {
-    const { voters, invariants } = this.#options.protocol;
+    const { voters, invariants } = this.options.protocol;
     return !voters.canChange && invariants.holdsLease !== undefined;
   }
 
@@ -244,9 +244,9 @@ export class SimulatedCluster {
 
   /** The nodes that consider themselves leader, by ascending epoch. All but the last are stale. */
   get leaders(): readonly VirtualNode[] {
-    const server = this.#options.protocol.instances.server.process;
+    const server = this.options.protocol.instances.server.process;
     const seen = this.nodes.flatMap((node) => {
-      const state = this.#states.get(node.id);
+      const state = this.states.get(node.id);
       if (state === undefined || !node.up) return [];
       const { leader, epoch } = server.leadershipStatus?.(state) ?? server.observe(state);
       return leader === node.id ? [{ node, epoch }] : [];
@@ -258,13 +258,13 @@ export class SimulatedCluster {
    * Returns a server's visible state (role, epoch and so on) after its last step, or null before its first.
    */
   observed(id: NodeId): Observation | null {
-    const state = this.#states.get(id);
-    return state === undefined ? null : this.#options.protocol.instances.server.process.observe(state);
+    const state = this.states.get(id);
+    return state === undefined ? null : this.options.protocol.instances.server.process.observe(state);
   }
 
   /** Returns the node with this id, or throws a `RangeError`. */
   node(id: NodeId): VirtualNode {
-    const node = this.#byId.get(id);
+    const node = this.byId.get(id);
     if (node === undefined) throw new RangeError(`there is no ${id}`);
     return node;
   }
@@ -272,18 +272,18 @@ export class SimulatedCluster {
   /** Crashes a node. Its first `survivingWrites` pending writes reach the disk. */
   crash(node: VirtualNode, survivingWrites: number): void {
     node.crash(survivingWrites);
-    this.#crashed(node.id);
+    this.crashed(node.id);
   }
 
   /** Removes a node permanently, and erases its disk if `isDiskLost` is set. */
   remove(node: VirtualNode, isDiskLost: boolean): void {
     node.removePermanently(isDiskLost);
-    this.#crashed(node.id);
+    this.crashed(node.id);
   }
 
   /** Ends all faults and starts every node that was not removed permanently. */
   heal(): void {
-    this.#log('nemesis', 'all faults end');
+    this.log('nemesis', 'all faults end');
     this.hash.add(`heal ${this.scheduler.nowMs}`);
     this.network.heal();
     for (const node of this.nodes) node.heal();
@@ -291,13 +291,13 @@ export class SimulatedCluster {
 
   noteAction(action: ScheduledFault): void {
     this.hash.add(`${action.id} ${this.scheduler.nowMs}`);
-    this.#log('nemesis', formatScheduledFault(action));
+    this.log('nemesis', formatScheduledFault(action));
   }
 
   noteStablePeriod(members: readonly NodeId[], cuts: readonly DirectedLink[]): void {
     this.hash.add(`stable ${this.scheduler.nowMs} ${members}`);
     const links = cuts.map(([from, to]) => `${from}>${to}`).join(' ');
-    this.#log('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
+    this.log('nemesis', `stable period for ${members.join(', ')}; cut links: ${links}`);
   }
 
   /**
@@ -305,17 +305,17 @@ export class SimulatedCluster {
    * whether `done` did.
    */
   run(untilMs: number, maxSteps: number, done: () => boolean = () => false): boolean {
-    while (!this.#isOver() && this.#steps < maxSteps) {
+    while (!this.isOver() && this.stepCount < maxSteps) {
       if (done()) return true;
       if (!this.scheduler.runNext(untilMs)) return false;
     }
     return false;
   }
 
-  #isOver(): boolean {
-    const { stopOnInvariants } = this.#options;
-    if (this.#violation === null || !stopOnInvariants) return this.#violation !== null;
-    return [...this.#violatedInvariants].some((invariant) => stopOnInvariants.has(invariant));
+  private isOver(): boolean {
+    const { stopOnInvariants } = this.options;
+    if (this.firstViolation === null || !stopOnInvariants) return this.firstViolation !== null;
+    return [...this.violated].some((invariant) => stopOnInvariants.has(invariant));
   }
 
   /**
@@ -327,28 +327,28 @@ export class SimulatedCluster {
     for (let turn = 0; turn < maxDrainEvents; turn++) if (!this.scheduler.runNext(untilMs)) return;
   }
 
-  #createNode(id: NodeId, seed: number, overrides: Partial<VirtualNodeOptions> = {}): VirtualNode {
-    const { protocol, voters, diskLatencyMaxMs, protocolOptions, transcript, onTrace } = this.#options;
-    const { expectsHostileFrames = false } = this.#options;
+  private createNode(id: NodeId, seed: number, overrides: Partial<VirtualNodeOptions> = {}): VirtualNode {
+    const { protocol, voters, diskLatencyMaxMs, protocolOptions, transcript, onTrace } = this.options;
+    const { expectsHostileFrames = false } = this.options;
     return new VirtualNode({
       id,
       seed,
       scheduler: this.scheduler,
       spec: () => createSimulatedRunSpec(simulatedRunId, protocol, voters, protocolOptions),
-      byzantineSpec: this.#byzantineNodes.get(id) ?? null,
-      onStartOrCrash: () => this.#links.update(),
+      byzantineSpec: this.byzantineNodes.get(id) ?? null,
+      onStartOrCrash: () => this.links.update(),
       onNotice: (notice) => this.onNotice?.(this.node(id), notice),
-      flushMs: () => 0.2 + nextFloat(this.#diskRandom) * diskLatencyMaxMs,
+      flushMs: () => 0.2 + nextFloat(this.diskRandom) * diskLatencyMaxMs,
       connectTimeoutMs:
         nextInt(seedRandom(seed, 'link-tries'), 1, failFastOneIn) === 1 ? 0 : connectTimeoutMs,
-      send: (to, frame) => this.#send(id, to, frame),
+      send: (to, frame) => this.send(id, to, frame),
       expectsHostileFrames,
-      servers: this.#options.nodes,
-      isAdministrator: (node) => !this.#isGuest(node),
-      onEvidence: (node, contradiction) => this.#onEvidence(node, contradiction),
+      servers: this.options.nodes,
+      isAdministrator: (node) => !this.isGuest(node),
+      onEvidence: (node, contradiction) => this.onEvidence(node, contradiction),
       onStep: (node, instance, state, event, effects) =>
-        this.#afterStep(node, instance, state, event, effects),
-      onDiskFailure: (node) => this.#crashed(node),
+        this.afterStep(node, instance, state, event, effects),
+      onDiskFailure: (node) => this.crashed(node),
       onFailure: (node, reason, cause) =>
         this.reportViolation({ invariant: 'node-assertion', node, reason: `${reason}: ${cause.stack}` }),
       onTrace:
@@ -369,19 +369,19 @@ export class SimulatedCluster {
    * Sends a frame over the simulated network. Drops it if the receiver does not exist, as happens with a
    * reply to a forged request.
    */
-  #send(from: NodeId, to: NodeId, frame: Uint8Array): void {
+  private send(from: NodeId, to: NodeId, frame: Uint8Array): void {
     this.onSend?.(to, frame);
-    if (this.#byId.has(to)) this.network.send(from, to, frame);
+    if (this.byId.has(to)) this.network.send(from, to, frame);
   }
 
-  #crashed(node: NodeId): void {
+  private crashed(node: NodeId): void {
     this.hash.add(`crash ${node} ${this.scheduler.nowMs}`);
-    this.#log(node, 'has crashed');
-    this.#checker.afterCrash(node);
-    this.#reads?.afterCrash(node);
+    this.log(node, 'has crashed');
+    this.checker.afterCrash(node);
+    this.reads?.afterCrash(node);
   }
 
-  #log(who: string, text: string): void {
+  private log(who: string, text: string): void {
     this.transcript?.add(this.scheduler.nowMs, who, text);
   }
 
@@ -389,41 +389,40 @@ export class SimulatedCluster {
    * Handles a proof that `signer` equivocated. Reports a violation if the signer is a correct node, because
    * such a node never equivocates, even across crashes.
    */
-  #onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
+  private onEvidence(node: NodeId, { signer, slot, statements: [first, second] }: EquivocationProof): void {
     this.hash.add(`evidence ${node} ${signer} ${slot}`);
-    this.#log(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
-    this.#provenByzantine.add(signer);
-    if (this.#byzantineNodes.has(signer)) return;
+    this.log(node, `can prove that ${signer} equivocated: it signed two statements for ${slot}`);
+    this.proven.add(signer);
+    if (this.byzantineNodes.has(signer)) return;
     const reason = `${signer}, a correct node, signed two statements for ${slot}, received from ${first.from} and ${second.from}`;
     this.reportViolation({ invariant: 'false-evidence', node, reason });
   }
 
-  #afterStep(
+  private afterStep(
     node: NodeId,
     instance: string,
     state: unknown,
     event: ProcessEvent<unknown>,
     effects: readonly Effect<unknown>[],
   ): void {
-    this.#steps += 1;
+    this.stepCount += 1;
     this.hash.add(`${node} ${instance} ${event.type} ${event.now} ${effects.length}`);
-    const durabilityViolation = this.#durability.afterStep(node, instance, event, effects);
+    const durabilityViolation = this.durability.afterStep(node, instance, event, effects);
     if (durabilityViolation !== null) this.reportViolation(durabilityViolation);
     if (instance !== serverInstanceName) return;
-    this.#states.set(node, state);
+    this.states.set(node, state);
     for (const effect of this.consistencyChecker === null ? [] : effects)
       if (effect.type === 'commit') this.consistencyChecker?.committed(effect.entries);
     const violation =
-      this.#checker.afterStep(node, state, event, effects) ??
-      (this.#byzantineNodes.has(node) ? null : this.#digests.check(node, event));
+      this.checker.afterStep(node, state, event, effects) ??
+      (this.byzantineNodes.has(node) ? null : this.digests.check(node, event));
     if (violation !== null) this.reportViolation(violation);
     const readViolation =
-      this.#reads?.afterStep(node, event, effects) ??
-      this.#reads?.checkLeases(node, this.nodes, this.#states);
+      this.reads?.afterStep(node, event, effects) ?? this.reads?.checkLeases(node, this.nodes, this.states);
     if (readViolation) this.reportViolation(readViolation);
     const requester =
-      event.type === 'deliver' ? this.#options.protocol.voters.changeRequestedBy?.(event.message) : null;
-    if (typeof requester === 'string' && this.#isGuest(requester))
+      event.type === 'deliver' ? this.options.protocol.voters.changeRequestedBy?.(event.message) : null;
+    if (typeof requester === 'string' && this.isGuest(requester))
       this.reportViolation({
         invariant: 'administrators',
         node,
@@ -431,15 +430,15 @@ export class SimulatedCluster {
       });
   }
 
-  #isGuest(node: NodeId): boolean {
-    return this.#guests.some(({ id }) => id === node);
+  private isGuest(node: NodeId): boolean {
+    return this.guests.some(({ id }) => id === node);
   }
 
   /** Records an invariant violation. The first one ends the run, unless `stopOnInvariants` is set. */
   reportViolation(violation: Violation): void {
-    this.#violatedInvariants.add(violation.invariant);
-    if (this.#violation !== null) return;
-    this.#violation = { ...violation, atMs: this.scheduler.nowMs, step: this.#steps };
-    this.#log(violation.node, `violates ${violation.invariant}: ${violation.reason}`);
+    this.violated.add(violation.invariant);
+    if (this.firstViolation !== null) return;
+    this.firstViolation = { ...violation, atMs: this.scheduler.nowMs, step: this.stepCount };
+    this.log(violation.node, `violates ${violation.invariant}: ${violation.reason}`);
   }
 }

@@ -38,15 +38,15 @@ export class StoreContents {
    */
   execute(command: Command, origin: CommandOrigin): Uint8Array {
     if (isReadCommand(command)) return this.read(command);
-    if (command.op === 'watch') return this.#watch(command, origin);
-    const refused = checkWritePermission(command, origin.client, this.#ownerOf(command.path));
+    if (command.op === 'watch') return this.watch(command, origin);
+    const refused = checkWritePermission(command, origin.client, this.ownerOf(command.path));
     if (refused !== null) throw new CommandError(refused);
-    return encodeResult(this.#change(command, origin));
+    return encodeResult(this.change(command, origin));
   }
 
   /** Executes a read-only command and returns its encoded result. */
   read({ op, path }: ReadCommand): Uint8Array {
-    if (op === 'get') return encodeResult({ ok: true, op, path, ...this.#lookUp(path) });
+    if (op === 'get') return encodeResult({ ok: true, op, path, ...this.lookUp(path) });
     if (op === 'sync') return encodeResult({ ok: true, op, path });
     const paths = this.tree.list(path);
     return paths === null ? tooManyChildren(path) : encodeResult({ ok: true, op, path, paths });
@@ -55,10 +55,10 @@ export class StoreContents {
   /** Removes an ended session's watches and deletes its ephemeral entries. */
   release(session: number, index: Index): void {
     for (const path of this.resources.release(session))
-      this.#changeAndNotify(path, index, () => this.tree.delete(path));
+      this.changeAndNotify(path, index, () => this.tree.delete(path));
   }
 
-  #ownerOf(path: string): NodeId | null {
+  private ownerOf(path: string): NodeId | null {
     const { owner } = this.tree.get(path);
     return owner === undefined ? null : this.resources.owner(owner).client;
   }
@@ -67,20 +67,20 @@ export class StoreContents {
    * Removes the client's earlier entry from the attendance list or the lock queue. A client that joins again,
    * for example after a reload, thus loses its earlier place.
    */
-  #leaveQueue(path: string, { client, index }: CommandOrigin): void {
+  private leaveQueue(path: string, { client, index }: CommandOrigin): void {
     const queue = findReservedQueue(path);
     if (queue === undefined) return;
     for (const name of this.tree.childNames(queue))
-      if (this.#ownerOf(`${queue}/${name}`) === client) this.#delete(`${queue}/${name}`, index);
+      if (this.ownerOf(`${queue}/${name}`) === client) this.delete(`${queue}/${name}`, index);
   }
 
-  #lookUp(path: string): Omit<Extract<CommandResult, { op: 'get' }>, 'ok' | 'op' | 'path'> {
+  private lookUp(path: string): Omit<Extract<CommandResult, { op: 'get' }>, 'ok' | 'op' | 'path'> {
     const { value, version, owner: session } = this.tree.get(path);
     if (session === undefined) return { value, version };
     return { value, version, owner: { session, ...this.resources.owner(session) } };
   }
 
-  #watch({ op, path, of, sessionMs }: Of<'watch'>, origin: CommandOrigin): Uint8Array {
+  private watch({ op, path, of, sessionMs }: Of<'watch'>, origin: CommandOrigin): Uint8Array {
     const paths = of === 'children' ? this.tree.list(path) : [];
     if (paths === null) return tooManyChildren(path);
     if (!this.resources.watch(createWatchKey(of, path), origin, sessionMs))
@@ -91,25 +91,25 @@ export class StoreContents {
     return encodeResult({ ok: true, op, of, path, value, version, index });
   }
 
-  #change(command: Change, origin: CommandOrigin): CommandResult {
+  private change(command: Change, origin: CommandOrigin): CommandResult {
     const { op, path } = command;
-    if (op === 'create') return this.#create(command, origin);
+    if (op === 'create') return this.create(command, origin);
     const { index } = origin;
     const current = this.tree.get(path);
     if (op !== 'cas' && command.ifVersion !== undefined && command.ifVersion !== current.version) {
       return createFailedCommandResult(op, path, 'version-mismatch', current);
     }
-    if (op === 'delete') return { ok: true, op, path, existed: this.#delete(path, index), index };
+    if (op === 'delete') return { ok: true, op, path, existed: this.delete(path, index), index };
     if (op === 'cas' && !areEqual(current.value, command.from))
       return createFailedCommandResult(op, path, 'value-mismatch', current);
     const value = op === 'put' ? command.value : command.to;
-    const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value));
+    const version = this.changeAndNotify(path, index, () => this.tree.put(path, value));
     return version === null
       ? createFailedCommandResult(op, path, 'full', current)
       : { ok: true, op, path, version, index };
   }
 
-  #create(command: Of<'create'>, origin: CommandOrigin): CommandResult {
+  private create(command: Of<'create'>, origin: CommandOrigin): CommandResult {
     const { op, value, sequential = false, ephemeral = false, sessionMs } = command;
     const { index, session } = origin;
     const path = sequential ? sequentialPath(command.path, index) : command.path;
@@ -117,25 +117,25 @@ export class StoreContents {
     if (current.version > 0) return createFailedCommandResult(op, path, 'exists', current);
     if (ephemeral && !this.resources.addEphemeral(path, origin, sessionMs))
       return createFailedCommandResult(op, path, 'full', current);
-    this.#leaveQueue(path, origin);
+    this.leaveQueue(path, origin);
     const owner = ephemeral ? session : undefined;
-    const version = this.#changeAndNotify(path, index, () => this.tree.put(path, value, owner));
+    const version = this.changeAndNotify(path, index, () => this.tree.put(path, value, owner));
     if (version !== null) return { ok: true, op, path, version, index };
     this.resources.removeEphemeral(path, session);
     return createFailedCommandResult(op, path, 'full', current);
   }
 
-  #delete(path: string, index: Index): boolean {
+  private delete(path: string, index: Index): boolean {
     const { owner } = this.tree.get(path);
     if (owner !== undefined) this.resources.removeEphemeral(path, owner);
-    return this.#changeAndNotify(path, index, () => this.tree.delete(path));
+    return this.changeAndNotify(path, index, () => this.tree.delete(path));
   }
 
   /**
    * Makes a change at `path` and fires the affected watches: those on the path's value, and those on the
    * children of each ancestor that gained or lost a child.
    */
-  #changeAndNotify<Changed>(path: string, index: Index, change: () => Changed): Changed {
+  private changeAndNotify<Changed>(path: string, index: Index, change: () => Changed): Changed {
     const { tree, resources } = this;
     if (!resources.hasWatches) return change();
     const [entry, depth] = [tree.get(path), tree.depth(path)];

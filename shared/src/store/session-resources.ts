@@ -76,17 +76,17 @@ function bytesOf({ watches, events }: ResourceSet): number {
  * never had any are not stored.
  */
 export class SessionResources {
-  readonly #owned = new Map<number, ResourceSet>();
+  private readonly owned = new Map<number, ResourceSet>();
   /**
    * All watches, grouped by what they observe (kind and path). Each group maps a watch's id, which is a log
    * index, to its session.
    */
-  readonly #watches = new Map<string, Map<Index, number>>();
+  private readonly watches = new Map<string, Map<Index, number>>();
   /** Sessions with a watch event that has not yet been sent to the client as part of an answer. */
-  readonly #sessionsToNotify = new Set<number>();
+  private readonly sessionsToNotify = new Set<number>();
 
   get hasWatches(): boolean {
-    return this.#watches.size > 0;
+    return this.watches.size > 0;
   }
 
   /**
@@ -94,7 +94,7 @@ export class SessionResources {
    * (up to `lastEventSeen`).
    */
   renew(session: number, index: Index, lastEventSeen: number): void {
-    const owned = this.#owned.get(session);
+    const owned = this.owned.get(session);
     if (owned === undefined) return;
     owned.lastUse = index;
     owned.claims = [];
@@ -103,48 +103,48 @@ export class SessionResources {
 
   /** Sets a watch. Returns false if the session's watches would exceed their size limit. */
   watch(key: string, origin: CommandOrigin, sessionMs: number | undefined): boolean {
-    const owned = this.#getOrCreate(origin, sessionMs);
+    const owned = this.getOrCreate(origin, sessionMs);
     const { index, session } = origin;
     owned.watches.set(index, key);
     if (bytesOf(owned) > maxWatchBytesPerSession) {
       owned.watches.delete(index);
       return false;
     }
-    this.#indexWatch(key, index, session);
+    this.indexWatch(key, index, session);
     return true;
   }
 
   /** Registers an ephemeral entry for the session. Returns false if it already has the maximum number. */
   addEphemeral(path: string, origin: CommandOrigin, sessionMs: number | undefined): boolean {
-    const { ephemerals } = this.#getOrCreate(origin, sessionMs);
+    const { ephemerals } = this.getOrCreate(origin, sessionMs);
     if (ephemerals.size >= maxEphemeralEntries) return false;
     ephemerals.add(path);
     return true;
   }
 
   removeEphemeral(path: string, session: number): void {
-    this.#owned.get(session)?.ephemerals.delete(path);
+    this.owned.get(session)?.ephemerals.delete(path);
   }
 
   /** Returns the client and timeout of a session that owns resources. */
   owner(session: number): Omit<EphemeralOwner, 'session'> {
-    const owned = this.#owned.get(session);
+    const owned = this.owned.get(session);
     assert(owned !== undefined, 'the session that owns an entry exists');
     return { client: owned.client, sessionMs: owned.sessionMs };
   }
 
   /** Fires and removes all watches with this key, in the order in which they were set. */
   fire(key: string, index: Index): void {
-    const watches = this.#watches.get(key);
+    const watches = this.watches.get(key);
     if (watches === undefined) return;
-    this.#watches.delete(key);
+    this.watches.delete(key);
     for (const [watch, session] of watches) {
-      const owned = this.#owned.get(session);
+      const owned = this.owned.get(session);
       if (owned === undefined) continue;
       owned.watches.delete(watch);
       owned.fired += 1;
       owned.events = [...owned.events, [owned.fired, watch, index]];
-      this.#sessionsToNotify.add(session);
+      this.sessionsToNotify.add(session);
     }
   }
 
@@ -153,7 +153,7 @@ export class SessionResources {
    * Returns null if there is nothing to send.
    */
   pendingUpdate(session: number, lastEventSeen: number): SessionUpdate | null {
-    const owned = this.#owned.get(session);
+    const owned = this.owned.get(session);
     if (owned === undefined) return null;
     const events = owned.events.filter(([number]) => number > lastEventSeen);
     const isOwner = owned.ephemerals.size + owned.watches.size > 0;
@@ -166,22 +166,22 @@ export class SessionResources {
    * client then needs no separate notification of those events.
    */
   takeUpdate(session: number): SessionUpdate | null {
-    this.#sessionsToNotify.delete(session);
+    this.sessionsToNotify.delete(session);
     return this.pendingUpdate(session, 0);
   }
 
   /** Returns and clears the list of clients that must be notified of new watch events. */
   takeClientsToNotify(): readonly NodeId[] {
-    if (this.#sessionsToNotify.size === 0) return noClients;
-    const clients = new Set([...this.#sessionsToNotify].map((session) => this.owner(session).client));
-    this.#sessionsToNotify.clear();
+    if (this.sessionsToNotify.size === 0) return noClients;
+    const clients = new Set([...this.sessionsToNotify].map((session) => this.owner(session).client));
+    this.sessionsToNotify.clear();
     return [...clients];
   }
 
   /** Returns the sessions that expire when idle: those with ephemeral entries or watches. */
   expirableSessions(): readonly (SessionExpiryClaim & EphemeralOwner)[] {
-    if (this.#owned.size === 0) return [];
-    return [...this.#owned]
+    if (this.owned.size === 0) return [];
+    return [...this.owned]
       .filter(([, { ephemerals, watches }]) => ephemerals.size + watches.size > 0)
       .map(([session, { client, lastUse, sessionMs }]) => ({ session, client, lastUse, sessionMs }));
   }
@@ -191,7 +191,7 @@ export class SessionResources {
    * reported it since the session's last command.
    */
   claim({ session, lastUse }: SessionExpiryClaim, server: NodeId, claimsNeeded: number): boolean {
-    const owned = this.#owned.get(session);
+    const owned = this.owned.get(session);
     if (owned === undefined || owned.lastUse !== lastUse) return false;
     if (owned.ephemerals.size + owned.watches.size === 0) return false;
     if (!owned.claims.includes(server)) owned.claims = [...owned.claims, server];
@@ -204,20 +204,20 @@ export class SessionResources {
    * replicas delete them in the same order.
    */
   release(session: number): readonly string[] {
-    const owned = this.#owned.get(session);
+    const owned = this.owned.get(session);
     if (owned === undefined) return [];
-    this.#owned.delete(session);
-    this.#sessionsToNotify.delete(session);
+    this.owned.delete(session);
+    this.sessionsToNotify.delete(session);
     for (const [watch, key] of owned.watches) {
-      const watches = this.#watches.get(key);
+      const watches = this.watches.get(key);
       watches?.delete(watch);
-      if (watches?.size === 0) this.#watches.delete(key);
+      if (watches?.size === 0) this.watches.delete(key);
     }
     return [...owned.ephemerals].sort();
   }
 
   state(): SessionResourcesState[] {
-    return [...this.#owned].map(
+    return [...this.owned].map(
       ([session, { client, sessionMs, lastUse, claims, fired, events, watches }]) => [
         session,
         client,
@@ -240,24 +240,24 @@ export class SessionResources {
     const all: (readonly [watch: Index, key: string, session: number])[] = [];
     for (const [session, client, sessionMs, lastUse, claims, fired, events, watches] of states) {
       const rest = { watches: new Map(watches), ephemerals: new Set<string>() };
-      resources.#owned.set(session, { client, sessionMs, lastUse, claims, fired, events, ...rest });
+      resources.owned.set(session, { client, sessionMs, lastUse, claims, fired, events, ...rest });
       for (const [watch, key] of watches) all.push([watch, key, session]);
     }
     // Watches with the same key must fire in the order in which they were set.
     for (const [watch, key, session] of all.sort(([a], [b]) => a - b))
-      resources.#indexWatch(key, watch, session);
-    for (const [path, session] of ephemerals) resources.#owned.get(session)?.ephemerals.add(path);
+      resources.indexWatch(key, watch, session);
+    for (const [path, session] of ephemerals) resources.owned.get(session)?.ephemerals.add(path);
     return resources;
   }
 
-  #indexWatch(key: string, watch: Index, session: number): void {
-    const watches = this.#watches.get(key);
-    if (watches === undefined) this.#watches.set(key, new Map([[watch, session]]));
+  private indexWatch(key: string, watch: Index, session: number): void {
+    const watches = this.watches.get(key);
+    if (watches === undefined) this.watches.set(key, new Map([[watch, session]]));
     else watches.set(watch, session);
   }
 
-  #getOrCreate({ client, session, index }: CommandOrigin, sessionMs: number | undefined): ResourceSet {
-    let owned = this.#owned.get(session);
+  private getOrCreate({ client, session, index }: CommandOrigin, sessionMs: number | undefined): ResourceSet {
+    let owned = this.owned.get(session);
     if (owned === undefined) {
       owned = {
         client,
@@ -269,7 +269,7 @@ export class SessionResources {
         watches: new Map(),
         ephemerals: new Set(),
       };
-      this.#owned.set(session, owned);
+      this.owned.set(session, owned);
     }
     if (sessionMs !== undefined) owned.sessionMs = sessionMs;
     return owned;

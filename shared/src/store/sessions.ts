@@ -43,19 +43,19 @@ export type SessionLookup =
  */
 export class SessionTable {
   /** The sessions by id, ordered from least to most recently used in the log. */
-  readonly #sessions = new Map<number, Session>();
-  #bytes = 0;
-  #ended: number[] = [];
+  private readonly sessions = new Map<number, Session>();
+  private totalBytes = 0;
+  private ended: number[] = [];
 
   /** Opens session `id` for a client and returns it, or returns the existing session with the same nonce. */
   open(id: number, client: NodeId, nonce: string): number {
-    const own = [...this.#sessions].filter(([, session]) => session.client === client);
+    const own = [...this.sessions].filter(([, session]) => session.client === client);
     const known = own.find(([, session]) => session.nonce === nonce);
     if (known !== undefined) return known[0];
     const [leastUsed] = own;
-    if (leastUsed !== undefined && own.length >= maxSessionsPerClient) this.#evict(leastUsed[0]);
-    this.#sessions.set(id, { client, nonce, firstUnanswered: 1, bytes: 0, answers: new Map() });
-    if (this.#sessions.size > maxSessions) this.#evictOldest();
+    if (leastUsed !== undefined && own.length >= maxSessionsPerClient) this.evict(leastUsed[0]);
+    this.sessions.set(id, { client, nonce, firstUnanswered: 1, bytes: 0, answers: new Map() });
+    if (this.sessions.size > maxSessions) this.evictOldest();
     return id;
   }
 
@@ -70,54 +70,54 @@ export class SessionTable {
     sequence,
     firstUnanswered,
   }: Omit<CommandEnvelope, 'operation'>): SessionLookup {
-    const session = this.#sessions.get(id);
+    const session = this.sessions.get(id);
     if (session?.client !== client) return { kind: 'unknown' };
-    this.#sessions.delete(id);
-    this.#sessions.set(id, session);
-    this.#discardAcknowledged(session, firstUnanswered);
+    this.sessions.delete(id);
+    this.sessions.set(id, session);
+    this.discardAcknowledged(session, firstUnanswered);
     if (sequence < session.firstUnanswered) return { kind: 'duplicate', answer: null };
     const answer = session.answers.get(sequence);
     if (answer !== undefined) return { kind: 'duplicate', answer };
     if (session.answers.size < maxCachedAnswersPerSession && session.bytes <= maxCachedAnswerBytesPerSession)
       return { kind: 'new' };
-    this.#evict(id);
+    this.evict(id);
     return { kind: 'unknown' };
   }
 
   /** Caches the answer to a command that `lookUp` reported as new. */
   cacheAnswer(id: number, sequence: number, answer: Uint8Array): void {
-    const session = this.#sessions.get(id);
+    const session = this.sessions.get(id);
     if (session === undefined) return;
     session.answers.set(sequence, answer);
     session.bytes += bytesOf(answer);
-    this.#bytes += bytesOf(answer);
-    while (this.#bytes > maxTotalCachedAnswerBytes) this.#evictLargest();
+    this.totalBytes += bytesOf(answer);
+    while (this.totalBytes > maxTotalCachedAnswerBytes) this.evictLargest();
   }
 
   /** Returns the client that owns a session, or undefined if the session does not exist. */
   clientOf(id: number): NodeId | undefined {
-    return this.#sessions.get(id)?.client;
+    return this.sessions.get(id)?.client;
   }
 
   /** Ends a session. Its later commands are treated like those of an unknown session. */
   end(id: number): void {
-    if (this.#sessions.has(id)) this.#evict(id);
+    if (this.sessions.has(id)) this.evict(id);
   }
 
   /** Returns the sessions that have ended, for any reason, since the last call. */
   takeEnded(): readonly number[] {
-    const ended = this.#ended;
-    if (ended.length > 0) this.#ended = [];
+    const ended = this.ended;
+    if (ended.length > 0) this.ended = [];
     return ended;
   }
 
   /** Upper bound on the snapshot size of all cached answers. */
   get bytes(): number {
-    return this.#bytes;
+    return this.totalBytes;
   }
 
   state(): SessionState[] {
-    return [...this.#sessions].map(([id, { client, nonce, firstUnanswered, answers }]) => [
+    return [...this.sessions].map(([id, { client, nonce, firstUnanswered, answers }]) => [
       id,
       firstUnanswered,
       [...answers],
@@ -131,13 +131,13 @@ export class SessionTable {
     for (const [id, firstUnanswered, answers, client, nonce] of states) {
       let bytes = 0;
       for (const [, answer] of answers) bytes += bytesOf(answer);
-      sessions.#sessions.set(id, { client, nonce, firstUnanswered, bytes, answers: new Map(answers) });
-      sessions.#bytes += bytes;
+      sessions.sessions.set(id, { client, nonce, firstUnanswered, bytes, answers: new Map(answers) });
+      sessions.totalBytes += bytes;
     }
     return sessions;
   }
 
-  #discardAcknowledged(session: Session, firstUnanswered: number): void {
+  private discardAcknowledged(session: Session, firstUnanswered: number): void {
     const { answers, firstUnanswered: first } = session;
     if (firstUnanswered <= first) return;
     session.firstUnanswered = firstUnanswered;
@@ -152,28 +152,28 @@ export class SessionTable {
       if (answer === undefined || sequence >= firstUnanswered) continue;
       answers.delete(sequence);
       session.bytes -= bytesOf(answer);
-      this.#bytes -= bytesOf(answer);
+      this.totalBytes -= bytesOf(answer);
     }
   }
 
-  #evictOldest(): void {
-    const [oldest] = this.#sessions.keys();
-    if (oldest !== undefined) this.#evict(oldest);
+  private evictOldest(): void {
+    const [oldest] = this.sessions.keys();
+    if (oldest !== undefined) this.evict(oldest);
   }
 
   /**
    * Evicts the session with the most cached bytes, so that a client that hoards answers loses only its own
    * session.
    */
-  #evictLargest(): void {
+  private evictLargest(): void {
     let [largest, most] = [0, 0];
-    for (const [id, { bytes }] of this.#sessions) if (bytes > most) [largest, most] = [id, bytes];
-    this.#evict(largest);
+    for (const [id, { bytes }] of this.sessions) if (bytes > most) [largest, most] = [id, bytes];
+    this.evict(largest);
   }
 
-  #evict(id: number): void {
-    this.#bytes -= this.#sessions.get(id)?.bytes ?? 0;
-    this.#sessions.delete(id);
-    this.#ended.push(id);
+  private evict(id: number): void {
+    this.totalBytes -= this.sessions.get(id)?.bytes ?? 0;
+    this.sessions.delete(id);
+    this.ended.push(id);
   }
 }

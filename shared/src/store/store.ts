@@ -83,63 +83,63 @@ export function createStore(claimsToExpire = 1): Store {
 const noAnswer = new Uint8Array(0);
 
 class TreeStore implements Store {
-  readonly #claimsToExpire: number;
-  #contents = new StoreContents();
-  #sessions = new SessionTable();
-  #appliedIndex: Index = 0;
-  #digest: Uint8Array = new Uint8Array(storeDigestLengthBytes);
+  private readonly claimsToExpire: number;
+  private contents = new StoreContents();
+  private sessions = new SessionTable();
+  private lastApplied: Index = 0;
+  private historyDigest: Uint8Array = new Uint8Array(storeDigestLengthBytes);
 
   constructor(claimsToExpire: number) {
-    this.#claimsToExpire = claimsToExpire;
+    this.claimsToExpire = claimsToExpire;
   }
 
   get appliedIndex(): Index {
-    return this.#appliedIndex;
+    return this.lastApplied;
   }
 
   apply(index: Index, command: Uint8Array | null): Uint8Array {
-    assert(index === this.#appliedIndex + 1, 'entries are applied one after the other');
-    this.#appliedIndex = index;
+    assert(index === this.lastApplied + 1, 'entries are applied one after the other');
+    this.lastApplied = index;
     if (command === null) {
-      this.#updateDigest(noAnswer, noAnswer);
+      this.updateDigest(noAnswer, noAnswer);
       return noAnswer;
     }
-    const answer = this.#answer(index, command);
-    for (const session of this.#sessions.takeEnded()) this.#contents.release(session, index);
-    this.#updateDigest(command, answer);
+    const answer = this.answer(index, command);
+    for (const session of this.sessions.takeEnded()) this.contents.release(session, index);
+    this.updateDigest(command, answer);
     return answer;
   }
 
   takeClientsToNotify(): readonly NodeId[] {
-    return this.#contents.resources.takeClientsToNotify();
+    return this.contents.resources.takeClientsToNotify();
   }
 
   query(operation: Uint8Array): Uint8Array {
     const envelope = isMessagePackArray(operation) ? decodeLogCommand(operation) : null;
-    return envelope?.kind === 'command' ? this.#lookUpFor(envelope) : this.#lookUp(operation);
+    return envelope?.kind === 'command' ? this.lookUpFor(envelope) : this.lookUp(operation);
   }
 
   expirableSessions(): ReturnType<Store['expirableSessions']> {
-    return this.#contents.resources.expirableSessions();
+    return this.contents.resources.expirableSessions();
   }
 
   tally(isExcluded: (client: NodeId) => boolean = () => false): ChatValueCounts {
-    const { tree } = this.#contents;
+    const { tree } = this.contents;
     const senders = tree.childNames(chatPath).filter((client) => !isExcluded(client));
     return countEqualValues(senders.map((client) => tree.get(`${chatPath}/${client}`).value));
   }
 
   digest(): string {
-    return bytesToHex(this.#digest);
+    return bytesToHex(this.historyDigest);
   }
 
   snapshot(): Uint8Array {
-    const { tree, resources } = this.#contents;
+    const { tree, resources } = this.contents;
     return encodeSnapshot({
-      appliedIndex: this.#appliedIndex,
-      digest: this.#digest,
+      appliedIndex: this.lastApplied,
+      digest: this.historyDigest,
       entries: tree.entries(),
-      sessions: this.#sessions.state(),
+      sessions: this.sessions.state(),
       resources: resources.state(),
     });
   }
@@ -152,64 +152,64 @@ class TreeStore implements Store {
       tree.restore(path, entry);
       if (entry.owner !== undefined) owned.push([path, entry.owner]);
     }
-    this.#contents = new StoreContents(tree, SessionResources.from(resources, owned));
-    this.#sessions = SessionTable.from(sessions);
-    this.#appliedIndex = appliedIndex;
-    this.#digest = digest;
+    this.contents = new StoreContents(tree, SessionResources.from(resources, owned));
+    this.sessions = SessionTable.from(sessions);
+    this.lastApplied = appliedIndex;
+    this.historyDigest = digest;
   }
 
   /**
    * Adds a command and its answer to the store's running hash. The answer is included so that comparing
    * hashes also reveals a node that answered differently.
    */
-  #updateDigest(command: Uint8Array, answer: Uint8Array): void {
-    const hash = sha256.create().update(this.#digest).update(command).update(answer);
-    this.#digest = hash.digest().subarray(0, storeDigestLengthBytes);
+  private updateDigest(command: Uint8Array, answer: Uint8Array): void {
+    const hash = sha256.create().update(this.historyDigest).update(command).update(answer);
+    this.historyDigest = hash.digest().subarray(0, storeDigestLengthBytes);
   }
 
-  #answer(index: Index, bytes: Uint8Array): Uint8Array {
+  private answer(index: Index, bytes: Uint8Array): Uint8Array {
     const command = decodeLogCommand(bytes);
     if (command === null)
       return encodeAnswer({ kind: 'bad-command', why: 'the entry is not a store command' });
-    if (command.kind === 'command') return this.#executeOnce(index, command);
-    const session = this.#sessions.open(index, command.client, command.nonce);
+    if (command.kind === 'command') return this.executeOnce(index, command);
+    const session = this.sessions.open(index, command.client, command.nonce);
     return encodeAnswer({ kind: 'opened', session });
   }
 
   /** Executes a command exactly once. A duplicate gets the original answer. */
-  #executeOnce(index: Index, envelope: CommandEnvelope): Uint8Array {
+  private executeOnce(index: Index, envelope: CommandEnvelope): Uint8Array {
     const { session, sequence, lastEventSeen = 0 } = envelope;
-    const known = this.#sessions.lookUp(envelope);
-    if (known.kind !== 'unknown') this.#contents.resources.renew(session, index, lastEventSeen);
+    const known = this.sessions.lookUp(envelope);
+    if (known.kind !== 'unknown') this.contents.resources.renew(session, index, lastEventSeen);
     switch (known.kind) {
       case 'unknown':
         return encodeAnswer({ kind: 'session-expired' });
       case 'duplicate':
         return known.answer ?? encodeAnswer(resultDiscardedAnswer);
       case 'new': {
-        const answer = encodeAnswer(this.#execute(index, envelope));
-        this.#sessions.cacheAnswer(session, sequence, answer);
+        const answer = encodeAnswer(this.execute(index, envelope));
+        this.sessions.cacheAnswer(session, sequence, answer);
         return answer;
       }
     }
   }
 
-  #execute(index: Index, { client, session, operation }: CommandEnvelope): StoreAnswer {
+  private execute(index: Index, { client, session, operation }: CommandEnvelope): StoreAnswer {
     try {
-      const result = this.#resultOf(operation, { client, session, index });
-      return withUpdate(result, this.#contents.resources.takeUpdate(session));
+      const result = this.resultOf(operation, { client, session, index });
+      return withUpdate(result, this.contents.resources.takeUpdate(session));
     } catch (error) {
       return { kind: 'bad-command', why: rejectionMessage(error) };
     }
   }
 
-  #resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
+  private resultOf(operation: Uint8Array, origin: CommandOrigin): Uint8Array {
     if (isSessionRenewal(operation)) return noAnswer;
-    if (!isSessionExpiryClaim(operation)) return this.#contents.execute(decodeOperation(operation), origin);
+    if (!isSessionExpiryClaim(operation)) return this.contents.execute(decodeOperation(operation), origin);
     const claim = decodeSessionExpiryClaim(operation);
-    const { resources } = this.#contents;
-    if (claim !== null && resources.claim(claim, origin.client, this.#claimsToExpire))
-      this.#sessions.end(claim.session);
+    const { resources } = this.contents;
+    if (claim !== null && resources.claim(claim, origin.client, this.claimsToExpire))
+      this.sessions.end(claim.session);
     return noAnswer;
   }
 
@@ -217,18 +217,18 @@ class TreeStore implements Store {
    * Runs a read for a session's client, and attaches the session's timeout and pending watch events to the
    * answer.
    */
-  #lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
-    if (this.#sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
-    const result = isSessionRenewal(operation) ? noAnswer : this.#lookUp(operation);
-    return encodeAnswer(withUpdate(result, this.#contents.resources.pendingUpdate(session, lastEventSeen)));
+  private lookUpFor({ client, session, lastEventSeen = 0, operation }: CommandEnvelope): Uint8Array {
+    if (this.sessions.clientOf(session) !== client) return encodeAnswer({ kind: 'session-expired' });
+    const result = isSessionRenewal(operation) ? noAnswer : this.lookUp(operation);
+    return encodeAnswer(withUpdate(result, this.contents.resources.pendingUpdate(session, lastEventSeen)));
   }
 
-  #lookUp(operation: Uint8Array): Uint8Array {
+  private lookUp(operation: Uint8Array): Uint8Array {
     try {
       const command = decodeOperation(operation);
       if (!isReadCommand(command))
         throw new CommandError(`${command.op} changes the store: it goes through the log`);
-      return this.#contents.read(command);
+      return this.contents.read(command);
     } catch (error) {
       return encodeCommandRejection(rejectionMessage(error));
     }

@@ -27,34 +27,34 @@ function bytesOf(path: string, { value, owner }: Omit<KeyValueEntry, 'version'>)
  * does not exist.
  */
 export class KeyValueTree {
-  readonly #root = createNode();
-  #size = 0;
-  #bytes = 0;
+  private readonly root = createNode();
+  private count = 0;
+  private totalBytes = 0;
 
   /** Number of paths that have a value. */
   get size(): number {
-    return this.#size;
+    return this.count;
   }
 
   /** Upper bound on the snapshot size of all entries. */
   get bytes(): number {
-    return this.#bytes;
+    return this.totalBytes;
   }
 
   /** Returns the value and version at `path`, or null and 0 if it has no value. */
   get(path: string): KeyValueEntry {
-    return this.#find(path)?.entry ?? emptyEntry;
+    return this.find(path)?.entry ?? emptyEntry;
   }
 
   /** Returns the sorted names of a path's children, without a size limit. */
   childNames(path: string): string[] {
-    return [...(this.#find(path)?.children.keys() ?? [])].sort();
+    return [...(this.find(path)?.children.keys() ?? [])].sort();
   }
 
   /** Returns the sorted paths of a path's children, or null if they exceed the limits of one result. */
   list(path: string): string[] | null {
     const prefix = path === '/' ? '/' : `${path}/`;
-    const segments = [...(this.#find(path)?.children.keys() ?? [])];
+    const segments = [...(this.find(path)?.children.keys() ?? [])];
     if (segments.length > storeLimits.maxListPaths) return null;
     const bytes = segments.reduce((sum, segment) => sum + utf8Length(segment), 0);
     if (bytes + segments.length * utf8Length(prefix) > storeLimits.maxListBytes) return null;
@@ -63,7 +63,7 @@ export class KeyValueTree {
 
   /** Returns the number of leading segments of `path` that exist in the tree. */
   depth(path: string): number {
-    let at: TreeNode | undefined = this.#root;
+    let at: TreeNode | undefined = this.root;
     let depth = 0;
     for (const segment of segmentsOf(path)) {
       at = at.children.get(segment);
@@ -77,25 +77,25 @@ export class KeyValueTree {
    * Sets a value and returns its new version, or null if the tree is full. An existing entry keeps its owner.
    */
   put(path: string, value: Json, newOwner?: number): number | null {
-    const at = this.#find(path);
+    const at = this.find(path);
     const version = (at?.entry ?? emptyEntry).version + 1;
     const owner = at?.entry?.owner ?? newOwner;
     const entry: KeyValueEntry = owner === undefined ? { value, version } : { value, version, owner };
     const bytes = bytesOf(path, entry);
-    const size = this.#size + (version === 1 ? 1 : 0);
-    const allBytes = this.#bytes - (at?.bytes ?? 0) + bytes;
+    const size = this.count + (version === 1 ? 1 : 0);
+    const allBytes = this.totalBytes - (at?.bytes ?? 0) + bytes;
     if (size > storeLimits.maxEntries || allBytes > storeLimits.maxBytes) return null;
-    this.#set(path, entry, bytes);
+    this.set(path, entry, bytes);
     return version;
   }
 
   /** Inserts an entry from a snapshot, keeping its version and owner. */
   restore(path: string, entry: KeyValueEntry): void {
-    this.#set(path, entry, bytesOf(path, entry));
+    this.set(path, entry, bytesOf(path, entry));
   }
 
-  #set(path: string, entry: KeyValueEntry, bytes: number): void {
-    let at = this.#root;
+  private set(path: string, entry: KeyValueEntry, bytes: number): void {
+    let at = this.root;
     for (const segment of segmentsOf(path)) {
       let child = at.children.get(segment);
       if (child === undefined) {
@@ -104,8 +104,8 @@ export class KeyValueTree {
       }
       at = child;
     }
-    if (at.entry === null) this.#size += 1;
-    this.#bytes += bytes - at.bytes;
+    if (at.entry === null) this.count += 1;
+    this.totalBytes += bytes - at.bytes;
     at.entry = entry;
     at.bytes = bytes;
   }
@@ -113,7 +113,7 @@ export class KeyValueTree {
   /** Deletes a path's value and keeps its children. Returns whether it had a value. */
   delete(path: string): boolean {
     const ancestors: { readonly parent: TreeNode; readonly segment: string; readonly child: TreeNode }[] = [];
-    let at = this.#root;
+    let at = this.root;
     for (const segment of segmentsOf(path)) {
       const child = at.children.get(segment);
       if (child === undefined) return false;
@@ -121,8 +121,8 @@ export class KeyValueTree {
       at = child;
     }
     if (at.entry === null) return false;
-    this.#size -= 1;
-    this.#bytes -= at.bytes;
+    this.count -= 1;
+    this.totalBytes -= at.bytes;
     at.entry = null;
     at.bytes = 0;
     for (const { parent, segment, child } of ancestors.reverse()) {
@@ -142,12 +142,12 @@ export class KeyValueTree {
         if (child !== undefined) visit(child, `${path}/${segment}`);
       }
     };
-    visit(this.#root, '');
+    visit(this.root, '');
     return found;
   }
 
-  #find(path: string): TreeNode | undefined {
-    let at: TreeNode | undefined = this.#root;
+  private find(path: string): TreeNode | undefined {
+    let at: TreeNode | undefined = this.root;
     for (const segment of segmentsOf(path)) at = at?.children.get(segment);
     return at;
   }

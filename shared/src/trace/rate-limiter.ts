@@ -27,24 +27,24 @@ export const unlimitedTraceLimits: TraceLimits = {
  * time.
  */
 export class TraceRateLimiter {
-  #limits: TraceLimits;
-  #events: number;
-  #bytes: number;
-  #atMs: number;
+  private limits: TraceLimits;
+  private events: number;
+  private bytes: number;
+  private atMs: number;
 
   constructor(limits: TraceLimits, nowMs: number) {
-    this.#limits = limits;
-    this.#events = limits.eventsBurst;
-    this.#bytes = limits.bytesBurst;
-    this.#atMs = nowMs;
+    this.limits = limits;
+    this.events = limits.eventsBurst;
+    this.bytes = limits.bytesBurst;
+    this.atMs = nowMs;
   }
 
   /** Replaces the limits. Accumulated tokens are kept, up to the new burst sizes. */
   setLimits(limits: TraceLimits, nowMs: number): void {
-    this.#refill(nowMs);
-    this.#limits = limits;
-    this.#events = Math.min(this.#events, limits.eventsBurst);
-    this.#bytes = Math.min(this.#bytes, limits.bytesBurst);
+    this.refill(nowMs);
+    this.limits = limits;
+    this.events = Math.min(this.events, limits.eventsBurst);
+    this.bytes = Math.min(this.bytes, limits.bytesBurst);
   }
 
   /**
@@ -52,23 +52,23 @@ export class TraceRateLimiter {
    * token is available.
    */
   tryConsume(sizeOf: () => number, nowMs: number): boolean {
-    this.#refill(nowMs);
-    if (this.#events < 1) return false;
+    this.refill(nowMs);
+    if (this.events < 1) return false;
     const bytes = sizeOf();
-    if (this.#bytes < bytes) return false;
-    this.#events -= 1;
-    this.#bytes -= bytes;
+    if (this.bytes < bytes) return false;
+    this.events -= 1;
+    this.bytes -= bytes;
     return true;
   }
 
-  #refill(nowMs: number): void {
-    const seconds = (nowMs - this.#atMs) / 1_000;
+  private refill(nowMs: number): void {
+    const seconds = (nowMs - this.atMs) / 1_000;
     // Avoid 0 * Infinity, which is NaN.
     if (seconds <= 0) return;
-    this.#atMs = nowMs;
-    const { eventsPerSecond, eventsBurst, bytesPerSecond, bytesBurst } = this.#limits;
-    this.#events = Math.min(eventsBurst, this.#events + seconds * eventsPerSecond);
-    this.#bytes = Math.min(bytesBurst, this.#bytes + seconds * bytesPerSecond);
+    this.atMs = nowMs;
+    const { eventsPerSecond, eventsBurst, bytesPerSecond, bytesBurst } = this.limits;
+    this.events = Math.min(eventsBurst, this.events + seconds * eventsPerSecond);
+    this.bytes = Math.min(bytesBurst, this.bytes + seconds * bytesPerSecond);
   }
 }
 

@@ -55,29 +55,29 @@ export class TraceRecorder {
    */
   readonly counters = { seq: 0, clock: 0, messages: 0 };
   readonly countersByRun = new Map<RunId, RunEventCounters>();
-  readonly #options: TraceRecorderOptions;
-  readonly #rateLimiter: TraceRateLimiter;
+  private readonly options: TraceRecorderOptions;
+  private readonly rateLimiter: TraceRateLimiter;
   /**
    * A separate rate limiter for the protocol's own annotations (`note` events), so that frequent message
    * events cannot crowd them out.
    */
-  readonly #noteRateLimiter: TraceRateLimiter;
-  readonly #unknownRunCounters = emptyCounters();
-  readonly #maxReportsPerFlush: number;
-  readonly #maxPendingReports: number;
-  #limits: TraceLimits;
-  #pendingReports = 0;
+  private readonly noteRateLimiter: TraceRateLimiter;
+  private readonly unknownRunCounters = emptyCounters();
+  private readonly maxReportsPerFlush: number;
+  private readonly maxPendingReports: number;
+  private limits: TraceLimits;
+  private pendingReports = 0;
   /** Buffer index of the last report (an event needed to check invariants), or -1 if there is none. */
-  #lastReportAt = -1;
-  #buffer: TraceEvent[] = [];
+  private lastReportAt = -1;
+  private buffer: TraceEvent[] = [];
 
   constructor(options: TraceRecorderOptions) {
-    this.#options = options;
-    this.#limits = options.limits;
-    this.#rateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
-    this.#noteRateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
-    this.#maxReportsPerFlush = options.maxReportsPerFlush ?? maxReportsPerFlush;
-    this.#maxPendingReports = options.maxPendingReports ?? maxPendingReports;
+    this.options = options;
+    this.limits = options.limits;
+    this.rateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
+    this.noteRateLimiter = new TraceRateLimiter(options.limits, options.nowMs());
+    this.maxReportsPerFlush = options.maxReportsPerFlush ?? maxReportsPerFlush;
+    this.maxPendingReports = options.maxPendingReports ?? maxPendingReports;
   }
 
   /**
@@ -109,14 +109,14 @@ export class TraceRecorder {
 
   /** Whether any events are buffered for the next flush. */
   get hasPendingEvents(): boolean {
-    return this.#buffer.length > 0;
+    return this.buffer.length > 0;
   }
 
   /** Replaces the rate limits for droppable events. */
   setLimits(limits: TraceLimits): void {
-    this.#limits = limits;
-    this.#rateLimiter.setLimits(limits, this.#options.nowMs());
-    this.#noteRateLimiter.setLimits(limits, this.#options.nowMs());
+    this.limits = limits;
+    this.rateLimiter.setLimits(limits, this.options.nowMs());
+    this.noteRateLimiter.setLimits(limits, this.options.nowMs());
   }
 
   /** Starts counting a run's events separately. A run that is already open keeps its counters. */
@@ -127,18 +127,18 @@ export class TraceRecorder {
   }
 
   record(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
-    if (body.type === 'applied' && this.#tryMergeApplied(run, instance, body)) return;
-    const counters = this.#countersFor(run);
+    if (body.type === 'applied' && this.tryMergeApplied(run, instance, body)) return;
+    const counters = this.countersFor(run);
     if (isCountedTraceEvent(body)) counters.count += 1;
     switch (getTraceEventPriority(body)) {
       case 'noise':
-        if (this.#tryConsume(body)) break;
+        if (this.tryConsume(body)) break;
         counters.missing += 1;
         return;
       case 'report':
-        if (this.#pendingReports < this.#maxPendingReports) {
+        if (this.pendingReports < this.maxPendingReports) {
           // Put the gap at the position where the dropped reports would have been.
-          if (counters.reportsMissing > 0) this.#emitGap(run, counters, atMs);
+          if (counters.reportsMissing > 0) this.emitGap(run, counters, atMs);
           break;
         }
         counters.missing += 1;
@@ -147,16 +147,16 @@ export class TraceRecorder {
       case 'display':
         if (body.type !== 'keyframe') break;
         // The keyframe's `count` includes dropped events, so their gap must come first.
-        this.#emitGap(run, counters, atMs);
+        this.emitGap(run, counters, atMs);
         // The keyframe carries a digest, so later `applied` events must not be merged into one before it.
-        this.#lastReportAt = -1;
+        this.lastReportAt = -1;
     }
-    this.#append(run, instance, atMs, body);
+    this.append(run, instance, atMs, body);
   }
 
-  #tryConsume(body: TraceEventBody): boolean {
-    const rateLimiter = body.type === 'note' ? this.#noteRateLimiter : this.#rateLimiter;
-    return rateLimiter.tryConsume(() => estimateEventBytes(body), this.#options.nowMs());
+  private tryConsume(body: TraceEventBody): boolean {
+    const rateLimiter = body.type === 'note' ? this.noteRateLimiter : this.rateLimiter;
+    return rateLimiter.tryConsume(() => estimateEventBytes(body), this.options.nowMs());
   }
 
   /**
@@ -164,73 +164,73 @@ export class TraceRecorder {
    * Events beyond the batch limit stay buffered.
    */
   flush(atMs: number): readonly TraceEvent[] {
-    this.#emitGap(noRun, this.#unknownRunCounters, atMs);
-    for (const [run, counters] of this.countersByRun) this.#emitGap(run, counters, atMs);
-    const end = this.#endOfBatch();
-    const events = this.#buffer.slice(0, end);
-    this.#buffer = this.#buffer.slice(end);
-    this.#lastReportAt = -1;
-    this.#pendingReports = Math.max(0, this.#pendingReports - this.#maxReportsPerFlush);
+    this.emitGap(noRun, this.unknownRunCounters, atMs);
+    for (const [run, counters] of this.countersByRun) this.emitGap(run, counters, atMs);
+    const end = this.endOfBatch();
+    const events = this.buffer.slice(0, end);
+    this.buffer = this.buffer.slice(end);
+    this.lastReportAt = -1;
+    this.pendingReports = Math.max(0, this.pendingReports - this.maxReportsPerFlush);
     return events;
   }
 
-  #countersFor(run: RunId): RunEventCounters {
-    return this.countersByRun.get(run) ?? this.#unknownRunCounters;
+  private countersFor(run: RunId): RunEventCounters {
+    return this.countersByRun.get(run) ?? this.unknownRunCounters;
   }
 
   /**
    * Tries to merge an `applied` event into the buffered one that covers the immediately preceding log
    * entries. Returns whether it succeeded.
    */
-  #tryMergeApplied(
+  private tryMergeApplied(
     run: RunId,
     instance: InstanceName,
     body: TraceEventBody & { readonly type: 'applied' },
   ): boolean {
-    const before = this.#buffer[this.#lastReportAt];
+    const before = this.buffer[this.lastReportAt];
     if (before?.type !== 'applied' || before.run !== run || before.instance !== instance) return false;
     const earlier = [...(before.earlier ?? []), [before.last, before.digest] as const];
     const follows = body.first === before.last + 1;
-    if (!follows || earlier.length >= Math.min(maxMergedCommitBatches, this.#limits.maxMergedBatches))
+    if (!follows || earlier.length >= Math.min(maxMergedCommitBatches, this.limits.maxMergedBatches))
       return false;
-    this.#buffer[this.#lastReportAt] = { ...before, last: body.last, digest: body.digest, earlier };
+    this.buffer[this.lastReportAt] = { ...before, last: body.last, digest: body.digest, earlier };
     return true;
   }
 
-  #emitGap(run: RunId, counters: RunEventCounters, atMs: number): void {
+  private emitGap(run: RunId, counters: RunEventCounters, atMs: number): void {
     if (counters.missing === 0) return;
     const { missing, reportsMissing: reports } = counters;
     counters.missing = 0;
     counters.reportsMissing = 0;
-    this.#append(run, '', atMs, { type: 'gap', missing, reports });
+    this.append(run, '', atMs, { type: 'gap', missing, reports });
   }
 
   /**
    * Returns the buffer index at which the next batch must end so that it holds at most `maxReportsPerFlush`
    * invariant-relevant events.
    */
-  #endOfBatch(): number {
-    if (this.#pendingReports <= this.#maxReportsPerFlush) return this.#buffer.length;
+  private endOfBatch(): number {
+    if (this.pendingReports <= this.maxReportsPerFlush) return this.buffer.length;
     let reports = 0;
-    return this.#buffer.findIndex((event) => {
+    return this.buffer.findIndex((event) => {
       if (event.report !== undefined) reports += 1;
-      return reports > this.#maxReportsPerFlush;
+      return reports > this.maxReportsPerFlush;
     });
   }
 
-  #append(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
-    const counters = this.#countersFor(run);
+  private append(run: RunId, instance: InstanceName, atMs: number, body: TraceEventBody): void {
+    const counters = this.countersFor(run);
     const isReport = getTraceEventPriority(body) === 'report';
     this.counters.seq += 1;
     if (isReport) {
-      this.#lastReportAt = this.#buffer.length;
+      this.lastReportAt = this.buffer.length;
       counters.reports += 1;
-      this.#pendingReports += 1;
+      this.pendingReports += 1;
     }
-    this.#buffer.push({
+    this.buffer.push({
       ...body,
-      node: this.#options.node,
-      incarnation: this.#options.incarnation,
+      node: this.options.node,
+      incarnation: this.options.incarnation,
       seq: this.counters.seq,
       count: counters.count,
       ...(isReport ? { report: counters.reports } : {}),
@@ -238,7 +238,7 @@ export class TraceRecorder {
       instance,
       clock: this.counters.clock,
       atMs,
-      wallMs: this.#options.wallMs(),
+      wallMs: this.options.wallMs(),
     });
   }
 }

@@ -14,21 +14,21 @@ type Entry = {
  * heap.
  */
 export class TimerQueue {
-  readonly #heap: Entry[] = [];
-  #order = 0;
+  private readonly heap: Entry[] = [];
+  private order = 0;
 
   /** The earliest due time, or undefined if the queue is empty. */
   get firstDueMs(): number | undefined {
-    return this.#heap[0]?.dueMs;
+    return this.heap[0]?.dueMs;
   }
 
   get size(): number {
-    return this.#heap.length;
+    return this.heap.length;
   }
 
   /** Schedules a callback and returns an idempotent function that cancels it. */
   add(dueMs: number, callback: () => void): () => void {
-    return this.addAt([dueMs, this.#order], callback);
+    return this.addAt([dueMs, this.order], callback);
   }
 
   /**
@@ -36,78 +36,78 @@ export class TimerQueue {
    * later with the same due time come after it.
    */
   addAt([dueMs, order]: TimerPosition, callback: () => void): () => void {
-    const cancel = (): void => this.#remove(entry);
-    const entry: Entry = { dueMs, order, callback, cancel, index: this.#heap.length };
-    this.#order = Math.max(this.#order, order + 1);
-    this.#heap.push(entry);
-    this.#siftUp(entry.index);
+    const cancel = (): void => this.remove(entry);
+    const entry: Entry = { dueMs, order, callback, cancel, index: this.heap.length };
+    this.order = Math.max(this.order, order + 1);
+    this.heap.push(entry);
+    this.siftUp(entry.index);
     return cancel;
   }
 
   /** Returns the position of the callback that `cancel` would cancel, or null if it is no longer queued. */
   positionOf(cancel: (() => void) | null): TimerPosition | null {
-    const entry = this.#heap.find((waiting) => waiting.cancel === cancel);
+    const entry = this.heap.find((waiting) => waiting.cancel === cancel);
     return entry === undefined ? null : [entry.dueMs, entry.order];
   }
 
   /** Removes and returns the first callback that is due at or before `nowMs`. */
   takeDue(nowMs: number): (() => void) | undefined {
-    const first = this.#heap[0];
+    const first = this.heap[0];
     if (first === undefined || first.dueMs > nowMs) return undefined;
-    this.#remove(first);
+    this.remove(first);
     return first.callback;
   }
 
   clear(): void {
-    for (const entry of this.#heap) entry.index = -1;
-    this.#heap.length = 0;
+    for (const entry of this.heap) entry.index = -1;
+    this.heap.length = 0;
   }
 
-  #remove(entry: Entry): void {
+  private remove(entry: Entry): void {
     const { index } = entry;
     if (index === -1) return;
     entry.index = -1;
-    const last = this.#heap.pop();
+    const last = this.heap.pop();
     if (last === undefined || last === entry) return;
     last.index = index;
-    this.#heap[index] = last;
-    this.#siftUp(index);
-    this.#siftDown(last.index);
+    this.heap[index] = last;
+    this.siftUp(index);
+    this.siftDown(last.index);
   }
 
-  #isBefore(a: Entry, b: Entry): boolean {
+  private isBefore(a: Entry, b: Entry): boolean {
     return a.dueMs < b.dueMs || (a.dueMs === b.dueMs && a.order < b.order);
   }
 
-  #siftUp(start: number): void {
+  private siftUp(start: number): void {
     let index = start;
     while (index > 0) {
       const parent = (index - 1) >> 1;
-      if (!this.#swapIfBefore(index, parent)) return;
+      if (!this.swapIfBefore(index, parent)) return;
       index = parent;
     }
   }
 
-  #siftDown(start: number): void {
+  private siftDown(start: number): void {
     let index = start;
     for (;;) {
       const left = 2 * index + 1;
-      const a = this.#heap[left];
-      const b = this.#heap[left + 1];
+      const a = this.heap[left];
+      const b = this.heap[left + 1];
       if (a === undefined) return;
-      const child = b !== undefined && this.#isBefore(b, a) ? left + 1 : left;
-      if (!this.#swapIfBefore(child, index)) return;
+      const child = b !== undefined && this.isBefore(b, a) ? left + 1 : left;
+      if (!this.swapIfBefore(child, index)) return;
       index = child;
     }
   }
 
   /** Swaps a child with its parent if the child is due first, and returns whether it did. */
-  #swapIfBefore(child: number, parent: number): boolean {
-    const a = this.#heap[child];
-    const b = this.#heap[parent];
-    if (a === undefined || b === undefined || !this.#isBefore(a, b)) return false;
-    this.#heap[child] = b;
-    this.#heap[parent] = a;
+  private swapIfBefore(child: number, parent: number): boolean {
+    const a = this.heap[child];
+    const b = this.heap[parent];
+    if (a === undefined || b === undefined || !this.isBefore(a, b)) return false;
+    this.heap[child] = b;
+    this.heap[parent] = a;
     a.index = parent;
     b.index = child;
     return true;

@@ -15,18 +15,18 @@ type Entry = { readonly index: Index; readonly value: Uint8Array };
  * snapshot. It defines the semantics of each operation for all disk implementations.
  */
 export class DiskArea {
-  readonly #values = new Map<string, Uint8Array>();
-  #log: Entry[] = [];
-  #snapshot: DiskAreaContents['snapshot'] = null;
-  #bytes = 0;
+  private readonly values = new Map<string, Uint8Array>();
+  private log: Entry[] = [];
+  private snapshot: DiskAreaContents['snapshot'] = null;
+  private totalBytes = 0;
 
   /** Approximate size of the area when serialised. */
   get bytes(): number {
-    return this.#bytes;
+    return this.totalBytes;
   }
 
   get isEmpty(): boolean {
-    return this.#values.size === 0 && this.#log.length === 0 && this.#snapshot === null;
+    return this.values.size === 0 && this.log.length === 0 && this.snapshot === null;
   }
 
   /**
@@ -34,8 +34,8 @@ export class DiskArea {
    * it is valid.
    */
   validate(ops: readonly EncodedDiskOp[]): string | null {
-    let first = this.#log[0]?.index ?? 1;
-    let last = first + this.#log.length - 1;
+    let first = this.log[0]?.index ?? 1;
+    let last = first + this.log.length - 1;
     for (const op of ops) {
       if (op.kind === 'append') {
         if (last < first) first = op.index;
@@ -56,54 +56,54 @@ export class DiskArea {
 
   /** Applies a batch that has passed `validate`. Retains the buffers without copying them. */
   apply(ops: readonly EncodedDiskOp[]): void {
-    for (const op of ops) this.#applyOne(op);
+    for (const op of ops) this.applyOne(op);
   }
 
   clone(): DiskArea {
     const copy = new DiskArea();
-    for (const op of this.ops()) copy.#applyOne(op);
+    for (const op of this.ops()) copy.applyOne(op);
     return copy;
   }
 
   /** Returns a copy of the current contents that later operations do not change. */
   contents(): DiskAreaContents {
-    return { values: new Map(this.#values), log: this.#log.slice(), snapshot: this.#snapshot };
+    return { values: new Map(this.values), log: this.log.slice(), snapshot: this.snapshot };
   }
 
   ops(): Iterable<EncodedDiskOp> {
-    return contentsToOps({ values: this.#values, log: this.#log, snapshot: this.#snapshot });
+    return contentsToOps({ values: this.values, log: this.log, snapshot: this.snapshot });
   }
 
-  #applyOne(op: EncodedDiskOp): void {
+  private applyOne(op: EncodedDiskOp): void {
     switch (op.kind) {
       case 'set': {
-        const before = this.#values.get(op.key);
-        this.#bytes += op.value.length - (before?.length ?? -op.key.length - overheadBytes);
-        this.#values.set(op.key, op.value);
+        const before = this.values.get(op.key);
+        this.totalBytes += op.value.length - (before?.length ?? -op.key.length - overheadBytes);
+        this.values.set(op.key, op.value);
         return;
       }
       case 'append':
-        this.#bytes += op.value.length + overheadBytes;
-        this.#log.push({ index: op.index, value: op.value });
+        this.totalBytes += op.value.length + overheadBytes;
+        this.log.push({ index: op.index, value: op.value });
         return;
       case 'truncateFrom':
-        return this.#drop(this.#log.splice(this.#position(op.index)));
+        return this.drop(this.log.splice(this.position(op.index)));
       case 'compactTo':
-        return this.#drop(this.#log.splice(0, this.#position(op.index + 1)));
+        return this.drop(this.log.splice(0, this.position(op.index + 1)));
       case 'snapshot':
-        this.#bytes += snapshotBytes(op) - snapshotBytes(this.#snapshot);
-        this.#snapshot = { index: op.index, meta: op.meta, data: op.data };
+        this.totalBytes += snapshotBytes(op) - snapshotBytes(this.snapshot);
+        this.snapshot = { index: op.index, meta: op.meta, data: op.data };
     }
   }
 
   /** Returns the array position at which the entry with this index is, or would be. */
-  #position(index: Index): number {
-    const first = this.#log[0]?.index ?? index;
-    return Math.max(0, Math.min(this.#log.length, index - first));
+  private position(index: Index): number {
+    const first = this.log[0]?.index ?? index;
+    return Math.max(0, Math.min(this.log.length, index - first));
   }
 
-  #drop(entries: readonly Entry[]): void {
-    for (const { value } of entries) this.#bytes -= value.length + overheadBytes;
+  private drop(entries: readonly Entry[]): void {
+    for (const { value } of entries) this.totalBytes -= value.length + overheadBytes;
   }
 }
 

@@ -51,123 +51,127 @@ type Task = {
  * the next. It keeps a copy of the whole disk in memory.
  */
 export class GroupCommitDisk implements Disk {
-  readonly #options: GroupCommitDiskOptions;
-  readonly #areas: Map<string, DiskArea>;
-  readonly #opened = new Set<string>();
-  #waiting: Task[] = [];
+  private readonly options: GroupCommitDiskOptions;
+  private readonly areas: Map<string, DiskArea>;
+  private readonly opened = new Set<string>();
+  private waiting: Task[] = [];
   /** Whether a commit is in progress or scheduled. */
-  #busy = false;
-  #refused = false;
-  #failure: DiskError | null = null;
-  #closed = false;
-  #writes = 0;
-  #flushes = 0;
-  #bytes = 0;
+  private busy = false;
+  private refused = false;
+  private failure: DiskError | null = null;
+  private closed = false;
+  private writes = 0;
+  private flushes = 0;
+  private bytes = 0;
 
   constructor(options: GroupCommitDiskOptions) {
-    this.#options = options;
-    this.#areas = options.areas;
+    this.options = options;
+    this.areas = options.areas;
   }
 
   stats(): DiskStats {
-    return { writes: this.#writes, flushes: this.#flushes, bytes: this.#bytes };
+    return { writes: this.writes, flushes: this.flushes, bytes: this.bytes };
   }
 
   open(area: string, done: (error: Error | null, contents: DiskAreaContents) => void): void {
-    this.#opened.add(area);
+    this.opened.add(area);
     // Copy now, so that the result excludes writes made after this call.
-    const contents = this.#areas.get(area)?.contents() ?? emptyAreaContents;
-    this.#push(null, null, (error) => done(error, error === null ? contents : emptyAreaContents));
+    const contents = this.areas.get(area)?.contents() ?? emptyAreaContents;
+    this.push(null, null, (error) => done(error, error === null ? contents : emptyAreaContents));
   }
 
   write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void {
-    this.#writes += 1;
-    const rejection = this.#opened.has(area)
-      ? (this.#areas.get(area) ?? new DiskArea()).validate(ops)
+    this.writes += 1;
+    const rejection = this.opened.has(area)
+      ? (this.areas.get(area) ?? new DiskArea()).validate(ops)
       : 'the area was not opened before it was written';
     if (rejection !== null) {
-      return this.#push(null, new DiskError('refused', `area ${area}: ${rejection}`), done);
+      return this.push(null, new DiskError('refused', `area ${area}: ${rejection}`), done);
     }
-    this.#push({ area, ops }, null, done);
+    this.push({ area, ops }, null, done);
   }
 
   remove(area: string, done: (error: Error | null) => void): void {
-    this.#opened.delete(area);
-    this.#push({ area, ops: null }, null, done);
+    this.opened.delete(area);
+    this.push({ area, ops: null }, null, done);
   }
 
   list(done: (error: Error | null, areas: readonly string[]) => void): void {
-    const areas = [...this.#areas].filter(([, area]) => !area.isEmpty).map(([name]) => name);
+    const areas = [...this.areas].filter(([, area]) => !area.isEmpty).map(([name]) => name);
     areas.sort((a, b) => (a < b ? -1 : 1));
-    this.#push(null, null, (error) => done(error, error === null ? areas : []));
+    this.push(null, null, (error) => done(error, error === null ? areas : []));
   }
 
   close(done: () => void): void {
-    const end = (): void => this.#options.device.close(done);
-    if (this.#closed) return this.#options.defer(done);
-    this.#push(null, null, end);
-    this.#closed = true;
+    const end = (): void => this.options.device.close(done);
+    if (this.closed) return this.options.defer(done);
+    this.push(null, null, end);
+    this.closed = true;
   }
 
-  #push(batch: DiskBatch | null, error: DiskError | null, finish: (error: Error | null) => void): void {
+  private push(
+    batch: DiskBatch | null,
+    error: DiskError | null,
+    finish: (error: Error | null) => void,
+  ): void {
     let known = error;
-    if (this.#closed) known = new DiskError('closed', 'the disk is closed');
-    else if (this.#refused) known = new DiskError('broken', 'an earlier write was refused');
-    this.#refused ||= error !== null;
-    if (known === null && batch !== null) applyBatch(this.#areas, batch);
-    this.#waiting.push({ batch: known === null ? batch : null, error: known, finish });
-    if (this.#busy) return;
-    this.#busy = true;
-    if (this.#options.defersCommit) this.#options.defer(() => this.#commit());
-    else this.#commit();
+    if (this.closed) known = new DiskError('closed', 'the disk is closed');
+    else if (this.refused) known = new DiskError('broken', 'an earlier write was refused');
+    this.refused ||= error !== null;
+    if (known === null && batch !== null) applyBatch(this.areas, batch);
+    this.waiting.push({ batch: known === null ? batch : null, error: known, finish });
+    if (this.busy) return;
+    this.busy = true;
+    if (this.options.defersCommit) this.options.defer(() => this.commit());
+    else this.commit();
   }
 
-  #commit(): void {
-    const group = this.#takeGroup();
+  private commit(): void {
+    const group = this.takeGroup();
     assert(group.length > 0, 'a commit group is not empty');
     const batches = group.flatMap(({ batch }) => (batch === null ? [] : [batch]));
-    if (batches.length === 0 || this.#failure !== null) {
-      if (this.#options.defersCommit) this.#finish(group);
-      else this.#options.defer(() => this.#finish(group));
+    if (batches.length === 0 || this.failure !== null) {
+      if (this.options.defersCommit) this.finish(group);
+      else this.options.defer(() => this.finish(group));
       return;
     }
-    this.#options.device.commit(batches, this.#state(), (error, bytes) => {
+    this.options.device.commit(batches, this.state(), (error, bytes) => {
       if (error === null) {
-        this.#flushes += 1;
-        this.#bytes += bytes;
+        this.flushes += 1;
+        this.bytes += bytes;
       } else {
-        this.#failure = error instanceof DiskError ? error : new DiskError('io', error.message, error);
+        this.failure = error instanceof DiskError ? error : new DiskError('io', error.message, error);
       }
-      this.#finish(group, this.#failure);
+      this.finish(group, this.failure);
     });
   }
 
-  #takeGroup(): Task[] {
+  private takeGroup(): Task[] {
     let bytes = 0;
     let count = 0;
-    for (const { batch } of this.#waiting) {
+    for (const { batch } of this.waiting) {
       bytes += computeBatchSizeBytes(batch?.ops ?? []);
       if (count > 0 && bytes > maxGroupCommitBytes) break;
       count += 1;
     }
-    return this.#waiting.splice(0, count);
+    return this.waiting.splice(0, count);
   }
 
   /** Completes every call in a group. Writes made by the callbacks form the next group. */
-  #finish(group: readonly Task[], failure: DiskError | null = this.#broken()): void {
+  private finish(group: readonly Task[], failure: DiskError | null = this.broken()): void {
     for (const { error, finish } of group) finish(error ?? failure);
-    if (this.#waiting.length === 0) this.#busy = false;
-    else if (this.#options.defersCommit) this.#options.defer(() => this.#commit());
-    else this.#commit();
+    if (this.waiting.length === 0) this.busy = false;
+    else if (this.options.defersCommit) this.options.defer(() => this.commit());
+    else this.commit();
   }
 
-  #broken(): DiskError | null {
-    const failure = this.#failure;
+  private broken(): DiskError | null {
+    const failure = this.failure;
     return failure && new DiskError('broken', `an earlier write failed: ${failure.message}`, failure);
   }
 
-  #state(): FullDiskContents {
-    const areas = this.#areas;
+  private state(): FullDiskContents {
+    const areas = this.areas;
     let bytes = 0;
     for (const area of areas.values()) bytes += area.bytes;
     return {

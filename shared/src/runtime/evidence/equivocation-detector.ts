@@ -41,21 +41,21 @@ export type EquivocationDetectorCheckpoint = {
  * compared with what other nodes received.
  */
 export class EquivocationDetector {
-  readonly #context: EquivocationDetectorDependencies;
-  readonly #evidence: EvidenceCollector | null;
-  readonly #unsignedClaims: UnsignedClaimSampler | null;
+  private readonly context: EquivocationDetectorDependencies;
+  private readonly evidence: EvidenceCollector | null;
+  private readonly unsignedClaims: UnsignedClaimSampler | null;
   /**
    * Queues other nodes' requests for signed statements, and their replies. Pausing and slow motion delay them
    * like protocol messages.
    */
-  readonly #inbox: Inbox<EvidenceFrame>;
+  private readonly inbox: Inbox<EvidenceFrame>;
 
   constructor(context: EquivocationDetectorDependencies) {
-    this.#context = context;
+    this.context = context;
     const { runtime, spec } = context;
     const { protocol, voters, run } = spec;
     const { self, room, clock, ports } = runtime;
-    this.#evidence =
+    this.evidence =
       protocol.signed?.claimOf === undefined
         ? null
         : new EvidenceCollector({
@@ -66,18 +66,18 @@ export class EquivocationDetector {
             protocol,
             crypto: ports.crypto,
             clock,
-            send: (to, frame) => this.#send(to, frame),
-            onEvidence: (contradiction) => this.#reportEvidence(contradiction),
+            send: (to, frame) => this.send(to, frame),
+            onEvidence: (contradiction) => this.reportEvidence(contradiction),
           });
-    this.#unsignedClaims =
+    this.unsignedClaims =
       protocol.invariants.claims === undefined || !runtime.tracing ? null : new UnsignedClaimSampler();
-    this.#inbox = new Inbox(
+    this.inbox = new Inbox(
       clock,
       { messages: maxQueuedEvidenceFrames, bytes: maxQueuedEvidenceFrames * maxEvidenceFrameBytes },
       {
         deliver: (from, frame) => {
           if (context.links.isCut(from, self)) return;
-          runtime.runForPeer(from, () => this.#evidence?.receive(from, frame, context.colluders()));
+          runtime.runForPeer(from, () => this.evidence?.receive(from, frame, context.colluders()));
         },
         // The inbox does not verify these frames. `EvidenceCollector` checks each statement's signature.
         refuse: () => undefined,
@@ -87,16 +87,16 @@ export class EquivocationDetector {
 
   checkpoint(): EquivocationDetectorCheckpoint {
     return {
-      evidence: this.#evidence?.checkpoint() ?? null,
-      unsignedClaims: this.#unsignedClaims?.checkpoint() ?? null,
-      inbox: this.#inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
+      evidence: this.evidence?.checkpoint() ?? null,
+      unsignedClaims: this.unsignedClaims?.checkpoint() ?? null,
+      inbox: this.inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
     };
   }
 
   restore({ evidence, unsignedClaims, inbox }: EquivocationDetectorCheckpoint): void {
-    if (evidence !== null) this.#evidence?.restore(evidence);
-    if (unsignedClaims !== null) this.#unsignedClaims?.restore(unsignedClaims);
-    this.#inbox.restore(inbox, ({ frame }) => {
+    if (evidence !== null) this.evidence?.restore(evidence);
+    if (unsignedClaims !== null) this.unsignedClaims?.restore(unsignedClaims);
+    this.inbox.restore(inbox, ({ frame }) => {
       const read = decodeFrame(frame);
       assert(
         read.kind === 'statements' || read.kind === 'statementRequest',
@@ -108,18 +108,18 @@ export class EquivocationDetector {
 
   /** Checks a delivered protocol message for equivocation. */
   observe(from: NodeId, message: unknown): void {
-    const { runtime, spec } = this.#context;
-    this.#evidence?.observe(from, message);
-    if (this.#unsignedClaims === null) return;
-    this.#unsignedClaims.add(from, spec.protocol.invariants.claims?.(message, runtime.self) ?? []);
+    const { runtime, spec } = this.context;
+    this.evidence?.observe(from, message);
+    if (this.unsignedClaims === null) return;
+    this.unsignedClaims.add(from, spec.protocol.invariants.claims?.(message, runtime.self) ?? []);
   }
 
   /** Queues a frame of the given size, or drops it if the inbox is full. */
   receive(from: NodeId, frame: EvidenceFrame, bytes: number): void {
-    const { links, transitMs } = this.#context;
-    if (this.#evidence === null) return;
+    const { links, transitMs } = this.context;
+    if (this.evidence === null) return;
     const { delayMs } = links.delay(from);
-    this.#inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
+    this.inbox.add(from, frame, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
   /**
@@ -127,15 +127,15 @@ export class EquivocationDetector {
    * they can be compared with what other nodes received.
    */
   flushClaims(): void {
-    for (const body of this.#unsignedClaims?.drain() ?? []) this.#context.trace(body);
+    for (const body of this.unsignedClaims?.drain() ?? []) this.context.trace(body);
   }
 
   close(): void {
-    this.#inbox.close();
+    this.inbox.close();
   }
 
-  #reportEvidence(contradiction: EquivocationProof): void {
-    const { runtime, spec, trace } = this.#context;
+  private reportEvidence(contradiction: EquivocationProof): void {
+    const { runtime, spec, trace } = this.context;
     const { signer, slot, statements } = contradiction;
     const [first, second] = statements;
     const publicKey = bytesToHex(runtime.ports.crypto.publicKey?.(signer) ?? new Uint8Array());
@@ -153,8 +153,8 @@ export class EquivocationDetector {
    * Sends a request for signed evidence, or a reply to one. Injected network faults apply to it, but it does
    * not appear in the trace.
    */
-  #send(to: NodeId, frame: EvidenceFrame): void {
-    const { runtime, links } = this.#context;
+  private send(to: NodeId, frame: EvidenceFrame): void {
+    const { runtime, links } = this.context;
     const { copies } = links.applyOnSend(to);
     const bytes = runtime.encode(frame);
     for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');

@@ -89,34 +89,34 @@ export type EvidenceCheckpoint = {
  * for the signed originals.
  */
 export class EvidenceCollector {
-  readonly #context: EvidenceCollectorDependencies;
-  readonly #statements = new StatementStore();
+  private readonly context: EvidenceCollectorDependencies;
+  private readonly statements = new StatementStore();
   /**
    * The signed messages that each voter has cited, such as the proposals that it voted for. Only the first
    * citation of each is kept.
    */
-  readonly #dependencies = new Map<NodeId, Map<string, Dependency>>();
+  private readonly dependencies = new Map<NodeId, Map<string, Dependency>>();
   /**
    * The time at which this node last asked its peers for each signed statement, keyed by its signer and
    * subject.
    */
-  readonly #requestedAtMs = new Map<string, number>();
-  readonly #requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
-  readonly #replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
-  readonly #verificationLimiter = new PerNodeRateLimiter(verificationsPerSecond);
+  private readonly requestedAtMs = new Map<string, number>();
+  private readonly requestLimiter = new PerNodeRateLimiter(requestsPerSecond);
+  private readonly replyLimiter = new PerNodeRateLimiter(repliesPerSecond);
+  private readonly verificationLimiter = new PerNodeRateLimiter(verificationsPerSecond);
 
   constructor(context: EvidenceCollectorDependencies) {
-    this.#context = context;
+    this.context = context;
   }
 
   checkpoint(): EvidenceCheckpoint {
     return {
-      statements: this.#statements.checkpoint(),
-      dependencies: [...this.#dependencies].map(([by, slots]) => [by, [...slots]] as const),
-      requestedAtMs: [...this.#requestedAtMs],
-      requestLimiter: this.#requestLimiter.checkpoint(),
-      replyLimiter: this.#replyLimiter.checkpoint(),
-      verificationLimiter: this.#verificationLimiter.checkpoint(),
+      statements: this.statements.checkpoint(),
+      dependencies: [...this.dependencies].map(([by, slots]) => [by, [...slots]] as const),
+      requestedAtMs: [...this.requestedAtMs],
+      requestLimiter: this.requestLimiter.checkpoint(),
+      replyLimiter: this.replyLimiter.checkpoint(),
+      verificationLimiter: this.verificationLimiter.checkpoint(),
     };
   }
 
@@ -128,21 +128,21 @@ export class EvidenceCollector {
     replyLimiter,
     verificationLimiter,
   }: EvidenceCheckpoint): void {
-    this.#statements.restore(statements);
-    for (const [by, slots] of dependencies) this.#dependencies.set(by, new Map(slots));
-    for (const [key, atMs] of requestedAtMs) this.#requestedAtMs.set(key, atMs);
-    this.#requestLimiter.restore(requestLimiter);
-    this.#replyLimiter.restore(replyLimiter);
-    this.#verificationLimiter.restore(verificationLimiter);
+    this.statements.restore(statements);
+    for (const [by, slots] of dependencies) this.dependencies.set(by, new Map(slots));
+    for (const [key, atMs] of requestedAtMs) this.requestedAtMs.set(key, atMs);
+    this.requestLimiter.restore(requestLimiter);
+    this.replyLimiter.restore(replyLimiter);
+    this.verificationLimiter.restore(verificationLimiter);
   }
 
   /** Records the statements in a delivered message whose signatures have been verified. */
   observe(from: NodeId, message: unknown): void {
-    for (const part of this.#context.protocol.signed?.statementsIn(message) ?? []) {
-      const claim = this.#exclusive(part);
+    for (const part of this.context.protocol.signed?.statementsIn(message) ?? []) {
+      const claim = this.exclusive(part);
       if (claim === null) continue;
-      this.#record(part.signer, claim, () => this.#statementOf(part, from));
-      if (claim.basis !== undefined) this.#recordDependency(part.signer, claim, claim.basis);
+      this.record(part.signer, claim, () => this.statementOf(part, from));
+      if (claim.basis !== undefined) this.recordDependency(part.signer, claim, claim.basis);
     }
   }
 
@@ -151,22 +151,22 @@ export class EvidenceCollector {
    * evidence against the nodes in `colluders`.
    */
   receive(from: NodeId, frame: EvidenceFrame, colluders: readonly NodeId[] = []): void {
-    const { voters, self } = this.#context;
+    const { voters, self } = this.context;
     if (!voters.includes(from) || from === self) return;
-    if (frame.kind === 'statementRequest') this.#reply(from, frame, colluders);
+    if (frame.kind === 'statementRequest') this.reply(from, frame, colluders);
     else if (colluders.length === 0)
-      for (const [bytes, signature] of frame.statements) this.#verifyAndRecord({ bytes, signature, from });
+      for (const [bytes, signature] of frame.statements) this.verifyAndRecord({ bytes, signature, from });
   }
 
-  #exclusive(part: Signed<unknown>): SignedClaim | null {
-    const { protocol, voters } = this.#context;
+  private exclusive(part: Signed<unknown>): SignedClaim | null {
+    const { protocol, voters } = this.context;
     if (part.signature === null || !voters.includes(part.signer)) return null;
     const claim = protocol.signed?.claimOf?.(part, voters) ?? null;
     return claim === null || claim.slot.length > maxClaimLength ? null : claim;
   }
 
-  #statementOf(part: Signed<unknown>, from: NodeId): SignedStatement {
-    const { room, run } = this.#context;
+  private statementOf(part: Signed<unknown>, from: NodeId): SignedStatement {
+    const { room, run } = this.context;
     // Copy the signature, which is a view into a possibly large frame.
     return {
       bytes: encodeStatement(room, run, part),
@@ -175,103 +175,103 @@ export class EvidenceCollector {
     };
   }
 
-  #record(signer: NodeId, claim: SignedClaim, make: () => SignedStatement): void {
-    const isNew = this.#statements.get(signer, claim.slot) === undefined;
-    const contradiction = this.#statements.add(signer, claim, make);
-    const dependents = this.#dependentsOf(keyOf(signer, claim.slot));
+  private record(signer: NodeId, claim: SignedClaim, make: () => SignedStatement): void {
+    const isNew = this.statements.get(signer, claim.slot) === undefined;
+    const contradiction = this.statements.add(signer, claim, make);
+    const dependents = this.dependentsOf(keyOf(signer, claim.slot));
     if (contradiction !== null) {
-      this.#context.onEvidence(contradiction);
+      this.context.onEvidence(contradiction);
       // A colluder will have endorsed both versions, each to the nodes that received it, so request those
       // statements too.
-      this.#requestStatements(signer, dependents.map(slotOf));
+      this.requestStatements(signer, dependents.map(slotOf));
     }
     const other = dependents.find(({ what }) => what !== claim.what);
-    if (isNew && other !== undefined) this.#requestStatements(signer, [[signer, claim.slot], slotOf(other)]);
+    if (isNew && other !== undefined) this.requestStatements(signer, [[signer, claim.slot], slotOf(other)]);
   }
 
   /**
    * Records that node `by` has cited another node's signed statement, and checks the cited value for
    * conflicts.
    */
-  #recordDependency(by: NodeId, { slot }: SignedClaim, on: NonNullable<SignedClaim['basis']>): void {
-    if (on.signer === this.#context.self) return;
+  private recordDependency(by: NodeId, { slot }: SignedClaim, on: NonNullable<SignedClaim['basis']>): void {
+    if (on.signer === this.context.self) return;
     const key = keyOf(on.signer, on.slot);
-    const [first] = this.#dependentsOf(key);
+    const [first] = this.dependentsOf(key);
     const dependents = { what: on.what, by, slot };
-    const own = this.#dependencies.get(by) ?? new Map<string, Dependency>();
-    this.#dependencies.set(by, own);
+    const own = this.dependencies.get(by) ?? new Map<string, Dependency>();
+    this.dependencies.set(by, own);
     if (!own.has(key)) remember(own, key, dependents, maxDependencies);
-    const before = this.#statements.get(on.signer, on.slot) ?? first;
+    const before = this.statements.get(on.signer, on.slot) ?? first;
     // Either the signer equivocated or `by` cites a statement that was never made. Request both.
     if (before !== undefined && before.what !== on.what)
-      this.#requestStatements(by, [[on.signer, on.slot], slotOf(dependents)]);
+      this.requestStatements(by, [[on.signer, on.slot], slotOf(dependents)]);
   }
 
-  #dependentsOf(key: string): readonly Dependency[] {
-    return [...this.#dependencies.values()].flatMap((slots) => slots.get(key) ?? []);
+  private dependentsOf(key: string): readonly Dependency[] {
+    return [...this.dependencies.values()].flatMap((slots) => slots.get(key) ?? []);
   }
 
   /**
    * Asks all other voters for their copies of the given signed statements. The request counts against the
    * rate limit of the node that triggered it, `cause`.
    */
-  #requestStatements(cause: NodeId, slots: readonly Slot[]): void {
-    const { voters, self, run, clock, send } = this.#context;
+  private requestStatements(cause: NodeId, slots: readonly Slot[]): void {
+    const { voters, self, run, clock, send } = this.context;
     const nowMs = clock.nowMs();
     const isOpen = ([node, name]: Slot): boolean => {
-      const lastMs = this.#requestedAtMs.get(keyOf(node, name));
+      const lastMs = this.requestedAtMs.get(keyOf(node, name));
       return (
         node !== self &&
-        !this.#statements.isProven(node, name) &&
+        !this.statements.isProven(node, name) &&
         (lastMs === undefined || nowMs - lastMs >= requestRetryMs)
       );
     };
     const open = slots.filter(isOpen).slice(0, maxSignedStatementsPerFrame);
-    if (open.length === 0 || !this.#requestLimiter.tryConsume(cause, nowMs)) return;
+    if (open.length === 0 || !this.requestLimiter.tryConsume(cause, nowMs)) return;
     for (const [node, name] of open) {
-      this.#requestedAtMs.delete(keyOf(node, name));
-      remember(this.#requestedAtMs, keyOf(node, name), nowMs, maxRequestedSlots);
+      this.requestedAtMs.delete(keyOf(node, name));
+      remember(this.requestedAtMs, keyOf(node, name), nowMs, maxRequestedSlots);
     }
     for (const to of voters) if (to !== self) send(to, { kind: 'statementRequest', run, slots: open });
   }
 
-  #reply(
+  private reply(
     to: NodeId,
     { slots }: Extract<EvidenceFrame, { kind: 'statementRequest' }>,
     colluders: readonly NodeId[],
   ): void {
-    const { run, clock, send } = this.#context;
+    const { run, clock, send } = this.context;
     const statements = slots.flatMap(([signer, slot]) => {
-      const held = colluders.includes(signer) ? undefined : this.#statements.get(signer, slot);
+      const held = colluders.includes(signer) ? undefined : this.statements.get(signer, slot);
       return held === undefined ? [] : [[held.statement.bytes, held.statement.signature] as const];
     });
-    if (statements.length === 0 || !this.#replyLimiter.tryConsume(to, clock.nowMs())) return;
+    if (statements.length === 0 || !this.replyLimiter.tryConsume(to, clock.nowMs())) return;
     send(to, { kind: 'statements', run, statements: statements.slice(0, maxSignedStatementsPerFrame) });
   }
 
   /** Records a statement from a peer's reply if it was requested, is new and has a valid signature. */
-  #verifyAndRecord(statement: SignedStatement): void {
-    const { crypto, clock } = this.#context;
-    const read = this.#read(statement);
+  private verifyAndRecord(statement: SignedStatement): void {
+    const { crypto, clock } = this.context;
+    const read = this.read(statement);
     if (read === null) return;
     const { signer, claim } = read;
-    if (!this.#requestedAtMs.has(keyOf(signer, claim.slot)) || this.#statements.isProven(signer, claim.slot))
+    if (!this.requestedAtMs.has(keyOf(signer, claim.slot)) || this.statements.isProven(signer, claim.slot))
       return;
-    if (this.#statements.get(signer, claim.slot)?.what === claim.what) return;
-    if (!this.#verificationLimiter.tryConsume(statement.from, clock.nowMs())) return;
+    if (this.statements.get(signer, claim.slot)?.what === claim.what) return;
+    if (!this.verificationLimiter.tryConsume(statement.from, clock.nowMs())) return;
     const copy = { ...statement, bytes: statement.bytes.slice(), signature: statement.signature.slice() };
     crypto.verify(signer, copy.bytes, copy.signature, (isValid) => {
-      if (isValid) this.#record(signer, claim, () => copy);
+      if (isValid) this.record(signer, claim, () => copy);
     });
   }
 
-  #read({
+  private read({
     bytes,
     signature,
   }: SignedStatement): { readonly signer: NodeId; readonly claim: SignedClaim } | null {
     if (bytes.length > maxStatementBytes || signature.length > maxEvidenceSignatureBytes) return null;
-    const part = decodeStatement(bytes, this.#context.room, this.#context.run);
-    const claim = part === null ? null : this.#exclusive({ ...part, signature });
+    const part = decodeStatement(bytes, this.context.room, this.context.run);
+    const claim = part === null ? null : this.exclusive({ ...part, signature });
     return part === null || claim === null ? null : { signer: part.signer, claim };
   }
 }

@@ -46,10 +46,10 @@ export type StatementStoreCheckpoint = readonly {
  * later conflicting one. The size limit is per signer, so a Byzantine node can evict only its own statements.
  */
 export class StatementStore {
-  readonly #signers = new Map<NodeId, Signer>();
+  private readonly signers = new Map<NodeId, Signer>();
 
   checkpoint(): StatementStoreCheckpoint {
-    return [...this.#signers].map(([signer, { provenCount, slots }]) => ({
+    return [...this.signers].map(([signer, { provenCount, slots }]) => ({
       signer,
       provenCount,
       slots: [...slots],
@@ -58,7 +58,7 @@ export class StatementStore {
 
   restore(checkpoint: StatementStoreCheckpoint): void {
     for (const { signer, provenCount, slots } of checkpoint)
-      this.#signers.set(signer, { provenCount, slots: new Map(slots) });
+      this.signers.set(signer, { provenCount, slots: new Map(slots) });
   }
 
   /** Returns the statement that `signer` signed on the subject `slot`, if one is stored. */
@@ -66,7 +66,7 @@ export class StatementStore {
     signer: NodeId,
     slot: string,
   ): { readonly what: string; readonly statement: SignedStatement } | undefined {
-    return this.#signers.get(signer)?.slots.get(slot);
+    return this.signers.get(signer)?.slots.get(slot);
   }
 
   /**
@@ -74,7 +74,7 @@ export class StatementStore {
    * already proven to have equivocated on that subject, or on many others.
    */
   isProven(signer: NodeId, slot: string): boolean {
-    const known = this.#signers.get(signer);
+    const known = this.signers.get(signer);
     if (known === undefined) return false;
     return known.provenCount >= maxProofsPerSigner || known.slots.get(slot)?.isProven === true;
   }
@@ -84,7 +84,7 @@ export class StatementStore {
    * that it conflicts with the signer's stored statement on the same subject.
    */
   add(signer: NodeId, { slot, what }: Claim, make: () => SignedStatement): EquivocationProof | null {
-    const known = this.#signer(signer);
+    const known = this.signer(signer);
     const existing = known.slots.get(slot);
     if (existing?.what === what || this.isProven(signer, slot)) return null;
     const statement = make();
@@ -99,9 +99,9 @@ export class StatementStore {
     return { signer, slot, statements: [existing.statement, statement] };
   }
 
-  #signer(node: NodeId): Signer {
-    const known = this.#signers.get(node) ?? { slots: new Map<string, StoredStatement>(), provenCount: 0 };
-    this.#signers.set(node, known);
+  private signer(node: NodeId): Signer {
+    const known = this.signers.get(node) ?? { slots: new Map<string, StoredStatement>(), provenCount: 0 };
+    this.signers.set(node, known);
     return known;
   }
 }

@@ -2,27 +2,27 @@ import type { NodeId } from '../../core/index.js';
 
 /** A token bucket that holds `perSecond` tokens and refills at that rate in cluster time. */
 class TokenBucket {
-  readonly #perSecond: number;
-  #left: number;
-  #lastMs: number;
+  private readonly perSecond: number;
+  private left: number;
+  private lastMs: number;
 
   constructor(perSecond: number, lastMs: number, left = perSecond) {
-    this.#perSecond = perSecond;
-    this.#left = left;
-    this.#lastMs = lastMs;
+    this.perSecond = perSecond;
+    this.left = left;
+    this.lastMs = lastMs;
   }
 
   checkpoint(): readonly [lastMs: number, left: number] {
-    return [this.#lastMs, this.#left];
+    return [this.lastMs, this.left];
   }
 
   /** Consumes one token, or returns false if none is left. */
   tryConsume(nowMs: number): boolean {
-    const earned = (Math.max(0, nowMs - this.#lastMs) / 1_000) * this.#perSecond;
-    this.#left = Math.min(this.#perSecond, this.#left + earned);
-    this.#lastMs = nowMs;
-    if (this.#left < 1) return false;
-    this.#left -= 1;
+    const earned = (Math.max(0, nowMs - this.lastMs) / 1_000) * this.perSecond;
+    this.left = Math.min(this.perSecond, this.left + earned);
+    this.lastMs = nowMs;
+    if (this.left < 1) return false;
+    this.left -= 1;
     return true;
   }
 }
@@ -32,20 +32,20 @@ export type RateLimiterCheckpoint = readonly (readonly [node: NodeId, lastMs: nu
 
 /** A token bucket per node, so that one node cannot use up the budget of another. */
 export class PerNodeRateLimiter {
-  readonly #perSecond: number;
-  readonly #nodes = new Map<NodeId, TokenBucket>();
+  private readonly perSecond: number;
+  private readonly nodes = new Map<NodeId, TokenBucket>();
 
   constructor(perSecond: number) {
-    this.#perSecond = perSecond;
+    this.perSecond = perSecond;
   }
 
   checkpoint(): RateLimiterCheckpoint {
-    return [...this.#nodes].map(([node, tokens]) => [node, ...tokens.checkpoint()] as const);
+    return [...this.nodes].map(([node, tokens]) => [node, ...tokens.checkpoint()] as const);
   }
 
   restore(checkpoint: RateLimiterCheckpoint): void {
     for (const [node, lastMs, left] of checkpoint)
-      this.#nodes.set(node, new TokenBucket(this.#perSecond, lastMs, left));
+      this.nodes.set(node, new TokenBucket(this.perSecond, lastMs, left));
   }
 
   /**
@@ -53,8 +53,8 @@ export class PerNodeRateLimiter {
    * nodes.
    */
   tryConsume(node: NodeId, nowMs: number): boolean {
-    const tokens = this.#nodes.get(node) ?? new TokenBucket(this.#perSecond, nowMs);
-    this.#nodes.set(node, tokens);
+    const tokens = this.nodes.get(node) ?? new TokenBucket(this.perSecond, nowMs);
+    this.nodes.set(node, tokens);
     return tokens.tryConsume(nowMs);
   }
 }

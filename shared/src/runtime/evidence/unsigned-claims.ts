@@ -28,19 +28,19 @@ export type UnsignedClaimsCheckpoint = readonly (readonly [
  * samples overlap.
  */
 export class UnsignedClaimSampler {
-  readonly #waiting = new Map<NodeId, PendingClaims>();
-  readonly #reported = new Map<NodeId, Map<string, string>>();
+  private readonly waiting = new Map<NodeId, PendingClaims>();
+  private readonly reported = new Map<NodeId, Map<string, string>>();
 
   /**
    * Returns the state to save in a checkpoint. Values that are waiting to be traced are left out, because a
    * checkpoint is taken only after the trace has been flushed.
    */
   checkpoint(): UnsignedClaimsCheckpoint {
-    return [...this.#reported].map(([from, claims]) => [from, [...claims]] as const);
+    return [...this.reported].map(([from, claims]) => [from, [...claims]] as const);
   }
 
   restore(checkpoint: UnsignedClaimsCheckpoint): void {
-    for (const [from, claims] of checkpoint) this.#reported.set(from, new Map(claims));
+    for (const [from, claims] of checkpoint) this.reported.set(from, new Map(claims));
   }
 
   /**
@@ -49,11 +49,11 @@ export class UnsignedClaimSampler {
    */
   add(from: NodeId, claims: readonly LazyClaim[]): void {
     if (claims.length === 0) return;
-    let waiting = this.#waiting.get(from);
+    let waiting = this.waiting.get(from);
     if (waiting === undefined) {
-      if (this.#waiting.size >= maxSenders) return;
+      if (this.waiting.size >= maxSenders) return;
       waiting = { claimsBySlot: new Map(), last: null };
-      this.#waiting.set(from, waiting);
+      this.waiting.set(from, waiting);
     }
     for (const { slot, what } of claims) {
       const rank = rankOf(slot);
@@ -61,7 +61,7 @@ export class UnsignedClaimSampler {
       if (last !== null && last.rank <= rank) continue;
       const content = what();
       if (slot.length > maxClaimLength || content.length > maxClaimLength) continue;
-      if (this.#reported.get(from)?.get(slot) === content) continue;
+      if (this.reported.get(from)?.get(slot) === content) continue;
       if (last !== null) claimsBySlot.delete(last.slot);
       claimsBySlot.set(slot, { rank, what: content });
       waiting.last = claimsBySlot.size >= maxUnsignedClaimsPerEvent ? highestRanked(claimsBySlot) : null;
@@ -71,25 +71,25 @@ export class UnsignedClaimSampler {
   /** Empties the buffer of values that peers have asserted, and returns them as trace events. */
   drain(): Extract<TraceEventBody, { type: 'claims' }>[] {
     const bodies: Extract<TraceEventBody, { type: 'claims' }>[] = [];
-    for (const [from, { claimsBySlot }] of this.#waiting) {
+    for (const [from, { claimsBySlot }] of this.waiting) {
       const claims = [...claimsBySlot].map(([slot, { what }]) => [slot, what] as const);
       if (claims.length > 0) bodies.push({ type: 'claims', from, claims });
-      this.#remember(from, claims);
+      this.remember(from, claims);
     }
-    this.#waiting.clear();
+    this.waiting.clear();
     return bodies;
   }
 
-  #remember(from: NodeId, claims: readonly (readonly [string, string])[]): void {
-    const reported = this.#reported.get(from) ?? new Map<string, string>();
-    this.#reported.delete(from);
-    this.#reported.set(from, reported);
+  private remember(from: NodeId, claims: readonly (readonly [string, string])[]): void {
+    const reported = this.reported.get(from) ?? new Map<string, string>();
+    this.reported.delete(from);
+    this.reported.set(from, reported);
     for (const [slot, what] of claims) {
       reported.delete(slot);
       reported.set(slot, what);
       evictOldest(reported, maxRememberedClaims);
     }
-    evictOldest(this.#reported, maxSenders);
+    evictOldest(this.reported, maxSenders);
   }
 }
 

@@ -18,47 +18,47 @@ export type AppliedFault = { readonly by: MessageFaultKind; readonly fault: stri
  * received. A cut link blocks them at both ends.
  */
 export class FaultyLinks {
-  readonly #self: NodeId;
-  readonly #random: RandomState;
-  readonly #table = new FaultTable();
+  private readonly self: NodeId;
+  private readonly random: RandomState;
+  private readonly table = new FaultTable();
 
   constructor(self: NodeId, random: RandomState) {
-    this.#self = self;
-    this.#random = random;
+    this.self = self;
+    this.random = random;
   }
 
   checkpoint(): FaultsCheckpoint {
-    return this.#table.checkpoint();
+    return this.table.checkpoint();
   }
 
   restore(checkpoint: FaultsCheckpoint): void {
-    this.#table.restore(checkpoint);
+    this.table.restore(checkpoint);
   }
 
   replace(entries: readonly FaultWithId[]): void {
-    this.#table.replace(entries);
+    this.table.replace(entries);
   }
 
   counts(): { readonly [fault: string]: number } {
-    return this.#table.counts();
+    return this.table.counts();
   }
 
   /** Returns whether both directions are cut. The `Process` then sees the link as down. */
   isPartitionedFrom(peer: NodeId): boolean {
-    return this.isCut(this.#self, peer) && this.isCut(peer, this.#self);
+    return this.isCut(this.self, peer) && this.isCut(peer, this.self);
   }
 
   isCut(from: NodeId, to: NodeId): boolean {
-    return this.#table.find('cut', from, to) !== undefined;
+    return this.table.find('cut', from, to) !== undefined;
   }
 
   applyOnSend(to: NodeId): SendOutcome {
     const hits: AppliedFault[] = [];
     let copies = 1;
-    for (const entry of this.#table.faultsOnLink(this.#self, to)) {
-      const by = this.#sampleFault(entry);
+    for (const entry of this.table.faultsOnLink(this.self, to)) {
+      const by = this.sampleFault(entry);
       if (by === null || by === 'delay') continue;
-      this.#table.recordHit(entry);
+      this.table.recordHit(entry);
       hits.push({ by, fault: entry.id });
       if (by === 'duplicate') copies = 2;
       else return { copies: 0, hits, lostTo: by };
@@ -70,9 +70,9 @@ export class FaultyLinks {
   delay(from: NodeId): { readonly delayMs: number; readonly hits: readonly AppliedFault[] } {
     const hits: AppliedFault[] = [];
     let delayMs = 0;
-    for (const entry of this.#table.faultsOnLink(from, this.#self)) {
-      if (entry.fault.kind !== 'delay' || this.#sampleFault(entry) === null) continue;
-      this.#table.recordHit(entry);
+    for (const entry of this.table.faultsOnLink(from, this.self)) {
+      if (entry.fault.kind !== 'delay' || this.sampleFault(entry) === null) continue;
+      this.table.recordHit(entry);
       hits.push({ by: 'delay', fault: entry.id });
       delayMs += entry.fault.ms;
     }
@@ -84,15 +84,15 @@ export class FaultyLinks {
    * Increments that fault's count of affected messages.
    */
   cutOnArrival(from: NodeId): AppliedFault | null {
-    const entry = this.#table.find('cut', from, this.#self);
+    const entry = this.table.find('cut', from, this.self);
     if (entry === undefined) return null;
-    this.#table.recordHit(entry);
+    this.table.recordHit(entry);
     return { by: 'cut', fault: entry.id };
   }
 
-  #sampleFault({ fault }: FaultWithId<LinkFault>): LinkFault['kind'] | null {
+  private sampleFault({ fault }: FaultWithId<LinkFault>): LinkFault['kind'] | null {
     if (fault.kind === 'cut') return 'cut';
     if (fault.rate >= 1) return fault.kind;
-    return nextBoolean(this.#random, fault.rate) ? fault.kind : null;
+    return nextBoolean(this.random, fault.rate) ? fault.kind : null;
   }
 }

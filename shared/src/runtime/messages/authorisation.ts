@@ -26,37 +26,37 @@ const frameSenders: { readonly [Kind in Frame['kind']]: PermittedSender } = {
  * that the link has authenticated, never the sender that a message names.
  */
 export class SenderAuthorisation {
-  readonly #spec: RunSpec;
-  readonly #runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>;
+  private readonly spec: RunSpec;
+  private readonly runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>;
 
   constructor(spec: RunSpec, runtime: Pick<RuntimeContext, 'membershipOf' | 'isAdministrator'>) {
-    this.#spec = spec;
-    this.#runtime = runtime;
+    this.spec = spec;
+    this.runtime = runtime;
   }
 
   permitsFrame(from: NodeId, { kind }: Frame): boolean {
-    return this.#is(from, frameSenders[kind]);
+    return this.is(from, frameSenders[kind]);
   }
 
   permitsMessage(from: NodeId, to: InstanceName, message: unknown): boolean {
-    const { protocol, options } = this.#spec;
+    const { protocol, options } = this.spec;
     // A new client knows only the initial voters, so it depends on retired servers to find the current ones.
     const allowsRetired = to === clientInstanceName;
-    if (!this.#is(from, protocol.senderOf(message, options), allowsRetired)) return false;
+    if (!this.is(from, protocol.senderOf(message, options), allowsRetired)) return false;
     // A new co-host's request may arrive before the room document that appoints it. Its client retries.
     const requester = protocol.voters.changeRequestedBy?.(message) ?? null;
-    return requester === null || this.#runtime.isAdministrator(requester);
+    return requester === null || this.runtime.isAdministrator(requester);
   }
 
   /** Whether the node has been removed from the room. */
   isRemoved(node: NodeId): boolean {
-    return this.#runtime.membershipOf(this.#spec.run)?.removed.includes(node) ?? false;
+    return this.runtime.membershipOf(this.spec.run)?.removed.includes(node) ?? false;
   }
 
-  #is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
+  private is(node: NodeId, sender: PermittedSender, allowsRetired = false): boolean {
     if (sender === 'nobody' || this.isRemoved(node)) return false;
-    const { run, protocol, voters } = this.#spec;
-    const { servers = voters, retired = [], isGroup = false } = this.#runtime.membershipOf(run) ?? {};
+    const { run, protocol, voters } = this.spec;
+    const { servers = voters, retired = [], isGroup = false } = this.runtime.membershipOf(run) ?? {};
     if (sender === 'participant') return !isGroup || servers.includes(node);
     if (retired.includes(node) && !allowsRetired) return false;
     return servers.includes(node) && (protocol.voters.canChange || voters.includes(node));

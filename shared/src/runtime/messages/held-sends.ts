@@ -6,19 +6,19 @@ import { maxMessagesAwaitingDiskWrite } from '../limits.js';
  * half of the queue, so a peer that floods this node with requests loses only its own replies.
  */
 export class SendAfterWriteQueue<Send extends { readonly to: NodeId; readonly after?: WriteId | undefined }> {
-  readonly #held = new Map<WriteId, Send[]>();
-  readonly #counts = new Map<NodeId, number>();
-  #count = 0;
-  #lastDurable: WriteId = 0;
+  private readonly held = new Map<WriteId, Send[]>();
+  private readonly counts = new Map<NodeId, number>();
+  private count = 0;
+  private durableUpTo: WriteId = 0;
 
   /** The id of the latest durable write. All earlier writes are durable too. */
   get lastDurable(): WriteId {
-    return this.#lastDurable;
+    return this.durableUpTo;
   }
 
   /** Restores from a checkpoint. No messages are held then, because no write is in progress. */
   restore(lastDurable: WriteId): void {
-    this.#lastDurable = lastDurable;
+    this.durableUpTo = lastDurable;
   }
 
   /**
@@ -27,13 +27,13 @@ export class SendAfterWriteQueue<Send extends { readonly to: NodeId; readonly af
    */
   hold(send: Send): 'due' | 'held' | 'lost' {
     const { after, to } = send;
-    if (after === undefined || after <= this.#lastDurable) return 'due';
-    const count = (this.#counts.get(to) ?? 0) + 1;
-    if (count > maxMessagesAwaitingDiskWrite - this.#count) return 'lost';
-    this.#counts.set(to, count);
-    this.#count += 1;
-    const held = this.#held.get(after);
-    if (held === undefined) this.#held.set(after, [send]);
+    if (after === undefined || after <= this.durableUpTo) return 'due';
+    const count = (this.counts.get(to) ?? 0) + 1;
+    if (count > maxMessagesAwaitingDiskWrite - this.count) return 'lost';
+    this.counts.set(to, count);
+    this.count += 1;
+    const held = this.held.get(after);
+    if (held === undefined) this.held.set(after, [send]);
     else held.push(send);
     return 'held';
   }
@@ -43,18 +43,18 @@ export class SendAfterWriteQueue<Send extends { readonly to: NodeId; readonly af
    * no message is still waiting for an earlier one.
    */
   release(write: WriteId): readonly Send[] {
-    this.#lastDurable = write;
-    const held = this.#held.get(write) ?? [];
-    this.#held.delete(write);
-    this.#count -= held.length;
-    for (const { to } of held) this.#counts.set(to, (this.#counts.get(to) ?? 0) - 1);
-    if (this.#count === 0) this.#counts.clear();
+    this.durableUpTo = write;
+    const held = this.held.get(write) ?? [];
+    this.held.delete(write);
+    this.count -= held.length;
+    for (const { to } of held) this.counts.set(to, (this.counts.get(to) ?? 0) - 1);
+    if (this.count === 0) this.counts.clear();
     return held;
   }
 
   clear(): void {
-    this.#held.clear();
-    this.#counts.clear();
-    this.#count = 0;
+    this.held.clear();
+    this.counts.clear();
+    this.count = 0;
   }
 }

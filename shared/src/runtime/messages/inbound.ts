@@ -50,56 +50,56 @@ export type InboundPipelineDependencies = {
  * and verifies their signatures.
  */
 export class InboundPipeline {
-  readonly #context: InboundPipelineDependencies;
-  readonly #inboxes = new Map<InstanceName, Inbox<InboundItem>>();
+  private readonly context: InboundPipelineDependencies;
+  private readonly inboxes = new Map<InstanceName, Inbox<InboundItem>>();
 
   constructor(context: InboundPipelineDependencies) {
-    this.#context = context;
+    this.context = context;
   }
 
   open(name: InstanceName): void {
-    const { runtime, lost, onSnapshotDequeued } = this.#context;
+    const { runtime, lost, onSnapshotDequeued } = this.context;
     const limits = { messages: maxInboxMessages, bytes: maxInboxBytes };
     const inbox = new Inbox<InboundItem>(runtime.clock, limits, {
-      deliver: (from, arrived) => this.#deliver(name, from, arrived),
+      deliver: (from, arrived) => this.deliver(name, from, arrived),
       refuse: (from, { id, snapshot }) => {
         if (snapshot !== null) onSnapshotDequeued(name, from);
         if (id !== null) lost(name, id, from, runtime.self, 'forged');
       },
     });
-    this.#inboxes.set(name, inbox);
+    this.inboxes.set(name, inbox);
   }
 
   checkpoint(): InboundCheckpoint {
-    return [...this.#inboxes].map(
-      ([name, inbox]) => [name, inbox.checkpoint((item) => this.#frame(name, item))] as const,
+    return [...this.inboxes].map(
+      ([name, inbox]) => [name, inbox.checkpoint((item) => this.frame(name, item))] as const,
     );
   }
 
   restore(checkpoint: InboundCheckpoint): void {
     for (const [name, inbox] of checkpoint)
-      this.#inboxes.get(name)?.restore(inbox, (item, from) => this.#read(name, from, item));
+      this.inboxes.get(name)?.restore(inbox, (item, from) => this.read(name, from, item));
   }
 
-  #frame(name: InstanceName, { message, snapshot, ...arrived }: InboundItem): SerializedInboxItem {
+  private frame(name: InstanceName, { message, snapshot, ...arrived }: InboundItem): SerializedInboxItem {
     if (snapshot === null && 'frame' in arrived) return { frame: arrived.frame, snapshot };
-    const { run } = this.#context.spec;
+    const { run } = this.context.spec;
     const numbers = { message: 0, incarnation: 0, clock: 0 };
     const frame = encodeFrame({ kind: 'message', run, from: name, to: name, ...numbers, body: message });
     return { frame, snapshot };
   }
 
-  #read(name: InstanceName, from: NodeId, { frame, snapshot }: SerializedInboxItem): InboundItem {
+  private read(name: InstanceName, from: NodeId, { frame, snapshot }: SerializedInboxItem): InboundItem {
     const read = decodeFrame(frame);
     assert(read.kind === 'message', 'this inbox holds only message frames');
-    const message = this.#context.spec.protocol.parseMessage(read.body, name);
+    const message = this.context.spec.protocol.parseMessage(read.body, name);
     return snapshot === null
       ? { message, id: formatMessageId(from, read), snapshot, frame }
       : { message, id: null, snapshot };
   }
 
   close(): void {
-    for (const inbox of this.#inboxes.values()) inbox.close();
+    for (const inbox of this.inboxes.values()) inbox.close();
   }
 
   /**
@@ -108,7 +108,7 @@ export class InboundPipeline {
    */
   receiveMessage(from: NodeId, frame: MessageFrame, bytes: Uint8Array): void {
     const { runtime, spec, authorisation, links, signing, trace, onFaultHits, lost, transitMs } =
-      this.#context;
+      this.context;
     const { self, clock, recorder, tracing } = runtime;
     const id = formatMessageId(from, frame);
     let message: unknown;
@@ -129,7 +129,7 @@ export class InboundPipeline {
       trace(frame.to, { type: 'arrived', message: id, from, info, dueAtMs: clock.nowMs() + afterMs });
     }
     const arrived: InboundItem = { message, id, snapshot: null, frame: bytes };
-    const inbox = this.#inboxes.get(frame.to);
+    const inbox = this.inboxes.get(frame.to);
     const isTaken = inbox?.add(from, arrived, bytes.length, afterMs, signing.check(message));
     if (isTaken !== true) lost(frame.to, id, from, self, 'overflow');
   }
@@ -139,10 +139,10 @@ export class InboundPipeline {
    * inbox's byte limit.
    */
   receiveSnapshot(name: InstanceName, from: NodeId, { message, data }: ArrivedSnapshot): boolean {
-    const { signing, transitMs } = this.#context;
+    const { signing, transitMs } = this.context;
     const arrived: InboundItem = { message, id: null, snapshot: data };
     const afterMs = transitMs(slowMotionTransitMs);
-    return this.#inboxes.get(name)?.add(from, arrived, 0, afterMs, signing.check(message)) ?? false;
+    return this.inboxes.get(name)?.add(from, arrived, 0, afterMs, signing.check(message)) ?? false;
   }
 
   /**
@@ -150,18 +150,18 @@ export class InboundPipeline {
    * process.
    */
   nextMessageIds(): readonly string[] {
-    return [...this.#inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
+    return [...this.inboxes.values()].flatMap((inbox) => inbox.next().flatMap(({ id }) => id ?? []));
   }
 
   /** Delivers or drops one message immediately, regardless of its due time. Returns null on success. */
   deliverOrDrop(message: string, isLost: boolean): ManualStepError | null {
-    const { runtime, lost } = this.#context;
+    const { runtime, lost } = this.context;
     let error: ManualStepError = 'not-pending';
-    for (const [name, inbox] of this.#inboxes) {
+    for (const [name, inbox] of this.inboxes) {
       const outcome = inbox.takeNow(
         ({ id }) => id === message,
         (from, arrived) =>
-          isLost ? lost(name, message, from, runtime.self, 'drop') : this.#deliver(name, from, arrived),
+          isLost ? lost(name, message, from, runtime.self, 'drop') : this.deliver(name, from, arrived),
       );
       if (outcome === 'taken') return null;
       if (outcome === 'not-first') error = outcome;
@@ -171,18 +171,18 @@ export class InboundPipeline {
 
   /** Drops the waiting messages on links that are now cut, because they count as still in transit. */
   dropCutMessages(): void {
-    const { runtime, links } = this.#context;
-    for (const [name, inbox] of this.#inboxes) {
+    const { runtime, links } = this.context;
+    for (const [name, inbox] of this.inboxes) {
       for (const peer of inbox.senders()) {
         if (!links.isCut(peer, runtime.self)) continue;
-        for (const arrived of inbox.drop(peer)) this.#dropIfCut(name, peer, arrived);
+        for (const arrived of inbox.drop(peer)) this.dropIfCut(name, peer, arrived);
       }
     }
   }
 
-  #deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
-    const { runtime, authorisation, lost, deliver } = this.#context;
-    if (this.#dropIfCut(name, from, arrived)) return;
+  private deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
+    const { runtime, authorisation, lost, deliver } = this.context;
+    if (this.dropIfCut(name, from, arrived)) return;
     // The sender may have lost its permission while the message waited, for example during a pause.
     if (authorisation.permitsMessage(from, name, arrived.message)) return deliver(name, from, arrived);
     if (arrived.id !== null) lost(name, arrived.id, from, runtime.self, 'unauthorised');
@@ -192,8 +192,8 @@ export class InboundPipeline {
    * Drops an item that has just left the inbox if an injected fault has cut the link from its sender. Returns
    * whether it was dropped.
    */
-  #dropIfCut(name: InstanceName, from: NodeId, { id, snapshot }: InboundItem): boolean {
-    const { runtime, links, onFaultHits, lost, onSnapshotDequeued } = this.#context;
+  private dropIfCut(name: InstanceName, from: NodeId, { id, snapshot }: InboundItem): boolean {
+    const { runtime, links, onFaultHits, lost, onSnapshotDequeued } = this.context;
     if (snapshot !== null) onSnapshotDequeued(name, from);
     const cut = links.cutOnArrival(from);
     if (cut === null) return false;

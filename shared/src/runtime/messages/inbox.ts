@@ -70,18 +70,18 @@ export type InboxCheckpoint = readonly {
  * in order, except that unsigned messages may overtake signed ones that are still being verified.
  */
 export class Inbox<Item> {
-  readonly #clock: ClusterClock;
-  readonly #receiver: InboxReceiver<Item>;
-  readonly #limits: InboxLimits;
-  readonly #peers = new Map<NodeId, Queue<Item>>();
-  readonly #wakeTimers = new Map<NodeId, CancelCallback>();
-  #count = 0;
-  #bytes = 0;
+  private readonly clock: ClusterClock;
+  private readonly receiver: InboxReceiver<Item>;
+  private readonly limits: InboxLimits;
+  private readonly peers = new Map<NodeId, Queue<Item>>();
+  private readonly wakeTimers = new Map<NodeId, CancelCallback>();
+  private count = 0;
+  private bytes = 0;
 
   constructor(clock: ClusterClock, limits: InboxLimits, receiver: InboxReceiver<Item>) {
-    this.#clock = clock;
-    this.#limits = limits;
-    this.#receiver = receiver;
+    this.clock = clock;
+    this.limits = limits;
+    this.receiver = receiver;
   }
 
   /**
@@ -89,27 +89,27 @@ export class Inbox<Item> {
    * delivered. Returns false if the inbox is full and the message is dropped.
    */
   add(from: NodeId, item: Item, bytes: number, delayMs: number, check?: Check): boolean {
-    const queue = this.#peers.get(from) ?? emptyQueue();
+    const queue = this.peers.get(from) ?? emptyQueue();
     const left = {
-      messages: this.#limits.messages - this.#count - 1,
-      bytes: this.#limits.bytes - this.#bytes - bytes,
+      messages: this.limits.messages - this.count - 1,
+      bytes: this.limits.bytes - this.bytes - bytes,
     };
     if (lengthOf(queue) + 1 > left.messages || queue.bytes + bytes > left.bytes) return false;
-    this.#peers.set(from, queue);
+    this.peers.set(from, queue);
     // Channels are ordered, so a message is never due before an earlier one.
-    queue.dueMs = Math.max(this.#clock.nowMs() + delayMs, queue.dueMs);
+    queue.dueMs = Math.max(this.clock.nowMs() + delayMs, queue.dueMs);
     queue.lastSequence += 1;
     const state = check === undefined ? 'ready' : 'checking';
     const waiting: Waiting<Item> = { item, bytes, state, dueMs: queue.dueMs, sequence: queue.lastSequence };
     (check === undefined ? queue.plain : queue.signed).push(waiting);
     queue.bytes += bytes;
-    this.#count += 1;
-    this.#bytes += bytes;
+    this.count += 1;
+    this.bytes += bytes;
     if (check !== undefined) {
       queue.unchecked.push({ waiting, check });
-      this.#startChecks(from, queue);
+      this.startChecks(from, queue);
     }
-    this.#drain(from);
+    this.drain(from);
     return true;
   }
 
@@ -121,13 +121,13 @@ export class Inbox<Item> {
     matches: (item: Item) => boolean,
     take: (from: NodeId, item: Item) => void,
   ): 'taken' | 'not-first' | 'not-pending' {
-    for (const [from, queue] of this.#peers) {
+    for (const [from, queue] of this.peers) {
       const match = inOrder(queue).find(({ item, state }) => state === 'ready' && matches(item));
       if (match === undefined) continue;
       if (match !== nextOf(queue)) return 'not-first';
-      this.#take(from, queue, match);
+      this.take(from, queue, match);
       take(from, match.item);
-      this.#drain(from);
+      this.drain(from);
       return 'taken';
     }
     return 'not-pending';
@@ -135,22 +135,22 @@ export class Inbox<Item> {
 
   /** Returns the item that is next in line from each sender. */
   next(): readonly Item[] {
-    return [...this.#peers.values()].flatMap((queue) => nextOf(queue)?.item ?? []);
+    return [...this.peers.values()].flatMap((queue) => nextOf(queue)?.item ?? []);
   }
 
   /** Returns the peers that have waiting messages. */
   senders(): readonly NodeId[] {
-    return [...this.#peers.keys()];
+    return [...this.peers.keys()];
   }
 
   /** Removes and returns all of a peer's waiting items, in order. */
   drop(from: NodeId): readonly Item[] {
-    const queue = this.#peers.get(from) ?? emptyQueue<Item>();
-    this.#peers.delete(from);
-    this.#wakeTimers.get(from)?.();
-    this.#wakeTimers.delete(from);
-    this.#count -= lengthOf(queue);
-    this.#bytes -= queue.bytes;
+    const queue = this.peers.get(from) ?? emptyQueue<Item>();
+    this.peers.delete(from);
+    this.wakeTimers.get(from)?.();
+    this.wakeTimers.delete(from);
+    this.count -= lengthOf(queue);
+    this.bytes -= queue.bytes;
     queue.unchecked.length = 0;
     return inOrder(queue).map(({ item }) => item);
   }
@@ -159,8 +159,8 @@ export class Inbox<Item> {
    * Takes a checkpoint. No verification may be in progress, so every item is waiting only for its due time.
    */
   checkpoint(write: (item: Item) => SerializedInboxItem): InboxCheckpoint {
-    return [...this.#peers].map(([from, queue]) => {
-      const wakeTimer = this.#clock.positionOf(this.#wakeTimers.get(from) ?? null);
+    return [...this.peers].map(([from, queue]) => {
+      const wakeTimer = this.clock.positionOf(this.wakeTimers.get(from) ?? null);
       assert(
         wakeTimer !== null && queue.checks === 0,
         'every item in an idle inbox waits only for its due time',
@@ -177,17 +177,17 @@ export class Inbox<Item> {
   restore(checkpoint: InboxCheckpoint, read: (item: SerializedInboxItem, from: NodeId) => Item): void {
     for (const { from, dueMs, lastSequence, wakeTimer, waiting } of checkpoint) {
       const queue: Queue<Item> = { ...emptyQueue(), dueMs, lastSequence };
-      this.#peers.set(from, queue);
+      this.peers.set(from, queue);
       for (const { item, isSigned, isRefused, ...one } of waiting) {
         const state = isRefused ? 'refused' : 'ready';
         (isSigned ? queue.signed : queue.plain).push({ ...one, state, item: read(item, from) });
         queue.bytes += one.bytes;
-        this.#bytes += one.bytes;
-        this.#count += 1;
+        this.bytes += one.bytes;
+        this.count += 1;
       }
-      this.#wakeTimers.set(
+      this.wakeTimers.set(
         from,
-        this.#clock.scheduleAt(wakeTimer, () => this.#onWake(from)),
+        this.clock.scheduleAt(wakeTimer, () => this.onWake(from)),
       );
     }
   }
@@ -195,15 +195,15 @@ export class Inbox<Item> {
   /** Discards all items and stops delivery. */
   close(): void {
     for (const from of this.senders()) this.drop(from);
-    for (const cancel of this.#wakeTimers.values()) cancel();
-    this.#wakeTimers.clear();
+    for (const cancel of this.wakeTimers.values()) cancel();
+    this.wakeTimers.clear();
   }
 
   /**
    * Starts the signature checks of a peer's queued messages in arrival order, up to `maxChecksPerPeer` at a
    * time. It guards against re-entry, because checks that complete synchronously would recurse without bound.
    */
-  #startChecks(from: NodeId, queue: Queue<Item>): void {
+  private startChecks(from: NodeId, queue: Queue<Item>): void {
     if (queue.isStartingChecks) return;
     queue.isStartingChecks = true;
     while (queue.checks < maxChecksPerPeer) {
@@ -213,46 +213,46 @@ export class Inbox<Item> {
       next.check((valid) => {
         queue.checks -= 1;
         next.waiting.state = valid ? 'ready' : 'refused';
-        this.#startChecks(from, queue);
-        this.#drain(from);
+        this.startChecks(from, queue);
+        this.drain(from);
       });
     }
     queue.isStartingChecks = false;
   }
 
-  #drain(from: NodeId): void {
+  private drain(from: NodeId): void {
     for (;;) {
-      const queue = this.#peers.get(from);
+      const queue = this.peers.get(from);
       const next = queue === undefined ? undefined : nextOf(queue);
       if (queue === undefined || next === undefined) return;
-      if (next.state === 'ready' && (next.dueMs > this.#clock.nowMs() || this.#clock.paused)) {
-        this.#scheduleWake(from, next.dueMs);
+      if (next.state === 'ready' && (next.dueMs > this.clock.nowMs() || this.clock.paused)) {
+        this.scheduleWake(from, next.dueMs);
         return;
       }
-      this.#take(from, queue, next);
-      this.#receiver[next.state === 'ready' ? 'deliver' : 'refuse'](from, next.item);
+      this.take(from, queue, next);
+      this.receiver[next.state === 'ready' ? 'deliver' : 'refuse'](from, next.item);
     }
   }
 
-  #take(from: NodeId, queue: Queue<Item>, next: Waiting<Item>): void {
+  private take(from: NodeId, queue: Queue<Item>, next: Waiting<Item>): void {
     (queue.plain[0] === next ? queue.plain : queue.signed).shift();
     queue.bytes -= next.bytes;
-    this.#count -= 1;
-    this.#bytes -= next.bytes;
-    if (lengthOf(queue) === 0) this.#peers.delete(from);
+    this.count -= 1;
+    this.bytes -= next.bytes;
+    if (lengthOf(queue) === 0) this.peers.delete(from);
   }
 
-  #scheduleWake(from: NodeId, dueMs: number): void {
-    this.#wakeTimers.get(from)?.();
-    this.#wakeTimers.set(
+  private scheduleWake(from: NodeId, dueMs: number): void {
+    this.wakeTimers.get(from)?.();
+    this.wakeTimers.set(
       from,
-      this.#clock.schedule(dueMs - this.#clock.nowMs(), () => this.#onWake(from)),
+      this.clock.schedule(dueMs - this.clock.nowMs(), () => this.onWake(from)),
     );
   }
 
-  #onWake(from: NodeId): void {
-    this.#wakeTimers.delete(from);
-    this.#drain(from);
+  private onWake(from: NodeId): void {
+    this.wakeTimers.delete(from);
+    this.drain(from);
   }
 }
 

@@ -32,24 +32,24 @@ export type OutboundOptions = {
 
 /** Processes a run's outgoing messages: mutates them if this node is Byzantine, then signs them. */
 export class OutboundPipeline {
-  readonly #options: OutboundOptions;
-  readonly #outbox = new Outbox(maxOutboxMessages);
-  #adversary: ByzantineAdversary | null = null;
-  #colluders: readonly NodeId[] = [];
-  #closed = false;
+  private readonly options: OutboundOptions;
+  private readonly outbox = new Outbox(maxOutboxMessages);
+  private adversary: ByzantineAdversary | null = null;
+  private colludingSet: readonly NodeId[] = [];
+  private closed = false;
 
   constructor(options: OutboundOptions) {
-    this.#options = options;
+    this.options = options;
   }
 
   /** The nodes with which this node colludes, including itself. Empty if it is correct. */
   get colluders(): readonly NodeId[] {
-    return this.#colluders;
+    return this.colludingSet;
   }
 
   close(): void {
-    this.#closed = true;
-    this.#outbox.close();
+    this.closed = true;
+    this.outbox.close();
   }
 
   /**
@@ -57,30 +57,30 @@ export class OutboundPipeline {
    * signature.
    */
   setByzantine(spec: ByzantineSpec | null): void {
-    const { protocol, voters, self, random } = this.#options;
-    this.#adversary = null;
-    this.#colluders = [];
+    const { protocol, voters, self, random } = this.options;
+    this.adversary = null;
+    this.colludingSet = [];
     if (spec === null) return;
     const { mutator } = protocol;
     const known = getSupportedStrategies(mutator);
     const unsupported = spec.strategies.find((strategy) => !known.includes(strategy));
     if (unsupported !== undefined)
       throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${unsupported}`);
-    this.#adversary = new ByzantineAdversary({
+    this.adversary = new ByzantineAdversary({
       self,
       voters,
       spec,
       mutator: mutator ?? null,
       seed: nextUint32(random),
     });
-    this.#colluders = [self, ...spec.colluders];
+    this.colludingSet = [self, ...spec.colluders];
   }
 
   send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
     // Only the server is Byzantine. The node's client submits its user's requests unchanged.
-    if (this.#adversary === null || name !== serverInstanceName) return this.#sign(name, to, target, message);
-    for (const mutated of this.#adversary.interceptSend(to, target, message))
-      this.#sendMutated(name, to, target, mutated);
+    if (this.adversary === null || name !== serverInstanceName) return this.sign(name, to, target, message);
+    for (const mutated of this.adversary.interceptSend(to, target, message))
+      this.sendMutated(name, to, target, mutated);
   }
 
   /**
@@ -88,32 +88,32 @@ export class OutboundPipeline {
    * Returns the message and its delay, or null to withhold the snapshot.
    */
   mutateAnnouncement(name: InstanceName, to: NodeId, announcement: unknown): DelayedMessage | null {
-    return this.#adversary === null
+    return this.adversary === null
       ? { message: announcement, afterMs: 0 }
-      : this.#adversary.interceptSnapshot(to, name, announcement);
+      : this.adversary.interceptSnapshot(to, name, announcement);
   }
 
   /** Lets this node, if it is Byzantine, react to a received message by sending extra messages. */
   observe(message: unknown): void {
-    for (const injected of this.#adversary?.onReceive(message) ?? [])
-      this.#sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);
+    for (const injected of this.adversary?.onReceive(message) ?? [])
+      this.sendMutated(serverInstanceName, injected.to, serverInstanceName, injected);
   }
 
-  #sendMutated(
+  private sendMutated(
     name: InstanceName,
     to: NodeId,
     target: InstanceName,
     { message, afterMs }: DelayedMessage,
   ): void {
-    if (afterMs === 0) this.#sign(name, to, target, message);
-    else this.#options.schedule(afterMs, () => this.#sign(name, to, target, message));
+    if (afterMs === 0) this.sign(name, to, target, message);
+    else this.options.schedule(afterMs, () => this.sign(name, to, target, message));
   }
 
-  #sign(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    if (this.#closed) return;
-    const { signing, transmit, overflow } = this.#options;
+  private sign(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
+    if (this.closed) return;
+    const { signing, transmit, overflow } = this.options;
     const transmitSigned = (signed: unknown): void => transmit(name, to, target, signed);
     if (!signing.needsSigning(message)) return transmitSigned(message);
-    if (!this.#outbox.add(to, (done) => signing.sign(message, done), transmitSigned)) overflow(name, to);
+    if (!this.outbox.add(to, (done) => signing.sign(message, done), transmitSigned)) overflow(name, to);
   }
 }

@@ -7,12 +7,12 @@ type PendingMessage = { ready: boolean; message: unknown; readonly send: (messag
  * can fill at most half of the outbox.
  */
 export class Outbox {
-  readonly #max: number;
-  readonly #peers = new Map<NodeId, PendingMessage[]>();
-  #count = 0;
+  private readonly max: number;
+  private readonly peers = new Map<NodeId, PendingMessage[]>();
+  private count = 0;
 
   constructor(max: number) {
-    this.#max = max;
+    this.max = max;
   }
 
   /**
@@ -24,34 +24,34 @@ export class Outbox {
     prepare: (done: (message: unknown) => void) => void,
     send: (message: unknown) => void,
   ): boolean {
-    const queue = this.#peers.get(to);
-    if ((queue?.length ?? 0) + 1 > this.#max - this.#count) return false;
+    const queue = this.peers.get(to);
+    if ((queue?.length ?? 0) + 1 > this.max - this.count) return false;
     const pending: PendingMessage = { ready: false, message: null, send };
-    if (queue === undefined) this.#peers.set(to, [pending]);
+    if (queue === undefined) this.peers.set(to, [pending]);
     else queue.push(pending);
-    this.#count += 1;
+    this.count += 1;
     prepare((message) => {
       pending.message = message;
       pending.ready = true;
-      this.#drain(to);
+      this.drain(to);
     });
     return true;
   }
 
   /** Discards all pending messages. */
   close(): void {
-    this.#peers.clear();
-    this.#count = 0;
+    this.peers.clear();
+    this.count = 0;
   }
 
-  #drain(to: NodeId): void {
+  private drain(to: NodeId): void {
     for (;;) {
-      const queue = this.#peers.get(to);
+      const queue = this.peers.get(to);
       const first = queue?.[0];
       if (queue === undefined || first?.ready !== true) return;
       queue.shift();
-      this.#count -= 1;
-      if (queue.length === 0) this.#peers.delete(to);
+      this.count -= 1;
+      if (queue.length === 0) this.peers.delete(to);
       first.send(first.message);
     }
   }

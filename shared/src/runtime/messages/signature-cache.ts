@@ -17,31 +17,31 @@ export class SignatureCache {
    * The signed bytes of each verified statement, keyed by its signature as a string with one character per
    * byte.
    */
-  readonly #statements = new Map<string, Uint8Array>();
-  #bytes = 0;
+  private readonly statements = new Map<string, Uint8Array>();
+  private bytes = 0;
 
   has(bytes: Uint8Array, signature: Uint8Array): boolean {
-    const known = this.#statements.get(keyOf(signature));
+    const known = this.statements.get(keyOf(signature));
     return known !== undefined && equalBytes(known, bytes);
   }
 
   add(bytes: Uint8Array, signature: Uint8Array): void {
     if (bytes.length > maxStatementBytes) return;
     const name = keyOf(signature);
-    this.#drop(name);
-    this.#statements.set(name, bytes);
-    this.#bytes += bytes.length + name.length;
-    for (const [oldest] of this.#statements) {
-      if (this.#bytes <= maxBytes) return;
-      this.#drop(oldest);
+    this.drop(name);
+    this.statements.set(name, bytes);
+    this.bytes += bytes.length + name.length;
+    for (const [oldest] of this.statements) {
+      if (this.bytes <= maxBytes) return;
+      this.drop(oldest);
     }
   }
 
-  #drop(name: string): void {
-    const bytes = this.#statements.get(name);
+  private drop(name: string): void {
+    const bytes = this.statements.get(name);
     if (bytes === undefined) return;
-    this.#statements.delete(name);
-    this.#bytes -= bytes.length + name.length;
+    this.statements.delete(name);
+    this.bytes -= bytes.length + name.length;
   }
 }
 

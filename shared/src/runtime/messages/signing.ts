@@ -28,23 +28,23 @@ type SignatureDone = (signature: Uint8Array) => void;
  * messages.
  */
 export class MessageSigner {
-  readonly #options: MessageSignerOptions;
+  private readonly options: MessageSignerOptions;
   /**
    * Caches the signature of each statement, so that one sent to many peers is signed once. While signing is
    * in progress, the value is the list of waiting callbacks.
    */
-  readonly #signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
+  private readonly signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
   /** Signed copies by message object, so that a message sent to many peers is copied once. */
-  readonly #signed = new WeakMap<object, unknown>();
-  readonly #verified = new SignatureCache();
+  private readonly signed = new WeakMap<object, unknown>();
+  private readonly verified = new SignatureCache();
 
   constructor(options: MessageSignerOptions) {
-    this.#options = options;
+    this.options = options;
   }
 
   /** Returns whether the message contains an unsigned statement of this node. */
   needsSigning(message: unknown): boolean {
-    return this.#partsOf(message).some((part) => this.#isOwnUnsigned(part));
+    return this.partsOf(message).some((part) => this.isOwnUnsigned(part));
   }
 
   /**
@@ -53,20 +53,20 @@ export class MessageSigner {
    * state of the `Process`.
    */
   sign(message: unknown, done: (signed: unknown) => void): void {
-    const known = isObject(message) ? this.#signed.get(message) : undefined;
+    const known = isObject(message) ? this.signed.get(message) : undefined;
     if (known !== undefined) return done(known);
     const signed = deepCopyPlainData(message);
-    const originals = this.#partsOf(message);
-    const parts = this.#partsOf(signed).map((copy, i) => ({ copy, original: originals[i] ?? copy }));
+    const originals = this.partsOf(message);
+    const parts = this.partsOf(signed).map((copy, i) => ({ copy, original: originals[i] ?? copy }));
     const next = (): void => {
       const part = parts.pop();
       if (part === undefined) {
-        if (isObject(message)) this.#signed.set(message, signed);
+        if (isObject(message)) this.signed.set(message, signed);
         return done(signed);
       }
       const { copy, original } = part;
-      if (!this.#isOwnUnsigned(copy)) return next();
-      this.#signature(original, copy, (signature) => {
+      if (!this.isOwnUnsigned(copy)) return next();
+      this.signature(original, copy, (signature) => {
         Object.assign(copy, { signature });
         next();
       });
@@ -79,13 +79,13 @@ export class MessageSigner {
    * the signers are the right nodes is left to the protocol.
    */
   check(message: unknown): ((done: (valid: boolean) => void) => void) | undefined {
-    const { maxParts } = this.#options;
-    const parts = this.#partsOf(message);
+    const { maxParts } = this.options;
+    const parts = this.partsOf(message);
     if (parts.length === 0) return undefined;
     return (done) => {
       if (parts.length > maxParts) return done(false);
       // Verify the outermost signature alone first, because the rest is worthless without it.
-      this.#checkFrom(parts, 0, 1, done);
+      this.checkFrom(parts, 0, 1, done);
     };
   }
 
@@ -93,7 +93,7 @@ export class MessageSigner {
    * Verifies the signatures of `parts` in batches, starting at position `at` with a batch of `count`. Stops
    * after a batch that contains an invalid signature.
    */
-  #checkFrom(parts: readonly Part[], at: number, count: number, done: (valid: boolean) => void): void {
+  private checkFrom(parts: readonly Part[], at: number, count: number, done: (valid: boolean) => void): void {
     const group = parts.slice(at, at + count);
     if (group.length === 0) return done(true);
     let waiting = group.length;
@@ -102,51 +102,51 @@ export class MessageSigner {
       valid &&= isValid;
       waiting -= 1;
       if (waiting > 0) return;
-      if (valid) this.#checkFrom(parts, at + count, maxConcurrentChecks, done);
+      if (valid) this.checkFrom(parts, at + count, maxConcurrentChecks, done);
       else done(false);
     };
-    for (const part of group) this.#checkOne(part, checked);
+    for (const part of group) this.checkOne(part, checked);
   }
 
-  #checkOne(part: Part, done: (isValid: boolean) => void): void {
+  private checkOne(part: Part, done: (isValid: boolean) => void): void {
     const { signer, signature } = part;
     if (signature === null) return done(false);
-    const bytes = this.#bytesOf(part);
-    if (this.#verified.has(bytes, signature)) return done(true);
-    this.#options.crypto.verify(signer, bytes, signature, (isValid) => {
-      if (isValid) this.#verified.add(bytes, signature);
+    const bytes = this.bytesOf(part);
+    if (this.verified.has(bytes, signature)) return done(true);
+    this.options.crypto.verify(signer, bytes, signature, (isValid) => {
+      if (isValid) this.verified.add(bytes, signature);
       done(isValid);
     });
   }
 
-  #partsOf(message: unknown): readonly Part[] {
-    return this.#options.protocol.signed?.statementsIn(message) ?? [];
+  private partsOf(message: unknown): readonly Part[] {
+    return this.options.protocol.signed?.statementsIn(message) ?? [];
   }
 
-  #isOwnUnsigned({ signer, signature }: Part): boolean {
-    return signature === null && signer === this.#options.self;
+  private isOwnUnsigned({ signer, signature }: Part): boolean {
+    return signature === null && signer === this.options.self;
   }
 
-  #signature(original: Part, copy: Part, done: SignatureDone): void {
-    const known = this.#signatures.get(original);
+  private signature(original: Part, copy: Part, done: SignatureDone): void {
+    const known = this.signatures.get(original);
     if (known instanceof Uint8Array) return done(known);
     if (known !== undefined) {
       known.push(done);
       return;
     }
     const waiting = [done];
-    this.#signatures.set(original, waiting);
-    const bytes = this.#bytesOf(copy);
-    this.#options.crypto.sign(bytes, (signature) => {
-      this.#signatures.set(original, signature);
+    this.signatures.set(original, waiting);
+    const bytes = this.bytesOf(copy);
+    this.options.crypto.sign(bytes, (signature) => {
+      this.signatures.set(original, signature);
       // Cache it, because other nodes' certificates will include this statement.
-      this.#verified.add(bytes, signature);
+      this.verified.add(bytes, signature);
       for (const answer of waiting) answer(signature);
     });
   }
 
-  #bytesOf(part: Part): Uint8Array {
-    const { room, run } = this.#options;
+  private bytesOf(part: Part): Uint8Array {
+    const { room, run } = this.options;
     return encodeStatement(room, run, part);
   }
 }

@@ -25,15 +25,15 @@ export type TransmitterDependencies = {
  * The last stage of the outbound path: frames a message, applies the sender's network faults and sends it.
  */
 export class Transmitter {
-  readonly #context: TransmitterDependencies;
+  private readonly context: TransmitterDependencies;
 
   constructor(context: TransmitterDependencies) {
-    this.#context = context;
+    this.context = context;
   }
 
   /** Sends a message from the local process `name` to the process `target` on node `to`. */
   transmit(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
-    const { runtime, spec, links, trace, onFaultHits, lost } = this.#context;
+    const { runtime, spec, links, trace, onFaultHits, lost } = this.context;
     const { self, recorder } = runtime;
     const frame: MessageFrame = {
       kind: 'message',
@@ -61,8 +61,8 @@ export class Transmitter {
 
   /** Records in the trace that an outgoing message was dropped because a queue was full. */
   traceOverflow(name: InstanceName, to: NodeId): void {
-    const { self, incarnation, recorder } = this.#context.runtime;
+    const { self, incarnation, recorder } = this.context.runtime;
     const id = formatMessageId(self, { incarnation, message: recorder.nextMessageNumber() });
-    this.#context.lost(name, id, self, to, 'overflow');
+    this.context.lost(name, id, self, to, 'overflow');
   }
 }

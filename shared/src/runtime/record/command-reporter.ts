@@ -19,20 +19,20 @@ export type CommandReporterCheckpoint = {
  * flushed, because only the newest are traced if many arrive at once.
  */
 export class CommandReporter {
-  #waiting: WrittenEntry[] = [];
-  readonly #emitted = new Set<string>();
+  private waiting: WrittenEntry[] = [];
+  private readonly emitted = new Set<string>();
 
   checkpoint(): CommandReporterCheckpoint {
-    return { waiting: this.#waiting, emitted: [...this.#emitted] };
+    return { waiting: this.waiting, emitted: [...this.emitted] };
   }
 
   restore({ waiting, emitted }: CommandReporterCheckpoint): void {
-    this.#waiting = [...waiting];
-    for (const position of emitted) this.#emitted.add(position);
+    this.waiting = [...waiting];
+    for (const position of emitted) this.emitted.add(position);
   }
 
   add(entries: readonly WrittenEntry[]): void {
-    this.#waiting = [...this.#waiting, ...entries].slice(-maxLogEntriesPerEvent);
+    this.waiting = [...this.waiting, ...entries].slice(-maxLogEntriesPerEvent);
   }
 
   /**
@@ -40,11 +40,11 @@ export class CommandReporter {
    * to display.
    */
   takeEvent(): Extract<TraceEventBody, { type: 'entryText' }> | null {
-    const waiting = this.#waiting;
+    const waiting = this.waiting;
     if (waiting.length === 0) return null;
-    this.#waiting = [];
+    this.waiting = [];
     const entries = waiting.flatMap(({ index, epoch, command }) => {
-      if (!this.#isNew(`${index}/${epoch}`)) return [];
+      if (!this.isNew(`${index}/${epoch}`)) return [];
       const written = describeEntry(command);
       if (written === null) return [];
       const { author, text, request } = written;
@@ -53,10 +53,10 @@ export class CommandReporter {
     return entries.length === 0 ? null : { type: 'entryText', entries };
   }
 
-  #isNew(position: string): boolean {
-    if (this.#emitted.has(position)) return false;
-    this.#emitted.add(position);
-    evictOldest(this.#emitted, maxRemembered);
+  private isNew(position: string): boolean {
+    if (this.emitted.has(position)) return false;
+    this.emitted.add(position);
+    evictOldest(this.emitted, maxRemembered);
     return true;
   }
 }

@@ -38,10 +38,10 @@ type Segment = {
  * starting with a copy of the process's state. When the newer segment is full, the older one is discarded.
  */
 export class InputRecorder {
-  readonly #limits: InputRecordingLimits;
-  readonly #decode: (frame: Uint8Array) => unknown;
-  #older: Segment | null = null;
-  #newer: Segment | null = null;
+  private readonly limits: InputRecordingLimits;
+  private readonly decode: (frame: Uint8Array) => unknown;
+  private older: Segment | null = null;
+  private newer: Segment | null = null;
 
   /**
    * Creates a recorder. `decode` extracts the message from a frame. Throws a `RangeError` unless `maxEvents`
@@ -54,8 +54,8 @@ export class InputRecorder {
         `cannot record ${maxEvents} events in ${maxBytes} bytes: allow at least 2 events and 1 byte, or turn recording off`,
       );
     }
-    this.#limits = { maxEvents: Math.floor(maxEvents / 2), maxBytes: maxBytes / 2 };
-    this.#decode = decode;
+    this.limits = { maxEvents: Math.floor(maxEvents / 2), maxBytes: maxBytes / 2 };
+    this.decode = decode;
   }
 
   /**
@@ -63,7 +63,7 @@ export class InputRecorder {
    * carried the event's message, if any.
    */
   record(state: unknown, event: ProcessEvent<unknown>, frame: Uint8Array | null): void {
-    const segment = this.#currentSegment(state);
+    const segment = this.currentSegment(state);
     if (frame === null || event.type !== 'deliver') {
       segment.inputs.push(event);
       segment.bytes += estimateEventBytes(event);
@@ -78,26 +78,26 @@ export class InputRecorder {
    * step.
    */
   recording(end: unknown): InputRecording | null {
-    const first = this.#older ?? this.#newer;
+    const first = this.older ?? this.newer;
     if (first === null) return null;
-    const newer = this.#older === null ? [] : (this.#newer?.inputs ?? []);
-    const events = [...first.inputs, ...newer].map((input) => this.#event(input));
+    const newer = this.older === null ? [] : (this.newer?.inputs ?? []);
+    const events = [...first.inputs, ...newer].map((input) => this.event(input));
     return deepCopyPlainData({ state: first.state, events, end });
   }
 
-  #currentSegment(state: unknown): Segment {
-    const { maxEvents, maxBytes } = this.#limits;
-    if (this.#newer !== null && this.#newer.inputs.length < maxEvents && this.#newer.bytes < maxBytes)
-      return this.#newer;
-    this.#older = this.#newer;
-    this.#newer = { state: deepCopyPlainData(state), inputs: [], bytes: 0 };
-    return this.#newer;
+  private currentSegment(state: unknown): Segment {
+    const { maxEvents, maxBytes } = this.limits;
+    if (this.newer !== null && this.newer.inputs.length < maxEvents && this.newer.bytes < maxBytes)
+      return this.newer;
+    this.older = this.newer;
+    this.newer = { state: deepCopyPlainData(state), inputs: [], bytes: 0 };
+    return this.newer;
   }
 
-  #event(input: ProcessEvent<unknown> | FramedInput): ProcessEvent<unknown> {
+  private event(input: ProcessEvent<unknown> | FramedInput): ProcessEvent<unknown> {
     if (input.type !== 'frame') return input;
     const { now, from, frame } = input;
-    return { type: 'deliver', from, message: this.#decode(frame), now };
+    return { type: 'deliver', from, message: this.decode(frame), now };
   }
 }
 

@@ -8,18 +8,18 @@ const maxPending = 8;
 
 /** Reports to the trace the commands that this node has accepted but that are not committed yet. */
 export class ProposalReporter {
-  #waiting: readonly AcceptedCommandBatch[] = [];
+  private waiting: readonly AcceptedCommandBatch[] = [];
 
   checkpoint(): readonly AcceptedCommandBatch[] {
-    return this.#waiting;
+    return this.waiting;
   }
 
   restore(waiting: readonly AcceptedCommandBatch[]): void {
-    this.#waiting = waiting;
+    this.waiting = waiting;
   }
 
   add(proposals: readonly AcceptedCommandBatch[]): void {
-    if (proposals.length > 0) this.#waiting = [...this.#waiting, ...proposals].slice(-maxPending);
+    if (proposals.length > 0) this.waiting = [...this.waiting, ...proposals].slice(-maxPending);
   }
 
   /**
@@ -27,8 +27,8 @@ export class ProposalReporter {
    * consist only of internal commands, such as opening a session.
    */
   takeEvents(): readonly Extract<TraceEventBody, { type: 'proposed' }>[] {
-    const waiting = this.#waiting;
-    this.#waiting = [];
+    const waiting = this.waiting;
+    this.waiting = [];
     return waiting.flatMap(({ sequence, epoch, digest, commands }) => {
       const entries = commands.slice(0, maxProposedCommandsPerEvent).flatMap((command) => {
         const written = describeEntry(command);

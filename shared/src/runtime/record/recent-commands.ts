@@ -18,47 +18,47 @@ export type RecentCommandsCheckpoint = readonly CommittedItem[];
  * never shown.
  */
 export class RecentCommands {
-  #items: readonly CommittedItem[] = [];
+  private items: readonly CommittedItem[] = [];
   /**
    * The display texts last computed, and the commands that they were computed from. They are cached because
    * they are requested five times a second and rarely change.
    */
-  #cache: { readonly of: readonly CommittedItem[]; readonly texts: readonly string[] } | null = null;
+  private cache: { readonly of: readonly CommittedItem[]; readonly texts: readonly string[] } | null = null;
 
   /** Adds committed log entries, in log order. */
   commit(entries: readonly { readonly command: Uint8Array | null }[]): void {
-    this.#append(entries.slice(-maxItems).map(({ command }) => ({ command })));
+    this.append(entries.slice(-maxItems).map(({ command }) => ({ command })));
   }
 
   /** Adds a delivered broadcast, or the value chosen by a single-decree protocol. */
   deliver({ payload }: DeliveredBroadcast): void {
-    this.#append([{ payload }]);
+    this.append([{ payload }]);
   }
 
   /** Returns the text of the latest commands, newest last. */
   texts(): readonly string[] {
-    if (this.#cache?.of === this.#items) return this.#cache.texts;
+    if (this.cache?.of === this.items) return this.cache.texts;
     const texts: string[] = [];
     // Start from the newest, because decoding a command costs as much as applying it.
-    for (let at = this.#items.length - 1; at >= 0 && texts.length < maxRecentCommands; at -= 1) {
-      const item = this.#items[at];
+    for (let at = this.items.length - 1; at >= 0 && texts.length < maxRecentCommands; at -= 1) {
+      const item = this.items[at];
       const read = item === undefined ? null : textOf(item);
       if (read !== null) texts.unshift(truncateText(read, maxCommandTextLength));
     }
-    this.#cache = { of: this.#items, texts };
+    this.cache = { of: this.items, texts };
     return texts;
   }
 
   checkpoint(): RecentCommandsCheckpoint {
-    return this.#items;
+    return this.items;
   }
 
   restore(checkpoint: RecentCommandsCheckpoint): void {
-    this.#items = checkpoint;
+    this.items = checkpoint;
   }
 
-  #append(newest: readonly CommittedItem[]): void {
-    this.#items = [...this.#items, ...newest].slice(-maxItems);
+  private append(newest: readonly CommittedItem[]): void {
+    this.items = [...this.items, ...newest].slice(-maxItems);
   }
 }
 

@@ -86,33 +86,33 @@ export type SnapshotExchangeDependencies = {
  * Sends and receives snapshots in chunks for one protocol run, separately from ordinary protocol messages.
  */
 export class SnapshotExchange {
-  readonly #context: SnapshotExchangeDependencies;
+  private readonly context: SnapshotExchangeDependencies;
   /** The queue of incoming snapshot chunks and acknowledgements. */
-  readonly #inbox: Inbox<SnapshotTransferFrame>;
-  readonly #receivers = new Map<InstanceName, SnapshotReceiver>();
-  readonly #transfers = new Map<number, Outgoing>();
+  private readonly inbox: Inbox<SnapshotTransferFrame>;
+  private readonly receivers = new Map<InstanceName, SnapshotReceiver>();
+  private readonly transfers = new Map<number, Outgoing>();
   /** The last unfinished transfer from each local process to each receiving node. */
-  readonly #unfinished = new Map<string, UnfinishedTransfer>();
+  private readonly unfinished = new Map<string, UnfinishedTransfer>();
   /**
    * The number of the next outgoing transfer. It starts at a different value after each restart, so that a
    * receiver cannot mistake a new transfer for an earlier one.
    */
-  #nextTransfer: number;
-  #cancelCleanup: CancelCallback | null = null;
+  private nextTransfer: number;
+  private cancelCleanup: CancelCallback | null = null;
   /** The snapshot transfers that became ready while the cluster was paused, and start when it resumes. */
-  readonly #waiting = new Map<OutgoingSnapshot, CancelCallback>();
-  #closed = false;
+  private readonly waiting = new Map<OutgoingSnapshot, CancelCallback>();
+  private closed = false;
 
   constructor(context: SnapshotExchangeDependencies) {
-    this.#context = context;
+    this.context = context;
     const { runtime, spec } = context;
     const random: RandomState = seedRandom(runtime.seed, `${runtime.incarnation} ${spec.run} transfer`);
-    this.#nextTransfer = nextUint32(random);
-    this.#inbox = new Inbox(
+    this.nextTransfer = nextUint32(random);
+    this.inbox = new Inbox(
       runtime.clock,
       { messages: maxQueuedSnapshotFrames, bytes: maxQueuedSnapshotBytes },
       {
-        deliver: (from, frame) => this.#deliver(from, frame),
+        deliver: (from, frame) => this.deliver(from, frame),
         // Only the announcement is signed, and it is verified when the snapshot is complete.
         refuse: () => undefined,
       },
@@ -121,34 +121,34 @@ export class SnapshotExchange {
 
   /** Starts sending a snapshot, replacing any transfer in progress to the same process on that node. */
   send(name: InstanceName, to: NodeId, message: unknown, snapshot: LocalSnapshot): void {
-    const { runtime, signing } = this.#context;
+    const { runtime, signing } = this.context;
     signing.sign(message, (announcement) => {
-      if (this.#closed) return;
+      if (this.closed) return;
       const outgoingSnapshot = { name, to, announcement, snapshot };
-      if (!runtime.clock.paused) return this.#begin(outgoingSnapshot);
-      this.#waiting.set(
+      if (!runtime.clock.paused) return this.begin(outgoingSnapshot);
+      this.waiting.set(
         outgoingSnapshot,
-        runtime.clock.schedule(0, () => this.#beginDeferred(outgoingSnapshot)),
+        runtime.clock.schedule(0, () => this.beginDeferred(outgoingSnapshot)),
       );
     });
   }
 
   checkpoint(): SnapshotExchangeCheckpoint {
-    const { clock } = this.#context.runtime;
+    const { clock } = this.context.runtime;
     return {
-      inbox: this.#inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
-      receivers: [...this.#receivers].map(([name, receiver]) => [name, receiver.checkpoint()] as const),
-      transfers: [...this.#transfers].map(
+      inbox: this.inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
+      receivers: [...this.receivers].map(([name, receiver]) => [name, receiver.checkpoint()] as const),
+      transfers: [...this.transfers].map(
         ([transfer, { outgoingSnapshot, sending }]) =>
           [transfer, outgoingSnapshot, sending.checkpoint()] as const,
       ),
-      unfinished: [...this.#unfinished],
-      waiting: [...this.#waiting].flatMap(([outgoingSnapshot, cancel]) => {
+      unfinished: [...this.unfinished],
+      waiting: [...this.waiting].flatMap(([outgoingSnapshot, cancel]) => {
         const at = clock.positionOf(cancel);
         return at === null ? [] : [[outgoingSnapshot, at] as const];
       }),
-      nextTransfer: this.#nextTransfer,
-      cleanupTimer: clock.positionOf(this.#cancelCleanup),
+      nextTransfer: this.nextTransfer,
+      cleanupTimer: clock.positionOf(this.cancelCleanup),
     };
   }
 
@@ -161,19 +161,19 @@ export class SnapshotExchange {
     nextTransfer,
     cleanupTimer,
   }: SnapshotExchangeCheckpoint): void {
-    const { clock } = this.#context.runtime;
-    this.#inbox.restore(inbox, ({ frame }) => this.#parse(decodeFrame(frame)));
-    for (const [name, receiver] of receivers) this.#receiver(name).restore(receiver);
+    const { clock } = this.context.runtime;
+    this.inbox.restore(inbox, ({ frame }) => this.parse(decodeFrame(frame)));
+    for (const [name, receiver] of receivers) this.receiver(name).restore(receiver);
     for (const [transfer, outgoingSnapshot, sending] of transfers)
-      this.#startSender(transfer, outgoingSnapshot, sending);
-    for (const [key, last] of unfinished) this.#unfinished.set(key, last);
+      this.startSender(transfer, outgoingSnapshot, sending);
+    for (const [key, last] of unfinished) this.unfinished.set(key, last);
     for (const [outgoingSnapshot, at] of waiting)
-      this.#waiting.set(
+      this.waiting.set(
         outgoingSnapshot,
-        clock.scheduleAt(at, () => this.#beginDeferred(outgoingSnapshot)),
+        clock.scheduleAt(at, () => this.beginDeferred(outgoingSnapshot)),
       );
-    this.#nextTransfer = nextTransfer;
-    this.#cancelCleanup = cleanupTimer && clock.scheduleAt(cleanupTimer, () => this.#cleanUp());
+    this.nextTransfer = nextTransfer;
+    this.cancelCleanup = cleanupTimer && clock.scheduleAt(cleanupTimer, () => this.cleanUp());
   }
 
   /**
@@ -182,33 +182,33 @@ export class SnapshotExchange {
    * `parseMessage`.
    */
   receive(from: NodeId, frame: SnapshotTransferFrame, bytes: number): void {
-    const { links, transitMs } = this.#context;
-    const parsed = this.#parse(frame);
+    const { links, transitMs } = this.context;
+    const parsed = this.parse(frame);
     const delayMs = Math.min(links.delay(from).delayMs, snapshotRetryMs);
     // If the inbox is full, the sender retransmits later.
-    this.#inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
+    this.inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
-  #parse(frame: Frame): SnapshotTransferFrame {
+  private parse(frame: Frame): SnapshotTransferFrame {
     assert(
       frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck',
       'the frame belongs to a snapshot transfer',
     );
     if (frame.kind === 'snapshotAck') return frame;
-    const { protocol } = this.#context.spec;
+    const { protocol } = this.context.spec;
     const announcement = frame.offset === 0 ? protocol.parseMessage(frame.announcement, frame.to) : null;
     return { ...frame, announcement };
   }
 
   /** Called when a complete snapshot leaves the message inbox, whether delivered or dropped. */
   onDequeued(name: InstanceName, from: NodeId): void {
-    this.#receivers.get(name)?.delivered(from);
+    this.receivers.get(name)?.delivered(from);
   }
 
   /** Drops the waiting frames on links that are now cut. */
   dropCutFrames(): void {
-    const { runtime, links } = this.#context;
-    for (const peer of this.#inbox.senders()) if (links.isCut(peer, runtime.self)) this.#inbox.drop(peer);
+    const { runtime, links } = this.context;
+    for (const peer of this.inbox.senders()) if (links.isCut(peer, runtime.self)) this.inbox.drop(peer);
   }
 
   /**
@@ -216,50 +216,50 @@ export class SnapshotExchange {
    * can resume.
    */
   peerDown(peer: NodeId): void {
-    this.#inbox.drop(peer);
-    for (const receiver of this.#receivers.values()) receiver.markDisconnected(peer);
+    this.inbox.drop(peer);
+    for (const receiver of this.receivers.values()) receiver.markDisconnected(peer);
   }
 
   close(): void {
-    this.#closed = true;
-    this.#cancelCleanup?.();
-    for (const { sending } of this.#transfers.values()) sending.close();
-    this.#inbox.close();
+    this.closed = true;
+    this.cancelCleanup?.();
+    for (const { sending } of this.transfers.values()) sending.close();
+    this.inbox.close();
   }
 
   /**
    * Starts a transfer and cancels any older one to the same receiver. If the same snapshot is sent again, the
    * transfer keeps its number, so that the receiver can resume it.
    */
-  #begin(outgoingSnapshot: OutgoingSnapshot): void {
+  private begin(outgoingSnapshot: OutgoingSnapshot): void {
     const { name, to, snapshot } = outgoingSnapshot;
     const { serial, index, data } = snapshot;
     const key = keyOf(outgoingSnapshot);
-    for (const [older, outgoing] of this.#transfers) {
+    for (const [older, outgoing] of this.transfers) {
       if (keyOf(outgoing.outgoingSnapshot) !== key) continue;
       outgoing.sending.close();
-      this.#transfers.delete(older);
-      this.#unfinished.set(key, { transfer: older, serial: outgoing.outgoingSnapshot.snapshot.serial });
+      this.transfers.delete(older);
+      this.unfinished.set(key, { transfer: older, serial: outgoing.outgoingSnapshot.snapshot.serial });
     }
-    const unfinished = this.#unfinished.get(key);
-    this.#unfinished.delete(key);
-    const transfer = unfinished?.serial === serial ? unfinished.transfer : this.#nextTransfer++;
-    this.#context.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
-    this.#startSender(transfer, outgoingSnapshot);
+    const unfinished = this.unfinished.get(key);
+    this.unfinished.delete(key);
+    const transfer = unfinished?.serial === serial ? unfinished.transfer : this.nextTransfer++;
+    this.context.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
+    this.startSender(transfer, outgoingSnapshot);
   }
 
-  #beginDeferred(outgoingSnapshot: OutgoingSnapshot): void {
-    this.#waiting.delete(outgoingSnapshot);
-    if (!this.#closed) this.#begin(outgoingSnapshot);
+  private beginDeferred(outgoingSnapshot: OutgoingSnapshot): void {
+    this.waiting.delete(outgoingSnapshot);
+    if (!this.closed) this.begin(outgoingSnapshot);
   }
 
   /** Starts a transfer, or resumes one from a checkpoint. */
-  #startSender(
+  private startSender(
     transfer: number,
     outgoingSnapshot: OutgoingSnapshot,
     checkpoint: SnapshotSenderCheckpoint | null = null,
   ): void {
-    const { runtime, spec } = this.#context;
+    const { runtime, spec } = this.context;
     const { name, to, announcement, snapshot } = outgoingSnapshot;
     const options = {
       clock: runtime.clock,
@@ -267,40 +267,40 @@ export class SnapshotExchange {
       transfer,
       data: snapshot.data,
       announcement,
-      send: (frame: ChunkFrame) => this.#transmit(to, frame),
-      done: (ok: boolean) => this.#ended(transfer, outgoingSnapshot, ok),
+      send: (frame: ChunkFrame) => this.transmit(to, frame),
+      done: (ok: boolean) => this.ended(transfer, outgoingSnapshot, ok),
     };
-    this.#transfers.set(transfer, { outgoingSnapshot, sending: new SnapshotSender(options, checkpoint) });
+    this.transfers.set(transfer, { outgoingSnapshot, sending: new SnapshotSender(options, checkpoint) });
   }
 
-  #ended(transfer: number, outgoingSnapshot: OutgoingSnapshot, ok: boolean): void {
-    const { trace, instance } = this.#context;
+  private ended(transfer: number, outgoingSnapshot: OutgoingSnapshot, ok: boolean): void {
+    const { trace, instance } = this.context;
     const { name, to, snapshot } = outgoingSnapshot;
     const { serial, index, data } = snapshot;
-    this.#transfers.delete(transfer);
+    this.transfers.delete(transfer);
     if (ok) trace(name, { type: 'snapshot', phase: 'sent', index, peer: to, bytes: data.length });
-    else this.#unfinished.set(keyOf(outgoingSnapshot), { transfer, serial });
+    else this.unfinished.set(keyOf(outgoingSnapshot), { transfer, serial });
     instance(name)?.dispatch({ type: 'snapshotSent', to, ok });
   }
 
-  #deliver(from: NodeId, frame: SnapshotTransferFrame): void {
-    const { runtime, links } = this.#context;
+  private deliver(from: NodeId, frame: SnapshotTransferFrame): void {
+    const { runtime, links } = this.context;
     if (links.isCut(from, runtime.self)) return;
-    if (frame.kind === 'snapshotChunk') return this.#receiveChunk(from, frame);
-    const outgoing = this.#transfers.get(frame.transfer);
+    if (frame.kind === 'snapshotChunk') return this.receiveChunk(from, frame);
+    const outgoing = this.transfers.get(frame.transfer);
     if (outgoing?.outgoingSnapshot.to === from) outgoing.sending.handleAck(frame);
   }
 
-  #receiveChunk(from: NodeId, frame: ChunkFrame): void {
-    const { runtime, trace, onArrive } = this.#context;
-    const instance = this.#context.instance(frame.to);
+  private receiveChunk(from: NodeId, frame: ChunkFrame): void {
+    const { runtime, trace, onArrive } = this.context;
+    const instance = this.context.instance(frame.to);
     if (instance?.running !== true) return;
-    const receiver = this.#receiver(frame.to);
+    const receiver = this.receiver(frame.to);
     // Only the server has a store.
-    if (frame.to !== serverInstanceName) return this.#transmit(from, receiver.refuse(frame));
+    if (frame.to !== serverInstanceName) return this.transmit(from, receiver.refuse(frame));
     const { ack, whole } = receiver.handleChunk(from, frame, runtime.clock.nowMs());
-    this.#transmit(from, ack);
-    this.#scheduleCleanup();
+    this.transmit(from, ack);
+    this.scheduleCleanup();
     if (whole === null) return;
     const { announcement: message, data } = whole;
     trace(frame.to, { type: 'snapshot', phase: 'receiving', index: 0, peer: from, bytes: data.length });
@@ -308,30 +308,30 @@ export class SnapshotExchange {
   }
 
   /** Schedules the removal of abandoned transfers, even if no further frame arrives. */
-  #scheduleCleanup(): void {
-    const { clock } = this.#context.runtime;
-    this.#cancelCleanup ??= clock.schedule(snapshotAbandonTimeoutMs, () => this.#cleanUp());
+  private scheduleCleanup(): void {
+    const { clock } = this.context.runtime;
+    this.cancelCleanup ??= clock.schedule(snapshotAbandonTimeoutMs, () => this.cleanUp());
   }
 
-  #cleanUp(): void {
-    const { clock } = this.#context.runtime;
-    this.#cancelCleanup = null;
-    const remaining = [...this.#receivers.values()].filter((receiver) =>
+  private cleanUp(): void {
+    const { clock } = this.context.runtime;
+    this.cancelCleanup = null;
+    const remaining = [...this.receivers.values()].filter((receiver) =>
       receiver.removeAbandoned(clock.nowMs()),
     );
-    if (remaining.length > 0) this.#scheduleCleanup();
+    if (remaining.length > 0) this.scheduleCleanup();
   }
 
-  #receiver(name: InstanceName): SnapshotReceiver {
-    let receiver = this.#receivers.get(name);
+  private receiver(name: InstanceName): SnapshotReceiver {
+    let receiver = this.receivers.get(name);
     if (receiver === undefined) {
-      const { spec, instance } = this.#context;
+      const { spec, instance } = this.context;
       const { protocol, voters, options } = spec;
       // Keep one slot free even if every Byzantine node occupies one.
       const maxByzantine = protocol.faultModel.maxByzantineNodes?.(voters.length, options) ?? 0;
       const isVoter = (node: NodeId): boolean => (instance(name)?.observe().voters ?? voters).includes(node);
       receiver = new SnapshotReceiver(Math.max(minConcurrentIncomingSnapshots, maxByzantine + 1), isVoter);
-      this.#receivers.set(name, receiver);
+      this.receivers.set(name, receiver);
     }
     return receiver;
   }
@@ -340,8 +340,8 @@ export class SnapshotExchange {
    * Sends a snapshot chunk or acknowledgement, subject to injected faults. It is not traced, because there
    * are too many.
    */
-  #transmit(to: NodeId, frame: SnapshotTransferFrame): void {
-    const { runtime, links } = this.#context;
+  private transmit(to: NodeId, frame: SnapshotTransferFrame): void {
+    const { runtime, links } = this.context;
     const { copies } = links.applyOnSend(to);
     const bytes = runtime.encode(frame);
     for (let copy = 0; copy < copies; copy++) runtime.ports.network.send(to, bytes, 'bulk');

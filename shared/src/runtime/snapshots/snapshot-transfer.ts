@@ -38,79 +38,79 @@ export type SnapshotSenderOptions = {
  * offset that the receiver reports.
  */
 export class SnapshotSender {
-  readonly #options: SnapshotSenderOptions;
-  #offset = 0;
-  #retries = 0;
-  #restarts = 0;
-  #cancel: CancelCallback | null = null;
+  private readonly options: SnapshotSenderOptions;
+  private offset = 0;
+  private retries = 0;
+  private restarts = 0;
+  private cancel: CancelCallback | null = null;
 
   /** Starts the transfer, or resumes it from a checkpoint. */
   constructor(options: SnapshotSenderOptions, checkpoint: SnapshotSenderCheckpoint | null = null) {
-    this.#options = options;
-    if (checkpoint === null) this.#sendChunk();
+    this.options = options;
+    if (checkpoint === null) this.sendChunk();
     else {
-      this.#offset = checkpoint.offset;
-      this.#retries = checkpoint.retries;
-      this.#restarts = checkpoint.restarts;
-      this.#cancel = options.clock.scheduleAt(checkpoint.retryTimer, () => this.#retry());
+      this.offset = checkpoint.offset;
+      this.retries = checkpoint.retries;
+      this.restarts = checkpoint.restarts;
+      this.cancel = options.clock.scheduleAt(checkpoint.retryTimer, () => this.retry());
     }
   }
 
   checkpoint(): SnapshotSenderCheckpoint {
-    const retryTimer = this.#options.clock.positionOf(this.#cancel);
+    const retryTimer = this.options.clock.positionOf(this.cancel);
     assert(retryTimer !== null, 'an active transfer has a retry timer');
-    return { offset: this.#offset, retries: this.#retries, restarts: this.#restarts, retryTimer };
+    return { offset: this.offset, retries: this.retries, restarts: this.restarts, retryTimer };
   }
 
   handleAck({ ok, received }: AckFrame): void {
-    if (!ok) return this.#finish(false);
+    if (!ok) return this.finish(false);
     // The receiver has nothing: it restarted, or discarded the transfer while the link was down. Start again.
-    if (received === 0 && this.#offset > 0) {
-      this.#offset = 0;
-      this.#restarts += 1;
-      if (this.#restarts > maxSnapshotRetries) this.#finish(false);
-      else this.#sendChunk();
+    if (received === 0 && this.offset > 0) {
+      this.offset = 0;
+      this.restarts += 1;
+      if (this.restarts > maxSnapshotRetries) this.finish(false);
+      else this.sendChunk();
       return;
     }
     // Ignore an acknowledgement without progress. Answering each duplicate with a chunk would multiply the
     // traffic.
-    if (received <= this.#offset || received > this.#options.data.length) return;
-    this.#retries = 0;
-    this.#offset = received;
-    if (received === this.#options.data.length) this.#finish(true);
-    else this.#sendChunk();
+    if (received <= this.offset || received > this.options.data.length) return;
+    this.retries = 0;
+    this.offset = received;
+    if (received === this.options.data.length) this.finish(true);
+    else this.sendChunk();
   }
 
   close(): void {
-    this.#cancel?.();
-    this.#cancel = null;
+    this.cancel?.();
+    this.cancel = null;
   }
 
-  #finish(ok: boolean): void {
+  private finish(ok: boolean): void {
     this.close();
-    this.#options.done(ok);
+    this.options.done(ok);
   }
 
-  #sendChunk(): void {
+  private sendChunk(): void {
     this.close();
-    const { address, transfer, data, announcement, clock, send } = this.#options;
-    const chunk = data.subarray(this.#offset, this.#offset + snapshotChunkBytes);
+    const { address, transfer, data, announcement, clock, send } = this.options;
+    const chunk = data.subarray(this.offset, this.offset + snapshotChunkBytes);
     send({
       kind: 'snapshotChunk',
       ...address,
       transfer,
-      offset: this.#offset,
+      offset: this.offset,
       total: data.length,
       data: chunk,
-      announcement: this.#offset === 0 ? announcement : null,
+      announcement: this.offset === 0 ? announcement : null,
     });
-    this.#cancel = clock.schedule(snapshotRetryMs, () => this.#retry());
+    this.cancel = clock.schedule(snapshotRetryMs, () => this.retry());
   }
 
-  #retry(): void {
-    this.#retries += 1;
-    if (this.#retries > maxSnapshotRetries) this.#finish(false);
-    else this.#sendChunk();
+  private retry(): void {
+    this.retries += 1;
+    if (this.retries > maxSnapshotRetries) this.finish(false);
+    else this.sendChunk();
   }
 }
 
@@ -146,25 +146,25 @@ export type ReceiveChunkResult = { readonly ack: AckFrame; readonly whole: Compl
  * transfer whose link went down is kept for a while, so that the sender can resume it under the same number.
  */
 export class SnapshotReceiver {
-  readonly #from = new Map<NodeId, IncomingTransfer>();
-  readonly #slots: number;
-  readonly #isVoter: (node: NodeId) => boolean;
+  private readonly from = new Map<NodeId, IncomingTransfer>();
+  private readonly slots: number;
+  private readonly isVoter: (node: NodeId) => boolean;
 
   /**
    * Creates a receiver that holds at most `slots` snapshots at once, including those awaiting delivery.
    * Transfers from voters take priority over others.
    */
   constructor(slots: number, isVoter: (node: NodeId) => boolean) {
-    this.#slots = slots;
-    this.#isVoter = isVoter;
+    this.slots = slots;
+    this.isVoter = isVoter;
   }
 
   checkpoint(): SnapshotReceiverCheckpoint {
-    return [...this.#from];
+    return [...this.from];
   }
 
   restore(checkpoint: SnapshotReceiverCheckpoint): void {
-    for (const [from, receiving] of checkpoint) this.#from.set(from, receiving);
+    for (const [from, receiving] of checkpoint) this.from.set(from, receiving);
   }
 
   /**
@@ -173,16 +173,16 @@ export class SnapshotReceiver {
    */
   handleChunk(from: NodeId, frame: ChunkFrame, nowMs: number): ReceiveChunkResult {
     this.removeAbandoned(nowMs);
-    let receiving = this.#from.get(from);
+    let receiving = this.from.get(from);
     if (receiving?.transfer !== frame.transfer) {
       // The previous snapshot is still waiting. The sender retransmits until it has been delivered.
       if (receiving?.isWaiting) return { ack: this.refuse(frame, true), whole: null };
       const { transfer, announcement, total, offset } = frame;
-      const isAccepted = total > 0 && total <= maxSnapshotBytes && this.#reserveSlot(from);
+      const isAccepted = total > 0 && total <= maxSnapshotBytes && this.reserveSlot(from);
       if (offset !== 0 || !isAccepted) return { ack: this.refuse(frame, isAccepted), whole: null };
       const begun = { chunks: [], received: 0, isWaiting: false, isDisconnected: false };
       receiving = { transfer, announcement, total, lastChunkAtMs: nowMs, ...begun };
-      this.#from.set(from, receiving);
+      this.from.set(from, receiving);
     }
     const { total, received } = receiving;
     receiving.isDisconnected = false;
@@ -190,12 +190,12 @@ export class SnapshotReceiver {
     // Require full chunks, because one-byte chunks would take a hundred times their size in memory.
     const size = Math.min(snapshotChunkBytes, total - frame.offset);
     const fits = frame.total === total && size > 0 && frame.data.length === size;
-    if (!fits || frame.offset !== received) return { ack: this.#ack(frame, received, fits), whole: null };
+    if (!fits || frame.offset !== received) return { ack: this.ack(frame, received, fits), whole: null };
     receiving.lastChunkAtMs = nowMs;
     // Copy the data, which is a view into a larger buffer.
     receiving.chunks.push(frame.data.slice());
     receiving.received += frame.data.length;
-    const ack = this.#ack(frame, receiving.received, true);
+    const ack = this.ack(frame, receiving.received, true);
     if (receiving.received < total) return { ack, whole: null };
     const data = concat(receiving.chunks, total);
     receiving.chunks = [];
@@ -205,13 +205,13 @@ export class SnapshotReceiver {
 
   /** Marks the sender's complete snapshot as delivered or dropped. */
   delivered(from: NodeId): void {
-    const receiving = this.#from.get(from);
+    const receiving = this.from.get(from);
     if (receiving !== undefined) receiving.isWaiting = false;
   }
 
   /** Marks the link to `from` as down, so that its partial snapshot is evicted first. */
   markDisconnected(from: NodeId): void {
-    const receiving = this.#from.get(from);
+    const receiving = this.from.get(from);
     if (receiving !== undefined) receiving.isDisconnected = true;
   }
 
@@ -220,16 +220,16 @@ export class SnapshotReceiver {
    * which case it must be called again.
    */
   removeAbandoned(nowMs: number): boolean {
-    for (const [from, { isDisconnected, isWaiting, lastChunkAtMs }] of this.#from) {
+    for (const [from, { isDisconnected, isWaiting, lastChunkAtMs }] of this.from) {
       const timeoutMs = isDisconnected ? partialSnapshotRetentionMs : snapshotAbandonTimeoutMs;
-      if (!isWaiting && nowMs - lastChunkAtMs >= timeoutMs) this.#from.delete(from);
+      if (!isWaiting && nowMs - lastChunkAtMs >= timeoutMs) this.from.delete(from);
     }
-    return this.#from.size > 0;
+    return this.from.size > 0;
   }
 
   /** Returns an acknowledgement of zero bytes. With `ok` false it also rejects the transfer. */
   refuse(frame: ChunkFrame, ok = false): AckFrame {
-    return this.#ack(frame, 0, ok);
+    return this.ack(frame, 0, ok);
   }
 
   /**
@@ -237,20 +237,20 @@ export class SnapshotReceiver {
    * it evicts a transfer whose link is down. Failing that, a voter may evict a non-voter's transfer, so that
    * non-voters cannot block the leader's snapshot.
    */
-  #reserveSlot(from: NodeId): boolean {
-    const others = [...this.#from].filter(
+  private reserveSlot(from: NodeId): boolean {
+    const others = [...this.from].filter(
       ([other, receiving]) => other !== from && (receiving.isWaiting || isIncomplete(receiving)),
     );
-    if (others.length < this.#slots) return true;
+    if (others.length < this.slots) return true;
     const begun = others.filter(([, receiving]) => isIncomplete(receiving));
     const [evicted] =
       begun.find(([, { isDisconnected }]) => isDisconnected) ??
-      (this.#isVoter(from) ? begun.find(([other]) => !this.#isVoter(other)) : undefined) ??
+      (this.isVoter(from) ? begun.find(([other]) => !this.isVoter(other)) : undefined) ??
       [];
-    return evicted !== undefined && this.#from.delete(evicted);
+    return evicted !== undefined && this.from.delete(evicted);
   }
 
-  #ack(frame: ChunkFrame, received: number, ok: boolean): AckFrame {
+  private ack(frame: ChunkFrame, received: number, ok: boolean): AckFrame {
     return { kind: 'snapshotAck', run: frame.run, to: frame.to, transfer: frame.transfer, received, ok };
   }
 }

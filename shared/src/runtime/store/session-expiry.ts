@@ -55,15 +55,15 @@ export type SessionExpiryDependencies = {
  * may have been unable to reach a leader.
  */
 export class SessionExpiry {
-  readonly #context: SessionExpiryDependencies;
-  #epoch = -1;
-  #idleSessions = new Map<number, IdleSession>();
-  #cancel: CancelCallback | null = null;
+  private readonly context: SessionExpiryDependencies;
+  private epoch = -1;
+  private idleSessions = new Map<number, IdleSession>();
+  private cancel: CancelCallback | null = null;
   /** The time at which sessions are next checked for idleness. Infinite if no check is scheduled. */
-  #dueMs = Number.POSITIVE_INFINITY;
+  private dueMs = Number.POSITIVE_INFINITY;
 
   constructor(context: SessionExpiryDependencies) {
-    this.#context = context;
+    this.context = context;
   }
 
   /**
@@ -71,83 +71,83 @@ export class SessionExpiry {
    * the store changes.
    */
   scheduleCheck(): void {
-    const { clock } = this.#context;
-    const afterMs = Math.min(...this.#sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
+    const { clock } = this.context;
+    const afterMs = Math.min(...this.sessions().map(({ sessionMs }) => sessionMs)) / checksPerTimeout;
     const dueMs = clock.nowMs() + afterMs;
-    if (dueMs >= this.#dueMs) return;
-    this.#cancel?.();
-    this.#dueMs = dueMs;
-    this.#cancel = clock.schedule(afterMs, () => this.#onCheckTimer());
+    if (dueMs >= this.dueMs) return;
+    this.cancel?.();
+    this.dueMs = dueMs;
+    this.cancel = clock.schedule(afterMs, () => this.onCheckTimer());
   }
 
   checkpoint(): SessionExpiryCheckpoint {
-    const checkTimer = this.#context.clock.positionOf(this.#cancel);
-    return { epoch: this.#epoch, idleSessions: [...this.#idleSessions], checkTimer };
+    const checkTimer = this.context.clock.positionOf(this.cancel);
+    return { epoch: this.epoch, idleSessions: [...this.idleSessions], checkTimer };
   }
 
   restore({ epoch, idleSessions, checkTimer }: SessionExpiryCheckpoint): void {
-    const { clock, reattachClaim } = this.#context;
-    this.#epoch = epoch;
-    this.#idleSessions = new Map(idleSessions);
-    for (const one of this.#idleSessions.values())
-      if (one.request !== null) reattachClaim(one.request, (ok) => this.#onClaimResult(one, ok));
-    this.#cancel = checkTimer && clock.scheduleAt(checkTimer, () => this.#onCheckTimer());
-    this.#dueMs = checkTimer?.[0] ?? Number.POSITIVE_INFINITY;
+    const { clock, reattachClaim } = this.context;
+    this.epoch = epoch;
+    this.idleSessions = new Map(idleSessions);
+    for (const one of this.idleSessions.values())
+      if (one.request !== null) reattachClaim(one.request, (ok) => this.onClaimResult(one, ok));
+    this.cancel = checkTimer && clock.scheduleAt(checkTimer, () => this.onCheckTimer());
+    this.dueMs = checkTimer?.[0] ?? Number.POSITIVE_INFINITY;
   }
 
   /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
   reset(): void {
-    this.#idleSessions.clear();
+    this.idleSessions.clear();
   }
 
   close(): void {
-    this.#cancel?.();
+    this.cancel?.();
   }
 
   /**
    * Returns the sessions that can expire. If a session's client has been removed from the room, the session
    * gets the minimum timeout instead of the one it requested.
    */
-  #sessions(): ReturnType<Store['expirableSessions']> {
-    const { expirableSessions, isRemoved } = this.#context;
+  private sessions(): ReturnType<Store['expirableSessions']> {
+    const { expirableSessions, isRemoved } = this.context;
     const sessionMs = storeLimits.sessionMs.min;
     return expirableSessions().map((session) =>
       isRemoved(session.client) ? { ...session, sessionMs } : session,
     );
   }
 
-  #onCheckTimer(): void {
-    this.#cancel = null;
-    this.#dueMs = Number.POSITIVE_INFINITY;
-    this.#check();
+  private onCheckTimer(): void {
+    this.cancel = null;
+    this.dueMs = Number.POSITIVE_INFINITY;
+    this.check();
     this.scheduleCheck();
   }
 
-  #check(): void {
-    const { self, clock, leadershipStatus, trustsLeader } = this.#context;
+  private check(): void {
+    const { self, clock, leadershipStatus, trustsLeader } = this.context;
     const { epoch, leader } = leadershipStatus();
-    if (epoch !== this.#epoch || (trustsLeader && leader !== self)) this.reset();
-    this.#epoch = epoch;
+    if (epoch !== this.epoch || (trustsLeader && leader !== self)) this.reset();
+    this.epoch = epoch;
     if (trustsLeader && leader !== self) return;
     const now = clock.nowMs();
-    const before = this.#idleSessions;
-    this.#idleSessions = new Map();
-    for (const { session, lastUse, sessionMs } of this.#sessions()) {
+    const before = this.idleSessions;
+    this.idleSessions = new Map();
+    for (const { session, lastUse, sessionMs } of this.sessions()) {
       const known = before.get(session);
       const idle =
         known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
-      this.#idleSessions.set(session, idle);
-      if (!idle.isClaimed && now - idle.sinceMs >= sessionMs) this.#claim(session, idle);
+      this.idleSessions.set(session, idle);
+      if (!idle.isClaimed && now - idle.sinceMs >= sessionMs) this.claim(session, idle);
     }
   }
 
-  #claim(session: number, idle: IdleSession): void {
+  private claim(session: number, idle: IdleSession): void {
     idle.isClaimed = true;
     const claim = encodeSessionExpiryClaim({ session, lastUse: idle.lastUse });
-    idle.request = this.#context.claim(claim, (ok) => this.#onClaimResult(idle, ok));
+    idle.request = this.context.claim(claim, (ok) => this.onClaimResult(idle, ok));
   }
 
-  #onClaimResult(idle: IdleSession, ok: boolean): void {
+  private onClaimResult(idle: IdleSession, ok: boolean): void {
     idle.isClaimed = ok;
   }
 }

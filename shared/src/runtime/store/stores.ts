@@ -18,43 +18,43 @@ export type TentativeStoreCheckpoint = {
 export class StoreWithTentativeCopy {
   /** Creates an empty store configured for this run. */
   readonly create: () => Store;
-  #committed: Store;
-  #tentative: Store | null = null;
+  private committedStore: Store;
+  private tentative: Store | null = null;
 
   constructor(claimsToExpire = 1) {
     this.create = () => createStore(claimsToExpire);
-    this.#committed = this.create();
+    this.committedStore = this.create();
   }
 
   get committed(): Store {
-    return this.#committed;
+    return this.committedStore;
   }
 
   checkpoint(): TentativeStoreCheckpoint {
     const snapshotOf = (store: Store | null): Uint8Array | null =>
       store === null || store.appliedIndex === 0 ? null : store.snapshot();
-    return { committed: snapshotOf(this.#committed), tentative: snapshotOf(this.#tentative) };
+    return { committed: snapshotOf(this.committedStore), tentative: snapshotOf(this.tentative) };
   }
 
   restore({ committed, tentative }: TentativeStoreCheckpoint): void {
-    if (committed !== null) this.#committed.restore(committed);
+    if (committed !== null) this.committedStore.restore(committed);
     if (tentative === null) return;
-    this.#tentative = this.create();
-    this.#tentative.restore(tentative);
+    this.tentative = this.create();
+    this.tentative.restore(tentative);
   }
 
   /** Applies committed entries. They must match any tentatively executed entries at the same indices. */
   commit(entries: readonly StoreLogEntry[]): ApplyResult[] {
-    const outcomes = applyAll(this.#committed, entries);
-    const tentative = this.#tentative;
+    const outcomes = applyAll(this.committedStore, entries);
+    const tentative = this.tentative;
     if (tentative === null) return outcomes;
     applyAll(
       tentative,
       entries.filter(({ index }) => index > tentative.appliedIndex),
     );
-    const isCaughtUp = tentative.appliedIndex === this.#committed.appliedIndex;
+    const isCaughtUp = tentative.appliedIndex === this.committedStore.appliedIndex;
     assert(
-      !isCaughtUp || tentative.digest() === this.#committed.digest(),
+      !isCaughtUp || tentative.digest() === this.committedStore.digest(),
       'committed entries match the tentative ones unless those were rolled back',
     );
     return outcomes;
@@ -65,23 +65,23 @@ export class StoreWithTentativeCopy {
    * results and the resulting digest.
    */
   execute(entries: readonly StoreLogEntry[]): { readonly outcomes: ApplyResult[]; readonly digest: string } {
-    if (this.#tentative === null) {
-      this.#tentative = this.create();
-      if (this.#committed.appliedIndex > 0) this.#tentative.restore(this.#committed.snapshot());
+    if (this.tentative === null) {
+      this.tentative = this.create();
+      if (this.committedStore.appliedIndex > 0) this.tentative.restore(this.committedStore.snapshot());
     }
-    const outcomes = applyAll(this.#tentative, entries);
-    return { outcomes, digest: this.#tentative.digest() };
+    const outcomes = applyAll(this.tentative, entries);
+    return { outcomes, digest: this.tentative.digest() };
   }
 
   /** Undoes all tentative execution. */
   rollback(): void {
-    this.#tentative = null;
+    this.tentative = null;
   }
 
   /** Replaces the committed store and undoes all tentative execution. */
   replace(store: Store): void {
-    this.#committed = store;
-    this.#tentative = null;
+    this.committedStore = store;
+    this.tentative = null;
   }
 }
 

@@ -7,27 +7,27 @@ export type ClockFaultsCheckpoint = { readonly done: readonly string[] | null; r
 
 /** Applies injected clock faults to one node's local clock. Its processes are not notified. */
 export class ClockFaults {
-  readonly #self: NodeId;
-  readonly #clock: ClusterClock;
+  private readonly self: NodeId;
+  private readonly clock: ClusterClock;
   /**
    * Ids of the clock faults already applied, so that each makes the clock jump only once. Null until the node
    * receives its first list of faults.
    */
-  #applied: ReadonlySet<string> | null = null;
-  #rate = 1;
+  private applied: ReadonlySet<string> | null = null;
+  private rate = 1;
 
   constructor(self: NodeId, clock: ClusterClock) {
-    this.#self = self;
-    this.#clock = clock;
+    this.self = self;
+    this.clock = clock;
   }
 
   /** Returns whether the faults make this clock lag behind a correct one by more than `bound` allows. */
   isSlowerThan(bound: ClockAssumptions | null): boolean {
-    return bound !== null && this.#rate < 1 / (1 + bound.driftPercent / 100);
+    return bound !== null && this.rate < 1 / (1 + bound.driftPercent / 100);
   }
 
   checkpoint(): ClockFaultsCheckpoint {
-    return { done: this.#applied && [...this.#applied], rate: this.#rate };
+    return { done: this.applied && [...this.applied], rate: this.rate };
   }
 
   /**
@@ -35,24 +35,23 @@ export class ClockFaults {
    * own checkpoint already includes the rate.
    */
   restore({ done, rate }: ClockFaultsCheckpoint): void {
-    this.#applied = done && new Set(done);
-    this.#rate = rate;
+    this.applied = done && new Set(done);
+    this.rate = rate;
   }
 
   replace(entries: readonly FaultWithId[]): void {
     let rate = 1;
     const done = new Set<string>();
     for (const { id, fault } of entries) {
-      if (fault.kind !== 'clock' || (fault.node !== this.#self && fault.node !== anyNodeWildcard)) continue;
+      if (fault.kind !== 'clock' || (fault.node !== this.self && fault.node !== anyNodeWildcard)) continue;
       rate *= fault.rate;
-      if (fault.clockOffsetMs !== 0 && this.#applied?.has(id) === false)
-        this.#clock.move(fault.clockOffsetMs);
+      if (fault.clockOffsetMs !== 0 && this.applied?.has(id) === false) this.clock.move(fault.clockOffsetMs);
       done.add(id);
     }
-    this.#applied = done;
+    this.applied = done;
     // An unbounded product can underflow to 0, or put timers outside the range of times that trace events allow.
     rate = Math.min(Math.max(rate, clockRateRange.min), clockRateRange.max);
-    if (rate !== this.#rate) this.#clock.setTimeScale(rate);
-    this.#rate = rate;
+    if (rate !== this.rate) this.clock.setTimeScale(rate);
+    this.rate = rate;
   }
 }

@@ -26,42 +26,42 @@ const roundingMs = 1e-6;
  * to which injected clock faults apply.
  */
 export class ClusterClock {
-  readonly #clock: Pick<Clock, 'nowMs' | 'schedule'>;
-  readonly #timers = new TimerQueue();
-  #anchorClusterMs: number;
-  #anchorRealMs: number;
+  private readonly clock: Pick<Clock, 'nowMs' | 'schedule'>;
+  private readonly timers = new TimerQueue();
+  private anchorClusterMs: number;
+  private anchorRealMs: number;
   /**
    * The lowest time that the clock may return. After being set back, the clock stops until it has caught up.
    */
-  #floorMs: number;
-  #timeScale = 1;
-  #paused = false;
-  #armed: { readonly dueMs: number; readonly cancel: CancelCallback } | null = null;
-  #running = false;
-  #closed = false;
+  private floorMs: number;
+  private speed = 1;
+  private isPaused = false;
+  private armed: { readonly dueMs: number; readonly cancel: CancelCallback } | null = null;
+  private running = false;
+  private closed = false;
 
   constructor(clock: Pick<Clock, 'nowMs' | 'schedule'>, startMs = 0) {
-    this.#clock = clock;
-    this.#anchorClusterMs = startMs;
-    this.#floorMs = startMs;
-    this.#anchorRealMs = clock.nowMs();
+    this.clock = clock;
+    this.anchorClusterMs = startMs;
+    this.floorMs = startMs;
+    this.anchorRealMs = clock.nowMs();
   }
 
   get timeScale(): number {
-    return this.#timeScale;
+    return this.speed;
   }
 
   get paused(): boolean {
-    return this.#paused;
+    return this.isPaused;
   }
 
   nowMs(): number {
-    return Math.max(this.#floorMs, this.#computedMs());
+    return Math.max(this.floorMs, this.computedMs());
   }
 
   /** Converts a time on this clock to the parent clock's time, at the current speed. */
   toParentMs(ms: number): number {
-    return this.#anchorRealMs + (ms - this.#anchorClusterMs) / this.#timeScale;
+    return this.anchorRealMs + (ms - this.anchorClusterMs) / this.speed;
   }
 
   /**
@@ -71,21 +71,21 @@ export class ClusterClock {
   setTimeScale(timeScale: number): void {
     if (!(timeScale > 0 && Number.isFinite(timeScale)))
       throw new RangeError(`invalid speed ${timeScale}: use a number above 0, or pause`);
-    this.#change(() => {
-      this.#timeScale = timeScale;
+    this.change(() => {
+      this.speed = timeScale;
     });
   }
 
   setPaused(paused: boolean): void {
-    this.#change(() => {
-      this.#paused = paused;
+    this.change(() => {
+      this.isPaused = paused;
     });
   }
 
   /** Moves the clock forwards or backwards, like a step adjustment of a system clock. */
   move(byMs: number): void {
-    this.#change(() => {
-      this.#anchorClusterMs += byMs;
+    this.change(() => {
+      this.anchorClusterMs += byMs;
     });
   }
 
@@ -94,21 +94,21 @@ export class ClusterClock {
    * scheduling order.
    */
   schedule(afterMs: number, callback: () => void): CancelCallback {
-    if (this.#closed) return () => undefined;
-    const cancel = this.#timers.add(this.nowMs() + Math.max(0, afterMs), callback);
-    if (!this.#running) this.#arm();
+    if (this.closed) return () => undefined;
+    const cancel = this.timers.add(this.nowMs() + Math.max(0, afterMs), callback);
+    if (!this.running) this.arm();
     return cancel;
   }
 
   /** Returns a pending callback's position in the timer queue, or null if it has run or was cancelled. */
   positionOf(cancel: CancelCallback | null): TimerPosition | null {
-    return this.#timers.positionOf(cancel);
+    return this.timers.positionOf(cancel);
   }
 
   /** Schedules a callback at a queue position that was saved in a checkpoint. */
   scheduleAt(position: TimerPosition, callback: () => void): CancelCallback {
-    const cancel = this.#timers.addAt(position, callback);
-    this.#arm();
+    const cancel = this.timers.addAt(position, callback);
+    this.arm();
     return cancel;
   }
 
@@ -117,14 +117,14 @@ export class ClusterClock {
    * also a `ClusterClock`.
    */
   checkpoint(parent: ClusterClock | null = null): ClusterClockCheckpoint {
-    const wakesAt = parent?.positionOf(this.#armed?.cancel ?? null) ?? null;
+    const wakesAt = parent?.positionOf(this.armed?.cancel ?? null) ?? null;
     return {
-      clusterMs: this.#anchorClusterMs,
-      realMs: parent === null ? 0 : this.#anchorRealMs,
-      floorMs: this.#floorMs,
-      timeScale: this.#timeScale,
-      paused: this.#paused,
-      wakeTimer: wakesAt && { forMs: this.#armed?.dueMs ?? 0, at: wakesAt },
+      clusterMs: this.anchorClusterMs,
+      realMs: parent === null ? 0 : this.anchorRealMs,
+      floorMs: this.floorMs,
+      timeScale: this.speed,
+      paused: this.isPaused,
+      wakeTimer: wakesAt && { forMs: this.armed?.dueMs ?? 0, at: wakesAt },
     };
   }
 
@@ -133,73 +133,73 @@ export class ClusterClock {
     { clusterMs, realMs, floorMs, timeScale, paused, wakeTimer }: ClusterClockCheckpoint,
     parent: ClusterClock | null = null,
   ): void {
-    this.#anchorClusterMs = clusterMs;
-    this.#floorMs = floorMs;
-    this.#timeScale = timeScale;
-    this.#paused = paused;
-    this.#anchorRealMs = parent === null ? this.#clock.nowMs() : realMs;
+    this.anchorClusterMs = clusterMs;
+    this.floorMs = floorMs;
+    this.speed = timeScale;
+    this.isPaused = paused;
+    this.anchorRealMs = parent === null ? this.clock.nowMs() : realMs;
     if (parent !== null && wakeTimer !== null)
-      this.#armed = { dueMs: wakeTimer.forMs, cancel: parent.scheduleAt(wakeTimer.at, () => this.#fire()) };
+      this.armed = { dueMs: wakeTimer.forMs, cancel: parent.scheduleAt(wakeTimer.at, () => this.fire()) };
   }
 
   /** Cancels all timers and ignores any scheduled later. */
   close(): void {
-    this.#closed = true;
-    this.#timers.clear();
-    this.#disarm();
+    this.closed = true;
+    this.timers.clear();
+    this.disarm();
   }
 
-  #computedMs(): number {
-    if (this.#paused) return this.#anchorClusterMs;
-    return this.#anchorClusterMs + (this.#clock.nowMs() - this.#anchorRealMs) * this.#timeScale;
+  private computedMs(): number {
+    if (this.isPaused) return this.anchorClusterMs;
+    return this.anchorClusterMs + (this.clock.nowMs() - this.anchorRealMs) * this.speed;
   }
 
-  #change(apply: () => void): void {
-    this.#floorMs = this.nowMs();
-    this.#anchorClusterMs = this.#computedMs();
-    this.#anchorRealMs = this.#clock.nowMs();
+  private change(apply: () => void): void {
+    this.floorMs = this.nowMs();
+    this.anchorClusterMs = this.computedMs();
+    this.anchorRealMs = this.clock.nowMs();
     apply();
-    this.#disarm();
-    if (!this.#running) this.#arm();
+    this.disarm();
+    if (!this.running) this.arm();
   }
 
-  #disarm(): void {
-    this.#armed?.cancel();
-    this.#armed = null;
+  private disarm(): void {
+    this.armed?.cancel();
+    this.armed = null;
   }
 
-  #arm(): void {
-    const dueMs = this.#timers.firstDueMs;
-    if (dueMs === undefined || this.#paused) return this.#disarm();
+  private arm(): void {
+    const dueMs = this.timers.firstDueMs;
+    if (dueMs === undefined || this.isPaused) return this.disarm();
     // Keep an earlier parent timer, so that a timer that is reset constantly, like an election timeout, does
     // not create one each time.
-    if (this.#armed !== null && this.#armed.dueMs <= dueMs) return;
-    this.#disarm();
-    const afterMs = dueMs <= this.#floorMs ? 0 : Math.max(0, dueMs - this.#computedMs()) / this.#timeScale;
-    this.#armed = { dueMs, cancel: this.#clock.schedule(afterMs, () => this.#fire()) };
+    if (this.armed !== null && this.armed.dueMs <= dueMs) return;
+    this.disarm();
+    const afterMs = dueMs <= this.floorMs ? 0 : Math.max(0, dueMs - this.computedMs()) / this.speed;
+    this.armed = { dueMs, cancel: this.clock.schedule(afterMs, () => this.fire()) };
   }
 
-  #fire(): void {
-    this.#armed = null;
-    this.#running = true;
+  private fire(): void {
+    this.armed = null;
+    this.running = true;
     try {
       // Rounding may leave the clock just before a due time, so allow a small tolerance.
       const untilMs = this.nowMs() + roundingMs;
-      while (!this.#paused) {
-        const dueMs = this.#timers.firstDueMs;
-        const callback = this.#timers.takeDue(untilMs);
+      while (!this.isPaused) {
+        const dueMs = this.timers.firstDueMs;
+        const callback = this.timers.takeDue(untilMs);
         if (dueMs === undefined || callback === undefined) break;
         // Advance the clock to the due time. Otherwise a callback that checks the time would reschedule
         // itself endlessly.
         if (dueMs > this.nowMs()) {
-          this.#anchorClusterMs = dueMs;
-          this.#anchorRealMs = this.#clock.nowMs();
+          this.anchorClusterMs = dueMs;
+          this.anchorRealMs = this.clock.nowMs();
         }
         callback();
       }
     } finally {
-      this.#running = false;
-      this.#arm();
+      this.running = false;
+      this.arm();
     }
   }
 }

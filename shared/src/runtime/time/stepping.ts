@@ -40,14 +40,14 @@ export type PauseCondition = { readonly milestone: PauseTrigger; readonly commit
  * commit.
  */
 export class PauseTriggerDetector {
-  readonly #milestone: PauseTrigger;
-  readonly #self: NodeId;
-  readonly #kind: ProtocolKind;
-  readonly #committed: Index;
-  #commitIndex: number;
-  #votes: string;
-  #candidateEpoch: Epoch | null;
-  #leaderEpoch: Epoch | null;
+  private readonly milestone: PauseTrigger;
+  private readonly self: NodeId;
+  private readonly kind: ProtocolKind;
+  private readonly committed: Index;
+  private commitIndex: number;
+  private votes: string;
+  private candidateEpoch: Epoch | null;
+  private leaderEpoch: Epoch | null;
 
   constructor(
     { milestone, committed }: PauseCondition,
@@ -55,14 +55,14 @@ export class PauseTriggerDetector {
     observation: Observation,
     { kind }: { readonly kind: ProtocolKind },
   ) {
-    this.#kind = kind;
-    this.#committed = committed;
-    this.#milestone = milestone;
-    this.#self = self;
-    this.#commitIndex = observation.commitIndex;
-    this.#votes = votesText(observation);
-    this.#candidateEpoch = candidateEpochOf(observation);
-    this.#leaderEpoch = this.#leaderEpochOf(observation);
+    this.kind = kind;
+    this.committed = committed;
+    this.milestone = milestone;
+    this.self = self;
+    this.commitIndex = observation.commitIndex;
+    this.votes = votesText(observation);
+    this.candidateEpoch = candidateEpochOf(observation);
+    this.leaderEpoch = this.leaderEpochOf(observation);
   }
 
   /**
@@ -70,37 +70,37 @@ export class PauseTriggerDetector {
    * with the server's visible state and the step's effects.
    */
   isReached(observation: Observation, effects: readonly Effect<unknown>[] = []): boolean {
-    switch (this.#milestone) {
+    switch (this.milestone) {
       case 'commit':
-        if (this.#kind !== 'log') return observation.commitIndex > this.#commitIndex;
-        return effects.some((effect) => commitsUserCommand(effect, this.#committed));
+        if (this.kind !== 'log') return observation.commitIndex > this.commitIndex;
+        return effects.some((effect) => commitsUserCommand(effect, this.committed));
       case 'candidacy': {
-        const before = this.#candidateEpoch;
-        this.#candidateEpoch = candidateEpochOf(observation);
-        return this.#candidateEpoch !== null && this.#candidateEpoch !== before;
+        const before = this.candidateEpoch;
+        this.candidateEpoch = candidateEpochOf(observation);
+        return this.candidateEpoch !== null && this.candidateEpoch !== before;
       }
       case 'lead': {
-        const before = this.#leaderEpoch;
-        this.#leaderEpoch = this.#leaderEpochOf(observation);
-        return this.#leaderEpoch !== null && this.#leaderEpoch !== before;
+        const before = this.leaderEpoch;
+        this.leaderEpoch = this.leaderEpochOf(observation);
+        return this.leaderEpoch !== null && this.leaderEpoch !== before;
       }
       case 'vote':
-        return this.#hasNewVote(observation);
+        return this.hasNewVote(observation);
     }
   }
 
-  #leaderEpochOf({ leader, epoch, votesNeeded }: Observation): Epoch | null {
-    return leader === this.#self && votesNeeded === undefined ? epoch : null;
+  private leaderEpochOf({ leader, epoch, votesNeeded }: Observation): Epoch | null {
+    return leader === this.self && votesNeeded === undefined ? epoch : null;
   }
 
-  #hasNewVote(observation: Observation): boolean {
+  private hasNewVote(observation: Observation): boolean {
     const votes = votesText(observation);
-    const isNew = votes !== this.#votes && votes !== '';
+    const isNew = votes !== this.votes && votes !== '';
     // The deciding vote is never observed: by then the node leads, or its proposal is chosen.
-    const isDecided = observation.leader === null && observation.commitIndex > this.#commitIndex;
-    const isLast = this.#votes !== '' && votes === '' && (observation.leader === this.#self || isDecided);
-    this.#votes = votes;
-    this.#commitIndex = observation.commitIndex;
+    const isDecided = observation.leader === null && observation.commitIndex > this.commitIndex;
+    const isLast = this.votes !== '' && votes === '' && (observation.leader === this.self || isDecided);
+    this.votes = votes;
+    this.commitIndex = observation.commitIndex;
     return isNew || isLast;
   }
 }

@@ -11,13 +11,13 @@ export type ProcessTimersCheckpoint = readonly (readonly [
 
 /** The named one-shot timers of one protocol process. Setting a timer that is already running restarts it. */
 export class Timers {
-  readonly #clock: ClusterClock;
-  readonly #onFire: (timer: string) => void;
-  readonly #running = new Map<string, RunningTimer & { readonly cancel: CancelCallback }>();
+  private readonly clock: ClusterClock;
+  private readonly onFire: (timer: string) => void;
+  private readonly active = new Map<string, RunningTimer & { readonly cancel: CancelCallback }>();
 
   constructor(clock: ClusterClock, onFire: (timer: string) => void) {
-    this.#clock = clock;
-    this.#onFire = onFire;
+    this.clock = clock;
+    this.onFire = onFire;
   }
 
   /**
@@ -26,53 +26,53 @@ export class Timers {
    */
   running(): { readonly [timer: string]: RunningTimer } {
     const timers: { [timer: string]: RunningTimer } = {};
-    for (const [name, { setAtMs, dueAtMs }] of this.#running)
-      timers[name] = { setAtMs: this.#clock.toParentMs(setAtMs), dueAtMs: this.#clock.toParentMs(dueAtMs) };
+    for (const [name, { setAtMs, dueAtMs }] of this.active)
+      timers[name] = { setAtMs: this.clock.toParentMs(setAtMs), dueAtMs: this.clock.toParentMs(dueAtMs) };
     return timers;
   }
 
   set(timer: string, afterMs: number): void {
     this.cancel(timer);
-    const setAtMs = this.#clock.nowMs();
-    const cancel = this.#clock.schedule(afterMs, () => this.#fire(timer));
-    this.#running.set(timer, { setAtMs, dueAtMs: setAtMs + afterMs, cancel });
+    const setAtMs = this.clock.nowMs();
+    const cancel = this.clock.schedule(afterMs, () => this.fire(timer));
+    this.active.set(timer, { setAtMs, dueAtMs: setAtMs + afterMs, cancel });
   }
 
   cancel(timer: string): void {
-    this.#running.get(timer)?.cancel();
-    this.#running.delete(timer);
+    this.active.get(timer)?.cancel();
+    this.active.delete(timer);
   }
 
   checkpoint(): ProcessTimersCheckpoint {
-    return [...this.#running].flatMap(([timer, { setAtMs, cancel }]) => {
-      const at = this.#clock.positionOf(cancel);
+    return [...this.active].flatMap(([timer, { setAtMs, cancel }]) => {
+      const at = this.clock.positionOf(cancel);
       return at === null ? [] : [[timer, setAtMs, at] as const];
     });
   }
 
   restore(checkpoint: ProcessTimersCheckpoint): void {
     for (const [timer, setAtMs, at] of checkpoint) {
-      const cancel = this.#clock.scheduleAt(at, () => this.#fire(timer));
-      this.#running.set(timer, { setAtMs, dueAtMs: at[0], cancel });
+      const cancel = this.clock.scheduleAt(at, () => this.fire(timer));
+      this.active.set(timer, { setAtMs, dueAtMs: at[0], cancel });
     }
   }
 
   cancelAll(): void {
-    for (const { cancel } of this.#running.values()) cancel();
-    this.#running.clear();
+    for (const { cancel } of this.active.values()) cancel();
+    this.active.clear();
   }
 
   /** Fires a running timer early. Returns false if no timer has that name. */
   fireNow(timer: string): boolean {
-    const running = this.#running.get(timer);
+    const running = this.active.get(timer);
     if (running === undefined) return false;
     running.cancel();
-    this.#fire(timer);
+    this.fire(timer);
     return true;
   }
 
-  #fire(timer: string): void {
-    this.#running.delete(timer);
-    this.#onFire(timer);
+  private fire(timer: string): void {
+    this.active.delete(timer);
+    this.onFire(timer);
   }
 }

@@ -24,7 +24,7 @@ type PendingWrite = {
  * the pending writes, each of them complete.
  */
 export class DurabilityChecker {
-  readonly #disks = new Map<string, DiskModel>();
+  private readonly disks = new Map<string, DiskModel>();
 
   /**
    * Checks one step of a protocol process. Returns a violation if its disk has lost data or holds data that
@@ -37,8 +37,8 @@ export class DurabilityChecker {
     effects: readonly Effect<unknown>[],
   ): Violation | null {
     const key = `${node} ${instance}`;
-    const disk = this.#disks.get(key) ?? new DiskModel();
-    this.#disks.set(key, disk);
+    const disk = this.disks.get(key) ?? new DiskModel();
+    this.disks.set(key, disk);
     const reason = event.type === 'start' ? disk.restart(event.disk) : null;
     disk.onEvent(event);
     for (const effect of effects) disk.onEffect(effect);
@@ -53,89 +53,89 @@ export class DurabilityChecker {
  * writes).
  */
 class DiskModel {
-  #values = new Map<string, unknown>();
-  #log: { readonly index: Index; readonly value: unknown }[] = [];
-  #snapshot: PendingWrite['snapshot'] = null;
-  readonly #pending: PendingWrite[] = [];
+  private values = new Map<string, unknown>();
+  private log: { readonly index: Index; readonly value: unknown }[] = [];
+  private snapshot: PendingWrite['snapshot'] = null;
+  private readonly pending: PendingWrite[] = [];
 
   /**
    * Checks the disk contents found after a restart against the writes made before it. Returns a description
    * of any mismatch, or null. Later checks start from these contents.
    */
   restart(found: DiskContents): string | null {
-    const pending = this.#pending.splice(0);
-    const promised = this.#text();
-    let matches = this.#equals(found);
+    const pending = this.pending.splice(0);
+    const promised = this.text();
+    let matches = this.equals(found);
     for (const write of pending) {
       if (matches) break;
-      this.#apply(write);
-      matches = this.#equals(found);
+      this.apply(write);
+      matches = this.equals(found);
     }
-    this.#values = new Map(Object.entries(found.values));
-    this.#log = [...found.log];
-    this.#snapshot = found.snapshot;
+    this.values = new Map(Object.entries(found.values));
+    this.log = [...found.log];
+    this.snapshot = found.snapshot;
     if (matches) return null;
-    return `holds ${this.#text()}, but ${promised} was durable and ${pending.length} writes were pending`;
+    return `holds ${this.text()}, but ${promised} was durable and ${pending.length} writes were pending`;
   }
 
   onEvent(event: ProcessEvent<unknown>): void {
-    if (event.type === 'persisted') this.#settle(`write ${event.write}`);
+    if (event.type === 'persisted') this.settle(`write ${event.write}`);
     else if (event.type === 'snapshotTaken' || event.type === 'snapshotInstalled') {
-      this.#settle(`${event.type} ${event.index}`);
+      this.settle(`${event.type} ${event.index}`);
     } else if (event.type === 'snapshotRejected') {
       // The snapshot was rejected in the step that requested its installation, so nothing was written.
-      const at = this.#pending.findLastIndex(({ id }) => id.startsWith('snapshotInstalled'));
-      if (at >= 0) this.#pending.splice(at, 1);
+      const at = this.pending.findLastIndex(({ id }) => id.startsWith('snapshotInstalled'));
+      if (at >= 0) this.pending.splice(at, 1);
     }
   }
 
   onEffect(effect: Effect<unknown>): void {
     if (effect.type === 'persist') {
-      this.#pending.push({ id: `write ${effect.write}`, ops: effect.ops, snapshot: null });
+      this.pending.push({ id: `write ${effect.write}`, ops: effect.ops, snapshot: null });
     } else if (effect.type === 'takeSnapshot' || effect.type === 'installSnapshot') {
       const { type, index, meta, ops } = effect;
       const done = type === 'takeSnapshot' ? 'snapshotTaken' : 'snapshotInstalled';
-      this.#pending.push({ id: `${done} ${index}`, ops, snapshot: { index, meta } });
+      this.pending.push({ id: `${done} ${index}`, ops, snapshot: { index, meta } });
     }
   }
 
   /** Marks the write `id` as durable, together with all earlier ones, because writes complete in order. */
-  #settle(id: string): void {
-    const last = this.#pending.findIndex((write) => write.id === id);
-    for (const write of this.#pending.splice(0, last + 1)) this.#apply(write);
+  private settle(id: string): void {
+    const last = this.pending.findIndex((write) => write.id === id);
+    for (const write of this.pending.splice(0, last + 1)) this.apply(write);
   }
 
-  #apply({ ops, snapshot }: PendingWrite): void {
-    if (snapshot !== null) this.#snapshot = snapshot;
+  private apply({ ops, snapshot }: PendingWrite): void {
+    if (snapshot !== null) this.snapshot = snapshot;
     for (const op of ops) {
-      if (op.kind === 'set') this.#values.set(op.key, op.value);
-      else if (op.kind === 'append') this.#log.push({ index: op.index, value: op.value });
-      else if (op.kind === 'compactTo') this.#log = this.#log.filter(({ index }) => index > op.index);
-      else while ((this.#log.at(-1)?.index ?? 0) >= op.index) this.#log.pop();
+      if (op.kind === 'set') this.values.set(op.key, op.value);
+      else if (op.kind === 'append') this.log.push({ index: op.index, value: op.value });
+      else if (op.kind === 'compactTo') this.log = this.log.filter(({ index }) => index > op.index);
+      else while ((this.log.at(-1)?.index ?? 0) >= op.index) this.log.pop();
     }
   }
 
-  #equals(found: DiskContents): boolean {
+  private equals(found: DiskContents): boolean {
     const entries = Object.entries(found.values);
-    const snapshot = this.#snapshot;
+    const snapshot = this.snapshot;
     return (
-      found.log.length === this.#log.length &&
-      entries.length === this.#values.size &&
+      found.log.length === this.log.length &&
+      entries.length === this.values.size &&
       found.snapshot?.index === snapshot?.index &&
       isSame(found.snapshot?.meta ?? null, snapshot?.meta ?? null) &&
-      entries.every(([key, value]) => this.#values.has(key) && isSame(value, this.#values.get(key))) &&
+      entries.every(([key, value]) => this.values.has(key) && isSame(value, this.values.get(key))) &&
       found.log.every(({ index, value }, i) => {
-        const own = this.#log[i];
+        const own = this.log[i];
         return own !== undefined && own.index === index && isSame(value, own.value);
       })
     );
   }
 
-  #text(): string {
-    const [first, last] = [this.#log[0], this.#log.at(-1)];
+  private text(): string {
+    const [first, last] = [this.log[0], this.log.at(-1)];
     const log = first === undefined ? 'no entries' : `entries ${first.index} to ${last?.index}`;
-    const snapshot = this.#snapshot === null ? 'no snapshot' : `a snapshot up to ${this.#snapshot.index}`;
-    return `${this.#values.size} values, ${log} and ${snapshot}`;
+    const snapshot = this.snapshot === null ? 'no snapshot' : `a snapshot up to ${this.snapshot.index}`;
+    return `${this.values.size} values, ${log} and ${snapshot}`;
   }
 }
 

@@ -22,25 +22,25 @@ type Requests = {
  * protocol's bound.
  */
 export class LinearizableReadChecker {
-  readonly #holdsLease: AnyProtocol['invariants']['holdsLease'];
-  readonly #roleState: (state: unknown) => LeadershipStatus;
+  private readonly holdsLease: AnyProtocol['invariants']['holdsLease'];
+  private readonly roleState: (state: unknown) => LeadershipStatus;
   /**
    * For each pending read, the highest log index that was committed when the read arrived. Keyed by the
    * identity of the request's byte array.
    */
-  readonly #committedBefore = new WeakMap<Uint8Array, number>();
+  private readonly committedBefore = new WeakMap<Uint8Array, number>();
   /**
    * How long each node's machine had slept in total when the node last handled an event. A node that has
    * slept since then is not counted as a lease holder, because it discards its lease on waking.
    */
-  readonly #sleptMs = new Map<NodeId, number>();
-  #committed = 0;
+  private readonly sleptMs = new Map<NodeId, number>();
+  private committed = 0;
 
   constructor({ invariants, instances, faultModel }: AnyProtocol, options: unknown) {
     // Only leases depend on clocks.
-    this.#holdsLease = faultModel.clocks?.(options) ? invariants.holdsLease : undefined;
+    this.holdsLease = faultModel.clocks?.(options) ? invariants.holdsLease : undefined;
     const server = instances[serverInstanceName]?.process;
-    this.#roleState = (state) => {
+    this.roleState = (state) => {
       assert(server !== undefined, 'a protocol with leases has servers');
       return server.leadershipStatus?.(state) ?? server.observe(state);
     };
@@ -54,14 +54,14 @@ export class LinearizableReadChecker {
     if (event.type === 'deliver' && isRequests(event.message)) {
       // A client on the same node retries with the same buffer, so keep the first arrival.
       for (const { mode, body } of event.message.requests)
-        if (mode === 'read' && !this.#committedBefore.has(body))
-          this.#committedBefore.set(body, this.#committed);
+        if (mode === 'read' && !this.committedBefore.has(body))
+          this.committedBefore.set(body, this.committed);
     }
     for (const effect of effects) {
       if (effect.type === 'commit' && !effect.isTentative)
-        this.#committed = Math.max(this.#committed, effect.entries.at(-1)?.index ?? 0);
+        this.committed = Math.max(this.committed, effect.entries.at(-1)?.index ?? 0);
       if (effect.type !== 'query') continue;
-      const committed = this.#committedBefore.get(effect.operation) ?? 0;
+      const committed = this.committedBefore.get(effect.operation) ?? 0;
       if (effect.atIndex >= committed) continue;
       const reason = `it reads at entry ${effect.atIndex}, but ${committed} was committed when the read arrived`;
       return { invariant: 'fresh-reads', node, reason };
@@ -70,7 +70,7 @@ export class LinearizableReadChecker {
   }
 
   afterCrash(node: NodeId): void {
-    this.#sleptMs.delete(node);
+    this.sleptMs.delete(node);
   }
 
   /**
@@ -82,26 +82,26 @@ export class LinearizableReadChecker {
     nodes: readonly VirtualNode[],
     states: ReadonlyMap<NodeId, unknown>,
   ): Violation | null {
-    const holdsLease = this.#holdsLease;
+    const holdsLease = this.holdsLease;
     if (holdsLease === undefined) return null;
     const holders = nodes.filter(({ id, runtime, clock, machine }) => {
-      if (id === node) this.#sleptMs.set(id, machine.sleptMs);
+      if (id === node) this.sleptMs.set(id, machine.sleptMs);
       const state = states.get(id);
       if (
         runtime === null ||
         runtime.paused ||
         clock === undefined ||
         state === undefined ||
-        this.#sleptMs.get(id) !== machine.sleptMs
+        this.sleptMs.get(id) !== machine.sleptMs
       )
         return false;
       return holdsLease(state, clock.nowMs());
     });
     for (const { id: holder } of holders) {
-      const { epoch } = this.#roleState(states.get(holder));
+      const { epoch } = this.roleState(states.get(holder));
       const next = nodes.find(({ id, runtime }) => {
         if (runtime === null || id === holder || !states.has(id)) return false;
-        const other = this.#roleState(states.get(id));
+        const other = this.roleState(states.get(id));
         return other.leader === id && other.epoch > epoch;
       });
       if (next !== undefined)

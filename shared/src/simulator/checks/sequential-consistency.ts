@@ -23,20 +23,20 @@ const emptyStore = createStore();
  * committed before the `sync`.
  */
 export class SequentialConsistencyChecker {
-  readonly #store = createStore();
-  readonly #readStates = new Map<string, ReadState[]>();
+  private readonly store = createStore();
+  private readonly readStates = new Map<string, ReadState[]>();
   /** For each client, the earliest log index that is consistent with its answers so far. */
-  readonly #seenIndex = new Map<NodeId, Index>();
+  private readonly seenIndex = new Map<NodeId, Index>();
 
   /** Records committed entries, from whichever node commits them first. */
   committed(entries: readonly { readonly index: Index; readonly command: Uint8Array | null }[]): void {
     for (const { index, command } of entries) {
-      if (index !== this.#store.appliedIndex + 1) continue;
-      this.#store.apply(index, command);
+      if (index !== this.store.appliedIndex + 1) continue;
+      this.store.apply(index, command);
       const path = pathIn(command);
       if (path === null) continue;
       for (const read of readsAffectedBy(path))
-        this.#states(read).push({ from: index, result: this.#query(read) });
+        this.states(read).push({ from: index, result: this.query(read) });
     }
   }
 
@@ -45,14 +45,14 @@ export class SequentialConsistencyChecker {
    * older state than the answers that the client received before this request.
    */
   onRequest(client: NodeId, command: Command): AnswerCheck {
-    const seen = this.#seenIndex.get(client) ?? 0;
-    const committed = this.#store.appliedIndex;
+    const seen = this.seenIndex.get(client) ?? 0;
+    const committed = this.store.appliedIndex;
     return (result, bytes) => {
       const shown = isReadCommand(command)
-        ? this.#earliestMatchingIndex(command, bytes, seen, committed)
+        ? this.earliestMatchingIndex(command, bytes, seen, committed)
         : indexOf(result);
       if (shown === null) return `shows the state before entry ${seen}, which this client had already seen`;
-      this.#seenIndex.set(client, Math.max(this.#seenIndex.get(client) ?? 0, shown));
+      this.seenIndex.set(client, Math.max(this.seenIndex.get(client) ?? 0, shown));
       return null;
     };
   }
@@ -61,21 +61,26 @@ export class SequentialConsistencyChecker {
    * Returns the earliest log index at which the read would have returned `bytes`, or null if there is none.
    * The client has already seen index `seen`, so values overwritten by then do not count.
    */
-  #earliestMatchingIndex(read: ReadCommand, bytes: Uint8Array, seen: Index, committed: Index): Index | null {
+  private earliestMatchingIndex(
+    read: ReadCommand,
+    bytes: Uint8Array,
+    seen: Index,
+    committed: Index,
+  ): Index | null {
     if (read.op === 'sync') return committed;
-    const states = this.#states(read);
+    const states = this.states(read);
     const isLater = (i: number): boolean => (states[i + 1]?.from ?? Number.POSITIVE_INFINITY) > seen;
     return states.find(({ result }, i) => isLater(i) && equalBytes(result, bytes))?.from ?? null;
   }
 
-  #query(read: ReadCommand, store = this.#store): Uint8Array {
+  private query(read: ReadCommand, store = this.store): Uint8Array {
     return store.query(encodeValue(read));
   }
 
-  #states(read: ReadCommand): ReadState[] {
+  private states(read: ReadCommand): ReadState[] {
     const name = `${read.op} ${read.path}`;
-    const known = this.#readStates.get(name) ?? [{ from: 0, result: this.#query(read, emptyStore) }];
-    this.#readStates.set(name, known);
+    const known = this.readStates.get(name) ?? [{ from: 0, result: this.query(read, emptyStore) }];
+    this.readStates.set(name, known);
     return known;
   }
 }

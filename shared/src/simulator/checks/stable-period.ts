@@ -76,13 +76,13 @@ export type StablePeriodOptions = {
  * period, idle traffic must also die down.
  */
 export class StablePeriod {
-  readonly #options: StablePeriodOptions;
-  readonly #members: ReadonlySet<NodeId>;
-  readonly #answered = new Set<NodeId>();
-  readonly #begunMs: number;
-  readonly #progressAtStart: number;
-  readonly #conditionsBefore: NetworkConditions;
-  #isOver = false;
+  private readonly options: StablePeriodOptions;
+  private readonly members: ReadonlySet<NodeId>;
+  private readonly answered = new Set<NodeId>();
+  private readonly begunMs: number;
+  private readonly progressAtStart: number;
+  private readonly conditionsBefore: NetworkConditions;
+  private isOver = false;
 
   /** Starts a stable period, or returns null if too few correct nodes remain. */
   static begin(options: StablePeriodOptions): StablePeriod | null {
@@ -92,16 +92,16 @@ export class StablePeriod {
   }
 
   private constructor(options: StablePeriodOptions, random: RandomState, members: ReadonlySet<NodeId>) {
-    this.#options = options;
-    this.#members = members;
+    this.options = options;
+    this.members = members;
     const { world, workload } = options;
     const { network, scheduler, nodes } = world;
     const bound = boundOf(options);
     const cuts = sampleCuts(random, nodes, members, bound);
     world.noteStablePeriod([...members], cuts);
-    this.#begunMs = scheduler.nowMs;
-    this.#progressAtStart = this.#progress;
-    this.#conditionsBefore = network.conditions;
+    this.begunMs = scheduler.nowMs;
+    this.progressAtStart = this.progress;
+    this.conditionsBefore = network.conditions;
     // Divide by four: link quality can double the delay, in each of the two directions.
     const longestMs = Math.max(perfectNetwork.delayMaxMs, (bound.roundTripMs - options.diskLatencyMaxMs) / 4);
     network.conditions = {
@@ -111,123 +111,123 @@ export class StablePeriod {
     };
     const isCut = new Set(cuts.map(([from, to]) => `${from} ${to}`));
     network.overrideCuts((from, to) => isCut.has(`${from} ${to}`));
-    for (const node of this.#nodes()) {
+    for (const node of this.nodes()) {
       node.heal();
       workload.probe(
         node,
-        () => !this.#isOver,
-        () => this.#answered.add(node.id),
+        () => !this.isOver,
+        () => this.answered.add(node.id),
       );
     }
-    this.#schedulePoll();
+    this.schedulePoll();
   }
 
-  #nodes(): readonly VirtualNode[] {
-    return this.#options.world.nodes.filter(({ id }) => this.#members.has(id));
+  private nodes(): readonly VirtualNode[] {
+    return this.options.world.nodes.filter(({ id }) => this.members.has(id));
   }
 
   /**
    * A number that grows while the cluster does useful work: the highest applied index minus the epoch.
    * Subtracting the epoch discounts the entry that each new leader adds.
    */
-  get #progress(): number {
-    const { world } = this.#options;
-    const done = this.#nodes().map(({ id }) => {
+  private get progress(): number {
+    const { world } = this.options;
+    const done = this.nodes().map(({ id }) => {
       const { appliedIndex = 0, epoch = 0 } = world.observed(id) ?? {};
       return appliedIndex - epoch;
     });
     return Math.max(...done);
   }
 
-  #memberList(): string {
-    return [...this.#members].join(', ');
+  private memberList(): string {
+    return [...this.members].join(', ');
   }
 
-  #schedulePoll(): void {
-    this.#options.world.scheduler.schedule(pollIntervalMs, () => this.#poll());
+  private schedulePoll(): void {
+    this.options.world.scheduler.schedule(pollIntervalMs, () => this.poll());
   }
 
-  #poll(): void {
-    const { world, isLast, protocol } = this.#options;
-    const waitedMs = world.scheduler.nowMs - this.#begunMs;
+  private poll(): void {
+    const { world, isLast, protocol } = this.options;
+    const waitedMs = world.scheduler.nowMs - this.begunMs;
     // A reconfiguration may have made crashed nodes voters.
-    if (!hasQuorums(this.#options, this.#members)) return this.#end();
-    const waiting = this.#nodes().filter(({ id }) => !this.#answered.has(id));
-    const isPast = waitedMs >= settledMs && waiting.length < this.#members.size;
-    const [first] = isPast ? waiting.filter(({ id }) => !this.#isCutOffFromWorkingLeader(id)) : waiting;
-    if (first === undefined) return isLast ? this.#awaitArrivals() : this.#end();
-    const isBusy = this.#progress - this.#progressAtStart > waitedMs / 1_000;
+    if (!hasQuorums(this.options, this.members)) return this.end();
+    const waiting = this.nodes().filter(({ id }) => !this.answered.has(id));
+    const isPast = waitedMs >= settledMs && waiting.length < this.members.size;
+    const [first] = isPast ? waiting.filter(({ id }) => !this.isCutOffFromWorkingLeader(id)) : waiting;
+    if (first === undefined) return isLast ? this.awaitArrivals() : this.end();
+    const isBusy = this.progress - this.progressAtStart > waitedMs / 1_000;
     const withinMs =
       protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? backlogWithinMs : answerWithinMs;
-    if (waitedMs < withinMs) return this.#schedulePoll();
+    if (waitedMs < withinMs) return this.schedulePoll();
     world.reportViolation({
       invariant: 'progress',
       node: first.id,
-      reason: `no answer within ${Math.round(waitedMs)} ms, although ${this.#memberList()} were up and connected throughout`,
+      reason: `no answer within ${Math.round(waitedMs)} ms, although ${this.memberList()} were up and connected throughout`,
     });
     // A run with too many Byzantine nodes continues after a violation.
-    this.#end();
+    this.end();
   }
 
   /**
    * Returns whether a leader is connected to a quorum but cannot reach `member`. In that case, requests at
    * `member` need not be answered.
    */
-  #isCutOffFromWorkingLeader(member: NodeId): boolean {
-    const { network, nodes, leader } = this.#options.world;
+  private isCutOffFromWorkingLeader(member: NodeId): boolean {
+    const { network, nodes, leader } = this.options.world;
     if (leader === null || network.isConnected(member, leader.id)) return false;
     const led = nodes.filter(({ id, up }) => up && network.isConnected(id, leader.id)).map(({ id }) => id);
     // Use the leader's configuration, because other nodes may not know the current voters yet.
-    return hasQuorums(this.#options, new Set(led), [leader]);
+    return hasQuorums(this.options, new Set(led), [leader]);
   }
 
   /** Waits until accepted broadcasts have reached every node to which the protocol guarantees delivery. */
-  #awaitArrivals(): void {
-    const { world, protocol } = this.#options;
-    const missed = protocol.kind === 'broadcast' ? world.atQuiescence(this.#nodes()) : null;
-    if (missed === null) return this.#awaitQuiescence();
-    if (world.scheduler.nowMs - this.#begunMs < arriveWithinMs) {
-      world.scheduler.schedule(countingWindowMs, () => this.#awaitArrivals());
+  private awaitArrivals(): void {
+    const { world, protocol } = this.options;
+    const missed = protocol.kind === 'broadcast' ? world.atQuiescence(this.nodes()) : null;
+    if (missed === null) return this.awaitQuiescence();
+    if (world.scheduler.nowMs - this.begunMs < arriveWithinMs) {
+      world.scheduler.schedule(countingWindowMs, () => this.awaitArrivals());
       return;
     }
     world.reportViolation({
       ...missed,
-      reason: `${missed.reason}, although ${this.#memberList()} were connected throughout`,
+      reason: `${missed.reason}, although ${this.memberList()} were connected throughout`,
     });
-    this.#end();
+    this.end();
   }
 
   /**
    * Checks that traffic dies down. Uses a perfect network, on which an endless exchange is fastest and
    * easiest to detect.
    */
-  #awaitQuiescence(): void {
-    const { network, scheduler } = this.#options.world;
+  private awaitQuiescence(): void {
+    const { network, scheduler } = this.options.world;
     network.conditions = perfectNetwork;
     const untilMs = scheduler.nowMs + quietWithinMs;
-    const maxFrames = maxIdleMessages + (4 * countingWindowMs) / boundOf(this.#options).heartbeatMs;
+    const maxFrames = maxIdleMessages + (4 * countingWindowMs) / boundOf(this.options).heartbeatMs;
     const count = (before: ReadonlyMap<string, number>): void => {
       scheduler.schedule(countingWindowMs, () => {
-        const sent = this.#sent();
+        const sent = this.sent();
         const busy = [...sent].find(([link, frames]) => frames - (before.get(link) ?? 0) > maxFrames);
-        if (busy === undefined) return this.#end();
+        if (busy === undefined) return this.end();
         if (scheduler.nowMs < untilMs) return count(sent);
         const [link, frames] = busy;
         const reason = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
-        this.#options.world.reportViolation({
+        this.options.world.reportViolation({
           invariant: 'quiescence',
           node: link.split(' ')[0] ?? link,
           reason,
         });
-        this.#end();
+        this.end();
       });
     };
-    count(this.#sent());
+    count(this.sent());
   }
 
   /** Returns the number of frames sent so far on each link between correct nodes. */
-  #sent(): ReadonlyMap<string, number> {
-    const { network, correctNodes: correct } = this.#options.world;
+  private sent(): ReadonlyMap<string, number> {
+    const { network, correctNodes: correct } = this.options.world;
     return new Map(
       correct.flatMap(({ id: from }) =>
         correct.map(({ id: to }) => [`${from} to ${to}`, network.sent(from, to)] as const),
@@ -235,10 +235,10 @@ export class StablePeriod {
     );
   }
 
-  #end(): void {
-    const { world, ended } = this.#options;
-    this.#isOver = true;
-    world.network.conditions = this.#conditionsBefore;
+  private end(): void {
+    const { world, ended } = this.options;
+    this.isOver = true;
+    world.network.conditions = this.conditionsBefore;
     world.network.overrideCuts(null);
     ended();
   }

@@ -6,7 +6,7 @@ import type { NodeId, ProcessEvent, Violation } from '../../core/index.js';
  */
 export class StoreDigestChecker {
   /** The digest that was first reported for each applied index. */
-  readonly #digests = new Map<number, string>();
+  private readonly digests = new Map<number, string>();
 
   /** Returns a violation if `event` reports a digest that differs from another node's at the same index. */
   check(node: NodeId, event: ProcessEvent<unknown>): Violation | null {
@@ -14,8 +14,8 @@ export class StoreDigestChecker {
     if (event.type !== 'executed' || event.isTentative) return null;
     const index = event.outcomes.at(-1)?.index;
     if (index === undefined) return null;
-    const first = this.#digests.get(index) ?? event.digest;
-    this.#digests.set(index, first);
+    const first = this.digests.get(index) ?? event.digest;
+    this.digests.set(index, first);
     if (first === event.digest) return null;
     const reason = `its store has digest ${event.digest} after entry ${index}, where another had ${first}`;
     return { invariant: 'equal-stores', node, reason };

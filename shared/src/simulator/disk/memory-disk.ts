@@ -38,40 +38,40 @@ export function createMemoryDisk(options: MemoryDiskOptions): MemoryDisk {
 
 /** An in-memory `Disk` whose completed writes survive `crash`, so a restarted node reuses the same object. */
 export class MemoryDisk implements Disk {
-  readonly #options: MemoryDiskOptions;
-  readonly #durableAreas: DurableDiskAreas;
-  #disk: GroupCommitDisk;
+  private readonly options: MemoryDiskOptions;
+  private readonly durableAreas: DurableDiskAreas;
+  private disk: GroupCommitDisk;
   /** The batches of the flush in progress. */
-  #flushing: readonly DiskBatch[] = [];
+  private flushing: readonly DiskBatch[] = [];
   /** Number of writes that the next flush stores before it fails, or null if it will succeed. */
-  #failsAfter: number | null = null;
+  private failsAfter: number | null = null;
   /** Number of crashes so far. Used to discard callbacks that were scheduled before the latest crash. */
-  #incarnation = 0;
+  private incarnation = 0;
 
   constructor(options: MemoryDiskOptions) {
-    this.#options = options;
-    this.#durableAreas = options.durableAreas ?? new Map();
-    this.#disk = this.#start();
+    this.options = options;
+    this.durableAreas = options.durableAreas ?? new Map();
+    this.disk = this.start();
   }
 
   open(area: string, done: (error: Error | null, contents: DiskAreaContents) => void): void {
-    this.#disk.open(area, done);
+    this.disk.open(area, done);
   }
 
   write(area: string, ops: readonly EncodedDiskOp[], done: (error: Error | null) => void): void {
-    this.#disk.write(area, ops, done);
+    this.disk.write(area, ops, done);
   }
 
   remove(area: string, done: (error: Error | null) => void): void {
-    this.#disk.remove(area, done);
+    this.disk.remove(area, done);
   }
 
   list(done: (error: Error | null, areas: readonly string[]) => void): void {
-    this.#disk.list(done);
+    this.disk.list(done);
   }
 
   close(done: () => void): void {
-    this.#disk.close(done);
+    this.disk.close(done);
   }
 
   /**
@@ -79,14 +79,14 @@ export class MemoryDisk implements Disk {
    * `survivingWrites` of the flush in progress.
    */
   crash(survivingWrites = 0): void {
-    this.#store(this.#flushing.slice(0, survivingWrites));
-    this.#incarnation += 1;
-    this.#disk = this.#start();
+    this.store(this.flushing.slice(0, survivingWrites));
+    this.incarnation += 1;
+    this.disk = this.start();
   }
 
   /** Number of writes in the current flush, which is the most that could survive a crash now. */
   get pendingWrites(): number {
-    return this.#flushing.length;
+    return this.flushing.length;
   }
 
   /**
@@ -94,51 +94,51 @@ export class MemoryDisk implements Disk {
    * broken until the next crash.
    */
   failNext(survivingWrites = 0): void {
-    this.#failsAfter = survivingWrites;
+    this.failsAfter = survivingWrites;
   }
 
   /** Cancels a pending `failNext`. A disk that is already broken stays broken until the next crash. */
   cancelFailure(): void {
-    this.#failsAfter = null;
+    this.failsAfter = null;
   }
 
   /** Erases all contents, as when the browser's storage is cleared, and discards pending callbacks. */
   lose(): void {
-    this.#flushing = [];
-    this.#durableAreas.clear();
+    this.flushing = [];
+    this.durableAreas.clear();
     this.crash();
   }
 
   /** Returns the statistics since the last crash. */
   stats(): DiskStats {
-    return this.#disk.stats();
+    return this.disk.stats();
   }
 
-  #start(): GroupCommitDisk {
-    this.#flushing = [];
-    this.#failsAfter = null;
+  private start(): GroupCommitDisk {
+    this.flushing = [];
+    this.failsAfter = null;
     return new GroupCommitDisk({
       device: {
-        commit: (batches, _state, done) => this.#flush(batches, done),
+        commit: (batches, _state, done) => this.flush(batches, done),
         close: (done) => done(),
       },
-      areas: new Map([...this.#durableAreas].map(([name, area]) => [name, area.clone()])),
-      defer: (callback) => this.#later(0, callback),
+      areas: new Map([...this.durableAreas].map(([name, area]) => [name, area.clone()])),
+      defer: (callback) => this.later(0, callback),
       defersCommit: false,
     });
   }
 
-  #flush(batches: readonly DiskBatch[], done: (error: Error | null, bytes: number) => void): void {
-    this.#flushing = batches;
-    this.#later(this.#options.flushMs?.() ?? 0, () => {
-      this.#flushing = [];
-      const refusal = this.#options.refusal?.() ?? null;
+  private flush(batches: readonly DiskBatch[], done: (error: Error | null, bytes: number) => void): void {
+    this.flushing = batches;
+    this.later(this.options.flushMs?.() ?? 0, () => {
+      this.flushing = [];
+      const refusal = this.options.refusal?.() ?? null;
       if (refusal !== null) return done(refusal, 0);
-      if (this.#failsAfter !== null) {
-        this.#store(batches.slice(0, this.#failsAfter));
+      if (this.failsAfter !== null) {
+        this.store(batches.slice(0, this.failsAfter));
         return done(new DiskError('io', 'the disk failed to write'), 0);
       }
-      this.#store(batches);
+      this.store(batches);
       done(
         null,
         batches.reduce((sum, { ops }) => sum + computeBatchSizeBytes(ops ?? []), 0),
@@ -146,14 +146,14 @@ export class MemoryDisk implements Disk {
     });
   }
 
-  #later(afterMs: number, callback: () => void): void {
-    const incarnation = this.#incarnation;
-    this.#options.schedule(afterMs, () => {
-      if (incarnation === this.#incarnation) callback();
+  private later(afterMs: number, callback: () => void): void {
+    const incarnation = this.incarnation;
+    this.options.schedule(afterMs, () => {
+      if (incarnation === this.incarnation) callback();
     });
   }
 
-  #store(batches: readonly DiskBatch[]): void {
-    for (const batch of batches) applyBatch(this.#durableAreas, batch);
+  private store(batches: readonly DiskBatch[]): void {
+    for (const batch of batches) applyBatch(this.durableAreas, batch);
   }
 }

@@ -12,18 +12,18 @@ import { StoreDigestChecker } from '../checks/store-digests.js';
 
 /** Checks the invariants after every server step and records the first violation. */
 export class InvariantMonitor {
-  readonly #checker: InvariantChecker<unknown, unknown>;
-  readonly #nowMs: () => number;
-  readonly #digests = new StoreDigestChecker();
-  #violation: ScenarioViolation | null = null;
+  private readonly checker: InvariantChecker<unknown, unknown>;
+  private readonly nowMs: () => number;
+  private readonly digests = new StoreDigestChecker();
+  private firstViolation: ScenarioViolation | null = null;
 
   constructor(protocol: AnyProtocol, voters: readonly NodeId[], options: unknown, nowMs: () => number) {
-    this.#checker = protocol.invariants.createChecker(voters, options);
-    this.#nowMs = nowMs;
+    this.checker = protocol.invariants.createChecker(voters, options);
+    this.nowMs = nowMs;
   }
 
   get violation(): ScenarioViolation | null {
-    return this.#violation;
+    return this.firstViolation;
   }
 
   afterStep(
@@ -32,18 +32,17 @@ export class InvariantMonitor {
     event: ProcessEvent<unknown>,
     effects: readonly Effect<unknown>[],
   ): void {
-    const violation =
-      this.#checker.afterStep(node, state, event, effects) ?? this.#digests.check(node, event);
+    const violation = this.checker.afterStep(node, state, event, effects) ?? this.digests.check(node, event);
     if (violation !== null) this.reportViolation(violation);
   }
 
   afterCrash(node: NodeId): void {
-    this.#checker.afterCrash(node);
+    this.checker.afterCrash(node);
   }
 
   reportViolation(violation: Violation): void {
-    if (this.#violation !== null) return;
-    const description = describeInvariant(this.#checker.invariants, violation.invariant);
-    this.#violation = { ...violation, description, atMs: this.#nowMs() };
+    if (this.firstViolation !== null) return;
+    const description = describeInvariant(this.checker.invariants, violation.invariant);
+    this.firstViolation = { ...violation, description, atMs: this.nowMs() };
   }
 }

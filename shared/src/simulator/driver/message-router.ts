@@ -19,62 +19,62 @@ type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
  * hold back.
  */
 export class MessageRouter {
-  readonly #scheduler: Scheduler;
-  readonly #protocol: AnyProtocol;
-  readonly #deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;
-  readonly #kinds = new Set<string>();
+  private readonly scheduler: Scheduler;
+  private readonly protocol: AnyProtocol;
+  private readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;
+  private readonly sentKinds = new Set<string>();
   /**
    * The rules from the scenario's `hold` and `release` steps. The newest matching rule decides whether a
    * message is held back.
    */
-  #rules: HoldRule[] = [];
-  #held: RoutedMessage[] = [];
-  #inTransit = 0;
+  private rules: HoldRule[] = [];
+  private held: RoutedMessage[] = [];
+  private transitCount = 0;
 
   constructor(
     scheduler: Scheduler,
     protocol: AnyProtocol,
     deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void,
   ) {
-    this.#scheduler = scheduler;
-    this.#protocol = protocol;
-    this.#deliver = deliver;
+    this.scheduler = scheduler;
+    this.protocol = protocol;
+    this.deliver = deliver;
   }
 
   /** Number of messages in transit, excluding held ones. */
   get inTransit(): number {
-    return this.#inTransit;
+    return this.transitCount;
   }
 
   /** The kinds of all messages sent so far. */
   get kinds(): ReadonlySet<string> {
-    return this.#kinds;
+    return this.sentKinds;
   }
 
   send(from: NodeId, to: NodeId, frame: Uint8Array): void {
-    const message: RoutedMessage = { from, to, info: this.#describe(decodeFrame(frame)), frame };
-    this.#kinds.add(message.info.kind);
-    const rule = this.#rules.findLast(({ filter }) => matches(filter, message));
-    if (rule?.holds !== true) return this.#carry(message);
-    if (this.#held.length >= maxHeldMessages) {
+    const message: RoutedMessage = { from, to, info: this.describe(decodeFrame(frame)), frame };
+    this.sentKinds.add(message.info.kind);
+    const rule = this.rules.findLast(({ filter }) => matches(filter, message));
+    if (rule?.holds !== true) return this.carry(message);
+    if (this.held.length >= maxHeldMessages) {
       throw new ScenarioDriverError(
         `more than ${maxHeldMessages} messages are held: hold fewer kinds, or run for less time`,
       );
     }
-    this.#held.push(message);
+    this.held.push(message);
   }
 
   hold(filter: MessageFilter): void {
-    this.#rules.push({ holds: true, filter });
+    this.rules.push({ holds: true, filter });
   }
 
   /** Stops holding matching messages and sends those that were held. */
   release(filter: MessageFilter): void {
-    if (filter.kinds.length === 0 && filter.from === null && filter.to === null) this.#rules = [];
-    else this.#rules.push({ holds: false, filter });
-    const messages = this.#held.filter((message) => matches(filter, message));
-    this.#held = this.#held.filter((message) => !matches(filter, message));
-    for (const message of messages) this.#carry(message);
+    if (filter.kinds.length === 0 && filter.from === null && filter.to === null) this.rules = [];
+    else this.rules.push({ holds: false, filter });
+    const messages = this.held.filter((message) => matches(filter, message));
+    this.held = this.held.filter((message) => !matches(filter, message));
+    for (const message of messages) this.carry(message);
   }
 
   /**
@@ -82,32 +82,32 @@ export class MessageRouter {
    * `ScenarioDriverError` if none match.
    */
   handle(how: 'deliver' | 'copy' | 'drop', filter: MessageFilter, first: boolean): readonly HeldMessage[] {
-    const fitting = this.#held.filter((message) => matches(filter, message));
+    const fitting = this.held.filter((message) => matches(filter, message));
     const messages = first ? fitting.slice(0, 1) : fitting;
     if (messages.length === 0)
-      throw new ScenarioDriverError(`no such message is held: ${this.#describeHeld()}`);
-    if (how !== 'copy') this.#held = this.#held.filter((message) => !messages.includes(message));
-    if (how !== 'drop') for (const { from, to, frame } of messages) this.#deliver(from, to, frame);
+      throw new ScenarioDriverError(`no such message is held: ${this.describeHeld()}`);
+    if (how !== 'copy') this.held = this.held.filter((message) => !messages.includes(message));
+    if (how !== 'drop') for (const { from, to, frame } of messages) this.deliver(from, to, frame);
     return messages;
   }
 
-  #carry({ from, to, frame }: RoutedMessage): void {
-    this.#inTransit += 1;
-    this.#scheduler.schedule(transitMs, () => {
-      this.#inTransit -= 1;
-      this.#deliver(from, to, frame);
+  private carry({ from, to, frame }: RoutedMessage): void {
+    this.transitCount += 1;
+    this.scheduler.schedule(transitMs, () => {
+      this.transitCount -= 1;
+      this.deliver(from, to, frame);
     });
   }
 
-  #describe(frame: Frame): MessageDisplayInfo {
+  private describe(frame: Frame): MessageDisplayInfo {
     if (frame.kind === 'message')
-      return this.#protocol.describe(this.#protocol.parseMessage(frame.body, frame.to));
+      return this.protocol.describe(this.protocol.parseMessage(frame.body, frame.to));
     const kind = frame.kind === 'snapshotChunk' ? 'SnapshotChunk' : 'SnapshotAck';
     return { kind, epoch: 0, entries: 0, summary: {} };
   }
 
-  #describeHeld(): string {
-    const routes = new Set(this.#held.map(({ from, to, info }) => `${info.kind} from ${from} to ${to}`));
+  private describeHeld(): string {
+    const routes = new Set(this.held.map(({ from, to, info }) => `${info.kind} from ${from} to ${to}`));
     if (routes.size === 0) return 'none is held at all; write hold before the messages are sent';
     const listed = [...routes].slice(0, 12).join(', ');
     return `there are ${listed}${routes.size > 12 ? ' and others' : ''}`;

@@ -60,28 +60,28 @@ type OpenCluster = {
  * randomness comes from the cluster's seed.
  */
 export class SimulatedScenarioDriver implements ScenarioDriver {
-  readonly #protocolOf: (name: string) => AnyProtocol | null;
-  readonly #scheduler = new Scheduler();
-  readonly #writeMs = new Map<NodeId, number>();
-  #cuts: Extract<ScenarioDriverAction, { type: 'setCuts' }>['cuts'] = [];
-  #events: TimedTraceEvent[] = [];
-  #cluster: OpenCluster | null = null;
+  private readonly protocolOf: (name: string) => AnyProtocol | null;
+  private readonly scheduler = new Scheduler();
+  private readonly writeMs = new Map<NodeId, number>();
+  private cuts: Extract<ScenarioDriverAction, { type: 'setCuts' }>['cuts'] = [];
+  private events: TimedTraceEvent[] = [];
+  private cluster: OpenCluster | null = null;
 
   constructor(protocolOf: (name: string) => AnyProtocol | null = findProtocol) {
-    this.#protocolOf = protocolOf;
+    this.protocolOf = protocolOf;
   }
 
   get nowMs(): number {
-    return this.#scheduler.nowMs;
+    return this.scheduler.nowMs;
   }
 
   get violation(): ScenarioViolation | null {
-    return this.#cluster?.monitor.violation ?? null;
+    return this.cluster?.monitor.violation ?? null;
   }
 
   async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
-    if (this.#cluster !== null) throw new ScenarioDriverError('this driver already has a cluster');
-    const protocol = this.#protocolOf(spec.protocol);
+    if (this.cluster !== null) throw new ScenarioDriverError('this driver already has a cluster');
+    const protocol = this.protocolOf(spec.protocol);
     if (protocol === null) {
       throw new ScenarioDriverError(
         `there is no protocol ${spec.protocol}: write ${listProtocolNames().join(' or ')}`,
@@ -92,27 +92,27 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
         `${protocol.name} needs ${protocol.voters.min} to ${protocol.voters.max} nodes`,
       );
     }
-    const cluster = this.#build(spec, protocol, parseOptions(protocol, spec.options));
-    this.#cluster = cluster;
-    for (const node of cluster.nodes.values()) this.#start(node);
+    const cluster = this.build(spec, protocol, parseOptions(protocol, spec.options));
+    this.cluster = cluster;
+    for (const node of cluster.nodes.values()) this.start(node);
     return [...cluster.nodes.keys()];
   }
 
   async act(action: ScenarioDriverAction): Promise<readonly HeldMessage[]> {
-    const { nodes, router } = this.#opened();
+    const { nodes, router } = this.opened();
     switch (action.type) {
       case 'crash':
-        this.#crash(this.#node(action.node), action.survivingWrites);
+        this.crash(this.node(action.node), action.survivingWrites);
         return [];
       case 'restart': {
-        const node = this.#node(action.node);
+        const node = this.node(action.node);
         if (node.up) throw new ScenarioDriverError(`${node.id} is up: only a crashed node can be restarted`);
-        this.#start(node);
+        this.start(node);
         return [];
       }
       case 'setCuts':
-        this.#cuts = action.cuts;
-        for (const node of nodes.values()) this.#applyCuts(node);
+        this.cuts = action.cuts;
+        for (const node of nodes.values()) this.applyCuts(node);
         return [];
       case 'hold':
         router.hold(action.filter);
@@ -125,20 +125,20 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
       case 'drop':
         return router.handle(action.type, action.filter, action.first);
       case 'fire':
-        this.#fire(this.#node(action.node), action.timer);
+        this.fire(this.node(action.node), action.timer);
         return [];
       case 'slowClock': {
-        const { clock } = this.#node(action.node);
+        const { clock } = this.node(action.node);
         if (clock === undefined)
           throw new ScenarioDriverError(`${action.node} is down: restart it before slowing its clock`);
         clock.setTimeScale(action.percent / 100);
         return [];
       }
       case 'slowDisk':
-        this.#writeMs.set(action.node, action.writeMs);
+        this.writeMs.set(action.node, action.writeMs);
         return [];
       case 'failWrite':
-        this.#failWrite(this.#node(action.node));
+        this.failWrite(this.node(action.node));
         return [];
       default:
         return unreachable(action);
@@ -146,9 +146,9 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   request(id: NodeId, command: Command, done: (answer: ScenarioRequestAnswer) => void): void {
-    const node = this.#node(id);
+    const node = this.node(id);
     if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
-    const { kind: what } = this.#opened();
+    const { kind: what } = this.opened();
     if (what !== 'log')
       throw new ScenarioDriverError(`this protocol has no store: ${supportedRequest[what]}`);
     const kind = isReadCommand(command) ? 'read' : 'propose';
@@ -161,9 +161,9 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     value: Json,
     done: (answer: ScenarioRequestAnswer) => void,
   ): void {
-    const node = this.#node(id);
+    const node = this.node(id);
     if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
-    const { kind } = this.#opened();
+    const { kind } = this.opened();
     if (kind !== (what === 'propose' ? 'decision' : 'broadcast'))
       throw new ScenarioDriverError(`this protocol does not support ${what}: ${supportedRequest[kind]}`);
     node.request('propose', encodeValue(value), scenarioRun, (answer) => {
@@ -174,30 +174,30 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
 
   async run(untilMs: number, done: () => boolean): Promise<boolean> {
     // Advance time to the end of the step even if no event is due.
-    this.#scheduler.schedule(untilMs - this.nowMs, () => undefined);
+    this.scheduler.schedule(untilMs - this.nowMs, () => undefined);
     for (let events = 0; this.violation === null; events++) {
       if (done()) return true;
       if (events >= maxEvents)
         throw new ScenarioDriverError(`more than ${maxEvents} events in one step: run for less time`);
-      if (!this.#scheduler.runNext(untilMs)) return false;
+      if (!this.scheduler.runNext(untilMs)) return false;
     }
     return false;
   }
 
   async settle(untilMs: number): Promise<boolean> {
-    const { nodes, router } = this.#opened();
+    const { nodes, router } = this.opened();
     for (;;) {
       // Events due at this instant may start another write.
       await this.run(this.nowMs, () => false);
       if (this.violation !== null) return false;
       const writes = [...nodes.values()].reduce((sum, { disk }) => sum + disk.pendingWrites, 0);
       if (router.inTransit + writes === 0) return true;
-      if (!this.#scheduler.runNext(untilMs)) return false;
+      if (!this.scheduler.runNext(untilMs)) return false;
     }
   }
 
   inspect(id: NodeId): ObservableNodeState {
-    const { runtime } = this.#node(id);
+    const { runtime } = this.node(id);
     const instance = runtime?.run(scenarioRun)?.instance(serverInstanceName);
     if (instance?.running !== true) {
       return { up: runtime !== null, observation: null, digest: null, value: () => null };
@@ -214,28 +214,32 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   kindsSent(): ReadonlySet<string> {
-    return this.#cluster?.router.kinds ?? new Set();
+    return this.cluster?.router.kinds ?? new Set();
   }
 
   takeEvents(): readonly TimedTraceEvent[] {
-    const seen = this.#events;
-    this.#events = [];
+    const seen = this.events;
+    this.events = [];
     return seen;
   }
 
-  #opened(): OpenCluster {
-    if (this.#cluster === null) throw new ScenarioDriverError('there is no cluster yet');
-    return this.#cluster;
+  private opened(): OpenCluster {
+    if (this.cluster === null) throw new ScenarioDriverError('there is no cluster yet');
+    return this.cluster;
   }
 
-  #node(id: NodeId): VirtualNode {
-    const node = this.#opened().nodes.get(id);
+  private node(id: NodeId): VirtualNode {
+    const node = this.opened().nodes.get(id);
     if (node === undefined) throw new ScenarioDriverError(`there is no node ${id}`);
     return node;
   }
 
-  #build({ nodes: count, seed }: ScenarioClusterSpec, protocol: AnyProtocol, options: unknown): OpenCluster {
-    const scheduler = this.#scheduler;
+  private build(
+    { nodes: count, seed }: ScenarioClusterSpec,
+    protocol: AnyProtocol,
+    options: unknown,
+  ): OpenCluster {
+    const scheduler = this.scheduler;
     const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
     const monitor = new InvariantMonitor(protocol, ids, options, () => scheduler.nowMs);
     const nodes = new Map<NodeId, VirtualNode>();
@@ -255,7 +259,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
         seed: seed * 31 + i,
         scheduler,
         spec: () => createSimulatedRunSpec(scenarioRun, protocol, ids, options),
-        flushMs: () => this.#writeMs.get(id) ?? defaultWriteMs,
+        flushMs: () => this.writeMs.get(id) ?? defaultWriteMs,
         send: (to, frame) => router.send(id, to, frame),
         onStep: (_node, instance, state, event, effects) => {
           if (instance === serverInstanceName) monitor.afterStep(id, state, event, effects);
@@ -270,7 +274,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
             reason: `${why}: ${cause.stack}`,
           });
         },
-        onTrace: (events) => this.#recordEvents(events),
+        onTrace: (events) => this.recordEvents(events),
         onStartOrCrash: () => links.update(),
       });
       nodes.set(id, node);
@@ -278,12 +282,12 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     return { kind: protocol.kind, nodes, router, monitor };
   }
 
-  #start(node: VirtualNode): void {
+  private start(node: VirtualNode): void {
     node.start();
-    this.#applyCuts(node);
+    this.applyCuts(node);
   }
 
-  #crash(node: VirtualNode, survivingWrites: number): void {
+  private crash(node: VirtualNode, survivingWrites: number): void {
     if (!node.up) throw new ScenarioDriverError(`${node.id} is down already`);
     const { pendingWrites } = node.disk;
     if (survivingWrites > pendingWrites) {
@@ -292,23 +296,23 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
       );
     }
     node.crash(survivingWrites);
-    this.#opened().monitor.afterCrash(node.id);
+    this.opened().monitor.afterCrash(node.id);
   }
 
-  #applyCuts(node: VirtualNode): void {
-    const entries = this.#cuts.map(({ from, to }) => ({
+  private applyCuts(node: VirtualNode): void {
+    const entries = this.cuts.map(({ from, to }) => ({
       id: `cut ${from} ${to}`,
       fault: { kind: 'cut' as const, from, to },
     }));
     node.runtime?.setFaults(scenarioRun, entries);
   }
 
-  #failWrite(node: VirtualNode): void {
+  private failWrite(node: VirtualNode): void {
     if (!node.up) throw new ScenarioDriverError(`${node.id} is down: it writes nothing`);
     node.disk.failNext();
   }
 
-  #fire(node: VirtualNode, timer: string): void {
+  private fire(node: VirtualNode, timer: string): void {
     const instance = node.runtime?.run(scenarioRun)?.instance(serverInstanceName);
     if (instance?.fireTimer(timer) === true) return;
     const running = Object.keys(instance?.timers() ?? {});
@@ -317,9 +321,9 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     );
   }
 
-  #recordEvents(events: readonly TraceEvent[]): void {
+  private recordEvents(events: readonly TraceEvent[]): void {
     // Use machine time, because a node's cluster time restarts with each incarnation.
-    for (const event of events) this.#events.push({ atMs: event.wallMs, event });
+    for (const event of events) this.events.push({ atMs: event.wallMs, event });
   }
 }
 

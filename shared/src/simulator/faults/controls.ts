@@ -42,14 +42,14 @@ export type PlaybackFaultDependencies = {
  * never, so that the nodes' clocks disagree. All invariants must still hold.
  */
 export class PlaybackFaultInjector {
-  readonly #context: PlaybackFaultDependencies;
+  private readonly context: PlaybackFaultDependencies;
   /** The newest speed, pause and stop settings that each node has applied. */
-  readonly #applied = new Map<VirtualNode, Settings & { readonly version: number }>();
-  #isBusy = false;
-  #latest = { ...normal, version: 0 };
+  private readonly applied = new Map<VirtualNode, Settings & { readonly version: number }>();
+  private isBusy = false;
+  private latest = { ...normal, version: 0 };
 
   constructor(context: PlaybackFaultDependencies) {
-    this.#context = context;
+    this.context = context;
   }
 
   /**
@@ -57,9 +57,9 @@ export class PlaybackFaultInjector {
    * earlier command is in effect, because overlapping commands would keep the cluster leaderless.
    */
   operate({ command, speed, forMs, seed }: Extract<InjectedFault, { readonly type: 'control' }>): void {
-    if (this.#isBusy) return;
-    this.#isBusy = true;
-    const { world, later } = this.#context;
+    if (this.isBusy) return;
+    this.isBusy = true;
+    const { world, later } = this.context;
     const random = seedRandom(seed, 'controls');
     const begin = {
       speed: { speed },
@@ -67,20 +67,20 @@ export class PlaybackFaultInjector {
       stop: { isStopped: true },
     }[command];
     const { leader, nodes } = world;
-    this.#broadcast(random, begin, leader !== null && nextBoolean(random, 0.25) ? [leader] : nodes);
-    later(forMs, () => this.#revert(random));
+    this.broadcast(random, begin, leader !== null && nextBoolean(random, 0.25) ? [leader] : nodes);
+    later(forMs, () => this.revert(random));
     later(forMs + missedMs, () => {
       this.reset();
-      this.#isBusy = false;
+      this.isBusy = false;
     });
     if (nextBoolean(random, 0.25))
       later(sampleUniform(random, 0, forMs), () =>
-        this.#broadcast(random, { speed: pickRandom(random, [1, speed]) }, nodes),
+        this.broadcast(random, { speed: pickRandom(random, [1, speed]) }, nodes),
       );
     if (command !== 'pause') return;
     // Steps continue after the resume, for the nodes that missed it.
     for (let i = 0; i < stepsPerPause; i++)
-      later(sampleUniform(random, 0, forMs + missedMs / 2), () => this.#step(random));
+      later(sampleUniform(random, 0, forMs + missedMs / 2), () => this.step(random));
   }
 
   /**
@@ -88,17 +88,17 @@ export class PlaybackFaultInjector {
    * ignored.
    */
   reset(): void {
-    this.#latest = { ...normal, version: this.#latest.version + 1 };
-    for (const node of this.#applied.keys()) this.#apply(node, this.#latest);
+    this.latest = { ...normal, version: this.latest.version + 1 };
+    for (const node of this.applied.keys()) this.apply(node, this.latest);
   }
 
-  #broadcast(random: RandomState, change: Partial<Settings>, receivers: readonly VirtualNode[]): void {
-    const settings = { ...this.#latest, ...change, version: this.#latest.version + 1 };
-    this.#latest = settings;
+  private broadcast(random: RandomState, change: Partial<Settings>, receivers: readonly VirtualNode[]): void {
+    const settings = { ...this.latest, ...change, version: this.latest.version + 1 };
+    this.latest = settings;
     for (const node of receivers) {
       if (nextBoolean(random, 0.05)) continue;
       const lagMs = nextBoolean(random, 0.85) ? 0 : sampleLogUniform(random, 1, 2_000);
-      this.#context.later(lagMs, () => this.#apply(node, settings));
+      this.context.later(lagMs, () => this.apply(node, settings));
     }
   }
 
@@ -106,10 +106,10 @@ export class PlaybackFaultInjector {
    * Sends the command that restores normal speed. Usually withholds it from the leader and then isolates the
    * leader. This tests leases, because the leader's clock then lags behind the others.
    */
-  #revert(random: RandomState): void {
-    const { world, later, isolate } = this.#context;
+  private revert(random: RandomState): void {
+    const { world, later, isolate } = this.context;
     const leader = nextBoolean(random, 0.75) ? world.leader : null;
-    this.#broadcast(
+    this.broadcast(
       random,
       normal,
       world.nodes.filter((node) => node !== leader),
@@ -117,7 +117,7 @@ export class PlaybackFaultInjector {
     if (leader === null) return;
     later(pickRandom(random, [0, sampleUniform(random, 0, 1_000)]), () => {
       isolate(leader, sampleUniform(random, 500, missedMs));
-      if (nextBoolean(random, 0.5)) this.#reloadAllBut(leader);
+      if (nextBoolean(random, 0.5)) this.reloadAllBut(leader);
     });
   }
 
@@ -125,31 +125,31 @@ export class PlaybackFaultInjector {
    * Restarts every running node except the leader, as a page reload would. This tests that they still honour
    * the lease that they granted before the restart.
    */
-  #reloadAllBut(leader: VirtualNode): void {
-    const { world } = this.#context;
+  private reloadAllBut(leader: VirtualNode): void {
+    const { world } = this.context;
     for (const node of world.nodes) {
       if (node === leader || !node.up) continue;
       world.crash(node, 0);
-      this.#apply(node, this.#latest);
-      if (!this.#latest.isStopped) node.start();
+      this.apply(node, this.latest);
+      if (!this.latest.isStopped) node.start();
     }
   }
 
-  #apply(node: VirtualNode, settings: Settings & { readonly version: number }): void {
-    const before = this.#applied.get(node);
+  private apply(node: VirtualNode, settings: Settings & { readonly version: number }): void {
+    const before = this.applied.get(node);
     if (before !== undefined && before.version >= settings.version) return;
-    this.#applied.set(node, settings);
+    this.applied.set(node, settings);
     node.setSpeed(settings.speed, settings.isPaused);
     if (settings.isStopped && node.up) {
       // A stopped run keeps its disk, as when a tab leaves a group and later returns to it.
       node.runtime?.stopRun(simulatedRunId);
-      this.#context.world.crash(node, Number.POSITIVE_INFINITY);
+      this.context.world.crash(node, Number.POSITIVE_INFINITY);
     } else if (!settings.isStopped && before?.isStopped === true) node.start();
   }
 
   /** Delivers or drops one waiting message, or fires one timer, at a paused node. */
-  #step(random: RandomState): void {
-    const paused = this.#context.world.nodes.filter((node) => this.#applied.get(node)?.isPaused);
+  private step(random: RandomState): void {
+    const paused = this.context.world.nodes.filter((node) => this.applied.get(node)?.isPaused);
     if (paused.length === 0) return;
     pickRandom(random, paused).step(simulatedRunId, (run): ManualStep | null => {
       const messages = run.waitingMessages();

@@ -41,35 +41,35 @@ type Message = Extract<Frame, { kind: 'message' }>;
  * snapshots. In a consensus protocol it also poses as a server (`ServerImpostor`).
  */
 export class HostileClient {
-  readonly #world: SimulatedCluster;
-  readonly #protocol: AnyProtocol;
-  readonly #random: RandomState;
+  private readonly world: SimulatedCluster;
+  private readonly protocol: AnyProtocol;
+  private readonly random: RandomState;
   /** The client-only node through which the attacker sends requests. Null if the protocol has no clients. */
-  readonly #guest: VirtualNode | null;
-  readonly #corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
-  readonly #sentMessages: Message[] = [];
-  #active = true;
-  #transfers = 0;
+  private readonly guest: VirtualNode | null;
+  private readonly corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
+  private readonly sentMessages: Message[] = [];
+  private active = true;
+  private transfers = 0;
 
   constructor(world: SimulatedCluster, protocol: AnyProtocol, seed: number) {
-    this.#world = world;
-    this.#protocol = protocol;
-    this.#random = seedRandom(seed, 'hostile client');
+    this.world = world;
+    this.protocol = protocol;
+    this.random = seedRandom(seed, 'hostile client');
     const hasClient = protocol.instances.client !== undefined;
-    this.#guest = hasClient ? world.addGuest(guestId, (to, frame) => this.#send(to, frame)) : null;
-    this.#repeat(this.#random, () => this.#attack());
+    this.guest = hasClient ? world.addGuest(guestId, (to, frame) => this.send(to, frame)) : null;
+    this.repeat(this.random, () => this.attack());
     // Every participant of a broadcast is a server, and is trusted.
     if (protocol.kind === 'broadcast') return;
     const random = seedRandom(seed, 'impostor');
     const impostor = new ServerImpostor(world, protocol, guestId, random);
-    this.#repeat(random, () => impostor.attack());
+    this.repeat(random, () => impostor.attack());
   }
 
-  #repeat(random: RandomState, attack: () => void): void {
+  private repeat(random: RandomState, attack: () => void): void {
     const meanMs = pickRandom(random, [10, 50, 200]);
     const attackLater = (): void =>
-      void this.#world.scheduler.schedule(sampleExponential(random, meanMs), () => {
-        if (!this.#active) return;
+      void this.world.scheduler.schedule(sampleExponential(random, meanMs), () => {
+        if (!this.active) return;
         attack();
         attackLater();
       });
@@ -77,73 +77,73 @@ export class HostileClient {
   }
 
   stop(): void {
-    this.#active = false;
+    this.active = false;
   }
 
-  #attack(): void {
-    const to = pickRandom(this.#random, this.#world.nodes);
-    switch (nextInt(this.#random, 0, 3)) {
+  private attack(): void {
+    const to = pickRandom(this.random, this.world.nodes);
+    switch (nextInt(this.random, 0, 3)) {
       case 0:
-        return this.#inject(to, this.#garbage());
+        return this.inject(to, this.garbage());
       case 1:
-        return this.#announce(to);
+        return this.announce(to);
       default: {
-        const target = this.#guest !== null && nextBoolean(this.#random, 0.7) ? this.#guest : to;
+        const target = this.guest !== null && nextBoolean(this.random, 0.7) ? this.guest : to;
         // A broadcast protocol treats payloads as opaque, so there is nothing to attack.
-        if (this.#protocol.kind !== 'log') return;
-        if (this.#protocol.voters.canChange && nextBoolean(this.#random, 0.2)) return this.#requestTakeover();
-        const kind = nextBoolean(this.#random, 0.7) ? 'propose' : 'read';
-        return target.request(kind, hostileOperation(this.#random), simulatedRunId, () => undefined);
+        if (this.protocol.kind !== 'log') return;
+        if (this.protocol.voters.canChange && nextBoolean(this.random, 0.2)) return this.requestTakeover();
+        const kind = nextBoolean(this.random, 0.7) ? 'propose' : 'read';
+        return target.request(kind, hostileOperation(this.random), simulatedRunId, () => undefined);
       }
     }
   }
 
   /** Attempts an administrator-only request: to make one node the only voter, or to transfer leadership. */
-  #requestTakeover(): void {
-    const { id } = pickRandom(this.#random, this.#world.nodes);
-    const action = pickRandom(this.#random, [
+  private requestTakeover(): void {
+    const { id } = pickRandom(this.random, this.world.nodes);
+    const action = pickRandom(this.random, [
       { kind: 'reconfigure', voters: [id] },
       { kind: 'transferLeadership', to: id },
     ] as const);
-    this.#guest?.control(action, simulatedRunId, () => undefined);
+    this.guest?.control(action, simulatedRunId, () => undefined);
   }
 
   /**
    * Sends a forged snapshot to `node`. It uses the attacker's own id, because real links authenticate the
    * sender.
    */
-  #announce(node: VirtualNode): void {
-    const frame = this.#snapshot();
+  private announce(node: VirtualNode): void {
+    const frame = this.snapshot();
     if (frame !== null) node.receive(guestId, frame);
   }
 
-  #inject(node: VirtualNode, frame: Uint8Array | null): void {
-    const from = nextBoolean(this.#random, 0.5) ? guestId : pickRandom(this.#random, this.#world.nodes).id;
+  private inject(node: VirtualNode, frame: Uint8Array | null): void {
+    const from = nextBoolean(this.random, 0.5) ? guestId : pickRandom(this.random, this.world.nodes).id;
     if (frame !== null) node.receive(from, frame);
   }
 
   /** Sends a frame that the attacker's protocol client produced, or a randomly mutated version of it. */
-  #send(to: NodeId, frame: Uint8Array): void {
-    const { network } = this.#world;
-    this.#corpus.push(frame);
-    if (this.#corpus.length > maxCorpusSize) this.#corpus.shift();
+  private send(to: NodeId, frame: Uint8Array): void {
+    const { network } = this.world;
+    this.corpus.push(frame);
+    if (this.corpus.length > maxCorpusSize) this.corpus.shift();
     const message = decodeFrame(frame);
     if (message.kind !== 'message') return network.send(guestId, to, frame);
-    this.#sentMessages.push(message);
-    if (this.#sentMessages.length > maxCorpusSize) this.#sentMessages.shift();
-    const isChanged = this.#active && nextBoolean(this.#random, 0.5);
-    network.send(guestId, to, isChanged ? encodeFrame(this.#mutate(message)) : frame);
+    this.sentMessages.push(message);
+    if (this.sentMessages.length > maxCorpusSize) this.sentMessages.shift();
+    const isChanged = this.active && nextBoolean(this.random, 0.5);
+    network.send(guestId, to, isChanged ? encodeFrame(this.mutate(message)) : frame);
   }
 
   /** Returns a mutated message that still parses, or the original if five attempts find none. */
-  #mutate(message: Message): Message {
+  private mutate(message: Message): Message {
     for (let tries = 0; tries < 5; tries++) {
-      const as = nextBoolean(this.#random, 0.2) ? pickRandom(this.#random, this.#world.nodes).id : guestId;
-      const body = nextBoolean(this.#random, 0.5)
-        ? mutateValue(this.#random, message.body, pickRandom(this.#random, this.#sentMessages).body)
-        : this.#withOtherCommands(message.body, as);
-      const read = this.#read({ ...message, body });
-      if (read !== null) return { ...message, body: signMessagePartsAs(guestId, this.#protocol, read) };
+      const as = nextBoolean(this.random, 0.2) ? pickRandom(this.random, this.world.nodes).id : guestId;
+      const body = nextBoolean(this.random, 0.5)
+        ? mutateValue(this.random, message.body, pickRandom(this.random, this.sentMessages).body)
+        : this.withOtherCommands(message.body, as);
+      const read = this.read({ ...message, body });
+      if (read !== null) return { ...message, body: signMessagePartsAs(guestId, this.protocol, read) };
     }
     return message;
   }
@@ -153,31 +153,31 @@ export class HostileClient {
    * come from the node `as`. A forged request gets an unused id, so that this node cannot mistake the answer
    * for its own.
    */
-  #withOtherCommands(value: unknown, as: NodeId): unknown {
+  private withOtherCommands(value: unknown, as: NodeId): unknown {
     if (value instanceof Uint8Array) {
-      const owner = pickRandom(this.#random, this.#world.nodes);
-      const inTheNameOf = nextBoolean(this.#random, 0.5) ? guestId : owner.id;
-      return otherCommand(this.#random, value, inTheNameOf, sessionOf(owner));
+      const owner = pickRandom(this.random, this.world.nodes);
+      const inTheNameOf = nextBoolean(this.random, 0.5) ? guestId : owner.id;
+      return otherCommand(this.random, value, inTheNameOf, sessionOf(owner));
     }
     if (value === guestId) return as;
-    if (Array.isArray(value)) return value.map((held) => this.#withOtherCommands(held, as));
+    if (Array.isArray(value)) return value.map((held) => this.withOtherCommands(held, as));
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(
       Object.entries(value).map(([name, held]) => [
         name,
         name === 'request' && typeof held === 'number' && as !== guestId
           ? held + unusedRequestOffset
-          : this.#withOtherCommands(held, as),
+          : this.withOtherCommands(held, as),
       ]),
     );
   }
 
   /** Returns fuzzed bytes, or null if they happen to be a valid message. */
-  #garbage(): Uint8Array | null {
-    const bytes = generateMalformedBytes(this.#random, this.#corpus, 1);
+  private garbage(): Uint8Array | null {
+    const bytes = generateMalformedBytes(this.random, this.corpus, 1);
     try {
       const frame = decodeFrame(bytes);
-      return frame.kind === 'message' && this.#read(frame) !== null ? null : bytes;
+      return frame.kind === 'message' && this.read(frame) !== null ? null : bytes;
     } catch (error) {
       if (isValidationError(error)) return bytes;
       throw error;
@@ -188,26 +188,26 @@ export class HostileClient {
    * Returns a frame with a forged snapshot of random bytes. Its header is copied from one of the attacker's
    * earlier messages, so the result is null until one has been sent.
    */
-  #snapshot(): Uint8Array | null {
-    const messages = this.#sentMessages.filter(({ to }) => to === 'server');
+  private snapshot(): Uint8Array | null {
+    const messages = this.sentMessages.filter(({ to }) => to === 'server');
     if (messages.length === 0) return null;
-    this.#transfers += 1;
-    const data = randomBytes(this.#random, 50);
+    this.transfers += 1;
+    const data = randomBytes(this.random, 50);
     return encodeFrame({
       kind: 'snapshotChunk',
       run: simulatedRunId,
       to: 'server',
-      transfer: this.#transfers,
+      transfer: this.transfers,
       offset: 0,
       total: data.length,
       data,
-      announcement: pickRandom(this.#random, messages).body,
+      announcement: pickRandom(this.random, messages).body,
     });
   }
 
-  #read({ body, to }: Message): unknown {
+  private read({ body, to }: Message): unknown {
     try {
-      return this.#protocol.parseMessage(body, to);
+      return this.protocol.parseMessage(body, to);
     } catch (error) {
       if (isValidationError(error)) return null;
       throw error;

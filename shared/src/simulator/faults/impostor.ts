@@ -23,46 +23,46 @@ type Captured = { readonly to: NodeId; readonly frame: Frame };
  * one.
  */
 export class ServerImpostor {
-  readonly #world: SimulatedCluster;
-  readonly #protocol: AnyProtocol;
-  readonly #self: NodeId;
-  readonly #random: RandomState;
-  readonly #captured = new Map<string, readonly Captured[]>();
+  private readonly world: SimulatedCluster;
+  private readonly protocol: AnyProtocol;
+  private readonly self: NodeId;
+  private readonly random: RandomState;
+  private readonly captured = new Map<string, readonly Captured[]>();
 
   constructor(world: SimulatedCluster, protocol: AnyProtocol, self: NodeId, random: RandomState) {
-    this.#world = world;
-    this.#protocol = protocol;
-    this.#self = self;
-    this.#random = random;
-    world.onSend = (to, frame) => this.#capture(to, decodeFrame(frame));
+    this.world = world;
+    this.protocol = protocol;
+    this.self = self;
+    this.random = random;
+    world.onSend = (to, frame) => this.capture(to, decodeFrame(frame));
   }
 
   /** Sends one forged frame, either to the receiver of the original or to every node. */
   attack(): void {
-    if (this.#captured.size === 0) return;
-    const { to, frame } = pickRandom(this.#random, pickRandom(this.#random, [...this.#captured.values()]));
+    if (this.captured.size === 0) return;
+    const { to, frame } = pickRandom(this.random, pickRandom(this.random, [...this.captured.values()]));
     const forged = encodeFrame(
-      frame.kind === 'message' ? { ...frame, body: this.#forge(frame.body, frame.to) } : frame,
+      frame.kind === 'message' ? { ...frame, body: this.forge(frame.body, frame.to) } : frame,
     );
-    const isForAll = nextBoolean(this.#random, 0.5);
-    for (const node of this.#world.nodes) if (isForAll || node.id === to) node.receive(this.#self, forged);
+    const isForAll = nextBoolean(this.random, 0.5);
+    for (const node of this.world.nodes) if (isForAll || node.id === to) node.receive(this.self, forged);
   }
 
-  #capture(to: NodeId, frame: Frame): void {
-    const type = frame.kind === 'message' ? this.#protocol.describe(frame.body).kind : frame.kind;
-    this.#captured.set(type, [...(this.#captured.get(type) ?? []), { to, frame }].slice(-maxFramesPerType));
+  private capture(to: NodeId, frame: Frame): void {
+    const type = frame.kind === 'message' ? this.protocol.describe(frame.body).kind : frame.kind;
+    this.captured.set(type, [...(this.captured.get(type) ?? []), { to, frame }].slice(-maxFramesPerType));
   }
 
   /**
    * Returns a randomly altered copy of the message, signed by this node, or the original if the copy would
    * not parse.
    */
-  #forge(message: unknown, instance: string): unknown {
-    const variant = nextBoolean(this.#random, 0.7)
-      ? this.#advance(message, nextInt(this.#random, 0, 3))
-      : mutateValue(this.#random, message, message);
+  private forge(message: unknown, instance: string): unknown {
+    const variant = nextBoolean(this.random, 0.7)
+      ? this.advance(message, nextInt(this.random, 0, 3))
+      : mutateValue(this.random, message, message);
     try {
-      return signMessagePartsAs(this.#self, this.#protocol, this.#protocol.parseMessage(variant, instance));
+      return signMessagePartsAs(this.self, this.protocol, this.protocol.parseMessage(variant, instance));
     } catch (error) {
       if (isValidationError(error)) return message;
       throw error;
@@ -73,14 +73,14 @@ export class ServerImpostor {
    * Returns a copy of a message that looks newer, because some of its numbers are increased by `step`. Some
    * `signer` fields are also changed to this node.
    */
-  #advance(value: unknown, step: number): unknown {
-    if (typeof value === 'number') return nextBoolean(this.#random, 0.6) ? value + step : value;
-    if (Array.isArray(value)) return value.map((item) => this.#advance(item, step));
+  private advance(value: unknown, step: number): unknown {
+    if (typeof value === 'number') return nextBoolean(this.random, 0.6) ? value + step : value;
+    if (Array.isArray(value)) return value.map((item) => this.advance(item, step));
     if (typeof value !== 'object' || value === null || value instanceof Uint8Array) return value;
     return Object.fromEntries(
       Object.entries(value).map(([name, field]) => [
         name,
-        name === 'signer' && nextBoolean(this.#random, 0.5) ? this.#self : this.#advance(field, step),
+        name === 'signer' && nextBoolean(this.random, 0.5) ? this.self : this.advance(field, step),
       ]),
     );
   }

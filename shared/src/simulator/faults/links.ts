@@ -16,16 +16,16 @@ const maxNoticeDelayMs = 60;
  * end notices a change after its own random delay.
  */
 export class VirtualLinks {
-  readonly #scheduler: Scheduler;
-  readonly #random: RandomState;
-  readonly #ends: () => readonly LinkEndpoint[];
-  readonly #isCut: (from: NodeId, to: NodeId) => boolean;
-  readonly #connected = new Set<string>();
+  private readonly scheduler: Scheduler;
+  private readonly random: RandomState;
+  private readonly ends: () => readonly LinkEndpoint[];
+  private readonly isCut: (from: NodeId, to: NodeId) => boolean;
+  private readonly connected = new Set<string>();
   /**
    * For each end of a link, the time at which its latest up or down notification is due. Used to keep
    * notifications in order.
    */
-  readonly #dueMs = new Map<string, number>();
+  private readonly dueMs = new Map<string, number>();
 
   constructor(
     scheduler: Scheduler,
@@ -33,35 +33,35 @@ export class VirtualLinks {
     ends: () => readonly LinkEndpoint[],
     isCut: (from: NodeId, to: NodeId) => boolean,
   ) {
-    this.#scheduler = scheduler;
-    this.#random = random;
-    this.#ends = ends;
-    this.#isCut = isCut;
+    this.scheduler = scheduler;
+    this.random = random;
+    this.ends = ends;
+    this.isCut = isCut;
   }
 
   /** Re-evaluates every pair of nodes. Call it whenever a node or a cut changes. */
   update(): void {
-    const ends = this.#ends();
+    const ends = this.ends();
     ends.forEach((a, i) => {
-      for (const b of ends.slice(i + 1)) this.#updatePair(a, b);
+      for (const b of ends.slice(i + 1)) this.updatePair(a, b);
     });
   }
 
-  #updatePair(a: LinkEndpoint, b: LinkEndpoint): void {
+  private updatePair(a: LinkEndpoint, b: LinkEndpoint): void {
     const pair = `${a.id} ${b.id}`;
-    const isConnected = a.up && b.up && !(this.#isCut(a.id, b.id) && this.#isCut(b.id, a.id));
-    if (isConnected === this.#connected.has(pair)) return;
-    if (isConnected) this.#connected.add(pair);
-    else this.#connected.delete(pair);
-    this.#notice(a, b.id, isConnected);
-    this.#notice(b, a.id, isConnected);
+    const isConnected = a.up && b.up && !(this.isCut(a.id, b.id) && this.isCut(b.id, a.id));
+    if (isConnected === this.connected.has(pair)) return;
+    if (isConnected) this.connected.add(pair);
+    else this.connected.delete(pair);
+    this.notice(a, b.id, isConnected);
+    this.notice(b, a.id, isConnected);
   }
 
-  #notice(end: LinkEndpoint, peer: NodeId, up: boolean): void {
+  private notice(end: LinkEndpoint, peer: NodeId, up: boolean): void {
     const key = `${end.id} ${peer}`;
-    const { nowMs } = this.#scheduler;
-    const dueMs = Math.max(nowMs + nextFloat(this.#random) * maxNoticeDelayMs, this.#dueMs.get(key) ?? 0);
-    this.#dueMs.set(key, dueMs);
-    this.#scheduler.schedule(dueMs - nowMs, () => end.link(peer, up));
+    const { nowMs } = this.scheduler;
+    const dueMs = Math.max(nowMs + nextFloat(this.random) * maxNoticeDelayMs, this.dueMs.get(key) ?? 0);
+    this.dueMs.set(key, dueMs);
+    this.scheduler.schedule(dueMs - nowMs, () => end.link(peer, up));
   }
 }

@@ -73,72 +73,72 @@ export function sampleMembershipPlan(
  * earlier results.
  */
 export class MembershipChangeDriver {
-  readonly #world: SimulatedCluster;
-  readonly #plan: MembershipPlan;
-  readonly #random: RandomState;
-  #active = true;
-  #isGrowing = false;
-  #done = 0;
+  private readonly world: SimulatedCluster;
+  private readonly plan: MembershipPlan;
+  private readonly random: RandomState;
+  private active = true;
+  private isGrowing = false;
+  private succeeded = 0;
 
   constructor(world: SimulatedCluster, plan: MembershipPlan, random: RandomState) {
-    this.#world = world;
-    this.#plan = plan;
-    this.#random = random;
-    if (plan.changeEveryMs > 0) this.#scheduleNext();
+    this.world = world;
+    this.plan = plan;
+    this.random = random;
+    if (plan.changeEveryMs > 0) this.scheduleNext();
   }
 
   /** Number of requests that succeeded. */
   get done(): number {
-    return this.#done;
+    return this.succeeded;
   }
 
   stop(): void {
-    this.#active = false;
+    this.active = false;
   }
 
-  #scheduleNext(): void {
-    this.#world.scheduler.schedule(sampleExponential(this.#random, this.#plan.changeEveryMs), () => {
-      if (!this.#active) return;
-      const node: VirtualNode = pickRandom(this.#random, this.#world.nodes);
-      node.control(this.#sampleAction(), simulatedRunId, (answer) => {
-        if (answer.ok) this.#done += 1;
+  private scheduleNext(): void {
+    this.world.scheduler.schedule(sampleExponential(this.random, this.plan.changeEveryMs), () => {
+      if (!this.active) return;
+      const node: VirtualNode = pickRandom(this.random, this.world.nodes);
+      node.control(this.sampleAction(), simulatedRunId, (answer) => {
+        if (answer.ok) this.succeeded += 1;
       });
-      this.#scheduleNext();
+      this.scheduleNext();
     });
   }
 
-  #sampleAction(): AdminAction {
-    const ids = this.#world.nodes.map(({ id }) => id);
-    if (nextBoolean(this.#random, this.#plan.transferChance)) {
-      return { kind: 'transferLeadership', to: pickRandom(this.#random, ids) };
+  private sampleAction(): AdminAction {
+    const ids = this.world.nodes.map(({ id }) => id);
+    if (nextBoolean(this.random, this.plan.transferChance)) {
+      return { kind: 'transferLeadership', to: pickRandom(this.random, ids) };
     }
-    const voters = this.#plan.isStepwise
-      ? this.#sampleStep(ids)
-      : ids.filter(() => nextBoolean(this.#random, 0.6));
-    return { kind: 'reconfigure', voters: voters.length === 0 ? [pickRandom(this.#random, ids)] : voters };
+    const voters = this.plan.isStepwise
+      ? this.sampleStep(ids)
+      : ids.filter(() => nextBoolean(this.random, 0.6));
+    return { kind: 'reconfigure', voters: voters.length === 0 ? [pickRandom(this.random, ids)] : voters };
   }
 
   /**
    * Returns the current voters with one node added or removed. Usually does not remove the leader, so that
    * the leader ends up as the only voter.
    */
-  #sampleStep(ids: readonly NodeId[]): readonly NodeId[] {
-    const { leader } = this.#world;
-    const now = (leader === null ? null : this.#world.observed(leader.id)?.voters) ?? ids;
-    if (now.length <= 1) this.#isGrowing = true;
-    else if (now.length >= ids.length) this.#isGrowing = false;
-    if (this.#isGrowing)
+  private sampleStep(ids: readonly NodeId[]): readonly NodeId[] {
+    const { leader } = this.world;
+    const now = (leader === null ? null : this.world.observed(leader.id)?.voters) ?? ids;
+    if (now.length <= 1) this.isGrowing = true;
+    else if (now.length >= ids.length) this.isGrowing = false;
+    if (this.isGrowing)
       return [
         ...now,
         pickRandom(
-          this.#random,
+          this.random,
           ids.filter((id) => !now.includes(id)),
         ),
       ];
     const others = now.filter((id) => id !== leader?.id);
     const leaving = pickRandom(
-      this.#random,
-      nextBoolean(this.#random, 0.8) && others.length > 0 ? others : now,
+      this.random,
+      nextBoolean(this.random, 0.8) && others.length > 0 ? others : now,
     );
     return now.filter((id) => id !== leaving);
   }

@@ -33,21 +33,21 @@ export type StablePeriodStarter = (seed: number, ended: () => void) => boolean;
 export class Nemesis {
   /** The scheduled faults that have been injected so far, in order. */
   readonly done: ScheduledFault[] = [];
-  readonly #world: SimulatedCluster;
-  readonly #actions: readonly ScheduledFault[];
-  readonly #beginStablePeriod: StablePeriodStarter;
-  readonly #controls: PlaybackFaultInjector;
-  #next = 0;
-  #active = true;
+  private readonly world: SimulatedCluster;
+  private readonly actions: readonly ScheduledFault[];
+  private readonly beginStablePeriod: StablePeriodStarter;
+  private readonly controls: PlaybackFaultInjector;
+  private next = 0;
+  private active = true;
   /** Start time of the current fault-free (stable) period, or null if none is in progress. */
-  #stableSinceMs: number | null = null;
+  private stableSinceMs: number | null = null;
   /** Total duration of the fault-free (stable) periods that have ended. */
-  #totalStableMs = 0;
+  private totalStableMs = 0;
   /**
    * Callbacks postponed because they fell due during the current fault-free period, each with its offset from
    * the period's start.
    */
-  readonly #waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
+  private readonly waiting: { readonly afterMs: number; readonly act: () => void }[] = [];
 
   /** Creates a fault injector for the scheduled faults in `actions`, which must be sorted by time. */
   constructor(
@@ -55,34 +55,34 @@ export class Nemesis {
     actions: readonly ScheduledFault[],
     beginStablePeriod: StablePeriodStarter = () => false,
   ) {
-    this.#world = world;
-    this.#actions = actions;
-    this.#beginStablePeriod = beginStablePeriod;
-    this.#controls = new PlaybackFaultInjector({
+    this.world = world;
+    this.actions = actions;
+    this.beginStablePeriod = beginStablePeriod;
+    this.controls = new PlaybackFaultInjector({
       world,
-      later: (afterMs, callback) => this.#later(afterMs, callback),
-      isolate: (node, forMs) => this.#cut(this.#linksOf(node), forMs),
+      later: (afterMs, callback) => this.later(afterMs, callback),
+      isolate: (node, forMs) => this.cut(this.linksOf(node), forMs),
     });
-    this.#waitForNext();
+    this.waitForNext();
   }
 
   get isStable(): boolean {
-    return this.#stableSinceMs !== null;
+    return this.stableSinceMs !== null;
   }
 
   /** Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. */
   startStablePeriod(seed: number): void {
-    const { scheduler } = this.#world;
-    if (this.isStable || !this.#beginStablePeriod(seed, () => this.#resume())) return;
-    this.#stableSinceMs = scheduler.nowMs;
+    const { scheduler } = this.world;
+    if (this.isStable || !this.beginStablePeriod(seed, () => this.resume())) return;
+    this.stableSinceMs = scheduler.nowMs;
     // A slow leader outside the stable set would hold back the nodes inside it.
-    this.#controls.reset();
+    this.controls.reset();
   }
 
-  #resume(): void {
-    this.#totalStableMs += this.#world.scheduler.nowMs - (this.#stableSinceMs ?? 0);
-    this.#stableSinceMs = null;
-    for (const { afterMs, act } of this.#waiting.splice(0)) this.#later(afterMs, act);
+  private resume(): void {
+    this.totalStableMs += this.world.scheduler.nowMs - (this.stableSinceMs ?? 0);
+    this.stableSinceMs = null;
+    for (const { afterMs, act } of this.waiting.splice(0)) this.later(afterMs, act);
   }
 
   /**
@@ -90,59 +90,59 @@ export class Nemesis {
    * permanently.
    */
   stop(): void {
-    this.#active = false;
-    this.#controls.reset();
-    this.#world.heal();
+    this.active = false;
+    this.controls.reset();
+    this.world.heal();
   }
 
-  #waitForNext(): void {
-    const action = this.#actions[this.#next];
+  private waitForNext(): void {
+    const action = this.actions[this.next];
     if (action === undefined) return;
-    this.#next += 1;
-    this.#later(action.atMs + this.#totalStableMs - this.#world.scheduler.nowMs, () => {
+    this.next += 1;
+    this.later(action.atMs + this.totalStableMs - this.world.scheduler.nowMs, () => {
       this.done.push(action);
-      this.#world.noteAction(action);
-      this.#inject(action.fault);
-      this.#waitForNext();
+      this.world.noteAction(action);
+      this.inject(action.fault);
+      this.waitForNext();
     });
   }
 
-  #later(afterMs: number, act: () => void): void {
-    const { scheduler } = this.#world;
+  private later(afterMs: number, act: () => void): void {
+    const { scheduler } = this.world;
     scheduler.schedule(afterMs, () => {
-      if (!this.#active) return;
-      if (this.#stableSinceMs === null) act();
-      else this.#waiting.push({ afterMs: scheduler.nowMs - this.#stableSinceMs, act });
+      if (!this.active) return;
+      if (this.stableSinceMs === null) act();
+      else this.waiting.push({ afterMs: scheduler.nowMs - this.stableSinceMs, act });
     });
   }
 
-  #inject(fault: InjectedFault): void {
-    const { network, leader } = this.#world;
+  private inject(fault: InjectedFault): void {
+    const { network, leader } = this.world;
     switch (fault.type) {
       case 'cut':
-        return this.#cut(fault.links, fault.forMs);
+        return this.cut(fault.links, fault.forMs);
       case 'cut-leader':
-        return leader === null ? undefined : this.#cutLeader(leader, fault.forMs);
+        return leader === null ? undefined : this.cutLeader(leader, fault.forMs);
       case 'transfer-leadership':
-        return this.#transferLeadership(fault);
+        return this.transferLeadership(fault);
       case 'clog':
         network.clog(fault.from, fault.to);
-        return this.#later(fault.forMs, () => network.unclog(fault.from, fault.to));
+        return this.later(fault.forMs, () => network.unclog(fault.from, fault.to));
       case 'sleep':
-        return this.#sleep(fault.node === null ? leader : this.#world.node(fault.node), fault);
+        return this.sleep(fault.node === null ? leader : this.world.node(fault.node), fault);
       case 'control':
-        return this.#controls.operate(fault);
+        return this.controls.operate(fault);
       case 'stable-period':
         return this.startStablePeriod(fault.seed);
       default:
-        return this.#injectAtNode(this.#world.node(fault.node), fault);
+        return this.injectAtNode(this.world.node(fault.node), fault);
     }
   }
 
-  #cut(links: readonly DirectedLink[], forMs: number): void {
-    const { network } = this.#world;
+  private cut(links: readonly DirectedLink[], forMs: number): void {
+    const { network } = this.world;
     for (const [from, to] of links) network.cut(from, to);
-    this.#later(forMs, () => {
+    this.later(forMs, () => {
       for (const [from, to] of links) network.uncut(from, to);
     });
   }
@@ -151,9 +151,9 @@ export class Nemesis {
    * Isolates the leader and keeps submitting writes to it, so that its log grows past those of the other
    * nodes.
    */
-  #cutLeader(leader: VirtualNode, forMs: number): void {
-    this.#cut(this.#linksOf(leader), forMs);
-    if (!this.#world.hasLog) return;
+  private cutLeader(leader: VirtualNode, forMs: number): void {
+    this.cut(this.linksOf(leader), forMs);
+    if (!this.world.hasLog) return;
     for (let value = 0; value < forMs / isolatedWriteIntervalMs; value += 1) {
       const write = encodeOperation({ op: 'put', path: '/pending', value });
       leader.request('propose', write, simulatedRunId, () => {
@@ -162,34 +162,37 @@ export class Nemesis {
     }
   }
 
-  #sleep(
+  private sleep(
     node: VirtualNode | null,
     { forMs, offlineMs }: Extract<InjectedFault, { readonly type: 'sleep' }>,
   ): void {
     if (node === null) return;
-    this.#cut(this.#linksOf(node), forMs + offlineMs);
-    node.machine.sleep(this.#world.scheduler.nowMs + forMs);
+    this.cut(this.linksOf(node), forMs + offlineMs);
+    node.machine.sleep(this.world.scheduler.nowMs + forMs);
   }
 
   /**
    * Starts a leadership transfer, if there is a leader. For a protocol that has leases but no transfer, calls
    * `#challengeLease` instead.
    */
-  #transferLeadership({ to, forMs }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
-    const { leader, nodes, scheduler } = this.#world;
+  private transferLeadership({
+    to,
+    forMs,
+  }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
+    const { leader, nodes, scheduler } = this.world;
     const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
-    const successor = leader?.id === to ? next : this.#world.node(to);
+    const successor = leader?.id === to ? next : this.world.node(to);
     if (leader === null || successor === undefined) return;
-    const epoch = this.#world.observed(leader.id)?.epoch ?? 0;
-    if (this.#world.hasLeasesWithoutTransfer) return this.#challengeLease(leader, successor, epoch, forMs);
+    const epoch = this.world.observed(leader.id)?.epoch ?? 0;
+    if (this.world.hasLeasesWithoutTransfer) return this.challengeLease(leader, successor, epoch, forMs);
     leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
       // The invariant checkers verify the outcome.
     });
     const untilMs = scheduler.nowMs + maxHandOverMs;
     const poll = (): void => {
-      const isOver = (this.#world.observed(successor.id)?.epoch ?? 0) > epoch;
-      if (isOver) this.#cut(this.#linksOf(leader), forMs);
-      else if (scheduler.nowMs < untilMs) this.#later(pollIntervalMs, poll);
+      const isOver = (this.world.observed(successor.id)?.epoch ?? 0) > epoch;
+      if (isOver) this.cut(this.linksOf(leader), forMs);
+      else if (scheduler.nowMs < untilMs) this.later(pollIntervalMs, poll);
     };
     poll();
   }
@@ -198,9 +201,9 @@ export class Nemesis {
    * Tests that followers still honour the leader's lease after a restart. It makes `successor` start an
    * election, isolates the leader, and restarts the other nodes.
    */
-  #challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
-    const { nodes, scheduler } = this.#world;
-    this.#cut(
+  private challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
+    const { nodes, scheduler } = this.world;
+    this.cut(
       [
         [leader.id, successor.id],
         [successor.id, leader.id],
@@ -209,40 +212,40 @@ export class Nemesis {
     );
     const untilMs = scheduler.nowMs + maxHandOverMs;
     const restartOthers = (): void => {
-      this.#cut(this.#linksOf(leader), forMs);
+      this.cut(this.linksOf(leader), forMs);
       for (const node of nodes) {
         if (node === leader || node === successor || !node.up) continue;
-        this.#world.crash(node, 0);
+        this.world.crash(node, 0);
         node.start();
       }
     };
     const poll = (): void => {
-      const hasTried = (this.#world.observed(successor.id)?.epoch ?? 0) > epoch;
-      if (hasTried) this.#later(forMs / restartDelayDivisor, restartOthers);
-      else if (scheduler.nowMs < untilMs) this.#later(pollIntervalMs, poll);
+      const hasTried = (this.world.observed(successor.id)?.epoch ?? 0) > epoch;
+      if (hasTried) this.later(forMs / restartDelayDivisor, restartOthers);
+      else if (scheduler.nowMs < untilMs) this.later(pollIntervalMs, poll);
     };
     poll();
   }
 
   /** Returns all links to and from the node. */
-  #linksOf(node: VirtualNode): DirectedLink[] {
-    const others = this.#world.nodes.filter((other) => other !== node);
+  private linksOf(node: VirtualNode): DirectedLink[] {
+    const others = this.world.nodes.filter((other) => other !== node);
     return others.flatMap(({ id }): DirectedLink[] => [
       [node.id, id],
       [id, node.id],
     ]);
   }
 
-  #injectAtNode(node: VirtualNode, fault: Extract<InjectedFault, { readonly node: NodeId }>): void {
-    const world = this.#world;
+  private injectAtNode(node: VirtualNode, fault: Extract<InjectedFault, { readonly node: NodeId }>): void {
+    const world = this.world;
     const untilMs = world.scheduler.nowMs + ('forMs' in fault ? fault.forMs : 0);
     switch (fault.type) {
       case 'crash':
         if (!node.up) return;
         world.crash(node, fault.survivingWrites);
-        return this.#later(fault.downMs, () => node.start());
+        return this.later(fault.downMs, () => node.start());
       case 'fail-write':
-        node.failNextWrite(fault.survivingWrites, () => this.#later(fault.downMs, () => node.start()));
+        node.failNextWrite(fault.survivingWrites, () => this.later(fault.downMs, () => node.start()));
         return;
       case 'stall-disk':
         return node.stallDisk(untilMs);

@@ -12,24 +12,24 @@ type Line = { readonly atMs: number; readonly text: string };
  * slightly late.
  */
 export class TranscriptLog {
-  #lines: Line[] = [];
-  #omittedCount = 0;
+  private entries: Line[] = [];
+  private omittedCount = 0;
 
   add(atMs: number, who: string, text: string): void {
     this.addLine(atMs, formatTranscriptLine(atMs, who, text));
   }
 
   addLine(atMs: number, text: string): void {
-    this.#lines.push({ atMs, text });
-    if (this.#lines.length < maxLines * 2) return;
-    this.#omittedCount += maxLines;
-    this.#lines = this.#lines.slice(maxLines);
+    this.entries.push({ atMs, text });
+    if (this.entries.length < maxLines * 2) return;
+    this.omittedCount += maxLines;
+    this.entries = this.entries.slice(maxLines);
   }
 
   /** Returns all lines so far, sorted by time. */
   lines(): string[] {
-    const lines = this.#lines.toSorted((a, b) => a.atMs - b.atMs).map(({ text }) => text);
-    return this.#omittedCount === 0 ? lines : [`(${this.#omittedCount} earlier lines omitted)`, ...lines];
+    const lines = this.entries.toSorted((a, b) => a.atMs - b.atMs).map(({ text }) => text);
+    return this.omittedCount === 0 ? lines : [`(${this.omittedCount} earlier lines omitted)`, ...lines];
   }
 }
 

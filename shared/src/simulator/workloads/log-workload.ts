@@ -19,9 +19,9 @@ const watchingMs = 5_000;
  * history is linearizable.
  */
 export class LogWorkload implements Workload {
-  readonly #world: SimulatedCluster;
-  readonly #clients: StoreClients;
-  readonly #owners: WatchAndEphemeralClients | null;
+  private readonly world: SimulatedCluster;
+  private readonly clients: StoreClients;
+  private readonly owners: WatchAndEphemeralClients | null;
 
   /**
    * Creates the workload. If `owners` is set, it also simulates ZooKeeper-style clients that watch paths and
@@ -33,26 +33,26 @@ export class LogWorkload implements Workload {
     random: RandomState,
     owners: WatchAndEphemeralClients | null = null,
   ) {
-    this.#world = world;
-    this.#clients = new StoreClients(world, load, random);
-    this.#owners = owners;
+    this.world = world;
+    this.clients = new StoreClients(world, load, random);
+    this.owners = owners;
   }
 
   get operations(): number {
-    return this.#clients.lines.length;
+    return this.clients.lines.length;
   }
 
   get acknowledged(): number {
-    return this.#clients.acknowledged;
+    return this.clients.acknowledged;
   }
 
   probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
-    this.#clients.writeAndRead(node, isWanted, answered);
+    this.clients.writeAndRead(node, isWanted, answered);
   }
 
   stop(): void {
-    this.#clients.stop();
-    this.#owners?.stop();
+    this.clients.stop();
+    this.owners?.stop();
   }
 
   /**
@@ -60,12 +60,12 @@ export class LogWorkload implements Workload {
    * violation takes precedence over any other outcome.
    */
   check(budget: FaultBudget, done: readonly ScheduledFault[]): SeedOutcome {
-    const world = this.#world;
+    const world = this.world;
     const goneCount = world.nodes.length - world.remaining.length;
     const expected = getLivenessExpectation(budget, goneCount);
-    const { answered, readBack } = this.#probeAfterHealing(expected);
-    const open = expected === 'progress' && readBack ? this.#awaitLiveness() : null;
-    if (readBack) this.#owners?.checkSessionsSurvive();
+    const { answered, readBack } = this.probeAfterHealing(expected);
+    const open = expected === 'progress' && readBack ? this.awaitLiveness() : null;
+    if (readBack) this.owners?.checkSessionsSurvive();
     if (world.violationOutcome !== null) return world.violationOutcome;
     if (expected === 'progress' && !readBack) {
       const who = `${answered} of ${world.remaining.length} nodes`;
@@ -87,15 +87,15 @@ export class LogWorkload implements Workload {
         `${invariant} at ${node}, ${healingMs} ms after clients had their answers: ${reason}`,
       );
     }
-    return this.#checkHistory(expected, budget, done);
+    return this.checkHistory(expected, budget, done);
   }
 
   /**
    * Runs the simulation until all liveness properties hold. Returns a violation if one does not hold in time,
    * and otherwise null.
    */
-  #awaitLiveness(): Violation | null {
-    const world = this.#world;
+  private awaitLiveness(): Violation | null {
+    const world = this.world;
     world.run(
       world.scheduler.nowMs + healingMs,
       Number.POSITIVE_INFINITY,
@@ -104,17 +104,17 @@ export class LogWorkload implements Workload {
     return world.atQuiescence();
   }
 
-  #checkHistory(
+  private checkHistory(
     expected: LivenessExpectation,
     { clockBound }: FaultBudget,
     done: readonly ScheduledFault[],
   ): SeedOutcome {
     const exceedsBound =
       clockBound !== null && done.some(({ fault }) => exceedsClockBound(fault, clockBound));
-    const { lines } = this.#clients;
+    const { lines } = this.clients;
     // Reads that may be stale were already checked when they were answered.
     const checked =
-      this.#world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
+      this.world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
     const history = checkLinearizability(checked, { order: 'lines' });
     if (history.verdict === 'linearizable') {
       if (exceedsBound) return { verdict: 'beyond-clock-bound', invariant: null, reason: '' };
@@ -133,24 +133,24 @@ export class LogWorkload implements Workload {
    * Submits one more write at every remaining node and then reads back the latest changes. Returns how many
    * nodes answered the write, and whether all reads were answered.
    */
-  #probeAfterHealing(expected: LivenessExpectation): {
+  private probeAfterHealing(expected: LivenessExpectation): {
     readonly answered: number;
     readonly readBack: boolean;
   } {
-    const world = this.#world;
+    const world = this.world;
     const { remaining } = world;
     let answered = 0;
     let readBack = false;
     for (const node of remaining) {
-      this.#clients.writeOnce(node, () => {
+      this.clients.writeOnce(node, () => {
         answered += 1;
         if (answered < remaining.length) return;
-        this.#clients.readBack(remaining, () => {
+        this.clients.readBack(remaining, () => {
           const [node] = remaining;
-          const owners = this.#owners;
+          const owners = this.owners;
           if (owners === null || node === undefined) readBack = true;
           else
-            this.#clients.listUntil(
+            this.clients.listUntil(
               node,
               '/owned',
               (paths) => owners.isSettled(paths),

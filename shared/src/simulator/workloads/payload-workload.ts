@@ -29,18 +29,18 @@ const maxPaddingBytes = 200;
  * broadcast or propose. Proposals stop once any user has learned the chosen value.
  */
 export class BroadcastOrProposeWorkload implements Workload {
-  readonly #world: SimulatedCluster;
-  readonly #load: Pick<ClientLoad, 'clients' | 'thinkMs' | 'usesHomeNode'>;
-  readonly #random: RandomState;
-  readonly #isDecision: boolean;
+  private readonly world: SimulatedCluster;
+  private readonly load: Pick<ClientLoad, 'clients' | 'thinkMs' | 'usesHomeNode'>;
+  private readonly random: RandomState;
+  private readonly isDecision: boolean;
   /**
    * Whether each simulated user proposes only once. This is set in some single-decree runs, because a retry
    * could hide that the protocol failed to finish the first proposal.
    */
-  readonly #submitsOnce: boolean;
-  #active = true;
-  #operations = 0;
-  #acknowledged = 0;
+  private readonly submitsOnce: boolean;
+  private active = true;
+  private submitted = 0;
+  private accepted = 0;
 
   /** Creates the workload, whose simulated users start submitting at `fromMs`. */
   constructor(
@@ -49,28 +49,28 @@ export class BroadcastOrProposeWorkload implements Workload {
     random: RandomState,
     { kind, fromMs }: { readonly kind: 'broadcast' | 'decision'; readonly fromMs: number },
   ) {
-    this.#world = world;
-    this.#load = load;
-    this.#random = random;
-    this.#isDecision = kind === 'decision';
-    this.#submitsOnce = this.#isDecision && nextBoolean(random, 0.5);
-    for (let client = 0; client < load.clients; client++) this.#scheduleNext(client, fromMs);
+    this.world = world;
+    this.load = load;
+    this.random = random;
+    this.isDecision = kind === 'decision';
+    this.submitsOnce = this.isDecision && nextBoolean(random, 0.5);
+    for (let client = 0; client < load.clients; client++) this.scheduleNext(client, fromMs);
   }
 
   get operations(): number {
-    return this.#operations;
+    return this.submitted;
   }
 
   get acknowledged(): number {
-    return this.#acknowledged;
+    return this.accepted;
   }
 
   probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void {
-    this.#submitUntilAnswered(node, answered, isWanted);
+    this.submitUntilAnswered(node, answered, isWanted);
   }
 
   stop(): void {
-    this.#active = false;
+    this.active = false;
   }
 
   /**
@@ -78,18 +78,18 @@ export class BroadcastOrProposeWorkload implements Workload {
    * each round must complete.
    */
   check(budget: FaultBudget, _done: readonly ScheduledFault[]): SeedOutcome {
-    const world = this.#world;
+    const world = this.world;
     const { remaining } = world;
     const expected = getLivenessExpectation(budget, world.nodes.length - remaining.length);
     if (expected !== 'progress') {
-      this.#submitAtEach(remaining);
-      this.#runFor(watchingMs);
+      this.submitAtEach(remaining);
+      this.runFor(watchingMs);
       return world.violationOutcome ?? { verdict: expected, invariant: null, reason: '' };
     }
-    const alone = (): readonly VirtualNode[] => [pickRandom(this.#random, remaining)];
+    const alone = (): readonly VirtualNode[] => [pickRandom(this.random, remaining)];
     const all = (): readonly VirtualNode[] => remaining;
-    for (const selectNodes of this.#isDecision ? [() => [], alone, all] : [all, alone]) {
-      const outcome = this.#awaitAnswers(selectNodes());
+    for (const selectNodes of this.isDecision ? [() => [], alone, all] : [all, alone]) {
+      const outcome = this.awaitAnswers(selectNodes());
       if (outcome !== null) return outcome;
     }
     return { verdict: 'clean', invariant: null, reason: '' };
@@ -99,10 +99,10 @@ export class BroadcastOrProposeWorkload implements Workload {
    * Submits one more request at each node. Returns null if all are answered and the liveness properties hold,
    * or else the failing outcome.
    */
-  #awaitAnswers(nodes: readonly VirtualNode[]): SeedOutcome | null {
-    const answered = this.#submitAtEach(nodes);
-    const open = this.#awaitLiveness(() => answered() === nodes.length);
-    if (this.#world.violationOutcome !== null) return this.#world.violationOutcome;
+  private awaitAnswers(nodes: readonly VirtualNode[]): SeedOutcome | null {
+    const answered = this.submitAtEach(nodes);
+    const open = this.awaitLiveness(() => answered() === nodes.length);
+    if (this.world.violationOutcome !== null) return this.world.violationOutcome;
     if (answered() < nodes.length) {
       return createViolationOutcome(
         'progress',
@@ -120,10 +120,10 @@ export class BroadcastOrProposeWorkload implements Workload {
    * Submits a request at each node and retries until it is answered. Returns a function that gives the number
    * answered.
    */
-  #submitAtEach(nodes: readonly VirtualNode[]): () => number {
+  private submitAtEach(nodes: readonly VirtualNode[]): () => number {
     let answered = 0;
     for (const node of nodes) {
-      this.#submitUntilAnswered(node, () => {
+      this.submitUntilAnswered(node, () => {
         answered += 1;
       });
     }
@@ -131,69 +131,69 @@ export class BroadcastOrProposeWorkload implements Workload {
   }
 
   /** Waits for the liveness properties. Returns the one that is not met in time, or null. */
-  #awaitLiveness(mayBegin: () => boolean): Violation | null {
-    const world = this.#world;
+  private awaitLiveness(mayBegin: () => boolean): Violation | null {
+    const world = this.world;
     const endMs = world.scheduler.nowMs + quiescenceMs;
     while (world.scheduler.nowMs < endMs && world.violationOutcome === null) {
-      this.#runFor(pollIntervalMs);
+      this.runFor(pollIntervalMs);
       if (!mayBegin() || world.atQuiescence() !== null) continue;
-      this.#runFor(lateMs);
+      this.runFor(lateMs);
       // The properties may lapse briefly while a new neighbour has a message that this node still lacks.
       if (world.atQuiescence() === null) break;
     }
     return world.violationOutcome === null ? world.atQuiescence() : null;
   }
 
-  #runFor(forMs: number): void {
-    const world = this.#world;
+  private runFor(forMs: number): void {
+    const world = this.world;
     const untilMs = world.scheduler.nowMs + forMs;
     // Advance time even if no event is due.
     world.scheduler.schedule(forMs, () => undefined);
     world.run(untilMs, Number.POSITIVE_INFINITY);
   }
 
-  #scheduleNext(client: number, fromMs = 0): void {
-    this.#world.scheduler.schedule(fromMs + sampleExponential(this.#random, this.#load.thinkMs), () => {
-      if (!this.#active || (this.#isDecision && this.#acknowledged > 0)) return;
-      const node = this.#nodeOf(client);
-      if (node === null) return this.#scheduleNext(client);
-      this.#broadcast(node, () => undefined);
-      if (!this.#submitsOnce) this.#scheduleNext(client);
+  private scheduleNext(client: number, fromMs = 0): void {
+    this.world.scheduler.schedule(fromMs + sampleExponential(this.random, this.load.thinkMs), () => {
+      if (!this.active || (this.isDecision && this.accepted > 0)) return;
+      const node = this.nodeOf(client);
+      if (node === null) return this.scheduleNext(client);
+      this.broadcast(node, () => undefined);
+      if (!this.submitsOnce) this.scheduleNext(client);
     });
   }
 
-  #nodeOf(client: number): VirtualNode | null {
-    const { nodes } = this.#world;
+  private nodeOf(client: number): VirtualNode | null {
+    const { nodes } = this.world;
     const up = nodes.filter((node) => node.up);
     if (up.length === 0) return null;
     const home = nodes[client % nodes.length];
-    return this.#load.usesHomeNode && home?.up === true ? home : pickRandom(this.#random, up);
+    return this.load.usesHomeNode && home?.up === true ? home : pickRandom(this.random, up);
   }
 
-  #submitUntilAnswered(node: VirtualNode, done: () => void, isWanted = (): boolean => true): void {
+  private submitUntilAnswered(node: VirtualNode, done: () => void, isWanted = (): boolean => true): void {
     if (!isWanted()) return;
-    this.#broadcast(node, (ok) => {
+    this.broadcast(node, (ok) => {
       if (ok) done();
-      else this.#world.scheduler.schedule(100, () => this.#submitUntilAnswered(node, done, isWanted));
+      else this.world.scheduler.schedule(100, () => this.submitUntilAnswered(node, done, isWanted));
     });
   }
 
-  #broadcast(node: VirtualNode, done: (ok: boolean) => void): void {
-    this.#operations += 1;
-    const number = this.#operations;
-    const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.#random, 0, maxPaddingBytes))}`);
-    this.#log(node, `asks to ${this.#isDecision ? 'propose' : 'broadcast'} m${number}`);
+  private broadcast(node: VirtualNode, done: (ok: boolean) => void): void {
+    this.submitted += 1;
+    const number = this.submitted;
+    const payload = encodeValue(`m${number}${'.'.repeat(nextInt(this.random, 0, maxPaddingBytes))}`);
+    this.log(node, `asks to ${this.isDecision ? 'propose' : 'broadcast'} m${number}`);
     node.request('propose', payload, simulatedRunId, (answer) => {
-      if (answer.ok) this.#acknowledged += 1;
-      this.#log(
+      if (answer.ok) this.accepted += 1;
+      this.log(
         node,
-        `m${number} is ${answer.ok ? (this.#isDecision ? 'answered' : 'accepted') : `refused: ${answer.error}`}`,
+        `m${number} is ${answer.ok ? (this.isDecision ? 'answered' : 'accepted') : `refused: ${answer.error}`}`,
       );
       done(answer.ok);
     });
   }
 
-  #log(node: VirtualNode, text: string): void {
-    this.#world.transcript?.add(this.#world.scheduler.nowMs, `${node.id}/user`, text);
+  private log(node: VirtualNode, text: string): void {
+    this.world.transcript?.add(this.world.scheduler.nowMs, `${node.id}/user`, text);
   }
 }

@@ -60,28 +60,28 @@ type IncarnationState = {
  * its session expires, and be deleted soon afterwards.
  */
 export class WatchAndEphemeralClients {
-  readonly #world: SimulatedCluster;
-  readonly #random: RandomState;
-  readonly #incarnations = new Map<string, IncarnationState>();
-  readonly #expectsExpiry: boolean;
-  #active = true;
-  #isFaultFree = false;
+  private readonly world: SimulatedCluster;
+  private readonly random: RandomState;
+  private readonly incarnations = new Map<string, IncarnationState>();
+  private readonly expectsExpiry: boolean;
+  private active = true;
+  private isFaultFree = false;
 
   /**
    * Creates the simulated users. If `expectsExpiry` is set, the ephemeral entries of crashed nodes must
    * eventually be deleted.
    */
   constructor(world: SimulatedCluster, random: RandomState, expectsExpiry: boolean) {
-    this.#world = world;
-    this.#expectsExpiry = expectsExpiry;
-    this.#random = random;
-    world.onNotice = (node, notice) => this.#checkNotice(node, notice);
+    this.world = world;
+    this.expectsExpiry = expectsExpiry;
+    this.random = random;
+    world.onNotice = (node, notice) => this.checkNotice(node, notice);
     const users = nextInt(random, 1, maxUsers);
-    for (let user = 0; user < users; user += 1) this.#scheduleNext();
+    for (let user = 0; user < users; user += 1) this.scheduleNext();
   }
 
   stop(): void {
-    this.#active = false;
+    this.active = false;
   }
 
   /**
@@ -89,15 +89,11 @@ export class WatchAndEphemeralClients {
    * ephemeral entries still exist.
    */
   checkSessionsSurvive(): void {
-    this.#isFaultFree = true;
-    for (const node of this.#world.remaining)
+    this.isFaultFree = true;
+    for (const node of this.world.remaining)
       if (node.incarnation !== null)
-        this.#submit(
-          node,
-          entryOf(this.#stateOf(node.incarnation).name, faultFreeSessionMs),
-          () => undefined,
-        );
-    this.#world.run(this.#world.scheduler.nowMs + 1.25 * faultFreeSessionMs, Number.POSITIVE_INFINITY);
+        this.submit(node, entryOf(this.stateOf(node.incarnation).name, faultFreeSessionMs), () => undefined);
+    this.world.run(this.world.scheduler.nowMs + 1.25 * faultFreeSessionMs, Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -105,33 +101,33 @@ export class WatchAndEphemeralClients {
    * that still exist.
    */
   isSettled(paths: readonly string[]): boolean {
-    if (!this.#expectsExpiry) return true;
-    const running = this.#world.nodes.flatMap(({ incarnation: state }) =>
-      state === null ? [] : [this.#stateOf(state).name],
+    if (!this.expectsExpiry) return true;
+    const running = this.world.nodes.flatMap(({ incarnation: state }) =>
+      state === null ? [] : [this.stateOf(state).name],
     );
     return paths.every((path) => running.some((name) => path.startsWith(name)));
   }
 
-  #scheduleNext(): void {
-    this.#world.scheduler.schedule(sampleExponential(this.#random, thinkMs), () => {
-      if (!this.#active) return;
-      const up = this.#world.nodes.filter((node) => node.up);
-      if (up.length === 0) return this.#scheduleNext();
-      const node = pickRandom(this.#random, up);
-      this.#submit(node, this.#sampleCommand(node), () => this.#scheduleNext());
+  private scheduleNext(): void {
+    this.world.scheduler.schedule(sampleExponential(this.random, thinkMs), () => {
+      if (!this.active) return;
+      const up = this.world.nodes.filter((node) => node.up);
+      if (up.length === 0) return this.scheduleNext();
+      const node = pickRandom(this.random, up);
+      this.submit(node, this.sampleCommand(node), () => this.scheduleNext());
     });
   }
 
-  #sampleCommand(node: VirtualNode): Command {
-    const path = `/watched/${nextInt(this.#random, 1, watchedPathCount)}`;
-    const state = node.incarnation === null ? null : this.#stateOf(node.incarnation);
-    const sessionMs = nextInt(this.#random, 1_000, maxSessionMs);
-    const own = state === null || state.owned.size === 0 ? null : pickRandom(this.#random, [...state.owned]);
-    switch (nextInt(this.#random, 0, 9)) {
+  private sampleCommand(node: VirtualNode): Command {
+    const path = `/watched/${nextInt(this.random, 1, watchedPathCount)}`;
+    const state = node.incarnation === null ? null : this.stateOf(node.incarnation);
+    const sessionMs = nextInt(this.random, 1_000, maxSessionMs);
+    const own = state === null || state.owned.size === 0 ? null : pickRandom(this.random, [...state.owned]);
+    switch (nextInt(this.random, 0, 9)) {
       case 0:
       case 1:
       case 2:
-        return { op: 'put', path, value: nextInt(this.#random, 0, 99) };
+        return { op: 'put', path, value: nextInt(this.random, 0, 99) };
       case 3:
       case 4:
         return { op: 'watch', of: 'value', path, sessionMs };
@@ -146,21 +142,21 @@ export class WatchAndEphemeralClients {
     }
   }
 
-  #submit(node: VirtualNode, command: Command, done: () => void): void {
+  private submit(node: VirtualNode, command: Command, done: () => void): void {
     const incarnationName = node.incarnation;
-    const wasFaultFree = this.#isFaultFree;
+    const wasFaultFree = this.isFaultFree;
     // Read own entries through the log, because a deposed leader may not have them yet.
     const isOwn = command.path.startsWith('/owned/');
     const kind = command.op === 'get' && !isOwn ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
       if (incarnationName !== null && node.incarnation === incarnationName && result?.ok)
-        this.#checkResult(node.id, this.#stateOf(incarnationName), result, wasFaultFree);
+        this.checkResult(node.id, this.stateOf(incarnationName), result, wasFaultFree);
       done();
     });
   }
 
-  #checkResult(
+  private checkResult(
     node: NodeId,
     state: IncarnationState,
     result: CommandResult & { readonly ok: true },
@@ -182,13 +178,13 @@ export class WatchAndEphemeralClients {
         (watch) => watch.path === path && watch.version < version,
       );
       if (late !== undefined)
-        this.#reportViolation(
+        this.reportViolation(
           'watch-before-read',
           node,
           `it received version ${version} of ${path} before its watch fired`,
         );
       if (version === 0 && state.owned.has(path))
-        this.#reportViolation(
+        this.reportViolation(
           'ephemeral-retention',
           node,
           `its entry ${path} was deleted without a notification`,
@@ -196,12 +192,12 @@ export class WatchAndEphemeralClients {
     }
   }
 
-  #checkNotice(node: VirtualNode, notice: ClientNotification): void {
+  private checkNotice(node: VirtualNode, notice: ClientNotification): void {
     if (node.incarnation === null) return;
-    const state = this.#stateOf(node.incarnation);
+    const state = this.stateOf(node.incarnation);
     if (notice.kind === 'session-expired') {
       if (state.mustKeepSession)
-        this.#reportViolation(
+        this.reportViolation(
           'session-liveness',
           node.id,
           'its session expired although there were no faults',
@@ -212,9 +208,9 @@ export class WatchAndEphemeralClients {
     }
     const { watch, index } = notice;
     if (state.firedWatches.has(watch))
-      this.#reportViolation('watch-once', node.id, `watch ${watch} fired twice`);
+      this.reportViolation('watch-once', node.id, `watch ${watch} fired twice`);
     if (index < state.lastFired || index <= watch)
-      this.#reportViolation(
+      this.reportViolation(
         'watch-once',
         node.id,
         `watch ${watch} fired for entry ${index} after ${state.lastFired}`,
@@ -224,8 +220,8 @@ export class WatchAndEphemeralClients {
     state.lastFired = index;
   }
 
-  #stateOf(name: string): IncarnationState {
-    const known = this.#incarnations.get(name);
+  private stateOf(name: string): IncarnationState {
+    const known = this.incarnations.get(name);
     if (known !== undefined) return known;
     const state = {
       name: `/owned/${name}.`,
@@ -235,12 +231,12 @@ export class WatchAndEphemeralClients {
       owned: new Set<string>(),
       mustKeepSession: false,
     };
-    this.#incarnations.set(name, state);
+    this.incarnations.set(name, state);
     return state;
   }
 
-  #reportViolation(invariant: string, node: NodeId, reason: string): void {
-    this.#world.reportViolation({ invariant, node, reason });
+  private reportViolation(invariant: string, node: NodeId, reason: string): void {
+    this.world.reportViolation({ invariant, node, reason });
   }
 }
 

@@ -41,42 +41,42 @@ export type ClientLoad = Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'>;
  */
 export class StoreClients {
   readonly lines: HistoryLine[] = [];
-  readonly #world: SimulatedCluster;
-  readonly #plan: ClientLoad;
-  readonly #random: RandomState;
+  private readonly world: SimulatedCluster;
+  private readonly plan: ClientLoad;
+  private readonly random: RandomState;
   /** Paths that clients have tried to change, newest last. */
-  readonly #changed = new Set<string>();
-  #active = true;
-  #nextOp = 1;
-  #nextValue = 1;
-  #acknowledged = 0;
+  private readonly changed = new Set<string>();
+  private active = true;
+  private nextOp = 1;
+  private nextValue = 1;
+  private acknowledgedWrites = 0;
 
   constructor(world: SimulatedCluster, plan: ClientLoad, random: RandomState) {
-    this.#world = world;
-    this.#plan = plan;
-    this.#random = random;
-    for (let client = 0; client < plan.clients + plan.readers; client++) this.#scheduleNext(client);
+    this.world = world;
+    this.plan = plan;
+    this.random = random;
+    for (let client = 0; client < plan.clients + plan.readers; client++) this.scheduleNext(client);
   }
 
   /** Number of writes that were answered. */
   get acknowledged(): number {
-    return this.#acknowledged;
+    return this.acknowledgedWrites;
   }
 
   stop(): void {
-    this.#active = false;
+    this.active = false;
   }
 
   /** Submits one extra write, retrying as needed. Calls `done` once it has a result. */
   writeOnce(node: VirtualNode, done: () => void): void {
-    this.#submitUntilAnswered(node, { op: 'put', path: '/healed', value: this.#nextValue++ }, done);
+    this.submitUntilAnswered(node, { op: 'put', path: '/healed', value: this.nextValue++ }, done);
   }
 
   /** Submits an extra write and then a read, retrying each while `isWanted` returns true. */
   writeAndRead(node: VirtualNode, isWanted: () => boolean, done: () => void): void {
-    const path = `/live${this.#nextValue}`;
-    const read = (): void => this.#submitUntilAnswered(node, { op: 'get', path }, done, isWanted);
-    this.#submitUntilAnswered(node, { op: 'put', path, value: this.#nextValue++ }, read, isWanted);
+    const path = `/live${this.nextValue}`;
+    const read = (): void => this.submitUntilAnswered(node, { op: 'get', path }, done, isWanted);
+    this.submitUntilAnswered(node, { op: 'put', path, value: this.nextValue++ }, read, isWanted);
   }
 
   /**
@@ -84,13 +84,13 @@ export class StoreClients {
    * write. Calls `done` when all reads are answered.
    */
   readBack(nodes: readonly VirtualNode[], done: () => void): void {
-    const paths = [...this.#changed];
+    const paths = [...this.changed];
     let waiting = nodes.length;
     nodes.forEach((node, i) => {
       const own = paths.filter((_, at) => at % nodes.length === i);
       const next = (): void => {
         const path = own.shift();
-        if (path !== undefined) return this.#submitUntilAnswered(node, { op: 'get', path }, next);
+        if (path !== undefined) return this.submitUntilAnswered(node, { op: 'get', path }, next);
         waiting -= 1;
         if (waiting === 0) done();
       };
@@ -108,57 +108,54 @@ export class StoreClients {
     node.request('propose', encodeOperation({ op: 'list', path }), simulatedRunId, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
       if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
-      this.#world.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
+      this.world.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
     });
   }
 
   /** Retries a command until it has a result or `isWanted` returns false. */
-  #submitUntilAnswered(
+  private submitUntilAnswered(
     node: VirtualNode,
     command: BasicStoreCommand,
     done: () => void,
     isWanted = (): boolean => true,
   ): void {
     if (!isWanted()) return;
-    this.#submit(node, command, (ok) => {
+    this.submit(node, command, (ok) => {
       if (ok) done();
       else
-        this.#world.scheduler.schedule(100, () =>
-          this.#submitUntilAnswered(node, this.#withFreshValue(command), done, isWanted),
+        this.world.scheduler.schedule(100, () =>
+          this.submitUntilAnswered(node, this.withFreshValue(command), done, isWanted),
         );
     });
   }
 
   /** Gives a retried write a new value, because the outcome of the earlier attempt is unknown. */
-  #withFreshValue(command: BasicStoreCommand): BasicStoreCommand {
-    return command.op === 'put' ? { ...command, value: this.#nextValue++ } : command;
+  private withFreshValue(command: BasicStoreCommand): BasicStoreCommand {
+    return command.op === 'put' ? { ...command, value: this.nextValue++ } : command;
   }
 
-  #scheduleNext(client: number): void {
-    const { clients, thinkMs, readerThinkMs } = this.#plan;
+  private scheduleNext(client: number): void {
+    const { clients, thinkMs, readerThinkMs } = this.plan;
     const isReader = client >= clients;
-    this.#world.scheduler.schedule(
-      sampleExponential(this.#random, isReader ? readerThinkMs : thinkMs),
-      () => {
-        if (!this.#active) return;
-        const node = this.#nodeOf(client, isReader);
-        if (node === null) return this.#scheduleNext(client);
-        const command = isReader ? this.#sampleGet() : this.#sampleCommand();
-        const next = (): void => this.#scheduleNext(client);
-        this.#submit(
-          node,
-          command,
-          command.op === 'sync' ? () => this.#submit(node, this.#getNewest(), next) : next,
-        );
-      },
-    );
+    this.world.scheduler.schedule(sampleExponential(this.random, isReader ? readerThinkMs : thinkMs), () => {
+      if (!this.active) return;
+      const node = this.nodeOf(client, isReader);
+      if (node === null) return this.scheduleNext(client);
+      const command = isReader ? this.sampleGet() : this.sampleCommand();
+      const next = (): void => this.scheduleNext(client);
+      this.submit(
+        node,
+        command,
+        command.op === 'sync' ? () => this.submit(node, this.getNewest(), next) : next,
+      );
+    });
   }
 
   /** Returns the node at which a client submits its next command, or null if there is none. */
-  #nodeOf(client: number, isReader: boolean): VirtualNode | null {
-    const { nodes } = this.#world;
+  private nodeOf(client: number, isReader: boolean): VirtualNode | null {
+    const { nodes } = this.world;
     const up = nodes.filter((node) => node.up);
-    const leaders = this.#plan.readers > 0 ? this.#world.leaders : [];
+    const leaders = this.plan.readers > 0 ? this.world.leaders : [];
     if (isReader) return leaders[0] ?? null;
     // Keep writers off the readers' nodes: a stuck write would make that client process, and the readers with
     // it, look for another leader.
@@ -166,63 +163,63 @@ export class StoreClients {
     const candidates = others.length > 0 ? others : up;
     if (candidates.length === 0) return null;
     const home = nodes[client % nodes.length];
-    const isHome = this.#plan.usesHomeNode && home !== undefined && candidates.includes(home);
-    return isHome ? home : pickRandom(this.#random, candidates);
+    const isHome = this.plan.usesHomeNode && home !== undefined && candidates.includes(home);
+    return isHome ? home : pickRandom(this.random, candidates);
   }
 
-  #sampleCommand(): BasicStoreCommand {
-    const path = this.#samplePath();
-    if (this.#world.consistencyChecker !== null && nextBoolean(this.#random, syncChance))
+  private sampleCommand(): BasicStoreCommand {
+    const path = this.samplePath();
+    if (this.world.consistencyChecker !== null && nextBoolean(this.random, syncChance))
       return { op: 'sync', path: '/' };
-    if (nextBoolean(this.#random, listedChance)) return this.#sampleListOperation();
-    if (nextBoolean(this.#random, this.#plan.readChance)) return { op: 'get', path };
-    const value = this.#nextValue++;
-    switch (nextInt(this.#random, 0, 5)) {
+    if (nextBoolean(this.random, listedChance)) return this.sampleListOperation();
+    if (nextBoolean(this.random, this.plan.readChance)) return { op: 'get', path };
+    const value = this.nextValue++;
+    switch (nextInt(this.random, 0, 5)) {
       case 0:
-        return { op: 'cas', path, from: nextInt(this.#random, 1, value), to: value };
+        return { op: 'cas', path, from: nextInt(this.random, 1, value), to: value };
       case 1:
         return { op: 'delete', path };
       case 2:
-        return { op: 'put', path, value, ifVersion: nextInt(this.#random, 0, 5) };
+        return { op: 'put', path, value, ifVersion: nextInt(this.random, 0, 5) };
       default:
         return { op: 'put', path, value };
     }
   }
 
   /** Returns a read of the most recently written path, which is the most likely to expose a stale read. */
-  #getNewest(): BasicStoreCommand {
-    return { op: 'get', path: [...this.#changed].at(-1) ?? this.#samplePath() };
+  private getNewest(): BasicStoreCommand {
+    return { op: 'get', path: [...this.changed].at(-1) ?? this.samplePath() };
   }
 
-  #sampleGet(): BasicStoreCommand {
-    return { op: 'get', path: this.#samplePath() };
+  private sampleGet(): BasicStoreCommand {
+    return { op: 'get', path: this.samplePath() };
   }
 
-  #samplePath(): string {
-    const era = Math.floor(this.#nextOp / (operationsPerKey * this.#plan.keys));
-    return `/e${era}/k${nextInt(this.#random, 1, this.#plan.keys)}`;
+  private samplePath(): string {
+    const era = Math.floor(this.nextOp / (operationsPerKey * this.plan.keys));
+    return `/e${era}/k${nextInt(this.random, 1, this.plan.keys)}`;
   }
 
-  #sampleListOperation(): BasicStoreCommand {
-    const parent = `/l${Math.floor(this.#nextOp / operationsPerList)}`;
-    const path = `${parent}/k${nextInt(this.#random, 1, 3)}`;
-    switch (nextInt(this.#random, 0, 3)) {
+  private sampleListOperation(): BasicStoreCommand {
+    const parent = `/l${Math.floor(this.nextOp / operationsPerList)}`;
+    const path = `${parent}/k${nextInt(this.random, 1, 3)}`;
+    switch (nextInt(this.random, 0, 3)) {
       case 0:
         return { op: 'delete', path };
       case 1:
-        return { op: 'put', path, value: this.#nextValue++ };
+        return { op: 'put', path, value: this.nextValue++ };
       default:
         return { op: 'list', path: parent };
     }
   }
 
-  #submit(node: VirtualNode, command: BasicStoreCommand, done: (ok: boolean) => void): void {
-    const op = this.#nextOp++;
+  private submit(node: VirtualNode, command: BasicStoreCommand, done: (ok: boolean) => void): void {
+    const op = this.nextOp++;
     const what = `${command.op} ${command.path} (operation ${op})`;
     const written =
       command.op === 'put' ? command.value : command.op === 'cas' ? [command.from, command.to] : null;
     const line = (type: HistoryLine['type'], value: HistoryLine['value']): void => {
-      this.#log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
+      this.log(node, `${type} of ${what}: ${JSON.stringify(value)}`);
       this.lines.push({
         op,
         process: node.id,
@@ -233,12 +230,12 @@ export class StoreClients {
         ...('ifVersion' in command && command.ifVersion !== undefined
           ? { ifVersion: command.ifVersion }
           : {}),
-        timeMs: this.#world.scheduler.nowMs,
+        timeMs: this.world.scheduler.nowMs,
       });
     };
     line('invoke', written);
-    if (!isReadCommand(command)) this.#noteChanged(command.path);
-    const checkAnswer = this.#world.consistencyChecker?.onRequest(node.id, command);
+    if (!isReadCommand(command)) this.noteChanged(command.path);
+    const checkAnswer = this.world.consistencyChecker?.onRequest(node.id, command);
     const kind = isReadCommand(command) ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       if (!answer.ok) {
@@ -249,7 +246,7 @@ export class StoreClients {
       // Only a Byzantine node produces such bytes, and the client has accepted them.
       if (result === null) {
         line('info', written);
-        return this.#world.reportViolation({
+        return this.world.reportViolation({
           invariant: 'linearizability',
           node: node.id,
           reason: `${what} was answered with an invalid result`,
@@ -257,7 +254,7 @@ export class StoreClients {
       }
       const reason = checkAnswer?.(result, answer.result) ?? null;
       if (reason !== null)
-        this.#world.reportViolation({
+        this.world.reportViolation({
           invariant: 'sequential-consistency',
           node: node.id,
           reason: `${what} ${reason}`,
@@ -268,24 +265,24 @@ export class StoreClients {
       else if (result.op === 'list') line('ok', result.paths);
       else if (result.op === 'sync') line('ok', null);
       else {
-        this.#acknowledged += 1;
+        this.acknowledgedWrites += 1;
         line('ok', written);
       }
       done(true);
     });
   }
 
-  #noteChanged(path: string): void {
-    this.#changed.delete(path);
-    this.#changed.add(path);
-    for (const oldest of this.#changed) {
-      if (this.#changed.size <= maxReadBackPaths) return;
-      this.#changed.delete(oldest);
+  private noteChanged(path: string): void {
+    this.changed.delete(path);
+    this.changed.add(path);
+    for (const oldest of this.changed) {
+      if (this.changed.size <= maxReadBackPaths) return;
+      this.changed.delete(oldest);
     }
   }
 
-  #log(node: VirtualNode, text: string): void {
-    this.#world.transcript?.add(this.#world.scheduler.nowMs, `${node.id}/user`, text);
+  private log(node: VirtualNode, text: string): void {
+    this.world.transcript?.add(this.world.scheduler.nowMs, `${node.id}/user`, text);
   }
 }
 

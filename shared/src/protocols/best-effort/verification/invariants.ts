@@ -25,17 +25,17 @@ const descriptions = {
  */
 export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEffortMessage> {
   readonly invariants = defineInvariants(descriptions);
-  readonly #options: BestEffortOptions;
-  readonly #givenUp = new Set<string>();
+  private readonly options: BestEffortOptions;
+  private readonly givenUp = new Set<string>();
   /**
    * For each broadcast, the nodes that should deliver it, which are those that its sender knew of when
    * sending. Each node maps to its incarnation at that time.
    */
-  readonly #receivers = new Map<string, ReadonlyMap<NodeId, number>>();
+  private readonly receivers = new Map<string, ReadonlyMap<NodeId, number>>();
 
   constructor(nodes: readonly NodeId[], options: BestEffortOptions) {
     super(nodes, false);
-    this.#options = options;
+    this.options = options;
   }
 
   protected checkStep(
@@ -47,7 +47,7 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
     for (const effect of effects) {
       if (effect.type === 'note' && effect.code === 'broadcast-dropped') {
         const { to, incarnation, sequence } = effect.data;
-        this.#givenUp.add(`${node}/${incarnation}/${sequence} to ${to}`);
+        this.givenUp.add(`${node}/${incarnation}/${sequence} to ${to}`);
       }
       if (
         effect.type === 'indicate' &&
@@ -56,7 +56,7 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
       ) {
         const known = [node, ...Object.keys(state.peers)];
         const incarnations = known.map((other) => [other, this.memberOf(other).crashCount] as const);
-        this.#receivers.set(formatBroadcastId(effect.output), new Map(incarnations));
+        this.receivers.set(formatBroadcastId(effect.output), new Map(incarnations));
       }
     }
     return null;
@@ -67,13 +67,13 @@ export class BestEffortChecker extends BroadcastChecker<BestEffortState, BestEff
    * may then be lost.
    */
   protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
-    if (this.#options.retransmitMs === 0) return null;
+    if (this.options.retransmitMs === 0) return null;
     for (const [name, { id, acceptedIn }] of this.known) {
       if (acceptedIn === null || !remaining.includes(id.origin)) continue;
       if (!this.hasNotCrashedSince(id.origin, acceptedIn)) continue;
       for (const node of remaining) {
-        if (this.memberOf(node).delivered.has(name) || this.#givenUp.has(`${name} to ${node}`)) continue;
-        const incarnationThen = this.#receivers.get(name)?.get(node);
+        if (this.memberOf(node).delivered.has(name) || this.givenUp.has(`${name} to ${node}`)) continue;
+        const incarnationThen = this.receivers.get(name)?.get(node);
         if (incarnationThen === undefined || !this.hasNotCrashedSince(node, incarnationThen)) continue;
         return {
           invariant: 'validity',

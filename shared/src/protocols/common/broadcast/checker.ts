@@ -59,8 +59,8 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
   abstract readonly invariants: readonly Invariant[];
   protected readonly members = new Map<NodeId, NodeBroadcastHistory>();
   protected readonly known = new Map<string, ObservedBroadcast>();
-  readonly #broadcasts = new Map<string, PayloadRecord>();
-  readonly #acrossRestarts: boolean;
+  private readonly broadcasts = new Map<string, PayloadRecord>();
+  private readonly acrossRestarts: boolean;
 
   /**
    * Creates a checker for these nodes. If `acrossRestarts` is true, a restarted node must not redeliver
@@ -68,7 +68,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
    */
   constructor(nodes: readonly NodeId[], acrossRestarts: boolean) {
     for (const node of nodes) this.memberOf(node);
-    this.#acrossRestarts = acrossRestarts;
+    this.acrossRestarts = acrossRestarts;
   }
 
   afterStep(
@@ -77,14 +77,14 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     event: ProcessEvent<Message>,
     effects: readonly Effect<Message>[],
   ): Violation | null {
-    if (event.type === 'propose') this.#recordRequest(node, event.request, event.operation);
+    if (event.type === 'propose') this.recordRequest(node, event.request, event.operation);
     let first: Violation | null = null;
     for (const effect of effects) {
       const violation =
         effect.type === 'reply'
-          ? this.#accept(node, effect.request, effect.result)
+          ? this.accept(node, effect.request, effect.result)
           : effect.type === 'indicate' && isDeliveredBroadcast(effect.output)
-            ? this.#deliver(node, effect.output)
+            ? this.deliver(node, effect.output)
             : null;
       first ??= violation;
     }
@@ -131,7 +131,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     const { delivered, crashCount } = this.memberOf(node);
     const name = formatBroadcastId(delivery);
     if (!delivered.has(name)) delivered.set(name, crashCount);
-    return this.#checkIntegrity(node, delivery);
+    return this.checkIntegrity(node, delivery);
   }
 
   protected abstract checkStep(
@@ -143,14 +143,14 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
 
   protected abstract checkAtQuiescence(remaining: readonly NodeId[]): Violation | null;
 
-  #recordRequest(node: NodeId, request: RequestId, payload: Uint8Array): void {
+  private recordRequest(node: NodeId, request: RequestId, payload: Uint8Array): void {
     const key = bytesToMapKey(payload);
     this.memberOf(node).requested.set(request, key);
-    const broadcasts = this.#broadcastsOf(node, key);
+    const broadcasts = this.broadcastsOf(node, key);
     broadcasts.requestCount += 1;
   }
 
-  #accept(node: NodeId, request: RequestId, result: Uint8Array): Violation | null {
+  private accept(node: NodeId, request: RequestId, result: Uint8Array): Violation | null {
     const member = this.memberOf(node);
     const { requested, crashCount, incarnation: last } = member;
     const payload = requested.get(request);
@@ -169,33 +169,33 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
       return { invariant: 'new-incarnation', node, reason };
     }
     member.incarnation = { number: originIncarnation, crashCount };
-    const violation = this.#checkIdAndPayload(node, id, payload);
+    const violation = this.checkIdAndPayload(node, id, payload);
     const known = this.known.get(name);
     if (known !== undefined) known.acceptedIn = crashCount;
     return violation;
   }
 
-  #deliver(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
+  private deliver(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
     const { delivered, crashCount } = this.memberOf(node);
     const name = formatBroadcastId(delivery);
     const before = delivered.get(name);
-    if (before !== undefined && (this.#acrossRestarts || before === crashCount)) {
+    if (before !== undefined && (this.acrossRestarts || before === crashCount)) {
       const when = before === crashCount ? 'twice' : 'again after a restart';
       return { invariant: 'no-duplication', node, reason: `it delivers ${name} ${when}` };
     }
     delivered.set(name, crashCount);
-    return this.#checkIntegrity(node, delivery);
+    return this.checkIntegrity(node, delivery);
   }
 
   /**
    * Checks the integrity of a delivery: its origin was really asked to broadcast the payload, and all nodes
    * deliver the same payload for its id.
    */
-  #checkIntegrity(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
-    return this.#checkIdAndPayload(node, delivery, bytesToMapKey(delivery.payload));
+  private checkIntegrity(node: NodeId, delivery: DeliveredBroadcast): Violation | null {
+    return this.checkIdAndPayload(node, delivery, bytesToMapKey(delivery.payload));
   }
 
-  #checkIdAndPayload(
+  private checkIdAndPayload(
     node: NodeId,
     { origin, originIncarnation, sequence }: BroadcastId,
     payload: string,
@@ -211,7 +211,7 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
         reason: `${name} has a different payload here than at another node`,
       };
     }
-    const broadcasts = this.#broadcastsOf(origin, payload);
+    const broadcasts = this.broadcastsOf(origin, payload);
     broadcasts.names.add(name);
     if (broadcasts.names.size > broadcasts.requestCount) {
       const often = `${origin} was asked to broadcast its payload ${broadcasts.requestCount} times`;
@@ -221,12 +221,12 @@ export abstract class BroadcastChecker<State, Message> implements InvariantCheck
     return null;
   }
 
-  #broadcastsOf(origin: NodeId, payload: string): PayloadRecord {
+  private broadcastsOf(origin: NodeId, payload: string): PayloadRecord {
     const key = `${origin} ${payload}`;
-    let broadcasts = this.#broadcasts.get(key);
+    let broadcasts = this.broadcasts.get(key);
     if (broadcasts === undefined) {
       broadcasts = { requestCount: 0, names: new Set() };
-      this.#broadcasts.set(key, broadcasts);
+      this.broadcasts.set(key, broadcasts);
     }
     return broadcasts;
   }

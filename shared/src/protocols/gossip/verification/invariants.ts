@@ -79,21 +79,21 @@ type IncarnationRecord = {
  */
 export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> {
   readonly invariants = defineInvariants(descriptions);
-  readonly #options: GossipOptions;
-  readonly #records = new Map<NodeId, IncarnationRecord>();
-  readonly #overlay = new OverlayChecker();
-  readonly #tree = new SpanningTreeChecker();
+  private readonly options: GossipOptions;
+  private readonly records = new Map<NodeId, IncarnationRecord>();
+  private readonly overlay = new OverlayChecker();
+  private readonly tree = new SpanningTreeChecker();
 
   constructor(nodes: readonly NodeId[], options: GossipOptions) {
     super(nodes, false);
-    this.#options = options;
+    this.options = options;
   }
 
   override afterCrash(node: NodeId): void {
     super.afterCrash(node);
-    this.#records.delete(node);
-    this.#overlay.afterCrash(node);
-    this.#tree.afterCrash(node);
+    this.records.delete(node);
+    this.overlay.afterCrash(node);
+    this.tree.afterCrash(node);
   }
 
   protected checkStep(
@@ -102,16 +102,16 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
     event: ProcessEvent<GossipMessage>,
     effects: readonly Effect<GossipMessage>[],
   ): Violation | null {
-    const record = this.#recordOf(node);
+    const record = this.recordOf(node);
     if (event.type === 'persisted') record.durable = record.claimed;
     const reason =
-      this.#checkEffects(node, record, effects) ??
+      this.checkEffects(node, record, effects) ??
       checkConnectAttempts(record, event.now, effects) ??
       checkBounds(state) ??
       (state.kind === 'overlay' ? checkOverlay(state) : null);
     if (state.kind === 'overlay') {
-      this.#overlay.afterStep(node, state, event, effects);
-      this.#tree.afterStep(node, state, event, effects);
+      this.overlay.afterStep(node, state, event, effects);
+      this.tree.afterStep(node, state, event, effects);
     }
     const { order } = state.store;
     if (
@@ -124,15 +124,15 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
   }
 
   protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
-    if (this.#options.variant === 'fan-out') return null;
-    const open = this.#overlay.checkAtQuiescence(remaining) ?? this.#checkAgreement(remaining);
-    if (open !== null || this.#options.variant === 'flooding') return open;
-    this.#tree.markQuiescent();
-    return this.#tree.checkAtQuiescence(remaining);
+    if (this.options.variant === 'fan-out') return null;
+    const open = this.overlay.checkAtQuiescence(remaining) ?? this.checkAgreement(remaining);
+    if (open !== null || this.options.variant === 'flooding') return open;
+    this.tree.markQuiescent();
+    return this.tree.checkAtQuiescence(remaining);
   }
 
-  #recordOf(node: NodeId): IncarnationRecord {
-    let record = this.#records.get(node);
+  private recordOf(node: NodeId): IncarnationRecord {
+    let record = this.records.get(node);
     if (record === undefined) {
       record = {
         claimed: 0,
@@ -142,12 +142,12 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
         storedKeys: [],
         tries: { at: 0, count: 0 },
       };
-      this.#records.set(node, record);
+      this.records.set(node, record);
     }
     return record;
   }
 
-  #checkEffects(
+  private checkEffects(
     node: NodeId,
     record: IncarnationRecord,
     effects: readonly Effect<GossipMessage>[],
@@ -178,7 +178,7 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
             `it delivers its own ${formatBroadcastId(output)} before the incarnation is durable`,
           );
       }
-      const order = this.#options.fifo ? checkFifo(record, output) : null;
+      const order = this.options.fifo ? checkFifo(record, output) : null;
       if (order !== null) return order;
     }
     return own < taken
@@ -191,14 +191,14 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
    * FIFO delivery has skipped are exempt. The check needs anti-entropy, because missed messages may otherwise
    * never be recovered.
    */
-  #checkAgreement(remaining: readonly NodeId[]): Violation | null {
-    if (this.#options.antiEntropyMs === 0) return null;
+  private checkAgreement(remaining: readonly NodeId[]): Violation | null {
+    if (this.options.antiEntropyMs === 0) return null;
     for (const node of remaining) {
       const { delivered, crashCount: record } = this.memberOf(node);
-      for (const at of this.#overlay.neighboursOf(node)) {
-        for (const key of this.#recordOf(at).storedKeys) {
+      for (const at of this.overlay.neighboursOf(node)) {
+        for (const key of this.recordOf(at).storedKeys) {
           const name = key.replaceAll(' ', '/');
-          if (delivered.get(name) === record || this.#hasGivenUp(node, key)) continue;
+          if (delivered.get(name) === record || this.hasGivenUp(node, key)) continue;
           return {
             invariant: 'agreement',
             node,
@@ -210,11 +210,11 @@ export class GossipChecker extends BroadcastChecker<GossipState, GossipMessage> 
     return null;
   }
 
-  #hasGivenUp(node: NodeId, key: string): boolean {
-    if (!this.#options.fifo) return false;
+  private hasGivenUp(node: NodeId, key: string): boolean {
+    if (!this.options.fifo) return false;
     const [origin = '', incarnation, sequence] = key.split(' ');
     const stream = getStreamKey({ origin, originIncarnation: Number(incarnation) });
-    return rangesContain(this.#recordOf(node).givenUp.get(stream) ?? [], Number(sequence));
+    return rangesContain(this.recordOf(node).givenUp.get(stream) ?? [], Number(sequence));
   }
 }
 

@@ -11,14 +11,14 @@ const maxGraceTicks = 3;
 
 /** Checks the invariants that involve the active views of several nodes: symmetry and connectivity. */
 export class OverlayChecker {
-  readonly #active = new Map<NodeId, readonly NodeId[]>();
+  private readonly active = new Map<NodeId, readonly NodeId[]>();
   /** For each node, the peers that have not yet answered its JOIN or NEIGHBOR request. */
-  readonly #asked = new Map<NodeId, readonly NodeId[]>();
+  private readonly asked = new Map<NodeId, readonly NodeId[]>();
   /**
    * For each DISCONNECT in flight, the number of keepalive rounds that its receiver has run since it was
    * sent. The key is `<sender> <receiver>`.
    */
-  readonly #leaving = new Map<string, number>();
+  private readonly leaving = new Map<string, number>();
 
   afterStep(
     node: NodeId,
@@ -26,55 +26,54 @@ export class OverlayChecker {
     event: ProcessEvent<GossipMessage>,
     effects: readonly Effect<GossipMessage>[],
   ): void {
-    this.#active.set(
+    this.active.set(
       node,
       membership.active.map((neighbour) => neighbour.node),
     );
-    this.#asked.set(
+    this.asked.set(
       node,
       membership.requests.filter(({ sent }) => sent).map(({ peer }) => peer),
     );
     if (event.type === 'deliver' && event.message.type === 'disconnect')
-      this.#leaving.delete(`${event.from} ${node}`);
-    if (event.type === 'timeout' && event.timer === gossipTimerNames.keepalive) this.#tick(node);
+      this.leaving.delete(`${event.from} ${node}`);
+    if (event.type === 'timeout' && event.timer === gossipTimerNames.keepalive) this.tick(node);
     for (const effect of effects) {
       if (effect.type !== 'send' || effect.message.type !== 'disconnect') continue;
       const pair = `${node} ${effect.to}`;
       // A repeated DISCONNECT does not restart the grace period.
-      if (!this.#leaving.has(pair)) this.#leaving.set(pair, 0);
+      if (!this.leaving.has(pair)) this.leaving.set(pair, 0);
     }
   }
 
   afterCrash(node: NodeId): void {
-    this.#active.delete(node);
-    this.#asked.delete(node);
+    this.active.delete(node);
+    this.asked.delete(node);
   }
 
   neighboursOf(node: NodeId): readonly NodeId[] {
-    return this.#active.get(node) ?? [];
+    return this.active.get(node) ?? [];
   }
 
   checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
-    return this.#checkSymmetry(remaining) ?? this.#checkConnectivity(remaining);
+    return this.checkSymmetry(remaining) ?? this.checkConnectivity(remaining);
   }
 
-  #tick(node: NodeId): void {
-    for (const [pair, ticks] of this.#leaving) {
+  private tick(node: NodeId): void {
+    for (const [pair, ticks] of this.leaving) {
       if (!pair.endsWith(` ${node}`)) continue;
-      if (ticks + 1 >= maxGraceTicks) this.#leaving.delete(pair);
-      else this.#leaving.set(pair, ticks + 1);
+      if (ticks + 1 >= maxGraceTicks) this.leaving.delete(pair);
+      else this.leaving.set(pair, ticks + 1);
     }
   }
 
-  #checkSymmetry(remaining: readonly NodeId[]): Violation | null {
+  private checkSymmetry(remaining: readonly NodeId[]): Violation | null {
     for (const node of remaining) {
-      for (const other of this.#active.get(node) ?? []) {
+      for (const other of this.active.get(node) ?? []) {
         if (!remaining.includes(other))
           return { invariant: 'symmetry', node, reason: `its neighbour ${other} is not running` };
-        if (this.#active.get(other)?.includes(node) === true) continue;
+        if (this.active.get(other)?.includes(node) === true) continue;
         // The asymmetry is temporary, because a reply or a DISCONNECT is in flight.
-        if (this.#asked.get(other)?.includes(node) === true || this.#leaving.has(`${other} ${node}`))
-          continue;
+        if (this.asked.get(other)?.includes(node) === true || this.leaving.has(`${other} ${node}`)) continue;
         return {
           invariant: 'symmetry',
           node,
@@ -85,12 +84,12 @@ export class OverlayChecker {
     return null;
   }
 
-  #checkConnectivity(remaining: readonly NodeId[]): Violation | null {
+  private checkConnectivity(remaining: readonly NodeId[]): Violation | null {
     const [first] = remaining;
     if (first === undefined) return null;
     const reached = new Set([first]);
     for (const node of reached) {
-      for (const other of this.#active.get(node) ?? []) reached.add(other);
+      for (const other of this.active.get(node) ?? []) reached.add(other);
     }
     const lone = remaining.find((node) => !reached.has(node));
     if (lone === undefined) return null;

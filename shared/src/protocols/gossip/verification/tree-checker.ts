@@ -19,16 +19,16 @@ import type { OverlayNodeState } from '../state.js';
  * - a tree optimisation, whose GRAFT may cross a PRUNE
  */
 export class SpanningTreeChecker {
-  readonly #eager = new Map<NodeId, readonly NodeId[]>();
-  readonly #neighbours = new Map<NodeId, string>();
+  private readonly eager = new Map<NodeId, readonly NodeId[]>();
+  private readonly neighbours = new Map<NodeId, string>();
   /** True if no broadcast has started since the network was last idle. */
-  #isQuiet = false;
+  private isQuiet = false;
   /**
    * True if the last broadcast started in an idle network and nothing else has changed the spanning tree
    * since.
    */
-  #isUndisturbed = false;
-  #last = '';
+  private isUndisturbed = false;
+  private last = '';
 
   afterStep(
     node: NodeId,
@@ -38,40 +38,40 @@ export class SpanningTreeChecker {
   ): void {
     const taken = effects.filter(({ type }) => type === 'reply').length;
     if (taken > 0) {
-      this.#isUndisturbed = this.#isQuiet && taken === 1;
-      this.#isQuiet = false;
-      this.#last = ownBroadcastKey(node, effects);
+      this.isUndisturbed = this.isQuiet && taken === 1;
+      this.isQuiet = false;
+      this.last = ownBroadcastKey(node, effects);
     }
     const neighbours = membership.active.map((neighbour) => neighbour.node).join(' ');
     if (
-      neighbours !== this.#neighbours.get(node) ||
+      neighbours !== this.neighbours.get(node) ||
       isRepair(event) ||
-      effects.some((effect) => isUnrelatedTreeChange(effect, this.#last))
+      effects.some((effect) => isUnrelatedTreeChange(effect, this.last))
     )
-      this.#isUndisturbed = false;
-    this.#neighbours.set(node, neighbours);
-    this.#eager.set(node, [...tree.eager]);
+      this.isUndisturbed = false;
+    this.neighbours.set(node, neighbours);
+    this.eager.set(node, [...tree.eager]);
   }
 
   afterCrash(node: NodeId): void {
-    this.#eager.delete(node);
-    this.#neighbours.delete(node);
-    this.#isUndisturbed = false;
+    this.eager.delete(node);
+    this.neighbours.delete(node);
+    this.isUndisturbed = false;
   }
 
   /** Records that all broadcasts so far have finished spreading. */
   markQuiescent(): void {
-    this.#isQuiet = true;
+    this.isQuiet = true;
   }
 
   checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
     const [first] = remaining;
-    if (!this.#isUndisturbed || first === undefined) return null;
+    if (!this.isUndisturbed || first === undefined) return null;
     const reached = new Set([first]);
     let ends = 0;
     for (const node of reached) {
-      for (const other of this.#eager.get(node) ?? []) {
-        if (this.#eager.get(other)?.includes(node) !== true)
+      for (const other of this.eager.get(node) ?? []) {
+        if (this.eager.get(other)?.includes(node) !== true)
           return {
             invariant: 'spanning-tree',
             node,

@@ -54,21 +54,21 @@ type Finding = readonly [invariant: InvariantName, reason: string];
  */
 export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosState, MultiPaxosMessage> {
   readonly invariants = multiPaxosInvariants;
-  readonly #voters: readonly NodeId[];
-  readonly #options: MultiPaxosOptions;
-  readonly #nodes = new Map<NodeId, NodeHistory>();
+  private readonly voters: readonly NodeId[];
+  private readonly options: MultiPaxosOptions;
+  private readonly nodes = new Map<NodeId, NodeHistory>();
   /**
    * The acceptances that are on the acceptors' disks, by slot and ballot. A slot is pruned once all nodes
    * have compacted it.
    */
-  readonly #votes = new Map<Index, Map<Epoch, Vote>>();
-  readonly #chosen = new Map<Index, SlotValue>();
-  #prunedIndex: Index = 0;
+  private readonly votes = new Map<Index, Map<Epoch, Vote>>();
+  private readonly chosen = new Map<Index, SlotValue>();
+  private prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[], options: MultiPaxosOptions) {
-    this.#voters = voters;
-    this.#options = options;
-    for (const node of voters) this.#nodes.set(node, createHistory());
+    this.voters = voters;
+    this.options = options;
+    for (const node of voters) this.nodes.set(node, createHistory());
   }
 
   afterStep(
@@ -77,68 +77,68 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
     event: ProcessEvent<MultiPaxosMessage>,
     effects: readonly Effect<MultiPaxosMessage>[],
   ): Violation | null {
-    const history = this.#historyOf(node);
+    const history = this.historyOf(node);
     const written = recordCompletedWrites(history.mirror, asWriteCompletion(node, history, event));
     if (event.type === 'start') resetAfterRestart(history, state);
     if (event.type === 'snapshotInstalled') history.dispatchedIndex = event.index;
     recordStartedWrites(history.mirror, effects);
     const found =
-      this.#countVotes(node, written) ??
+      this.countVotes(node, written) ??
       checkPromise(history, state) ??
-      this.#checkMessages(node, history, state.promised, effects) ??
-      this.#checkLog(node, state, effects) ??
-      this.#checkDelivered(history, effects) ??
+      this.checkMessages(node, history, state.promised, effects) ??
+      this.checkLog(node, state, effects) ??
+      this.checkDelivered(history, effects) ??
       checkIndexes(history, state);
     history.promised = state.promised;
     history.offset = state.log.offset;
     history.commitIndex = state.commitIndex;
     history.appliedIndex = state.appliedIndex;
-    this.#prune();
+    this.prune();
     return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const history = this.#historyOf(node);
+    const history = this.historyOf(node);
     // A write in progress may or may not survive. The next `start` event shows which did.
     history.mirror.pending.length = 0;
     history.selfMessageWrites.clear();
     history.incarnation += 1;
   }
 
-  #historyOf(node: NodeId): NodeHistory {
-    const history = this.#nodes.get(node) ?? createHistory();
-    this.#nodes.set(node, history);
+  private historyOf(node: NodeId): NodeHistory {
+    const history = this.nodes.get(node) ?? createHistory();
+    this.nodes.set(node, history);
     return history;
   }
 
   /** Counts each proposal that has become durable on an acceptor as a vote. */
-  #countVotes(node: NodeId, written: readonly WrittenValue[]): Finding | null {
+  private countVotes(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
       if (!isSlotStorageKey(key)) continue;
       const { slot, ballot, value: voted } = value as SlotProposal;
-      if (slot <= this.#prunedIndex) continue;
-      const found = this.#vote(node, slot, { ballot, value: voted });
+      if (slot <= this.prunedIndex) continue;
+      const found = this.vote(node, slot, { ballot, value: voted });
       if (found !== null) return found;
     }
     return null;
   }
 
-  #vote(node: NodeId, slot: Index, { ballot, value }: Proposal): Finding | null {
-    const ballots = this.#votes.get(slot) ?? new Map<Epoch, Vote>();
-    this.#votes.set(slot, ballots);
+  private vote(node: NodeId, slot: Index, { ballot, value }: Proposal): Finding | null {
+    const ballots = this.votes.get(slot) ?? new Map<Epoch, Vote>();
+    this.votes.set(slot, ballots);
     const vote = ballots.get(ballot) ?? { value, voters: new Set() };
     ballots.set(ballot, vote);
     if (!isSame(vote.value, value))
       return ['one-value-per-ballot', `ballot ${ballot} has two values in slot ${slot}`];
     vote.voters.add(node);
-    if (vote.voters.size < majority(this.#voters.length)) return null;
-    const before = this.#chosen.get(slot);
-    this.#chosen.set(slot, value);
+    if (vote.voters.size < majority(this.voters.length)) return null;
+    const before = this.chosen.get(slot);
+    this.chosen.set(slot, value);
     if (before === undefined || isSame(before, value)) return null;
     return ['one-value-chosen', `a second value is chosen in slot ${slot}, at ballot ${ballot}`];
   }
 
-  #checkMessages(
+  private checkMessages(
     node: NodeId,
     history: NodeHistory,
     currentPromise: Epoch,
@@ -167,22 +167,22 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
         history.begun = { ballot, incarnation };
       }
       if (type === 'accepted') {
-        const found = this.#checkAccepted(mirror, message, after);
+        const found = this.checkAccepted(mirror, message, after);
         if (found !== null) return found;
       }
     }
     return null;
   }
 
-  #checkAccepted(
+  private checkAccepted(
     mirror: DiskMirror,
     { ballot, slot, count }: Extract<MultiPaxosMessage, { type: 'accepted' }>,
     after: number,
   ): Finding | null {
     for (let at = slot; at < slot + count; at += 1) {
       // A chosen slot cannot change, so its proposal need not still be on disk.
-      if (this.#chosen.has(at) || at <= this.#prunedIndex) continue;
-      const held = getDurableValueAfterWrite(mirror, after, getSlotStorageKey(at, this.#options.window)) as
+      if (this.chosen.has(at) || at <= this.prunedIndex) continue;
+      const held = getDurableValueAfterWrite(mirror, after, getSlotStorageKey(at, this.options.window)) as
         | SlotProposal
         | undefined;
       if (held?.slot !== at || held.ballot !== ballot)
@@ -191,7 +191,7 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
     return null;
   }
 
-  #checkLog(
+  private checkLog(
     node: NodeId,
     _state: MultiPaxosState,
     effects: readonly Effect<MultiPaxosMessage>[],
@@ -199,8 +199,8 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       for (const op of effect.ops) {
-        if (op.kind !== 'append' || op.index <= this.#prunedIndex) continue;
-        const chosen = this.#chosen.get(op.index);
+        if (op.kind !== 'append' || op.index <= this.prunedIndex) continue;
+        const chosen = this.chosen.get(op.index);
         if (chosen === undefined)
           return [
             'chosen-needs-majority',
@@ -213,15 +213,18 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
     return null;
   }
 
-  #checkDelivered(history: NodeHistory, effects: readonly Effect<MultiPaxosMessage>[]): Finding | null {
+  private checkDelivered(
+    history: NodeHistory,
+    effects: readonly Effect<MultiPaxosMessage>[],
+  ): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
       for (const { index, command } of effect.entries) {
         if (index !== history.dispatchedIndex + 1)
           return ['agreement', `slot ${index} is delivered after ${history.dispatchedIndex}`];
         history.dispatchedIndex = index;
-        if (index <= this.#prunedIndex) continue;
-        const chosen = this.#chosen.get(index);
+        if (index <= this.prunedIndex) continue;
+        const chosen = this.chosen.get(index);
         if (chosen === undefined || !isSame(chosen, command))
           return ['agreement', `slot ${index} is delivered with a value other than the chosen one`];
       }
@@ -229,14 +232,14 @@ export class MultiPaxosInvariantChecker implements InvariantChecker<MultiPaxosSt
     return null;
   }
 
-  #prune(): void {
+  private prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
-    for (const { offset, mirror } of this.#nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
-    for (let slot = this.#prunedIndex + 1; slot <= lowest; slot += 1) {
-      this.#votes.delete(slot);
-      this.#chosen.delete(slot);
+    for (const { offset, mirror } of this.nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
+    for (let slot = this.prunedIndex + 1; slot <= lowest; slot += 1) {
+      this.votes.delete(slot);
+      this.chosen.delete(slot);
     }
-    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
+    this.prunedIndex = Math.max(this.prunedIndex, lowest);
   }
 }
 

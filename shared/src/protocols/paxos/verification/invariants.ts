@@ -46,22 +46,22 @@ type NodeHistory = {
 /** Checks the Paxos invariants from the nodes' messages and disks, without trusting their in-memory state. */
 export class PaxosInvariantChecker implements InvariantChecker<PaxosState, PaxosMessage> {
   readonly invariants = paxosInvariants;
-  readonly #acceptors: readonly NodeId[];
-  readonly #histories = new Map<NodeId, NodeHistory>();
-  readonly #byzantineNodes = new Set<NodeId>();
+  private readonly acceptors: readonly NodeId[];
+  private readonly histories = new Map<NodeId, NodeHistory>();
+  private readonly byzantineNodes = new Set<NodeId>();
   /** The value proposed in each ballot. */
-  readonly #proposed = new Map<Epoch, string>();
-  readonly #submitted = new Set<string>();
-  readonly #chosen = new Set<string>();
+  private readonly proposed = new Map<Epoch, string>();
+  private readonly submitted = new Set<string>();
+  private readonly chosen = new Set<string>();
   /** The first value that any correct node learned. */
-  #learned: string | null = null;
+  private learned: string | null = null;
 
   constructor(voters: readonly NodeId[], options: PaxosOptions) {
-    this.#acceptors = assignRoles(voters, options).acceptors;
+    this.acceptors = assignRoles(voters, options).acceptors;
   }
 
   markByzantine(node: NodeId): void {
-    this.#byzantineNodes.add(node);
+    this.byzantineNodes.add(node);
   }
 
   afterStep(
@@ -70,38 +70,38 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
     event: ProcessEvent<PaxosMessage>,
     effects: readonly Effect<PaxosMessage>[],
   ): Violation | null {
-    const member = this.#historyOf(node);
+    const member = this.historyOf(node);
     if (event.type === 'propose') {
       member.hasProposed = true;
-      this.#submitted.add(computeValueId({ by: node, payload: event.operation }));
+      this.submitted.add(computeValueId({ by: node, payload: event.operation }));
     }
-    if (this.#byzantineNodes.has(node)) return null;
+    if (this.byzantineNodes.has(node)) return null;
     let first: Violation | null = null;
     const found = (violation: Violation | null): void => {
       first ??= violation;
     };
     const held = event.type === 'start' ? state.acceptor.accepted : null;
     // The acceptance is durable, even if the node crashed before sending Accepted.
-    if (held !== null) found(this.#checkVote(node, member, held));
+    if (held !== null) found(this.checkVote(node, member, held));
     const written = lastDurableWrite(node, member, event);
     if (written > member.durable) {
       member.durable = written;
       const due = member.waiting.filter(({ after }) => after <= written);
       member.waiting = member.waiting.filter(({ after }) => after > written);
-      for (const { message } of due) found(this.#checkSent(node, member, message));
+      for (const { message } of due) found(this.checkSent(node, member, message));
     }
     for (const effect of effects) {
-      if (effect.type === 'send') found(this.#onSend(node, member, effect.message, effect.after ?? 0));
+      if (effect.type === 'send') found(this.onSend(node, member, effect.message, effect.after ?? 0));
       if (effect.type === 'indicate' && isDeliveredBroadcast(effect.output))
-        found(this.#checkLearned(node, member, { by: effect.output.origin, payload: effect.output.payload }));
+        found(this.checkLearned(node, member, { by: effect.output.origin, payload: effect.output.payload }));
       if (effect.type === 'indicate' && !isDeliveredBroadcast(effect.output)) member.hasLearned = true;
-      if (effect.type === 'reply') found(this.#checkLearned(node, member, decodeDecision(effect.result)));
+      if (effect.type === 'reply') found(this.checkLearned(node, member, decodeDecision(effect.result)));
     }
     return first;
   }
 
   afterCrash(node: NodeId): void {
-    const member = this.#historyOf(node);
+    const member = this.historyOf(node);
     member.waiting = [];
     member.durable = 0;
     member.incarnation += 1;
@@ -110,35 +110,35 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
   }
 
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
-    const correct = remaining.filter((node) => !this.#byzantineNodes.has(node));
-    const members = correct.map((node) => [node, this.#historyOf(node)] as const);
+    const correct = remaining.filter((node) => !this.byzantineNodes.has(node));
+    const members = correct.map((node) => [node, this.historyOf(node)] as const);
     const isDue =
-      this.#chosen.size > 0 || members.some(([, { hasProposed, votes }]) => hasProposed || votes.size > 0);
+      this.chosen.size > 0 || members.some(([, { hasProposed, votes }]) => hasProposed || votes.size > 0);
     if (!isDue) return null;
     const [late] = members.find(([, { hasLearned }]) => !hasLearned) ?? [];
     return late === undefined ? null : violationOf('all-learn', late, 'it has not learned a chosen value');
   }
 
-  #onSend(node: NodeId, member: NodeHistory, message: PaxosMessage, after: WriteId): Violation | null {
-    if (message.type === 'accept') return this.#checkProposal(node, message);
+  private onSend(node: NodeId, member: NodeHistory, message: PaxosMessage, after: WriteId): Violation | null {
+    if (message.type === 'accept') return this.checkProposal(node, message);
     if (message.type !== 'prepare' && message.type !== 'promise' && message.type !== 'accepted') return null;
-    if (after <= member.durable) return this.#checkSent(node, member, message);
+    if (after <= member.durable) return this.checkSent(node, member, message);
     member.waiting.push({ after, message });
     return null;
   }
 
-  #checkSent(node: NodeId, member: NodeHistory, message: DurableMessage): Violation | null {
+  private checkSent(node: NodeId, member: NodeHistory, message: DurableMessage): Violation | null {
     switch (message.type) {
       case 'prepare':
-        return this.#checkPrepare(node, member, message.ballot);
+        return this.checkPrepare(node, member, message.ballot);
       case 'promise':
-        return this.#checkPromise(node, member, message);
+        return this.checkPromise(node, member, message);
       case 'accepted':
-        return this.#checkVote(node, member, message);
+        return this.checkVote(node, member, message);
     }
   }
 
-  #checkPrepare(node: NodeId, { begun, incarnation }: NodeHistory, ballot: Epoch): Violation | null {
+  private checkPrepare(node: NodeId, { begun, incarnation }: NodeHistory, ballot: Epoch): Violation | null {
     const before = begun.get(ballot) ?? incarnation;
     begun.set(ballot, before);
     return before === incarnation
@@ -146,7 +146,11 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
       : violationOf('new-ballot', node, `it reuses ballot ${ballot} after a restart`);
   }
 
-  #checkPromise(node: NodeId, member: NodeHistory, { ballot, accepted }: PromiseMessage): Violation | null {
+  private checkPromise(
+    node: NodeId,
+    member: NodeHistory,
+    { ballot, accepted }: PromiseMessage,
+  ): Violation | null {
     const highest = Math.max(0, ...member.votes.keys());
     member.promised = Math.max(member.promised, ballot);
     // The node may have accepted this proposal in an earlier incarnation and crashed before sending Accepted.
@@ -163,7 +167,7 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
     );
   }
 
-  #checkVote(node: NodeId, member: NodeHistory, { ballot, value }: Proposal): Violation | null {
+  private checkVote(node: NodeId, member: NodeHistory, { ballot, value }: Proposal): Violation | null {
     const name = computeValueId(value);
     const isNew = !member.votes.has(ballot);
     const before = member.votes.get(ballot) ?? name;
@@ -180,24 +184,24 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
         node,
         `it accepts ballot ${ballot} after it promised ${member.promised}`,
       );
-    return this.#checkChosen(node, ballot, name);
+    return this.checkChosen(node, ballot, name);
   }
 
   /**
    * Checks a value that a majority has accepted in one ballot. The value is chosen even if no node has
    * learned that yet.
    */
-  #checkChosen(node: NodeId, ballot: Epoch, value: string): Violation | null {
-    const votes = this.#acceptors.filter((each) => this.#historyOf(each).votes.get(ballot) === value);
-    if (votes.length < majority(this.#acceptors.length)) return null;
-    this.#chosen.add(value);
-    if (this.#chosen.size > 1)
+  private checkChosen(node: NodeId, ballot: Epoch, value: string): Violation | null {
+    const votes = this.acceptors.filter((each) => this.historyOf(each).votes.get(ballot) === value);
+    if (votes.length < majority(this.acceptors.length)) return null;
+    this.chosen.add(value);
+    if (this.chosen.size > 1)
       return violationOf(
         'one-value-chosen',
         node,
-        `its vote makes ${value} chosen, although ${[...this.#chosen][0]} was already chosen`,
+        `its vote makes ${value} chosen, although ${[...this.chosen][0]} was already chosen`,
       );
-    return this.#submitted.has(value)
+    return this.submitted.has(value)
       ? null
       : violationOf('chosen-was-proposed', node, `no user proposed ${value}`);
   }
@@ -205,9 +209,9 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
   /**
    * Checks Lamport's P2c: no majority has accepted, or can still accept, a different value in a lower ballot.
    */
-  #checkProposal(node: NodeId, { ballot, value }: Accept): Violation | null {
+  private checkProposal(node: NodeId, { ballot, value }: Accept): Violation | null {
     const name = computeValueId(value);
-    const before = this.#proposed.get(ballot);
+    const before = this.proposed.get(ballot);
     if (before === name) return null;
     if (before !== undefined)
       return violationOf(
@@ -215,16 +219,16 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
         node,
         `ballot ${ballot} proposes both ${name} and ${before}`,
       );
-    this.#proposed.set(ballot, name);
+    this.proposed.set(ballot, name);
     // Compare in both directions, because a lower ballot may propose its value after a higher one has.
-    for (const [known, other] of this.#proposed) {
+    for (const [known, other] of this.proposed) {
       if (other === name) continue;
       const lower = Math.min(known, ballot);
-      const possible = this.#acceptors.filter((each) => {
-        const { votes, promised } = this.#historyOf(each);
+      const possible = this.acceptors.filter((each) => {
+        const { votes, promised } = this.historyOf(each);
         return votes.has(lower) || promised <= lower;
       });
-      if (possible.length < majority(this.#acceptors.length)) continue;
+      if (possible.length < majority(this.acceptors.length)) continue;
       const who = possible.join(' ');
       return violationOf(
         'safe-proposal',
@@ -235,17 +239,17 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
     return null;
   }
 
-  #checkLearned(node: NodeId, member: NodeHistory, value: PaxosValue): Violation | null {
+  private checkLearned(node: NodeId, member: NodeHistory, value: PaxosValue): Violation | null {
     member.hasLearned = true;
     const name = computeValueId(value);
-    this.#learned ??= name;
-    if (this.#learned !== name)
+    this.learned ??= name;
+    if (this.learned !== name)
       return violationOf(
         'one-value-chosen',
         node,
-        `it learns ${name}, but another node has learned ${this.#learned}`,
+        `it learns ${name}, but another node has learned ${this.learned}`,
       );
-    return this.#chosen.has(name) || this.#mayBeChosen(name)
+    return this.chosen.has(name) || this.mayBeChosen(name)
       ? null
       : violationOf('learned-is-chosen', node, `it learns ${name}, which is not chosen`);
   }
@@ -254,20 +258,20 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
    * Returns whether a value could appear chosen, assuming that every Byzantine acceptor claims to have
    * accepted it.
    */
-  #mayBeChosen(value: string): boolean {
-    if (this.#byzantineNodes.size === 0) return false;
-    const byzantineCount = this.#acceptors.filter((each) => this.#byzantineNodes.has(each)).length;
+  private mayBeChosen(value: string): boolean {
+    if (this.byzantineNodes.size === 0) return false;
+    const byzantineCount = this.acceptors.filter((each) => this.byzantineNodes.has(each)).length;
     const votes = new Map<Epoch, number>();
-    for (const each of this.#acceptors) {
-      if (this.#byzantineNodes.has(each)) continue;
-      for (const [ballot, vote] of this.#historyOf(each).votes)
+    for (const each of this.acceptors) {
+      if (this.byzantineNodes.has(each)) continue;
+      for (const [ballot, vote] of this.historyOf(each).votes)
         if (vote === value) votes.set(ballot, (votes.get(ballot) ?? 0) + 1);
     }
-    return Math.max(0, ...votes.values()) + byzantineCount >= majority(this.#acceptors.length);
+    return Math.max(0, ...votes.values()) + byzantineCount >= majority(this.acceptors.length);
   }
 
-  #historyOf(node: NodeId): NodeHistory {
-    let member = this.#histories.get(node);
+  private historyOf(node: NodeId): NodeHistory {
+    let member = this.histories.get(node);
     if (member === undefined) {
       member = {
         promised: 0,
@@ -279,7 +283,7 @@ export class PaxosInvariantChecker implements InvariantChecker<PaxosState, Paxos
         hasProposed: false,
         hasLearned: false,
       };
-      this.#histories.set(node, member);
+      this.histories.set(node, member);
     }
     return member;
   }

@@ -71,17 +71,17 @@ type SequenceRecord = {
  */
 export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMessage> {
   readonly invariants: readonly Invariant[] = pbftInvariants;
-  readonly #group: InvariantCheckerReplicaGroup;
-  readonly #window: number;
-  readonly #interval: number;
-  readonly #nodes = new Map<NodeId, ReplicaHistory>();
-  readonly #records = new Map<SequenceNumber, SequenceRecord>();
-  readonly #byzantineNodes = new Set<NodeId>();
+  private readonly group: InvariantCheckerReplicaGroup;
+  private readonly window: number;
+  private readonly interval: number;
+  private readonly nodes = new Map<NodeId, ReplicaHistory>();
+  private readonly records = new Map<SequenceNumber, SequenceRecord>();
+  private readonly byzantineNodes = new Set<NodeId>();
 
   constructor(voters: readonly NodeId[], options: PbftOptions) {
-    this.#group = { replicas: voters, quorum: byzantineQuorumSize(voters.length) };
-    this.#window = options.window;
-    this.#interval = options.checkpointInterval;
+    this.group = { replicas: voters, quorum: byzantineQuorumSize(voters.length) };
+    this.window = options.window;
+    this.interval = options.checkpointInterval;
   }
 
   afterStep(
@@ -90,31 +90,31 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     event: ProcessEvent<PbftMessage>,
     effects: readonly Effect<PbftMessage>[],
   ): Violation | null {
-    if (this.#byzantineNodes.has(node)) return null;
-    const memory = this.#memoryOf(node);
+    if (this.byzantineNodes.has(node)) return null;
+    const memory = this.memoryOf(node);
     const durable = recordCompletedWrites(memory.mirror, event);
     if (event.type === 'start') resetHistoryAfterRestart(memory);
     else if (event.type === 'snapshotInstalled') resetHistoryToSnapshot(memory);
     recordStartedWrites(memory.mirror, effects);
     let found: InvariantFinding | null = null;
-    for (const { key, value } of durable) found ??= this.#checkDurable(node, memory, key, value);
-    found ??= this.#checkState(memory, state);
-    for (const effect of effects) found ??= this.#checkEffect(node, memory, state, effect);
-    found ??= this.#checkExecuted(node, memory, state);
+    for (const { key, value } of durable) found ??= this.checkDurable(node, memory, key, value);
+    found ??= this.checkState(memory, state);
+    for (const effect of effects) found ??= this.checkEffect(node, memory, state, effect);
+    found ??= this.checkExecuted(node, memory, state);
     recordReplicaProgress(memory, state);
     return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const memory = this.#nodes.get(node);
+    const memory = this.nodes.get(node);
     // A pending write may or may not survive the crash. The disk contents at the next start show which.
     if (memory !== undefined) memory.mirror.pending.length = 0;
   }
 
   markByzantine(node: NodeId): void {
-    this.#byzantineNodes.add(node);
-    this.#nodes.delete(node);
-    for (const { prepared } of this.#records.values())
+    this.byzantineNodes.add(node);
+    this.nodes.delete(node);
+    for (const { prepared } of this.records.values())
       for (const { holders } of prepared.values()) holders.delete(node);
   }
 
@@ -123,9 +123,9 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
    * 4.6.2).
    */
   atQuiescence(remaining: readonly NodeId[]): Violation | null {
-    const low = Math.max(0, ...remaining.map((node) => this.#nodes.get(node)?.low ?? 0));
+    const low = Math.max(0, ...remaining.map((node) => this.nodes.get(node)?.low ?? 0));
     for (const node of remaining) {
-      const executed = this.#nodes.get(node)?.executed ?? low;
+      const executed = this.nodes.get(node)?.executed ?? low;
       if (executed < low)
         return {
           invariant: 'catches-up',
@@ -136,61 +136,66 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     return null;
   }
 
-  #memoryOf(node: NodeId): ReplicaHistory {
-    let memory = this.#nodes.get(node);
+  private memoryOf(node: NodeId): ReplicaHistory {
+    let memory = this.nodes.get(node);
     if (memory === undefined) {
       memory = createReplicaHistory();
-      this.#nodes.set(node, memory);
+      this.nodes.set(node, memory);
     }
     return memory;
   }
 
-  #recordOf(sequence: SequenceNumber): SequenceRecord {
-    let record = this.#records.get(sequence);
+  private recordOf(sequence: SequenceNumber): SequenceRecord {
+    let record = this.records.get(sequence);
     if (record === undefined) {
       record = { prepared: new Map(), accepted: null, committed: null, executed: null, checkpoint: null };
-      this.#records.set(sequence, record);
-      evictOldest(this.#records, maxTrackedSlots);
+      this.records.set(sequence, record);
+      evictOldest(this.records, maxTrackedSlots);
     }
     return record;
   }
 
-  #checkState(memory: ReplicaHistory, { view, stable, slots }: PbftState): InvariantFinding | null {
+  private checkState(memory: ReplicaHistory, { view, stable, slots }: PbftState): InvariantFinding | null {
     if (view < memory.view) return ['view-monotonic', `view decreased from ${memory.view} to ${view}`];
     const { sequence: low } = stable;
     if (low < memory.low) return ['watermarks', `the low watermark decreased from ${memory.low} to ${low}`];
-    if (low % this.#interval !== 0)
+    if (low % this.interval !== 0)
       return ['watermarks', `the low watermark ${low} is not a multiple of the checkpoint interval`];
     const places = Object.keys(slots);
     const [first, last] = [Number(places[0] ?? low + 1), Number(places.at(-1) ?? low + 1)];
-    if (first > low && last <= low + this.#window) return null;
+    if (first > low && last <= low + this.window) return null;
     return [
       'watermarks',
-      `holds slots ${first} to ${last}, but the watermarks are ${low} and ${low + this.#window}`,
+      `holds slots ${first} to ${last}, but the watermarks are ${low} and ${low + this.window}`,
     ];
   }
 
   /**
    * Checks a value that has just become durable. From then on the replica may send it and cannot retract it.
    */
-  #checkDurable(node: NodeId, memory: ReplicaHistory, key: string, value: unknown): InvariantFinding | null {
+  private checkDurable(
+    node: NodeId,
+    memory: ReplicaHistory,
+    key: string,
+    value: unknown,
+  ): InvariantFinding | null {
     const [kind] = key.split('/');
     if (kind === 'accepted') return checkNoConflictingAccept(memory, (value as SignedPrePrepare).body);
     if (kind === 'newView' && value !== null)
       return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
     if (kind !== 'prepared') return null;
     const { view, sequence, digest } = (value as PreparedCertificate).prePrepare.body;
-    const record = this.#recordOf(sequence);
+    const record = this.recordOf(sequence);
     const known = record.prepared.get(view) ?? { digest, holders: new Set() };
     record.prepared.set(view, known);
     if (known.digest !== digest) return conflictingPrepared(view, sequence, known.digest, digest);
     known.holders.add(node);
-    if (known.holders.size < this.#group.quorum) return null;
-    return this.#commit(sequence, view, digest);
+    if (known.holders.size < this.group.quorum) return null;
+    return this.commit(sequence, view, digest);
   }
 
-  #commit(sequence: SequenceNumber, view: Epoch, digest: Digest): InvariantFinding | null {
-    const record = this.#recordOf(sequence);
+  private commit(sequence: SequenceNumber, view: Epoch, digest: Digest): InvariantFinding | null {
+    const record = this.recordOf(sequence);
     const { committed, accepted } = record;
     if (committed !== null && committed.digest !== digest) {
       return [
@@ -206,7 +211,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkEffect(
+  private checkEffect(
     node: NodeId,
     memory: ReplicaHistory,
     state: PbftState,
@@ -215,63 +220,67 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     switch (effect.type) {
       case 'persist':
         for (const op of effect.ops) {
-          const found = op.kind === 'set' ? this.#checkWritten(node, state, op.key, op.value) : null;
+          const found = op.kind === 'set' ? this.checkWritten(node, state, op.key, op.value) : null;
           if (found !== null) return found;
         }
         return null;
       case 'send':
-        return this.#checkSend(node, memory, state, effect);
+        return this.checkSend(node, memory, state, effect);
       case 'commit':
         return effect.isTentative
-          ? this.#checkTentative(memory, state, effect.entries)
+          ? this.checkTentative(memory, state, effect.entries)
           : checkLogEntriesAreConsecutive(memory, effect.entries);
       case 'installSnapshot':
-        return this.#checkInstalled(effect.meta as CheckpointStateMetadata, state);
+        return this.checkInstalled(effect.meta as CheckpointStateMetadata, state);
       default:
         return null;
     }
   }
 
-  #checkWritten(node: NodeId, state: PbftState, key: string, value: unknown): InvariantFinding | null {
+  private checkWritten(node: NodeId, state: PbftState, key: string, value: unknown): InvariantFinding | null {
     const [kind] = key.split('/');
     switch (kind) {
       case 'accepted':
-        return this.#checkAccepted(node, state, value as SignedPrePrepare);
+        return this.checkAccepted(node, state, value as SignedPrePrepare);
       case 'prepared':
-        return this.#checkPrepared(state, value as PreparedCertificate);
+        return this.checkPrepared(state, value as PreparedCertificate);
       case 'newView':
-        return value === null ? null : this.#checkNewView(node, value as NewViewRecord);
+        return value === null ? null : this.checkNewView(node, value as NewViewRecord);
       case 'stable':
-        return this.#checkStable(value as StableCheckpoint);
+        return this.checkStable(value as StableCheckpoint);
       default:
         return null;
     }
   }
 
-  #checkAccepted(
+  private checkAccepted(
     node: NodeId,
     { stable }: PbftState,
     { signer, body }: SignedPrePrepare,
   ): InvariantFinding | null {
     const { view, sequence, digest } = body;
-    const primary = this.#group.replicas[view % this.#group.replicas.length];
+    const primary = this.group.replicas[view % this.group.replicas.length];
     if (signer !== primary)
       return ['only-primary-proposes', `accepts ${sequence} in view ${view} from ${signer}`];
-    if (sequence <= stable.sequence || sequence > stable.sequence + this.#window) {
+    if (sequence <= stable.sequence || sequence > stable.sequence + this.window) {
       return [
         'watermarks',
-        `accepts ${sequence}, but the watermarks are ${stable.sequence} and ${stable.sequence + this.#window}`,
+        `accepts ${sequence}, but the watermarks are ${stable.sequence} and ${stable.sequence + this.window}`,
       ];
     }
-    return this.#checkSurvives(node, body, digest);
+    return this.checkSurvives(node, body, digest);
   }
 
   /**
    * Checks that a proposal does not conflict with a batch that committed at the same sequence number in an
    * earlier view.
    */
-  #checkSurvives(node: NodeId, { view, sequence }: ProposalBody, digest: Digest): InvariantFinding | null {
-    const record = this.#recordOf(sequence);
+  private checkSurvives(
+    node: NodeId,
+    { view, sequence }: ProposalBody,
+    digest: Digest,
+  ): InvariantFinding | null {
+    const record = this.recordOf(sequence);
     if (view >= (record.accepted?.view ?? 0)) record.accepted = { view, digest, node };
     const { committed } = record;
     if (committed === null || view <= committed.view || committed.digest === digest) return null;
@@ -281,14 +290,14 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkPrepared(state: PbftState, certificate: PreparedCertificate): InvariantFinding | null {
+  private checkPrepared(state: PbftState, certificate: PreparedCertificate): InvariantFinding | null {
     const { view, sequence, digest } = certificate.prePrepare.body;
-    const reason = checkCertificate(this.#group, certificate);
+    const reason = checkCertificate(this.group, certificate);
     if (reason !== null) return ['prepared-needs-quorum', `prepared ${sequence} in view ${view} ${reason}`];
     if (view !== state.view)
       return ['prepared-needs-quorum', `prepared ${sequence} of view ${view} in view ${state.view}`];
     for (const { signer } of [certificate.prePrepare, ...certificate.prepares]) {
-      const statements = this.#nodes.get(signer)?.acceptedDigests;
+      const statements = this.nodes.get(signer)?.acceptedDigests;
       const isKnown =
         statements === undefined || statements.get(getAcceptedDigestKey(view, sequence)) === digest;
       if (!isKnown)
@@ -297,27 +306,27 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
           `prepared ${sequence} in view ${view} with a statement that ${signer} never made`,
         ];
     }
-    const known = this.#recordOf(sequence).prepared.get(view);
+    const known = this.recordOf(sequence).prepared.get(view);
     return known === undefined || known.digest === digest
       ? null
       : conflictingPrepared(view, sequence, known.digest, digest);
   }
 
-  #checkNewView(node: NodeId, newViewRecord: NewViewRecord): InvariantFinding | null {
+  private checkNewView(node: NodeId, newViewRecord: NewViewRecord): InvariantFinding | null {
     const { view, prePrepares } = newViewRecord.newView.body;
-    const reason = checkNewView(this.#group, newViewRecord);
+    const reason = checkNewView(this.group, newViewRecord);
     if (reason !== null) return ['new-view-valid', `view ${view} is ${reason}`];
     for (const { body } of prePrepares) {
-      const found = this.#checkSurvives(node, body, body.digest);
+      const found = this.checkSurvives(node, body, body.digest);
       if (found !== null) return found;
     }
     return null;
   }
 
-  #checkStable(stable: StableCheckpoint): InvariantFinding | null {
-    const reason = checkCheckpointProof(this.#group, stable);
+  private checkStable(stable: StableCheckpoint): InvariantFinding | null {
+    const reason = checkCheckpointProof(this.group, stable);
     if (reason !== null) return ['stable-needs-quorum', `the checkpoint at ${stable.sequence} is ${reason}`];
-    const known = this.#recordOf(stable.sequence).checkpoint;
+    const known = this.recordOf(stable.sequence).checkpoint;
     if (known === null || known === stable.digest) return null;
     return [
       'equal-checkpoints',
@@ -325,13 +334,13 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkTentative(
+  private checkTentative(
     memory: ReplicaHistory,
     { tentative, view, isActive, lastSubmitted, submittedIndex }: PbftState,
     entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
   ): InvariantFinding | null {
     const sequence = tentative?.sequence ?? 0;
-    const held = memory.mirror.values.get(this.#key('prepared', sequence)) as PreparedCertificate | undefined;
+    const held = memory.mirror.values.get(this.key('prepared', sequence)) as PreparedCertificate | undefined;
     const body = held?.prePrepare.body;
     const isHeld = body?.view === view && body.sequence === sequence && body.digest === tentative?.digest;
     const isNext = sequence === lastSubmitted + 1 && entries[0]?.index === submittedIndex + 1;
@@ -342,29 +351,34 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkInstalled(meta: CheckpointStateMetadata, { installing }: PbftState): InvariantFinding | null {
+  private checkInstalled(meta: CheckpointStateMetadata, { installing }: PbftState): InvariantFinding | null {
     const checkpoint = installing?.checkpoint;
-    const weak = byzantineFaultsTolerated(this.#group.replicas.length) + 1;
+    const weak = byzantineFaultsTolerated(this.group.replicas.length) + 1;
     const reason =
-      checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.#group, checkpoint, weak);
+      checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.group, checkpoint, weak);
     if (reason !== null)
       return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${reason}`];
-    const known = this.#records.get(meta.sequence)?.checkpoint ?? null;
+    const known = this.records.get(meta.sequence)?.checkpoint ?? null;
     if (known === null || known === checkpoint?.digest) return null;
     return ['equal-checkpoints', `installs a state at ${meta.sequence} that no correct replica has`];
   }
 
-  #checkSend(node: NodeId, memory: ReplicaHistory, state: PbftState, send: Send): InvariantFinding | null {
+  private checkSend(
+    node: NodeId,
+    memory: ReplicaHistory,
+    state: PbftState,
+    send: Send,
+  ): InvariantFinding | null {
     const { message, after = 0 } = send;
     switch (message.type) {
       case 'prePrepare':
         return message.prePrepare.signer === node
-          ? this.#checkAcceptanceSent(memory, state, message.prePrepare.body, after)
+          ? this.checkAcceptanceSent(memory, state, message.prePrepare.body, after)
           : null;
       case 'prepare':
-        return this.#checkAcceptanceSent(memory, state, message.prepare.body, after);
+        return this.checkAcceptanceSent(memory, state, message.prepare.body, after);
       case 'commit':
-        return this.#checkCommitSent(memory, state, message, after);
+        return this.checkCommitSent(memory, state, message, after);
       case 'viewChange':
         return message.viewChange.signer === node && state.view === message.viewChange.body.view
           ? checkViewChangeSent(memory, message.viewChange, after)
@@ -379,7 +393,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         return ['durable-before-send', `sends NEW-VIEW for view ${view} before persisting it`];
       }
       case 'checkpoint':
-        return this.#checkCheckpointSent(
+        return this.checkCheckpointSent(
           node,
           memory,
           message.checkpoints.filter(({ signer }) => signer === node),
@@ -389,7 +403,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     }
   }
 
-  #checkAcceptanceSent(
+  private checkAcceptanceSent(
     memory: ReplicaHistory,
     state: PbftState,
     body: ProposalBody,
@@ -401,7 +415,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         'no-messages-in-old-view',
         `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`,
       ];
-    const held = getDurableValueAfterWrite(memory.mirror, after, this.#key('accepted', sequence)) as
+    const held = getDurableValueAfterWrite(memory.mirror, after, this.key('accepted', sequence)) as
       | SignedPrePrepare
       | undefined;
     const persisted = held?.body;
@@ -413,7 +427,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkCommitSent(
+  private checkCommitSent(
     memory: ReplicaHistory,
     state: PbftState,
     body: ProposalBody,
@@ -425,7 +439,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         'no-messages-in-old-view',
         `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`,
       ];
-    const held = getDurableValueAfterWrite(memory.mirror, after, this.#key('prepared', sequence)) as
+    const held = getDurableValueAfterWrite(memory.mirror, after, this.key('prepared', sequence)) as
       | PreparedCertificate
       | undefined;
     const persisted = held?.prePrepare.body;
@@ -437,7 +451,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkCheckpointSent(
+  private checkCheckpointSent(
     node: NodeId,
     { mirror }: ReplicaHistory,
     checkpoints: Extract<PbftMessage, { type: 'checkpoint' }>['checkpoints'],
@@ -446,7 +460,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       if ((getSnapshotMetadata(mirror)?.sequence ?? 0) < body.sequence) {
         return ['durable-before-send', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
-      const record = this.#recordOf(body.sequence);
+      const record = this.recordOf(body.sequence);
       record.checkpoint ??= body.digest;
       if (record.checkpoint === body.digest) continue;
       return [
@@ -457,7 +471,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     return null;
   }
 
-  #checkExecuted(node: NodeId, memory: ReplicaHistory, state: PbftState): InvariantFinding | null {
+  private checkExecuted(node: NodeId, memory: ReplicaHistory, state: PbftState): InvariantFinding | null {
     if (state.executed < memory.executed)
       return [
         'executed-in-order',
@@ -468,7 +482,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       const given = state.executing.find((each) => each.sequence === sequence);
       const certificate = state.slots[sequence]?.prepared ?? null;
       if (given === undefined || certificate === null) return ['executed-in-order', `${sequence} is skipped`];
-      const found = this.#checkSubmitted(node, state, certificate, index + 1, given.entries);
+      const found = this.checkSubmitted(node, state, certificate, index + 1, given.entries);
       if (found !== null) return found;
       index += given.entries;
     }
@@ -479,7 +493,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     ];
   }
 
-  #checkSubmitted(
+  private checkSubmitted(
     node: NodeId,
     state: PbftState,
     { prePrepare }: PreparedCertificate,
@@ -487,7 +501,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     entries: number,
   ): InvariantFinding | null {
     const { view, sequence, digest } = prePrepare.body;
-    const record = this.#recordOf(sequence);
+    const record = this.recordOf(sequence);
     const known = record.executed;
     record.executed ??= { digest, firstIndex, entries };
     const isSame =
@@ -500,22 +514,22 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       ];
     const commits = Object.entries(state.slots[sequence]?.commits ?? {}).filter(
       ([replica, commit]) =>
-        this.#group.replicas.includes(replica) && commit.view === view && commit.digest === digest,
+        this.group.replicas.includes(replica) && commit.view === view && commit.digest === digest,
     );
     const holders = record.prepared.get(view)?.holders;
-    const unfounded = commits.find(([replica]) => this.#nodes.has(replica) && holders?.has(replica) !== true);
-    if (unfounded !== undefined || commits.length < this.#group.quorum || view !== state.view) {
+    const unfounded = commits.find(([replica]) => this.nodes.has(replica) && holders?.has(replica) !== true);
+    if (unfounded !== undefined || commits.length < this.group.quorum || view !== state.view) {
       const who = commits.map(([replica]) => replica).join(', ');
       return [
         'commit-needs-quorum',
         `${node} executes ${sequence} of view ${view} with commits from (${who}) and certificates at (${[...(holders ?? [])].join(', ')})`,
       ];
     }
-    return this.#commit(sequence, view, digest);
+    return this.commit(sequence, view, digest);
   }
 
-  #key(what: 'accepted' | 'prepared', sequence: SequenceNumber): string {
-    return `${what}/${sequence % this.#window}`;
+  private key(what: 'accepted' | 'prepared', sequence: SequenceNumber): string {
+    return `${what}/${sequence % this.window}`;
   }
 }
 

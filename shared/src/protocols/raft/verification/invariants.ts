@@ -54,28 +54,28 @@ type Finding = readonly [invariant: InvariantName, reason: string];
  */
 export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMessage> {
   readonly invariants = raftInvariants;
-  readonly #voters: readonly NodeId[];
-  readonly #nodes = new Map<NodeId, NodeHistory>();
-  readonly #leaders = new Map<Epoch, NodeId>();
+  private readonly voters: readonly NodeId[];
+  private readonly nodes = new Map<NodeId, NodeHistory>();
+  private readonly leaders = new Map<Epoch, NodeId>();
   /**
    * Every entry that has appeared in any log, by index. An index is pruned once all nodes have compacted it.
    */
-  readonly #logged = new Map<Index, LoggedEntry[]>();
-  readonly #committed = new Map<Index, Committed>();
+  private readonly logged = new Map<Index, LoggedEntry[]>();
+  private readonly committed = new Map<Index, Committed>();
   /** The highest index that any leader has committed, and the term in which it was committed. */
-  #highestCommit: CommitPoint = { index: 0, term: 0 };
+  private highestCommit: CommitPoint = { index: 0, term: 0 };
   /**
    * The current leaders and their logs at election time, so that commits observed later can be checked
    * against those logs.
    */
-  readonly #currentLeaders = new Map<NodeId, ElectedLog>();
+  private readonly currentLeaders = new Map<NodeId, ElectedLog>();
   /** The durable votes of the most recent terms, by term and voter. */
-  readonly #votes = new Map<Epoch, Map<NodeId, NodeId>>();
-  #prunedIndex: Index = 0;
+  private readonly votes = new Map<Epoch, Map<NodeId, NodeId>>();
+  private prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[]) {
-    this.#voters = voters;
-    for (const node of voters) this.#historyOf(node);
+    this.voters = voters;
+    for (const node of voters) this.historyOf(node);
   }
 
   afterStep(
@@ -84,79 +84,79 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
     event: ProcessEvent<RaftMessage>,
     effects: readonly Effect<RaftMessage>[],
   ): Violation | null {
-    const history = this.#historyOf(node);
+    const history = this.historyOf(node);
     recordCompletedWrites(history.mirror, event);
-    this.#rememberVote(node, history.mirror);
+    this.rememberVote(node, history.mirror);
     if (event.type === 'start') resetAfterRestart(history, state);
     if (event.type === 'snapshotInstalled') history.dispatchedIndex = event.index;
     recordStartedWrites(history.mirror, effects);
-    const entered = updateConfigurationTracker(history.seen, this.#voters, event, effects);
+    const entered = updateConfigurationTracker(history.seen, this.voters, event, effects);
     const found =
       checkTermAndVote(history, state) ??
       checkVote(state, event, effects) ??
-      this.#checkElection(node, history, state) ??
+      this.checkElection(node, history, state) ??
       checkChanges(state, entered) ??
       checkCurrentConfiguration(history.seen, state, effects) ??
       checkAppendOnly(history, state, effects) ??
       checkPromises(history.mirror, effects) ??
       checkDurable(history.mirror, state) ??
-      this.#checkAppends(state, effects) ??
-      this.#checkCommit(node, history, state, entered) ??
-      this.#checkApplied(history, effects) ??
+      this.checkAppends(state, effects) ??
+      this.checkCommit(node, history, state, entered) ??
+      this.checkApplied(history, effects) ??
       checkIndexes(history, state);
     remember(history, state);
-    if (history.offset > this.#prunedIndex) this.#prune();
+    if (history.offset > this.prunedIndex) this.prune();
     return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const history = this.#nodes.get(node);
+    const history = this.nodes.get(node);
     if (history === undefined) return;
     // A write in progress may or may not survive. The next `start` event shows which did.
     history.mirror.pending.length = 0;
     history.isLeader = false;
-    this.#currentLeaders.delete(node);
+    this.currentLeaders.delete(node);
   }
 
-  #historyOf(node: NodeId): NodeHistory {
-    let history = this.#nodes.get(node);
+  private historyOf(node: NodeId): NodeHistory {
+    let history = this.nodes.get(node);
     if (history === undefined) {
-      history = createHistory(this.#voters);
-      this.#nodes.set(node, history);
+      history = createHistory(this.voters);
+      this.nodes.set(node, history);
     }
     return history;
   }
 
-  #rememberVote(node: NodeId, mirror: DiskMirror): void {
+  private rememberVote(node: NodeId, mirror: DiskMirror): void {
     const { currentTerm, votedFor } = getPersistedTermAndVote(mirror);
     if (votedFor === null) return;
-    let votes = this.#votes.get(currentTerm);
+    let votes = this.votes.get(currentTerm);
     if (votes === undefined) {
       votes = new Map();
-      this.#votes.set(currentTerm, votes);
-      evictOldest(this.#votes, maxVoteTerms);
+      this.votes.set(currentTerm, votes);
+      evictOldest(this.votes, maxVoteTerms);
     }
     votes.set(node, votedFor);
   }
 
-  #checkElection(node: NodeId, history: NodeHistory, state: RaftState): Finding | null {
+  private checkElection(node: NodeId, history: NodeHistory, state: RaftState): Finding | null {
     if (state.role.name !== 'leader') {
-      this.#currentLeaders.delete(node);
+      this.currentLeaders.delete(node);
       return null;
     }
     const term = state.currentTerm;
     if (history.isLeader && history.term === term) return null;
     const { offset, epochRuns } = state.log;
-    this.#currentLeaders.set(node, {
+    this.currentLeaders.set(node, {
       term,
       offset,
       epochRuns: epochRuns.map(([first, runTerm]) => [first, runTerm]),
     });
-    const other = this.#leaders.get(term);
+    const other = this.leaders.get(term);
     if (other !== undefined)
       return ['election-safety', `${other} and ${node} are both leaders of term ${term}`];
-    this.#leaders.set(term, node);
-    const votes = this.#votes.get(term);
+    this.leaders.set(term, node);
+    const votes = this.votes.get(term);
     if (
       !hasQuorum(
         getLatestTrackedConfiguration(history.seen).configuration,
@@ -169,12 +169,12 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
         `${node} became leader of term ${term} with votes from only (${voters.join(', ')})`,
       ];
     }
-    return this.#checkComplete(node);
+    return this.checkComplete(node);
   }
 
-  #checkComplete(node: NodeId): Finding | null {
-    const elected = this.#currentLeaders.get(node);
-    const { index, term } = this.#highestCommit;
+  private checkComplete(node: NodeId): Finding | null {
+    const elected = this.currentLeaders.get(node);
+    const { index, term } = this.highestCommit;
     // Compacted entries are already committed, and a leader need not have entries that are committed in later
     // terms.
     if (elected === undefined || index <= elected.offset || elected.term <= term) return null;
@@ -186,7 +186,7 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
     ];
   }
 
-  #checkAppends(state: RaftState, effects: readonly Effect<RaftMessage>[]): Finding | null {
+  private checkAppends(state: RaftState, effects: readonly Effect<RaftMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       let previous: Epoch | null = null;
@@ -195,7 +195,7 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
         const entry = op.value as LogEntry;
         const prevTerm: Epoch | null = previous ?? getTermAtIndex(state.log, op.index - 1);
         previous = entry.term;
-        const found = this.#checkMatching(op.index, entry, prevTerm ?? 0);
+        const found = this.checkMatching(op.index, entry, prevTerm ?? 0);
         if (found !== null) return found;
       }
     }
@@ -206,12 +206,12 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
    * Checks Log Matching by induction: entries with the same index and term must have the same command and the
    * same preceding term.
    */
-  #checkMatching(index: Index, entry: LogEntry, prevTerm: Epoch): Finding | null {
+  private checkMatching(index: Index, entry: LogEntry, prevTerm: Epoch): Finding | null {
     const command = entry.kind === 'command' ? entry.command : null;
-    let logged = this.#logged.get(index);
+    let logged = this.logged.get(index);
     if (logged === undefined) {
       logged = [];
-      this.#logged.set(index, logged);
+      this.logged.set(index, logged);
     }
     const same = logged.find(({ term }) => term === entry.term);
     if (same === undefined) {
@@ -225,7 +225,7 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
     ];
   }
 
-  #checkCommit(
+  private checkCommit(
     node: NodeId,
     history: NodeHistory,
     state: RaftState,
@@ -235,7 +235,7 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
     if (commitIndex <= history.commitIndex) return null;
     const term = getTermAtIndex(log, commitIndex);
     if (role.name !== 'leader') {
-      if (commitIndex <= this.#highestCommit.index) return null;
+      if (commitIndex <= this.highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
     }
     if (term !== state.currentTerm) {
@@ -245,24 +245,24 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
       ];
     }
     const holds = (voter: NodeId): boolean => {
-      const mirror = this.#nodes.get(voter)?.mirror;
+      const mirror = this.nodes.get(voter)?.mirror;
       return mirror !== undefined && hasDurableEntry(mirror, commitIndex, term);
     };
     // Use the configuration from before this step, because the commit itself may have triggered a new one.
     const { configuration } = entered[0]?.before ?? getLatestTrackedConfiguration(history.seen);
     if (!hasQuorum(configuration, holds)) {
-      const holders = [...this.#nodes.keys()].filter(holds).join(', ');
+      const holders = [...this.nodes.keys()].filter(holds).join(', ');
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which is durable only on (${holders})`];
     }
-    if (commitIndex > this.#highestCommit.index) this.#highestCommit = { index: commitIndex, term };
-    for (const other of this.#currentLeaders.keys()) {
-      const found = this.#checkComplete(other);
+    if (commitIndex > this.highestCommit.index) this.highestCommit = { index: commitIndex, term };
+    for (const other of this.currentLeaders.keys()) {
+      const found = this.checkComplete(other);
       if (found !== null) return found;
     }
     return null;
   }
 
-  #checkApplied(history: NodeHistory, effects: readonly Effect<RaftMessage>[]): Finding | null {
+  private checkApplied(history: NodeHistory, effects: readonly Effect<RaftMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
       for (const { index, epoch: term, command } of effect.entries) {
@@ -270,9 +270,9 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
           return ['state-machine-safety', `entry ${index} is applied after ${history.dispatchedIndex}`];
         }
         history.dispatchedIndex = index;
-        const before = this.#committed.get(index);
+        const before = this.committed.get(index);
         if (before === undefined) {
-          this.#committed.set(index, { term, command });
+          this.committed.set(index, { term, command });
         } else if (before.term !== term || !areEqual(before.command, command)) {
           return [
             'state-machine-safety',
@@ -284,17 +284,17 @@ export class RaftInvariantChecker implements InvariantChecker<RaftState, RaftMes
     return null;
   }
 
-  #prune(): void {
+  private prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
-    for (const { offset, lastIndex: last, mirror } of this.#nodes.values()) {
+    for (const { offset, lastIndex: last, mirror } of this.nodes.values()) {
       // Skip nodes with empty logs, such as those waiting to be added, which would otherwise block pruning.
       if (last > 0) lowest = Math.min(lowest, offset, mirror.offset);
     }
-    for (let index = this.#prunedIndex + 1; index <= lowest; index++) {
-      this.#logged.delete(index);
-      this.#committed.delete(index);
+    for (let index = this.prunedIndex + 1; index <= lowest; index++) {
+      this.logged.delete(index);
+      this.committed.delete(index);
     }
-    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
+    this.prunedIndex = Math.max(this.prunedIndex, lowest);
   }
 }
 

@@ -48,25 +48,25 @@ const descriptions = {
  */
 export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, ReliableMessage> {
   readonly invariants = defineInvariants(descriptions);
-  readonly #options: ReliableBroadcastOptions;
-  readonly #voters: readonly NodeId[];
-  readonly #mirrors = new Map<NodeId, NodeDiskModel>();
+  private readonly options: ReliableBroadcastOptions;
+  private readonly voters: readonly NodeId[];
+  private readonly mirrors = new Map<NodeId, NodeDiskModel>();
   /** The sequence numbers of the messages that any node has evicted from its store, by original sender. */
-  readonly #dropped = new Map<NodeId, Set<number>>();
+  private readonly dropped = new Map<NodeId, Set<number>>();
   /**
    * For each node and sender, the highest sequence number that has been scanned for evicted messages. The
    * next scan starts after it.
    */
-  readonly #notedUpTo = new Map<string, number>();
+  private readonly notedUpTo = new Map<string, number>();
   /** The messages that each node has declared permanently lost, as `origin/sequence`. */
-  readonly #missed = new Map<NodeId, Set<string>>();
+  private readonly missed = new Map<NodeId, Set<string>>();
   /** For each node, the last sequence number that it delivered from each origin. */
-  readonly #last = new Map<NodeId, Map<NodeId, number>>();
+  private readonly last = new Map<NodeId, Map<NodeId, number>>();
 
   constructor(voters: readonly NodeId[], options: ReliableBroadcastOptions) {
     super(voters, true);
-    this.#voters = voters;
-    this.#options = options;
+    this.voters = voters;
+    this.options = options;
   }
 
   protected checkStep(
@@ -75,18 +75,18 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
     event: ProcessEvent<ReliableMessage>,
     effects: readonly Effect<ReliableMessage>[],
   ): Violation | null {
-    const mirror = this.#mirrorOf(node);
+    const mirror = this.mirrorOf(node);
     applyCompletedWrites(mirror, event);
-    this.#noteDropped(node, state, effects);
+    this.noteDropped(node, state, effects);
     const violation =
-      (event.type === 'start' ? this.#checkMissedOnDisk(node, event.disk) : null) ??
-      this.#checkEffects(node, mirror, effects);
+      (event.type === 'start' ? this.checkMissedOnDisk(node, event.disk) : null) ??
+      this.checkEffects(node, mirror, effects);
     recordPendingWrites(mirror, effects);
     return violation;
   }
 
   protected checkAtQuiescence(remaining: readonly NodeId[]): Violation | null {
-    const { uniform } = this.#options;
+    const { uniform } = this.options;
     const delivered = new Set<string>();
     for (const [node, member] of this.members) {
       if (!uniform && !remaining.includes(node)) continue;
@@ -104,7 +104,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
       if (!delivered.has(name)) continue;
       for (const node of remaining) {
         if (this.memberOf(node).delivered.has(name)) continue;
-        if (this.#missed.get(node)?.has(`${id.origin}/${id.sequence}`)) continue;
+        if (this.missed.get(node)?.has(`${id.origin}/${id.sequence}`)) continue;
         const invariant = uniform ? 'uniform-agreement' : 'agreement';
         return { invariant, node, reason: `it never delivered ${name}, which another node delivered` };
       }
@@ -112,33 +112,37 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
     return null;
   }
 
-  #checkEffects(
+  private checkEffects(
     node: NodeId,
     mirror: NodeDiskModel,
     effects: readonly Effect<ReliableMessage>[],
   ): Violation | null {
     for (const effect of effects) {
-      const violation = this.#checkEffect(node, mirror, effect);
+      const violation = this.checkEffect(node, mirror, effect);
       if (violation !== null) return violation;
     }
     return null;
   }
 
-  #checkEffect(node: NodeId, mirror: NodeDiskModel, effect: Effect<ReliableMessage>): Violation | null {
+  private checkEffect(
+    node: NodeId,
+    mirror: NodeDiskModel,
+    effect: Effect<ReliableMessage>,
+  ): Violation | null {
     switch (effect.type) {
       case 'send':
         return checkSentIsDurable(node, mirror, effect.message);
       case 'indicate':
-        if (isDeliveredBroadcast(effect.output)) return this.#checkDelivery(node, mirror, effect.output);
-        return isRecoveredDeliveries(effect.output) ? this.#recover(node, effect.output.deliveries) : null;
+        if (isDeliveredBroadcast(effect.output)) return this.checkDelivery(node, mirror, effect.output);
+        return isRecoveredDeliveries(effect.output) ? this.recover(node, effect.output.deliveries) : null;
       case 'note':
-        return effect.code === 'broadcast-missed' ? this.#checkMissed(node, effect.data) : null;
+        return effect.code === 'broadcast-missed' ? this.checkMissed(node, effect.data) : null;
       default:
         return null;
     }
   }
 
-  #checkDelivery(node: NodeId, mirror: NodeDiskModel, delivery: DeliveredBroadcast): Violation | null {
+  private checkDelivery(node: NodeId, mirror: NodeDiskModel, delivery: DeliveredBroadcast): Violation | null {
     const { origin, sequence } = delivery;
     const name = formatBroadcastId(delivery);
     const delivered = mirror.origins[origin]?.delivered;
@@ -149,21 +153,21 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
         reason: `it delivers ${name} before the delivery is on disk`,
       };
     }
-    const holders = this.#voters.filter((voter) => hasMessageOnDisk(this.#mirrorOf(voter), origin, sequence));
-    if (this.#options.uniform && holders.length < majority(this.#voters.length)) {
+    const holders = this.voters.filter((voter) => hasMessageOnDisk(this.mirrorOf(voter), origin, sequence));
+    if (this.options.uniform && holders.length < majority(this.voters.length)) {
       const reason = `it delivers ${name}, which only (${holders.join(', ')}) have on disk`;
       return { invariant: 'delivery-needs-majority', node, reason };
     }
-    return this.#checkOrder(node, delivery);
+    return this.checkOrder(node, delivery);
   }
 
-  #checkOrder(node: NodeId, { origin, sequence }: DeliveredBroadcast): Violation | null {
-    const last = this.#lastOf(node);
+  private checkOrder(node: NodeId, { origin, sequence }: DeliveredBroadcast): Violation | null {
+    const last = this.lastOf(node);
     const before = last.get(origin) ?? 0;
     last.set(origin, sequence);
-    if (!this.#options.fifo) return null;
+    if (!this.options.fifo) return null;
     for (let between = before + 1; between < sequence; between++) {
-      if (this.#missed.get(node)?.has(`${origin}/${between}`)) continue;
+      if (this.missed.get(node)?.has(`${origin}/${between}`)) continue;
       return {
         invariant: 'fifo-order',
         node,
@@ -174,8 +178,8 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
     return { invariant: 'fifo-order', node, reason: `it delivers ${sequence} of ${origin} after ${before}` };
   }
 
-  #recover(node: NodeId, deliveries: readonly DeliveredBroadcast[]): Violation | null {
-    const last = this.#lastOf(node);
+  private recover(node: NodeId, deliveries: readonly DeliveredBroadcast[]): Violation | null {
+    const last = this.lastOf(node);
     for (const delivery of deliveries) {
       const violation = this.recordRecoveredDelivery(node, delivery);
       if (violation !== null) return violation;
@@ -188,23 +192,23 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
    * Checks that the messages that a restarted node's disk marks as lost really were lost. The disk is read
    * because the node may have crashed before reporting the loss.
    */
-  #checkMissedOnDisk(node: NodeId, disk: DiskContents): Violation | null {
-    for (const entry of parsePersistedState(disk, this.#options.uniform).entries) {
-      const violation = entry.kind === 'missed' ? this.#checkMissed(node, entry) : null;
+  private checkMissedOnDisk(node: NodeId, disk: DiskContents): Violation | null {
+    for (const entry of parsePersistedState(disk, this.options.uniform).entries) {
+      const violation = entry.kind === 'missed' ? this.checkMissed(node, entry) : null;
       if (violation !== null) return violation;
     }
     return null;
   }
 
-  #checkMissed(
+  private checkMissed(
     node: NodeId,
     { origin, first, last }: { readonly [key: string]: string | number | boolean | null },
   ): Violation | null {
-    const missed = this.#missed.get(node) ?? new Set();
-    this.#missed.set(node, missed);
+    const missed = this.missed.get(node) ?? new Set();
+    this.missed.set(node, missed);
     for (let sequence = Number(first); sequence <= Number(last); sequence++) {
       missed.add(`${origin}/${sequence}`);
-      if (this.#dropped.get(String(origin))?.has(sequence)) continue;
+      if (this.dropped.get(String(origin))?.has(sequence)) continue;
       const reason = `it abandons ${sequence} of ${origin}, which no node has dropped`;
       return { invariant: 'missed-needs-dropped', node, reason };
     }
@@ -212,7 +216,7 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
   }
 
   /** Records the messages that a node drops when it compacts its log. */
-  #noteDropped(
+  private noteDropped(
     node: NodeId,
     state: ReliableBroadcastState,
     effects: readonly Effect<ReliableMessage>[],
@@ -222,24 +226,24 @@ export class ReliableChecker extends BroadcastChecker<ReliableBroadcastState, Re
     );
     if (!drops) return;
     for (const [name, { dropped }] of Object.entries({ ...state.retiredOrigins, ...state.origins })) {
-      const all = this.#dropped.get(name) ?? new Set();
-      this.#dropped.set(name, all);
-      const noted = this.#notedUpTo.get(`${node} ${name}`) ?? 0;
+      const all = this.dropped.get(name) ?? new Set();
+      this.dropped.set(name, all);
+      const noted = this.notedUpTo.get(`${node} ${name}`) ?? 0;
       for (let sequence = noted + 1; sequence <= dropped.have.upTo; sequence++) all.add(sequence);
-      this.#notedUpTo.set(`${node} ${name}`, dropped.have.upTo);
+      this.notedUpTo.set(`${node} ${name}`, dropped.have.upTo);
       for (const sequence of dropped.have.ahead) all.add(sequence);
     }
   }
 
-  #mirrorOf(node: NodeId): NodeDiskModel {
-    const mirror = this.#mirrors.get(node) ?? createNodeDiskModel(this.#options.uniform);
-    this.#mirrors.set(node, mirror);
+  private mirrorOf(node: NodeId): NodeDiskModel {
+    const mirror = this.mirrors.get(node) ?? createNodeDiskModel(this.options.uniform);
+    this.mirrors.set(node, mirror);
     return mirror;
   }
 
-  #lastOf(node: NodeId): Map<NodeId, number> {
-    const last = this.#last.get(node) ?? new Map();
-    this.#last.set(node, last);
+  private lastOf(node: NodeId): Map<NodeId, number> {
+    const last = this.last.get(node) ?? new Map();
+    this.last.set(node, last);
     return last;
   }
 }

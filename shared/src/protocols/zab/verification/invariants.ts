@@ -49,30 +49,30 @@ type Finding = readonly [invariant: InvariantName, reason: string];
  */
 export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   readonly invariants = invariants;
-  readonly #voters: readonly NodeId[];
-  readonly #nodes = new Map<NodeId, NodeHistory>();
-  readonly #leaders = new Map<Epoch, NodeId>();
+  private readonly voters: readonly NodeId[];
+  private readonly nodes = new Map<NodeId, NodeHistory>();
+  private readonly leaders = new Map<Epoch, NodeId>();
   /** The leader to which each node has promised each recent epoch. */
-  readonly #promised = new Map<string, NodeId>();
+  private readonly promised = new Map<string, NodeId>();
   /**
    * Every transaction that has appeared in any history, by index. An index is pruned once all nodes have
    * compacted it.
    */
-  readonly #logged = new Map<Index, LoggedTransaction[]>();
+  private readonly logged = new Map<Index, LoggedTransaction[]>();
   /** The last durable index of each node in each recent epoch. */
-  readonly #durableIndexes = new Map<Epoch, Map<NodeId, Index>>();
-  readonly #delivered = new Map<Index, Delivered>();
+  private readonly durableIndexes = new Map<Epoch, Map<NodeId, Index>>();
+  private readonly delivered = new Map<Index, Delivered>();
   /** The highest transaction that any leader has committed, and the epoch in which it was committed. */
-  #highestCommit: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Epoch } = {
+  private highestCommit: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Epoch } = {
     index: 0,
     zxid: initialZxid,
     epoch: 0,
   };
-  #prunedIndex: Index = 0;
+  private prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[]) {
-    this.#voters = voters;
-    for (const node of voters) this.#nodes.set(node, createHistory());
+    this.voters = voters;
+    for (const node of voters) this.nodes.set(node, createHistory());
   }
 
   afterStep(
@@ -81,40 +81,40 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     event: ProcessEvent<ZabMessage>,
     effects: readonly Effect<ZabMessage>[],
   ): Violation | null {
-    const tracked = this.#historyOf(node);
+    const tracked = this.historyOf(node);
     const written = recordCompletedWrites(tracked.mirror, event);
-    this.#recordDurableIndex(node, tracked);
+    this.recordDurableIndex(node, tracked);
     if (event.type === 'start') resetAfterRestart(tracked, state);
     if (event.type === 'snapshotInstalled') tracked.dispatchedIndex = event.index;
     recordStartedWrites(tracked.mirror, effects);
     const found =
-      this.#checkPromised(node, written) ??
+      this.checkPromised(node, written) ??
       checkEpochs(tracked, state) ??
-      this.#checkAppends(node, state, effects) ??
-      this.#checkQuorum(node, tracked, state) ??
-      this.#checkLeader(node, tracked, state) ??
+      this.checkAppends(node, state, effects) ??
+      this.checkQuorum(node, tracked, state) ??
+      this.checkLeader(node, tracked, state) ??
       checkSentEpochs(state, effects) ??
       checkPromises(tracked.mirror, effects) ??
-      this.#checkCommit(node, tracked, state) ??
-      this.#checkDelivered(tracked, effects) ??
+      this.checkCommit(node, tracked, state) ??
+      this.checkDelivered(tracked, effects) ??
       checkIndexes(tracked, state);
     remember(tracked, state);
-    if (tracked.offset > this.#prunedIndex) this.#prune();
+    if (tracked.offset > this.prunedIndex) this.prune();
     return found === null ? null : { invariant: found[0], node, reason: found[1] };
   }
 
   afterCrash(node: NodeId): void {
-    const tracked = this.#historyOf(node);
+    const tracked = this.historyOf(node);
     // A write in progress may or may not survive. The next `start` event shows which did.
     tracked.mirror.pending.length = 0;
     tracked.isLeader = false;
   }
 
-  #historyOf(node: NodeId): NodeHistory {
-    let tracked = this.#nodes.get(node);
+  private historyOf(node: NodeId): NodeHistory {
+    let tracked = this.nodes.get(node);
     if (tracked === undefined) {
       tracked = createHistory();
-      this.#nodes.set(node, tracked);
+      this.nodes.set(node, tracked);
     }
     return tracked;
   }
@@ -123,15 +123,15 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
    * Checks that each epoch is promised to only one leader. A promise counts once it is durable, because it is
    * not sent earlier.
    */
-  #checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
+  private checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
     for (const { key, value } of written) {
       if (key !== epochsDiskKey) continue;
       const { acceptedEpoch, acceptedFrom } = value as PersistedEpochs;
       if (acceptedFrom === null) continue;
       const name = `${node} ${acceptedEpoch}`;
-      const other = this.#promised.get(name) ?? acceptedFrom;
-      this.#promised.set(name, acceptedFrom);
-      evictOldest(this.#promised, maxPromises);
+      const other = this.promised.get(name) ?? acceptedFrom;
+      this.promised.set(name, acceptedFrom);
+      evictOldest(this.promised, maxPromises);
       if (other !== acceptedFrom)
         return [
           'one-promise-per-epoch',
@@ -142,32 +142,32 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   }
 
   /** Checks that a leader enters phase 2 only with the promises of a quorum. */
-  #checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
+  private checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
     if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch)
       return null;
     const { epoch } = role;
-    const promised = this.#voters.filter((voter) => this.#promised.get(`${voter} ${epoch}`) === node);
-    if (promised.length >= majority(this.#voters.length)) return null;
+    const promised = this.voters.filter((voter) => this.promised.get(`${voter} ${epoch}`) === node);
+    if (promised.length >= majority(this.voters.length)) return null;
     return ['epoch-needs-quorum', `only (${promised.join(', ')}) have promised epoch ${epoch} to ${node}`];
   }
 
-  #checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
+  private checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
     const { role, history } = state;
     if (role.name !== 'leading' || role.phase !== 'broadcast' || tracked.isLeader) return null;
     const { epoch, initialIndex } = role;
-    const other = this.#leaders.get(epoch) ?? node;
+    const other = this.leaders.get(epoch) ?? node;
     if (other !== node)
       return ['one-leader-per-epoch', `${other} and ${node} are both leaders of epoch ${epoch}`];
-    this.#leaders.set(epoch, node);
-    const holders = this.#holdersOf(epoch, initialIndex);
-    if (holders.length < majority(this.#voters.length)) {
+    this.leaders.set(epoch, node);
+    const holders = this.holdersOf(epoch, initialIndex);
+    if (holders.length < majority(this.voters.length)) {
       const who = holders.join(', ');
       return [
         'epoch-needs-quorum',
         `only (${who}) have adopted epoch ${epoch} with its history up to ${initialIndex}`,
       ];
     }
-    const { index, zxid, epoch: counted } = this.#highestCommit;
+    const { index, zxid, epoch: counted } = this.highestCommit;
     if (counted >= epoch || index <= history.offset) return null;
     const held = getZxidAtIndex(history, index);
     if (held !== null && compareZxids(held, zxid) === 0) return null;
@@ -179,33 +179,37 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
    * Records how much of a node's history is on disk in its current epoch. The record is kept after the node
    * moves to a later epoch, because the old leader may still commit using its acknowledgement.
    */
-  #recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
+  private recordDurableIndex(node: NodeId, { mirror }: NodeHistory): void {
     const { acceptedEpoch, currentEpoch } = epochsOn(mirror);
     // Transactions received after promising a later epoch belong to the later leader.
     if (currentEpoch === 0 || currentEpoch !== acceptedEpoch) return;
-    let held = this.#durableIndexes.get(currentEpoch);
+    let held = this.durableIndexes.get(currentEpoch);
     if (held === undefined) {
       held = new Map();
-      this.#durableIndexes.set(currentEpoch, held);
-      evictOldest(this.#durableIndexes, maxEpochs);
+      this.durableIndexes.set(currentEpoch, held);
+      evictOldest(this.durableIndexes, maxEpochs);
     }
     held.set(node, Math.max(held.get(node) ?? 0, getDurableLastIndexAfterWrite(mirror, 0)));
   }
 
   /** Returns the voters whose history was durable up to `index` while they were in `epoch`. */
-  #holdersOf(epoch: Epoch, index: Index): readonly NodeId[] {
-    const held = this.#durableIndexes.get(epoch);
-    return this.#voters.filter((voter) => (held?.get(voter) ?? -1) >= index);
+  private holdersOf(epoch: Epoch, index: Index): readonly NodeId[] {
+    const held = this.durableIndexes.get(epoch);
+    return this.voters.filter((voter) => (held?.get(voter) ?? -1) >= index);
   }
 
-  #checkAppends(node: NodeId, state: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
+  private checkAppends(
+    node: NodeId,
+    state: ZabState,
+    effects: readonly Effect<ZabMessage>[],
+  ): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       let before: Zxid | null = null;
       for (const op of effect.ops) {
         if (op.kind !== 'append') continue;
         const transaction = op.value as Transaction;
-        const found = this.#checkAppended(
+        const found = this.checkAppended(
           node,
           state,
           op.index,
@@ -223,7 +227,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
    * Checks prefix consistency by induction: transactions with the same zxid and index must have the same
    * command and predecessor.
    */
-  #checkAppended(
+  private checkAppended(
     node: NodeId,
     { role }: ZabState,
     index: Index,
@@ -234,10 +238,10 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     const name = formatZxid(zxid);
     if (compareZxids(zxid, nextZxid(before, zxid.epoch)) !== 0 || zxid.epoch < before.epoch)
       return ['primary-order', `${name} follows ${formatZxid(before)}`];
-    let logged = this.#logged.get(index);
+    let logged = this.logged.get(index);
     if (logged === undefined) {
       logged = [];
-      this.#logged.set(index, logged);
+      this.logged.set(index, logged);
     }
     const same = logged.find((other) => compareZxids(other.transaction.zxid, zxid) === 0);
     if (same !== undefined) {
@@ -252,36 +256,36 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return isProposed ? null : ['integrity', `${node} has ${name}, which no leader has proposed`];
   }
 
-  #checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
+  private checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
     const { commitIndex, history, role } = state;
     if (commitIndex <= tracked.commitIndex) return null;
     if (role.name !== 'leading') {
-      if (commitIndex <= this.#highestCommit.index) return null;
+      if (commitIndex <= this.highestCommit.index) return null;
       return ['commit-needs-quorum', `${node} commits ${commitIndex}, which no leader has committed`];
     }
     const zxid = getZxidAtIndex(history, commitIndex) ?? initialZxid;
-    const holders = this.#holdersOf(role.epoch, commitIndex);
-    if (holders.length < majority(this.#voters.length)) {
+    const holders = this.holdersOf(role.epoch, commitIndex);
+    if (holders.length < majority(this.voters.length)) {
       const who = holders.join(', ');
       return [
         'commit-needs-quorum',
         `${node} commits ${commitIndex}, which is durable in its epoch only on (${who})`,
       ];
     }
-    if (commitIndex > this.#highestCommit.index)
-      this.#highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
+    if (commitIndex > this.highestCommit.index)
+      this.highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
     return null;
   }
 
-  #checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
+  private checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
     for (const effect of effects) {
       if (effect.type !== 'commit') continue;
       for (const { index, epoch, command } of effect.entries) {
         if (index !== tracked.dispatchedIndex + 1)
           return ['agreement', `transaction ${index} is delivered after ${tracked.dispatchedIndex}`];
         tracked.dispatchedIndex = index;
-        const before = this.#delivered.get(index) ?? { epoch, command };
-        this.#delivered.set(index, before);
+        const before = this.delivered.get(index) ?? { epoch, command };
+        this.delivered.set(index, before);
         if (before.epoch !== epoch || !equalBytes(before.command ?? none, command ?? none))
           return [
             'agreement',
@@ -292,14 +296,14 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return null;
   }
 
-  #prune(): void {
+  private prune(): void {
     let lowest = Number.POSITIVE_INFINITY;
-    for (const { offset, mirror } of this.#nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
-    for (let index = this.#prunedIndex + 1; index <= lowest; index++) {
-      this.#logged.delete(index);
-      this.#delivered.delete(index);
+    for (const { offset, mirror } of this.nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
+    for (let index = this.prunedIndex + 1; index <= lowest; index++) {
+      this.logged.delete(index);
+      this.delivered.delete(index);
     }
-    this.#prunedIndex = Math.max(this.#prunedIndex, lowest);
+    this.prunedIndex = Math.max(this.prunedIndex, lowest);
   }
 }
 
