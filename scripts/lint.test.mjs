@@ -176,12 +176,4 @@ describe('lint rules for all code', () => {
     const missed = wrong.filter(([rule], i) => !broken.get(files[i] ?? '')?.has(`lint/${rule}`));
     expect(missed).toEqual([]);
   });
-
-  it('reject import cycles', () => {
-    const broken = lint({
-      'client/src/egg.ts': "import { hen } from './hen.js';\nexport const egg = () => hen;\n",
-      'client/src/hen.ts': "import { egg } from './egg.js';\nexport const hen = () => egg;\n",
-    });
-    expect(broken.get('client/src/egg.ts')).toContain('lint/suspicious/noImportCycles');
-  });
 });

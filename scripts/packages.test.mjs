@@ -13,6 +13,7 @@ const { workspaces } = JSON.parse(read('package.json'));
 const users = [
   ...workspaces.map((folder) => ({ name: folder, folder })),
   { name: 'tools', folder: '.' },
+  { name: 'boundaries', folder: 'scripts/boundaries' },
   { name: 'survivors', folder: 'scripts/survivors' },
 ];
 
@@ -59,7 +60,11 @@ describe('docs/dependencies.md', () => {
   });
 });
 
-describe.each(['package-lock.json', 'scripts/survivors/package-lock.json'])('the lockfile %s', (file) => {
+const lockfiles = ['', 'scripts/boundaries/', 'scripts/survivors/'].map(
+  (folder) => `${folder}package-lock.json`,
+);
+
+describe.each(lockfiles)('the lockfile %s', (file) => {
   /**
    * @type {{ packages: Record<string, {
    *   resolved?: string, link?: boolean, integrity?: string, optionalDependencies?: Record<string, string>

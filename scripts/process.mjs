@@ -5,6 +5,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
 import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 
 /** The repository's root folder. */
 export const repositoryRoot = path.dirname(path.dirname(fileURLToPath(import.meta.url)));
@@ -119,6 +120,25 @@ export function runPackageCommand(packageName, command, args, options) {
   const script = typeof bin === 'string' ? bin : bin?.[command];
   if (typeof script !== 'string') throw new ToolError(`${packageName} has no command "${command}"`);
   return runProgram(process.execPath, [path.join(folder, script), ...args], options);
+}
+
+/**
+ * Parses the options of a script. Prints `help` and exits for `--help`, and throws a `ToolError` for an unknown option.
+ * @template {NonNullable<import('node:util').ParseArgsConfig['options']>} Options
+ * @param {string} help
+ * @param {Options} options
+ * @returns {ReturnType<typeof parseArgs<{ options: Options }>>['values']}
+ */
+export function parseToolArguments(help, options) {
+  if (process.argv.includes('--help') || process.argv.includes('-h')) {
+    process.stdout.write(help);
+    process.exit(0);
+  }
+  try {
+    return parseArgs({ options }).values;
+  } catch (error) {
+    throw new ToolError(error instanceof Error ? error.message : String(error));
+  }
 }
 
 /**

@@ -2,7 +2,6 @@
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
-import { parseArgs } from 'node:util';
 import { bundleClient, compileTypeScript } from './build.mjs';
 import {
   formatTestCounts,
@@ -11,7 +10,15 @@ import {
   getCountsFromVitestReport,
   sumTestCounts,
 } from './counts.mjs';
-import { logToStderr, repositoryRoot, runPackageCommand, runToolMain, ToolError } from './process.mjs';
+import {
+  logToStderr,
+  parseToolArguments,
+  repositoryRoot,
+  runPackageCommand,
+  runProgram,
+  runToolMain,
+  ToolError,
+} from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
 /** @typedef {import('./counts.mjs').Counts} Counts */
@@ -20,7 +27,7 @@ const help = `npm test [-- --only STAGE[,STAGE]] [--full]
 
 Stages, in this order:
   types   type check (tsc)
-  lint    Biome
+  lint    Biome, and the import boundaries
   unit    unit tests (Vitest)
   e2e     end-to-end tests in a real browser (Playwright)
 
@@ -39,9 +46,12 @@ const stages = {
     getCountsFromExitCode(await runPackageCommand('typescript', 'tsc', ['-b'], { timeLimitMs: 5 * minute })),
   lint: async () => {
     const args = ['check', '--error-on-warnings', '--max-diagnostics=50', '.'];
-    return getCountsFromExitCode(
-      await runPackageCommand('@biomejs/biome', 'biome', args, { timeLimitMs: 2 * minute }),
-    );
+    const limit = { timeLimitMs: 2 * minute };
+    const codes = await Promise.all([
+      runPackageCommand('@biomejs/biome', 'biome', args, limit),
+      runProgram(process.execPath, ['scripts/boundaries.mjs'], limit),
+    ]);
+    return sumTestCounts(codes.map(getCountsFromExitCode));
   },
   unit: async (full) => {
     const report = clearReport('unit.json');
@@ -73,11 +83,7 @@ async function runProject(project, workers, full) {
 }
 
 await runToolMain(async () => {
-  const { only, full, help: wantsHelp } = readArguments();
-  if (wantsHelp) {
-    process.stdout.write(help);
-    return;
-  }
+  const { only, full } = readArguments();
   const counts = await runStages(only, full);
   const total = sumTestCounts(counts);
   process.stdout.write(`${formatTestCounts(total)}\n`);
@@ -130,22 +136,12 @@ function fail(error) {
 
 function readArguments() {
   const names = Object.keys(stages);
-  try {
-    const { values } = parseArgs({
-      options: { only: { type: 'string' }, full: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
-    });
-    const only = values.only?.split(',') ?? names;
-    const unknown = only.find((name) => !names.includes(name));
-    if (unknown !== undefined)
-      throw new Error(`unknown stage "${unknown}"; expected one of ${names.join(', ')}`);
-    return {
-      only: names.filter((name) => only.includes(name)),
-      full: values.full === true,
-      help: values.help === true,
-    };
-  } catch (error) {
-    throw new ToolError(error instanceof Error ? error.message : String(error));
-  }
+  const values = parseToolArguments(help, { only: { type: 'string' }, full: { type: 'boolean' } });
+  const only = values.only?.split(',') ?? names;
+  const unknown = only.find((name) => !names.includes(name));
+  if (unknown !== undefined)
+    throw new ToolError(`unknown stage "${unknown}"; expected one of ${names.join(', ')}`);
+  return { only: names.filter((name) => only.includes(name)), full: values.full === true };
 }
 
 /**

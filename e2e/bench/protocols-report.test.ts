@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
-import type { ClusterBenchmarkResult, ProtocolResult } from './protocols.js';
 import {
+  type ClusterBenchmarkResult,
   checkPbftPerformanceTargets,
   formatProtocolsReport,
+  type ProtocolResult,
   type ProtocolVariant,
 } from './protocols-report.js';
 import { summariseSamples } from './statistics.js';

@@ -1,5 +1,4 @@
 import type { MachineInfo } from './browser.js';
-import type { ClusterBenchmarkResult, ProtocolResult } from './protocols.js';
 import {
   alignColumns,
   formatMachine,
@@ -7,8 +6,11 @@ import {
   formatRate,
   formatReportRows,
   type ReportRow,
+  type StorageSetup,
   storageSetupLabels,
 } from './report-parts.js';
+import type { SampleSummary } from './statistics.js';
+import type { TrafficCount } from './traffic.js';
 
 /**
  * The protocols that the benchmark compares. `tentative` is PBFT with tentative execution, which replies as
@@ -21,6 +23,31 @@ export type ProtocolVariant = (typeof protocolVariants)[number];
 export type QuorumKind = 'majority' | 'byzantine';
 export const quorumKindByProtocol = (kind: ProtocolVariant): QuorumKind =>
   kind === 'pbft' || kind === 'tentative' ? 'byzantine' : 'majority';
+
+export type ProtocolResult = {
+  readonly kind: ProtocolVariant;
+  readonly origin: StorageSetup;
+  /**
+   * Latency in milliseconds of sequential puts from the leader's (or primary's) tab, and the number of
+   * elections during the measurement.
+   */
+  readonly leader: SampleSummary & { readonly elections: number };
+  readonly other: SampleSummary & { readonly elections: number };
+  /** Total traffic of all tabs per put from the leader's tab, excluding telemetry. */
+  readonly sentPerCommit: TrafficCount;
+  /** Commits per second with 256 puts in flight from the leader's tab, whose client batches them. */
+  readonly perSecond: number;
+};
+
+export type ClusterBenchmarkResult = {
+  readonly tabs: number;
+  /**
+   * The network round-trip time, without a protocol, to a majority and to a PBFT quorum. The quorum size
+   * includes the sender.
+   */
+  readonly quorums: { readonly [kind in QuorumKind]: SampleSummary & { readonly quorum: number } };
+  readonly runs: readonly ProtocolResult[];
+};
 
 export type ProtocolComparison = {
   readonly machine: MachineInfo;

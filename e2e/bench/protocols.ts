@@ -8,40 +8,17 @@ import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
 import type { BenchSampleSizes, ProtocolComparisonOptions } from './options.js';
 import {
+  type ClusterBenchmarkResult,
   formatClusterTable,
+  type ProtocolResult,
   type ProtocolVariant,
   protocolVariants,
   type QuorumKind,
 } from './protocols-report.js';
 import { measureQuorumRoundTrips } from './quorum.js';
 import type { StorageSetup } from './report-parts.js';
-import { type SampleSummary, summariseSamples } from './statistics.js';
-import { measureTraffic, recordPeerConnections, type TrafficCount } from './traffic.js';
-
-export type ProtocolResult = {
-  readonly kind: ProtocolVariant;
-  readonly origin: StorageSetup;
-  /**
-   * Latency in milliseconds of sequential puts from the leader's (or primary's) tab, and the number of
-   * elections during the measurement.
-   */
-  readonly leader: SampleSummary & { readonly elections: number };
-  readonly other: SampleSummary & { readonly elections: number };
-  /** Total traffic of all tabs per put from the leader's tab, excluding telemetry. */
-  readonly sentPerCommit: TrafficCount;
-  /** Commits per second with 256 puts in flight from the leader's tab, whose client batches them. */
-  readonly perSecond: number;
-};
-
-export type ClusterBenchmarkResult = {
-  readonly tabs: number;
-  /**
-   * The network round-trip time, without a protocol, to a majority and to a PBFT quorum. The quorum size
-   * includes the sender.
-   */
-  readonly quorums: { readonly [kind in QuorumKind]: SampleSummary & { readonly quorum: number } };
-  readonly runs: readonly ProtocolResult[];
-};
+import { summariseSamples } from './statistics.js';
+import { measureTraffic, recordPeerConnections } from './traffic.js';
 
 type Logger = (text: string) => void;
 

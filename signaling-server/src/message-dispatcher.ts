@@ -15,7 +15,6 @@ import type { SendBacklog } from './bounds/backlog.js';
 import { RateLimiter } from './bounds/rate-limiter.js';
 import type { RefusalLog } from './bounds/refusal-log.js';
 import { RateMeter, relayPacketOverheadBytes } from './bounds/relay.js';
-import type { ConnectedClient, ServerSocket } from './connected-client.js';
 import {
   maxPendingMessages,
   maxPendingSignalLength,
@@ -33,6 +32,7 @@ import {
   oversizedPacketReason,
 } from './refuse.js';
 import type { RoomService } from './room-service.js';
+import type { ConnectedClient, ServerSocket } from './rooms/state.js';
 
 type Reply = RoomResponse | AckResponse;
 type Acknowledge = (answer: Reply) => void;

@@ -1,8 +1,8 @@
 import type { AckResponse } from '@quorate/shared/wire';
 import type { RelayDropReason, RelayLimiter } from './bounds/relay.js';
-import type { ConnectedClient } from './connected-client.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';
-import type { Membership, RoomRegistry } from './rooms/rooms.js';
+import type { RoomRegistry } from './rooms/rooms.js';
+import type { ConnectedClient, Membership } from './rooms/state.js';
 import type { RoutedMessage, ServerCluster } from './server-cluster/cluster-messages.js';
 
 /**

@@ -10,12 +10,12 @@ import {
 } from '@quorate/shared/wire';
 import type { Logger } from 'pino';
 import { JoinAttemptLimiter } from './bounds/attempt-limiter.js';
-import type { ConnectedClient } from './connected-client.js';
 import type { IceServerProvider } from './ice/ice.js';
 import type { ServerLimits } from './limits.js';
 import { createRefusal, notInRoomRefusal } from './refuse.js';
 import { verifyMembershipProof } from './rooms/membership-proof.js';
 import { listMembers, type RoomRegistry } from './rooms/rooms.js';
+import type { ConnectedClient } from './rooms/state.js';
 import type { ServerCluster } from './server-cluster/cluster-messages.js';
 
 const alreadyInRoom = createRefusal('already-in-room', 'You are already in a room. Leave it first.');

@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { RefusedResponse } from '@quorate/shared/wire';
-import type { ConnectedClient } from '../connected-client.js';
 import type { ServerLimits } from '../limits.js';
 import { createRateLimitRefusal } from '../refuse.js';
+import type { ConnectedClient } from '../rooms/state.js';
 import { RateLimiter } from './rate-limiter.js';
 
 /**

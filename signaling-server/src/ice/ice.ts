@@ -1,5 +1,5 @@
 import { type IceServer, signalingLimits } from '@quorate/shared/wire';
-import type { ConnectedClient } from '../connected-client.js';
+import type { ConnectedClient } from '../rooms/state.js';
 import { createTurnCredentials, type TurnConfig } from './turn.js';
 
 /**

@@ -1,46 +1,8 @@
 import type { Member, MemberLeftEvent } from '@quorate/shared/wire';
 import { RateMeter } from '../bounds/relay.js';
-import type { ConnectedClient } from '../connected-client.js';
 import type { ServerLimits } from '../limits.js';
 import { generateUnusedRoomCode } from './codes.js';
-
-/** A record that a member has joined a room, in the form that servers replicate to each other. */
-export type ReplicatedJoinRecord = {
-  readonly code: string;
-  readonly member: Member;
-  /**
-   * Whether the client proved that it holds the node's private key. A join without this proof never replaces
-   * one with it.
-   */
-  readonly isProven: boolean;
-  /**
-   * When this connection joined, as a hybrid logical timestamp. It is the wall-clock time, raised if
-   * necessary above that of every earlier join known for the room.
-   */
-  readonly takenAt: number;
-  /**
-   * When the member first joined. It is preserved across reconnections, so that the member keeps its position
-   * in the member list.
-   */
-  readonly firstTakenAt: number;
-};
-
-/**
- * A member's current join record, and where the member is connected: either a local connection or the id of
- * another server.
- */
-export type Membership = {
-  readonly claim: ReplicatedJoinRecord;
-  readonly location: ConnectedClient | string;
-};
-
-export type Room = {
-  readonly code: string;
-  readonly memberships: Map<string, Membership>;
-  readonly relayRate: RateMeter;
-  /** The latest timestamp of any join that this server has seen for this room. */
-  latestClaimTime: number;
-};
+import type { ConnectedClient, Membership, ReplicatedJoinRecord, Room } from './state.js';
 
 /**
  * Whether the join record `claim` replaces the existing record for the same member. A join with proof of the

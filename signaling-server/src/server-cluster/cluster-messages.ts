@@ -1,5 +1,5 @@
 import type { MemberLeftEvent } from '@quorate/shared/wire';
-import type { ReplicatedJoinRecord } from '../rooms/rooms.js';
+import type { ReplicatedJoinRecord } from '../rooms/state.js';
 
 type Route = { readonly code: string; readonly from: string; readonly to: string };
 

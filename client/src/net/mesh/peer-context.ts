@@ -1,10 +1,16 @@
 import type { MessageWriter } from '../framing/index.js';
 import type { MeshSignalingMessage } from '../signaling/signals.js';
-import type { MeshListener } from '../types.js';
-import type { MeshOptions } from './mesh.js';
+import type { MeshListener, Scheduler } from '../types.js';
+import type { ConnectionFactory } from './connection.js';
+import type { MeshIdentityProvider } from './identity.js';
 
 /** The state and dependencies that all `PeerConnector` instances of a mesh share. */
-export type PeerConnectorDependencies = Pick<MeshOptions, 'identity' | 'connect' | 'scheduler' | 'random'> & {
+export type PeerConnectorDependencies = {
+  readonly identity: MeshIdentityProvider;
+  readonly connect: ConnectionFactory;
+  readonly scheduler: Scheduler;
+  /** Returns a random number from 0 to 1. */
+  readonly random: () => number;
   readonly self: string;
   /** A random id for this page load, which lets peers recognise messages from before a reload. */
   readonly session: string;

@@ -8,7 +8,8 @@ import {
   type StoredKeys,
   signWithKeys,
 } from '../keys/index.js';
-import { acquireIdentityLock, type IdentityLock } from './identity-lock.js';
+import { acquireIdentityLock } from './identity-lock.js';
+import type { IdentityLock } from './lock-types.js';
 import { getNextNumberedName } from './names.js';
 import { canStoreKeys, identityDatabase } from './store.js';
 

@@ -1,6 +1,6 @@
 import { loadPreference, savePreference } from '../../preferences.js';
 import { isLockHolderAlive, respondToPings } from './holder-ping.js';
-import type { IdentityLock, IdentityLockOptions } from './identity-lock.js';
+import type { IdentityLock, IdentityLockOptions } from './lock-types.js';
 import { type IdentityLease, identityDatabase } from './store.js';
 
 /**

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest';
 import { raft } from '../../protocols/raft/index.js';
 import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
-import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
+import { TraceInvariantChecker } from './trace-checker.js';
+import type { InvariantVerdict } from './verdict.js';
 
 /**
  * Creates a stale-read checker for nodes whose clocks have the given offsets, in milliseconds. Each node's

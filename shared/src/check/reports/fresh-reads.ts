@@ -1,7 +1,7 @@
 import type { NodeId, TraceInvariant } from '../../core/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import type { TraceEventRef } from './claims.js';
-import type { InvariantVerdict } from './trace-checker.js';
+import type { InvariantVerdict } from './verdict.js';
 
 /**
  * Tolerance for errors in comparing the nodes' clocks. A read counts as stale only if it misses an entry that

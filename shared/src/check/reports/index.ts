@@ -1,7 +1,3 @@
 export { maxStoredReports, type TraceEventRef } from './claims.js';
-export {
-  type InvariantVerdict,
-  type SafetyReport,
-  TraceInvariantChecker,
-  type TraceViolation,
-} from './trace-checker.js';
+export { TraceInvariantChecker } from './trace-checker.js';
+export type { InvariantVerdict, SafetyReport, TraceViolation } from './verdict.js';

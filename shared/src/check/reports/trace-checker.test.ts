@@ -4,7 +4,8 @@ import { raft } from '../../protocols/raft/index.js';
 import { findProtocol } from '../../registry.js';
 import type { TraceEvent, TraceEventBody } from '../../trace/index.js';
 import { maxRetainedConflicts, maxStoredReports } from './claims.js';
-import { type InvariantVerdict, TraceInvariantChecker } from './trace-checker.js';
+import { TraceInvariantChecker } from './trace-checker.js';
+import type { InvariantVerdict } from './verdict.js';
 
 const noNodes: ReadonlySet<string> = new Set();
 

@@ -8,64 +8,7 @@ import {
   recordLastDelivery,
   resetNodeProgress,
 } from './incarnation-progress.js';
-
-/**
- * An invariant violation: trace events from one or more nodes that contradict each other. `subject` is the
- * epoch, log index, incarnation or broadcast that they concern.
- */
-export type TraceViolation = {
-  readonly subject: string;
-  /**
-   * The conflicting values and the nodes that reported each. Depending on the invariant, a value is a node, a
-   * digest or a number.
-   */
-  readonly sides: readonly {
-    readonly value: string;
-    readonly nodes: readonly NodeId[];
-    readonly event: TraceEventRef;
-  }[];
-  /**
-   * The nodes that could each have caused this violation alone: ignoring the trace of any one of them removes
-   * the conflict.
-   */
-  readonly unless: readonly NodeId[];
-};
-
-export type InvariantVerdict = {
-  readonly invariant: string;
-  readonly description: string;
-  readonly kind: TraceInvariant['kind'];
-  /**
-   * The result for this invariant. `holds`: no received trace events contradict each other. `violated`: some
-   * do. `unchecked`: no relevant event has arrived, or too few non-Byzantine nodes remain to compare.
-   */
-  readonly verdict: 'holds' | 'violated' | 'unchecked';
-  /** Number of trace events that were checked against this invariant. */
-  readonly checked: number;
-  readonly forgotten: number;
-  /**
-   * Total number of violations, counting one for each log index, epoch or broadcast with conflicting values.
-   * `violations` lists only the first few.
-   */
-  readonly count: number;
-  readonly violations: readonly TraceViolation[];
-  /**
-   * The nodes that could each have caused all violations alone: ignoring the trace of any one of them makes
-   * the invariant hold.
-   */
-  readonly unless: readonly NodeId[];
-};
-
-export type SafetyReport = {
-  readonly invariants: readonly InvariantVerdict[];
-  /**
-   * Number of trace events that are needed for the check but have not arrived. If it is above 0, a `holds`
-   * verdict is incomplete.
-   */
-  readonly missing: number;
-  /** Number of nodes whose trace events are taken into account. */
-  readonly reporters: number;
-};
+import type { InvariantVerdict, SafetyReport, TraceViolation } from './verdict.js';
 
 /** Maximum number of violations included in a verdict. */
 const maxViolationsShown = 4;

@@ -1,0 +1,111 @@
+// The import rules that `npm run boundaries` checks. Type-only and dynamic imports count like all others.
+
+/**
+ * The layers within each folder, lowest first. An entry may import only from lower layers, so the entries of
+ * one layer are independent of each other. Every subfolder must be listed.
+ * @type {Readonly<Record<string, readonly (readonly string[])[]>>}
+ */
+const layers = {
+  '': [['shared'], ['client', 'signaling-server'], ['e2e']],
+  'shared/': [['src'], ['testing'], ['fuzz', 'mutants'], ['cli']],
+  'shared/src/': [
+    ['core'],
+    ['trace'],
+    ['wire'],
+    ['store', 'faults', 'evidence', 'fuzz'],
+    ['detector'],
+    ['protocols', 'runtime', 'check'],
+    ['scenario'],
+    ['manifest.ts'],
+    ['registry.ts'],
+    ['simulator'],
+  ],
+  'client/': [['src'], ['testing']],
+  'client/src/': [
+    ['browser', 'api'],
+    ['preferences.ts'],
+    ['net'],
+    ['node'],
+    ['room'],
+    ['cluster'],
+    ['model'],
+    ['ui'],
+    ['strings'],
+    ['protocols'],
+    ['screens'],
+    ['features'],
+    ['lessons'],
+    ['app'],
+  ],
+  'client/src/room/': [
+    ['tools'],
+    ['document'],
+    ['tabs'],
+    ['control-plane'],
+    ['trace'],
+    ['data-plane'],
+    ['remote-commands'],
+    ['api'],
+  ],
+};
+
+/** Tests may import from any layer. */
+const tests = '\\.(test|spec)\\.tsx?$|/test/';
+
+/**
+ * Returns the rules that enforce the layers within one folder.
+ * @param {string} folder
+ * @param {readonly (readonly string[])[]} order
+ */
+function createLayerRules(folder, order) {
+  /** @param {readonly string[]} names */
+  const anyOf = (names) => `^${folder}(${names.join('|')})(/|$)`;
+  const layerRules = order.flatMap((layer, level) =>
+    layer.map((name) => ({
+      name: 'layers',
+      from: { path: anyOf([name]), pathNot: tests },
+      to: { path: anyOf(order.slice(level).flat()), pathNot: anyOf([name]) },
+    })),
+  );
+  const unlistedFolderRule = {
+    name: 'folder-has-no-layer',
+    from: { path: `^${folder}[^/]+/`, pathNot: [anyOf(order.flat()), tests] },
+    to: {},
+  };
+  return [...layerRules, unlistedFolderRule];
+}
+
+export default {
+  forbidden: [
+    { name: 'no-cycles', from: {}, to: { circular: true } },
+    // The other rules cannot check an import whose target is unknown.
+    { name: 'no-unresolved-imports', from: {}, to: { couldNotResolve: true, path: '^(\\.|@quorate/)' } },
+    ...Object.entries(layers).flatMap(([folder, order]) => createLayerRules(folder, order)),
+    {
+      name: 'independent-protocols',
+      from: { path: '^((?:shared|client)/src/protocols)/([^/]+)/', pathNot: tests },
+      to: { path: '^$1/[^/]+/', pathNot: '^$1/($2|common)/' },
+    },
+    {
+      name: 'independent-features',
+      from: { path: '^client/src/features/([^/]+)/', pathNot: tests },
+      to: { path: '^client/src/features/[^/]+/', pathNot: '^client/src/features/$1/' },
+    },
+    {
+      name: 'shared-modules-only-through-index',
+      from: { path: '^(shared/src/(?:protocols/)?[^/]+|client/src|signaling-server/src)', pathNot: tests },
+      to: { path: '^shared/src/[^/]+/', pathNot: ['^$1/', '^shared/src/protocols/common/', '/index\\.ts$'] },
+    },
+    {
+      name: 'no-test-code-in-src',
+      from: { path: '^[^/]+/src/', pathNot: [tests, '/testing/'] },
+      to: { path: [tests, '/src/testing/'] },
+    },
+  ].map((rule) => ({ ...rule, severity: 'error' })),
+  options: {
+    parser: 'tsc',
+    tsPreCompilationDeps: true,
+    exclude: { path: '(^|/)(node_modules|dist|\\.cache)/' },
+    enhancedResolveOptions: { exportsFields: ['exports'], conditionNames: ['source', 'import', 'default'] },
+  },
+};

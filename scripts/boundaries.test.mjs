@@ -1,0 +1,46 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { findImportViolations } from './boundaries/check.mjs';
+
+const files = {
+  // Allowed imports.
+  'client/src/app/main.ts': "import '../ui/Button.js';",
+  'client/src/ui/Button.test.tsx': "import '../app/main.js';",
+  'shared/src/core/index.ts': "export * from './ids.js';",
+  'shared/src/core/ids.ts': 'export type Id = string;',
+  'shared/src/protocols/common/index.ts': "import '../../core/index.js';",
+  'shared/src/protocols/zab/index.ts': "import '../common/index.js';",
+  // Forbidden imports.
+  'client/src/ui/Button.tsx':
+    "export const Button = () => <a onClick={() => import('../screens/home.js')} />;",
+  'client/src/screens/home.ts': "import './missing.js';",
+  'client/src/model/a.ts': "import type { B } from './b.js'; export type A = B[];",
+  'client/src/model/b.ts': "import type { A } from './a.js'; export type B = { a: A };",
+  'client/src/features/polls/poll.ts': "import '../groups/group.js';",
+  'client/src/features/groups/group.ts': "import './test/fixture.js';",
+  'client/src/features/groups/test/fixture.ts': '',
+  'client/src/misc/helper.ts': "import '../model/a.js';",
+  'shared/src/protocols/raft/index.ts': "import '../zab/index.js'; import '../../core/ids.js';",
+};
+
+it('reports an example of each kind of forbidden import, and no allowed import', async () => {
+  const root = mkdtempSync(path.join(os.tmpdir(), 'quorate-boundaries-'));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [file, content] of Object.entries(files)) {
+    mkdirSync(path.dirname(path.join(root, file)), { recursive: true });
+    writeFileSync(path.join(root, file), content);
+  }
+  expect(await findImportViolations(root, ['client', 'shared'])).toEqual([
+    'folder-has-no-layer: client/src/misc/helper.ts -> client/src/model/a.ts',
+    'independent-features: client/src/features/polls/poll.ts -> client/src/features/groups/group.ts',
+    'independent-protocols: shared/src/protocols/raft/index.ts -> shared/src/protocols/zab/index.ts',
+    'layers: client/src/ui/Button.tsx -> client/src/screens/home.ts',
+    'no-cycles: client/src/model/a.ts -> client/src/model/b.ts',
+    'no-cycles: client/src/model/b.ts -> client/src/model/a.ts',
+    'no-test-code-in-src: client/src/features/groups/group.ts -> client/src/features/groups/test/fixture.ts',
+    'no-unresolved-imports: client/src/screens/home.ts -> ./missing.js',
+    'shared-modules-only-through-index: shared/src/protocols/raft/index.ts -> shared/src/core/ids.ts',
+  ]);
+});

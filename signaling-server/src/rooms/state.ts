@@ -1,0 +1,55 @@
+import type { ClientToServerEvents, Member, ServerToClientEvents } from '@quorate/shared/wire';
+import type { DefaultEventsMap, Socket } from 'socket.io';
+import type { SendQueue } from '../bounds/backlog.js';
+import type { RateMeter } from '../bounds/relay.js';
+import type { RequestSource } from '../proxy.js';
+
+export type ServerSocket = Socket<ClientToServerEvents, ServerToClientEvents, DefaultEventsMap, unknown>;
+
+/** The server's state for one client connection, including the room that the client has joined. */
+export type ConnectedClient = RequestSource & {
+  readonly socket: ServerSocket;
+  membership: { readonly room: Room; readonly nodeId: string } | undefined;
+  readonly sendQueue: SendQueue;
+  /** Rates of this client's forwarded and dropped relay traffic. */
+  readonly relayRate: RateMeter;
+  readonly droppedRate: RateMeter;
+};
+
+/** A record that a member has joined a room, in the form that servers replicate to each other. */
+export type ReplicatedJoinRecord = {
+  readonly code: string;
+  readonly member: Member;
+  /**
+   * Whether the client proved that it holds the node's private key. A join without this proof never replaces
+   * one with it.
+   */
+  readonly isProven: boolean;
+  /**
+   * When this connection joined, as a hybrid logical timestamp. It is the wall-clock time, raised if
+   * necessary above that of every earlier join known for the room.
+   */
+  readonly takenAt: number;
+  /**
+   * When the member first joined. It is preserved across reconnections, so that the member keeps its position
+   * in the member list.
+   */
+  readonly firstTakenAt: number;
+};
+
+/**
+ * A member's current join record, and where the member is connected: either a local connection or the id of
+ * another server.
+ */
+export type Membership = {
+  readonly claim: ReplicatedJoinRecord;
+  readonly location: ConnectedClient | string;
+};
+
+export type Room = {
+  readonly code: string;
+  readonly memberships: Map<string, Membership>;
+  readonly relayRate: RateMeter;
+  /** The latest timestamp of any join that this server has seen for this room. */
+  latestClaimTime: number;
+};
