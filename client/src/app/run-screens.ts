@@ -19,5 +19,5 @@ export { ShortcutList } from '../screens/parts/ShortcutList.js';
 export { MyNodeScreen } from '../screens/phone/MyNodeScreen.js';
 export { ProjectorReplaySync } from '../screens/projector/ProjectorReplaySync.js';
 export { ProjectorView } from '../screens/projector/ProjectorView.js';
-export { enableRedaction } from '../screens/redaction/redact.js';
 export { reducers } from '../screens/reducers.js';
+export { enableRedaction } from '../ui/redaction/redact.js';

@@ -1,5 +1,6 @@
 import { findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
+import { getProtocolView } from '../protocols/registry.js';
 import { getProtocolProfile } from '../screens/protocol-profiles.js';
 import { didMessageContributeToEvent } from './message-relevance.js';
 import type { TimelineEvent } from './narration/index.js';
@@ -22,7 +23,11 @@ function contributingKinds(
     ...{ protocol, nodes: 5, seed: 1, steps: 100, faults: new Set() },
     onTrace: (events, { scheduler }) => {
       if (found.size === kinds.length) return;
-      view = applyEventsToViewState(view, { run: null, events, nowMs: scheduler.nowMs });
+      view = applyEventsToViewState(getProtocolView(name).trace, view, {
+        run: null,
+        events,
+        nowMs: scheduler.nowMs,
+      });
       const { completed, flights, narration } = view;
       for (const timelineEvent of narration.events) {
         if (!kinds.includes(timelineEvent.kind) || found.has(timelineEvent.kind)) continue;

@@ -1,14 +1,9 @@
-import type { TraceEvent } from '@quorate/shared/trace';
+import type { MessageDisplayInfo } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
+import { protocolViews } from '../protocols/registry.js';
 import type { ClusterMember } from '../screens/members.js';
 import { getOverlayLinks, getPassiveView, linkKey } from './overlay.js';
-import {
-  type GossipStatsByMessage,
-  recordGossipReceipt,
-  relativeMessageRedundancy,
-} from './view-state/gossip-stats.js';
-
-const none = (): number => 0;
+import { recordCopy, relativeMessageRedundancy, type SpreadByBroadcast } from './view-state/spread-stats.js';
 
 function member(
   id: string,
@@ -47,16 +42,20 @@ describe('gossip overlay', () => {
 });
 
 describe('gossip statistics', () => {
-  const copy = (message: string, round: number, entries = 1): TraceEvent & { type: 'delivered' } =>
-    ({
-      type: 'delivered',
-      info: { kind: 'Gossip', epoch: 0, entries, summary: { message, round } },
-    }) as unknown as TraceEvent & { type: 'delivered' };
+  const { identifyCopy = () => expect.fail('gossip identifies no copies') } = protocolViews.gossip.trace;
+  const record = (all: SpreadByBroadcast, info: MessageDisplayInfo) =>
+    recordCopy(all, info, identifyCopy, () => 0);
+  const copy = (message: string, round: number, entries = 1): MessageDisplayInfo => ({
+    kind: 'Gossip',
+    epoch: 0,
+    entries,
+    summary: { message, round },
+  });
 
   it('counts the received copies and the hops of a broadcast, ignoring messages that only announce it', () => {
-    let all: GossipStatsByMessage = new Map();
+    let all: SpreadByBroadcast = new Map();
     for (const event of [copy('m', 0), copy('m', 2), copy('m', 1), copy('m', 9, 0), copy('n', 0)])
-      all = recordGossipReceipt(all, event, none);
+      all = record(all, event);
     expect(all.get('m')).toEqual({ copies: 3, hops: 3, isUnsure: false, missedBefore: 0 });
     expect(all.get('n')?.hops).toBe(1);
   });
@@ -73,20 +72,17 @@ describe('gossip statistics', () => {
   });
 
   it('omits the redundancy figure after an anti-entropy repair, whose copies cannot be counted', () => {
-    const repair = {
-      type: 'delivered',
-      info: { kind: 'Repair', epoch: 0, entries: 2, summary: { messages: 2, more: false } },
-    } as unknown as TraceEvent & { type: 'delivered' };
-    const all = recordGossipReceipt(recordGossipReceipt(new Map(), copy('m', 1), none), repair, none);
+    const repair = { kind: 'Repair', epoch: 0, entries: 2, summary: { messages: 2, more: false } };
+    const all = record(record(new Map(), copy('m', 1)), repair);
     const spread = all.get('m');
     expect(spread).toMatchObject({ copies: 1 });
     expect(spread && relativeMessageRedundancy(spread, 2, 0)).toBeNull();
-    expect(recordGossipReceipt(all, copy('n', 1), none).get('n')).toMatchObject({ isUnsure: false });
+    expect(record(all, copy('n', 1)).get('n')).toMatchObject({ isUnsure: false });
   });
 
   it('keeps statistics for only the latest 100 broadcasts', () => {
-    let all: GossipStatsByMessage = new Map();
-    for (let i = 0; i < 150; i++) all = recordGossipReceipt(all, copy(`m${i}`, 1), none);
+    let all: SpreadByBroadcast = new Map();
+    for (let i = 0; i < 150; i++) all = record(all, copy(`m${i}`, 1));
     expect(all.size).toBe(100);
     expect(all.has('m149')).toBe(true);
   });

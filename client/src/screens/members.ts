@@ -14,11 +14,11 @@ import { getPaxosNodeState } from '../model/narration/index.js';
 import { newNodeView } from '../model/view-state/reduce.js';
 import { emptyViewState, type NodeView, type ViewState } from '../model/view-state/state.js';
 import { type ProtocolText, runStrings } from '../strings/index.js';
+import { redact } from '../ui/redaction/redact.js';
 import type { ActiveFault } from './app.js';
 import { findAgreementViolation } from './cluster/violation.js';
 import { getProtocolTerms } from './parts/protocol-terms.js';
 import { epochColourIndex, getProtocolProfile, type ProtocolDisplayProfile } from './protocol-profiles.js';
-import { redact } from './redaction/redact.js';
 import { type Screen, useScreen } from './screen.js';
 
 /**

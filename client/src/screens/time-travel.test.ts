@@ -2,6 +2,7 @@ import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { afterEach, expect, test, vi } from 'vitest';
 import { applyEventsToViewState } from '../model/view-state/reduce.js';
 import { emptyViewState } from '../model/view-state/state.js';
+import { protocolViews } from '../protocols/registry.js';
 import { reducers } from './reducers.js';
 import { TimeTravel } from './time-travel.js';
 
@@ -9,7 +10,7 @@ afterEach(() => vi.useRealTimers());
 
 test('a tab that joins late can see that a link was cut before it joined', () => {
   const past = new TimeTravel(() => undefined);
-  past.selectRun('r', reducers.newRecording);
+  past.selectRun('r', (run) => reducers.newRecording('raft', run));
   const eventsFromAll = (wallMs: number, body: TraceEventBody): readonly TraceEvent[] =>
     ['a', 'b', 'c'].map((node) => ({
       ...body,
@@ -31,7 +32,12 @@ test('a tab that joins late can see that a link was cut before it joined', () =>
     ...eventsFromAll(5_000, { type: 'cuts', links: [] }),
   ];
   const before = emptyViewState('r');
-  past.record(before, applyEventsToViewState(before, { run: 'r', events, nowMs: 5_000 }), events, 5_000);
+  past.record(
+    before,
+    applyEventsToViewState(protocolViews.raft.trace, before, { run: 'r', events, nowMs: 5_000 }),
+    events,
+    5_000,
+  );
   past.recordFaults([], 6_000);
   const shown = (clusterMs: number): unknown => {
     past.show(clusterMs);
@@ -45,7 +51,7 @@ test('a tab that joins late can see that a link was cut before it joined', () =>
 test('reports which timeline event a replay leads up to, for as long as the replay lasts', () => {
   vi.useFakeTimers();
   const past = new TimeTravel(() => undefined);
-  past.selectRun('r', reducers.newRecording);
+  past.selectRun('r', (run) => reducers.newRecording('raft', run));
   const events = [0, 1_000].map((wallMs, i): TraceEvent => {
     const body: TraceEventBody =
       i === 0 ? { type: 'started', recovered: false } : { type: 'crashed', why: 'killed' };
@@ -63,7 +69,12 @@ test('reports which timeline event a replay leads up to, for as long as the repl
     };
   });
   const before = emptyViewState('r');
-  past.record(before, applyEventsToViewState(before, { run: 'r', events, nowMs: 2_000 }), events, 2_000);
+  past.record(
+    before,
+    applyEventsToViewState(protocolViews.raft.trace, before, { run: 'r', events, nowMs: 2_000 }),
+    events,
+    2_000,
+  );
   const outcome = () => past.shown.peek()?.outcome?.kind;
   past.replay(500, 1_001, 4_000);
   expect(outcome()).toBe('crashed');
@@ -77,7 +88,7 @@ test('reports which timeline event a replay leads up to, for as long as the repl
 
 test('orders a crash before the election that it caused, even when both are received late', () => {
   const past = new TimeTravel(() => undefined);
-  past.selectRun('r', reducers.newRecording);
+  past.selectRun('r', (run) => reducers.newRecording('raft', run));
   const at = (node: string, seq: number, wallMs: number, body: TraceEventBody): TraceEvent => ({
     ...body,
     ...{
@@ -101,7 +112,7 @@ test('orders a crash before the election that it caused, even when both are rece
     at('b', 3, 3_000, leads(2)),
   ];
   const before = emptyViewState('r');
-  const view = applyEventsToViewState(before, {
+  const view = applyEventsToViewState(protocolViews.raft.trace, before, {
     run: 'r',
     events,
     nowMs: 9_000,

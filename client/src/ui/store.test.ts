@@ -55,7 +55,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
   const reported: unknown[] = [];
   let emit: (events: readonly TraceEvent[]) => void = () => undefined;
   const room = signal<RoomInfo | null>(null);
-  const status = signal({ run: 'r' } as ReturnType<App['status']['peek']>);
+  const status = signal({ run: 'r', protocol: 'raft' } as ReturnType<App['status']['peek']>);
   const app = {
     room,
     status,

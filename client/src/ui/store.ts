@@ -5,7 +5,7 @@ import type { RoomInfo } from '../api/types.js';
 import { isTabRunning } from '../model/membership/waiting.js';
 import type { TimelineEvent } from '../model/narration/index.js';
 import { localToClusterTime } from '../model/view-state/clock.js';
-import type { ViewStatesByRun } from '../model/view-state/reduce-runs.js';
+import type { RunViews } from '../model/view-state/reduce-runs.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from '../model/view-state/state.js';
 import type { App } from '../screens/app.js';
 import type { TraceReducers } from '../screens/reducers.js';
@@ -61,10 +61,12 @@ export class ViewStore {
   readonly #app: App;
   readonly #reducers: ReadonlySignal<TraceReducers | null>;
   readonly #painters = new Set<(frame: RenderFrame) => void>();
-  #views: ViewStatesByRun = new Map();
+  #views: RunViews = new Map();
   /** The state of the displayed run, or of the last run after it has stopped. */
   #view = emptyViewState(null);
   #shown: RunId | null = null;
+  /** The protocol of each of the room's current runs and of the run displayed last. */
+  #protocols: ReadonlyMap<RunId, string> = new Map();
   #pending: TraceEvent[] = [];
   readonly #budget = new FrameRateLimiter(() => this.#drawn());
   readonly #guard: ErrorGuard;
@@ -237,11 +239,11 @@ export class ViewStore {
     }
     const events = this.#pending;
     this.#pending = [];
+    this.#updateProtocols();
     // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
     this.#guard.run('reduce', () => {
       const hasSharedClock = this.#app.playground !== null;
-      this.#views = reducers.reduceRuns(this.#views, {
-        activeRuns: this.#on(),
+      this.#views = reducers.reduceRuns(this.#protocols, this.#views, {
         events,
         nowMs,
         down: this.#down(),
@@ -251,9 +253,11 @@ export class ViewStore {
     this.#shown = this.#app.status.peek().run ?? this.#shown;
     const shown = this.#shown;
     const before = this.#view;
-    this.#view = (shown === null ? undefined : this.#views.get(shown)) ?? this.#view;
+    this.#view = (shown === null ? undefined : this.#views.get(shown)?.view) ?? this.#view;
     this.#guard.run('record', () => {
-      this.past.selectRun(this.#view.run, reducers.newRecording);
+      const protocol = shown === null ? undefined : this.#protocols.get(shown);
+      if (protocol !== undefined)
+        this.past.selectRun(this.#view.run, (run) => reducers.newRecording(protocol, run));
       const correction = this.past.record(before, this.#view, events, nowMs, this.#app.playground !== null);
       if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
     });
@@ -261,15 +265,15 @@ export class ViewStore {
 
   #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration'>): void {
     this.#view = { ...this.#view, ...correction };
-    this.#views = new Map(this.#views).set(run, this.#view);
+    this.#views = new Map(this.#views).set(run, { view: this.#view, backlog: [] });
   }
 
-  /** Returns the ids of the room's current runs and of the run displayed last. */
-  #on(): readonly RunId[] {
-    const { run } = this.#app.status.peek();
-    const groups = this.#app.groups.peek().map((group) => group.run);
-    const [shown, last] = [run, this.#shown].map((id) => (id === null ? [] : [id]));
-    return [...new Set([...groups, ...(shown ?? []), ...(last ?? [])])];
+  #updateProtocols(): void {
+    const last = [...this.#protocols].filter(([run]) => run === this.#shown);
+    const current = [...this.#app.groups.peek(), this.#app.status.peek()].flatMap(({ run, protocol }) =>
+      run === null || protocol === null ? [] : [[run, protocol] as const],
+    );
+    this.#protocols = new Map([...last, ...current]);
   }
 }
 

@@ -11,6 +11,7 @@ import { emptyNarration } from '../../src/model/narration/empty-narration.js';
 import type { QuorumConfig } from '../../src/model/narration/headline.js';
 import { applyTraceEvent, markNodeCrashed, type Narration } from '../../src/model/narration/narration.js';
 import type { EventTime } from '../../src/model/timeline/timeline-events.js';
+import { getProtocolView } from '../../src/protocols/registry.js';
 
 /** The actual state of every simulated node at one time. A node that was down maps to null. */
 export type ActualNodeStates = {
@@ -89,7 +90,8 @@ export function checkNarrationInSimulations(
       if (events.every(({ type }) => networkEventTypes.has(type))) return;
       const when = { atMs, seenMs: atMs / timeScale };
       const nodes = statesOf(world);
-      for (const event of events) narration = applyTraceEvent(narration, event, when);
+      for (const event of events)
+        narration = applyTraceEvent(getProtocolView(name).trace, narration, event, when);
       for (const [id, state] of nodes) if (state === null) narration = markNodeCrashed(narration, id, when);
       recent = [...recent.filter((truth) => truth.atMs >= atMs - lagMs), { atMs, nodes }];
       for (const [message, sentMs] of sentAtMs) {

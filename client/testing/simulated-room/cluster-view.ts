@@ -1,32 +1,29 @@
 import { expect } from 'vitest';
 import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
-import { applyEventsToRunViews, type ViewStatesByRun } from '../../src/model/view-state/reduce-runs.js';
+import { applyEventsToRunViews, type RunViews } from '../../src/model/view-state/reduce-runs.js';
 import type { ViewState } from '../../src/model/view-state/state.js';
+import { getProtocolView } from '../../src/protocols/registry.js';
 
 /**
  * Builds the cluster view's state from a tab's trace events as they arrive. Returns a function that reads the
  * current state.
  */
 export function observeViewState(tab: VirtualTab): () => ViewState {
-  let views: ViewStatesByRun = new Map();
+  let views: RunViews = new Map();
   const draw = (): void => {
     const events = tab.quorate.trace(drawn);
     drawn = tab.quorate.status().traceCursor;
     const nowMs = tab.room.page.wallMs();
-    const { run } = tab.quorate.status();
+    const { run, protocol } = tab.quorate.status();
+    const runs = new Map(run === null || protocol === null ? [] : [[run, getProtocolView(protocol).trace]]);
     for (const event of events)
-      views = applyEventsToRunViews(views, {
-        activeRuns: run === null ? [] : [run],
-        events: [event],
-        nowMs,
-        down: [],
-      });
+      views = applyEventsToRunViews(runs, views, { events: [event], nowMs, down: [] });
   };
   let drawn = 0;
   tab.room.trace.telemetry.on(draw);
   draw();
   return () =>
-    views.get(tab.quorate.status().run ?? '') ?? expect.fail('there is no view for the current run');
+    views.get(tab.quorate.status().run ?? '')?.view ?? expect.fail('there is no view for the current run');
 }
 
 /**

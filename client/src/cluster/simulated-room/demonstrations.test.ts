@@ -17,6 +17,7 @@ import {
   type Narration,
 } from '../../model/narration/index.js';
 import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../../model/view-state/digests.js';
+import { getProtocolView } from '../../protocols/registry.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 
 /*
@@ -39,8 +40,10 @@ beforeEach(() => {
 function currentNarration(sim: SimulatedRoom): Narration {
   const { host } = sim;
   const events = host.quorate.trace(narrationState.traced).toSorted((a, b) => a.wallMs - b.wallMs);
+  const rules = getProtocolView(host.quorate.status().protocol ?? expect.fail('nothing is running')).trace;
   const reported = events.reduce(
-    (narration, event) => applyTraceEvent(narration, event, { atMs: event.wallMs, seenMs: event.wallMs }),
+    (narration, event) =>
+      applyTraceEvent(rules, narration, event, { atMs: event.wallMs, seenMs: event.wallMs }),
     narrationState.narration,
   );
   const now = sim.clock.now();

@@ -6,10 +6,10 @@ import {
   parseEquivocationPosition,
 } from '../../model/faults/evidence.js';
 import { getProposalCommands } from '../../model/narration/index.js';
-import { redact } from '../../screens/redaction/redact.js';
 import { useScreen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { saveJson } from '../../ui/save.js';
 
 /** The number of digits of a digest or signature to display, enough to distinguish it from others. */

@@ -1,7 +1,7 @@
 import type { ReceivedProposal } from '../../model/narration/index.js';
-import { quoteUserText } from '../../screens/redaction/redact.js';
 import type { Screen } from '../../screens/screen.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
 
 /**
  * Returns a headline that describes the conflicting proposals that a leader sent to two nodes. It names the

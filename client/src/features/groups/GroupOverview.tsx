@@ -9,11 +9,11 @@ import { protocolName } from '../../screens/parts/protocol-names.js';
 import { getProtocolStrings, getProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { formatSpeed } from '../../screens/parts/SpeedSlider.js';
 import { getProtocolProfile } from '../../screens/protocol-profiles.js';
-import { redact } from '../../screens/redaction/redact.js';
 import { type Screen, useScreen } from '../../screens/screen.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { GroupRing } from './GroupRing.js';
 

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isNextMessageOnLink } from '../../model/view-state/reduce.js';
+import { isNextMessageOnLink } from '../../model/view-state/flights.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
 import { useProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { useScreen } from '../../screens/screen.js';

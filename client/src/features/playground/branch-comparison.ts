@@ -3,9 +3,9 @@ import type { Narration, TimelineEvent } from '../../model/narration/index.js';
 import type { PlaygroundBranchApp } from '../../screens/app.js';
 import { getTimelineEventLabel } from '../../screens/cluster/Timeline.js';
 import { getProtocolStrings } from '../../screens/parts/protocol-terms.js';
-import { redact } from '../../screens/redaction/redact.js';
 import type { Screen } from '../../screens/screen.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getBranchLabel } from './describe-action.js';
 import {
   type BranchDifference,

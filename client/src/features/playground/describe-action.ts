@@ -1,9 +1,9 @@
 import type { PlaygroundAction, PlaygroundBranch } from '../../screens/app.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
 import { getProtocolTerms } from '../../screens/parts/protocol-terms.js';
-import { redact } from '../../screens/redaction/redact.js';
 import type { Screen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 
 const maxLabelLength = 24;
 

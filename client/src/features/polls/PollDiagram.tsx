@@ -1,10 +1,10 @@
 import type { PollInfo } from '../../api/types.js';
 import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/layout/geometry.js';
-import { redact } from '../../screens/redaction/redact.js';
 import { useScreen } from '../../screens/screen.js';
 import { runStrings } from '../../strings/index.js';
 import { fitTextParts } from '../../ui/fit-text.js';
 import { rootFontPx } from '../../ui/font.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { useSize } from '../../ui/useSize.js';
 import type { PollText } from './poll-text.js';
 

@@ -1,7 +1,7 @@
 import type { PollInfo } from '../../api/types.js';
 import { formatRoomCode, useInvite } from '../../screens/parts/invite.js';
-import { redact } from '../../screens/redaction/redact.js';
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { PollDiagram } from './PollDiagram.js';
 import type { PollText } from './poll-text.js';

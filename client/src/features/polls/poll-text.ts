@@ -1,7 +1,7 @@
 import type { PollInfo, PollInput } from '../../api/types.js';
-import { redact } from '../../screens/redaction/redact.js';
 import type { Screen } from '../../screens/screen.js';
 import { markUpNodeName, type PollTopicText, runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 
 /** The text of a poll in the UI's language. */
 export type PollText = {

@@ -28,7 +28,7 @@ test('treats a node as unresponsive if it is a background tab on a phone or noth
 });
 
 test('voids a poll that every student got wrong if a node crashed or restarted during it', () => {
-  const member = { incarnation: 1, role: '', epoch: 1, observation: null };
+  const member = { incarnation: 1, role: '', hasLeaderRole: false, epoch: 1, observation: null };
   const after = (
     up: readonly string[],
     last: readonly number[],

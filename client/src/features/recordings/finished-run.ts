@@ -3,22 +3,25 @@ import { createDisplayClock, localToClusterTime } from '../../model/view-state/c
 import { TraceRecording } from '../../model/view-state/recording.js';
 import { applyEventsToViewState } from '../../model/view-state/reduce.js';
 import { emptyViewState } from '../../model/view-state/state.js';
+import { getProtocolView } from '../../protocols/registry.js';
 import type { FinishedRun } from '../../screens/time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
-export function buildFinishedRun({ run, events }: RecordedRun): FinishedRun {
+export function buildFinishedRun({ run, protocol, events }: RecordedRun): FinishedRun {
+  const rules = getProtocolView(protocol).trace;
   const localMs = events.at(-1)?.wallMs ?? 0;
   // Reconstructing the clock needs only the first event and the changes of speed.
   const clockEvents = events
     .filter(isTraceEvent)
     .filter(({ type }, i) => i === 0 || type === 'pace' || type === 'keyframe');
-  const { clock } = applyEventsToViewState(emptyViewState(run), {
+  const { clock } = applyEventsToViewState(rules, emptyViewState(run), {
     run,
     events: clockEvents,
     nowMs: localMs,
     clock: createDisplayClock(),
   });
   const recording = new TraceRecording(
+    rules,
     run,
     events.map((each) => ({
       localMs: each.wallMs,

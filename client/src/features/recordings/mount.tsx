@@ -3,8 +3,8 @@ import '../../screens/styles/run.css';
 import { effect } from '@preact/signals';
 import { loadRunScreens } from '../../app/RunScreen.js';
 import { installKeyboardShortcuts } from '../../screens/keyboard-shortcuts.js';
-import { enableRedaction } from '../../screens/redaction/redact.js';
 import { loadFonts, mountPage } from '../../ui/mount-page.js';
+import { enableRedaction } from '../../ui/redaction/redact.js';
 import { RecordedPage, type RecordingLoader } from './RecordedPage.js';
 
 /** Renders the recording viewer into an element. */

@@ -1,11 +1,10 @@
 import type { MessageId } from '@quorate/shared/trace';
-import type { TrackedBroadcast } from './broadcast-events.js';
 import {
   type CrashedOrRestartedNodes,
   findNodesStillAffectedByEvent,
   headlineDisplayDurationMs,
 } from './headline.js';
-import type { Narration } from './narration.js';
+import type { Narration, TrackedBroadcast } from './narration.js';
 
 /**
  * The data for the one-sentence status shown on screen for a broadcast protocol. `of` is the number of

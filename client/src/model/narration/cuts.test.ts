@@ -1,5 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
+import { protocolViews } from '../../protocols/registry.js';
 import { type CutLinks, classifyPartition } from './cuts.js';
 import { emptyNarration } from './empty-narration.js';
 import { applyTraceEvent, type Narration } from './narration.js';
@@ -45,10 +46,15 @@ function createHarness() {
   let narration: Narration = emptyNarration;
   const emit = (atMs: number, nodes: string, body: Partial<TraceEvent>): void => {
     for (const node of nodes)
-      narration = applyTraceEvent(narration, { ...envelope, ...body, node, atMs } as TraceEvent, {
-        atMs,
-        seenMs: atMs,
-      });
+      narration = applyTraceEvent(
+        protocolViews.raft.trace,
+        narration,
+        { ...envelope, ...body, node, atMs } as TraceEvent,
+        {
+          atMs,
+          seenMs: atMs,
+        },
+      );
   };
   emit(0, 'abcde', { type: 'started', recovered: false });
   const timeline = (): unknown =>

@@ -1,6 +1,7 @@
 import { type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
+import { protocolViews } from '../../protocols/registry.js';
 import { emptyNarration } from './empty-narration.js';
 import { computeHeadline, findRecentlySteppedDownLeader, headlineDisplayDurationMs } from './headline.js';
 import { applyTraceEvent, markNodeCrashed, type Narration, type NodeStateForNarration } from './narration.js';
@@ -14,7 +15,7 @@ function narrationOf(members: {
 }): Narration {
   const all = Object.entries(members).map(([node, [role, epoch]]): [string, NodeStateForNarration] => [
     node,
-    { incarnation: 1, isUp: true, role, epoch, observation: null },
+    { incarnation: 1, isUp: true, role, hasLeaderRole: role === 'leader', epoch, observation: null },
   ]);
   return { ...emptyNarration, members: new Map(all) };
 }
@@ -39,7 +40,7 @@ test('the headline does not report the crash of a node that is no longer a voter
 test("the headline keeps reporting an overwritten entry for a few seconds, even if the client's retry commits at once", () => {
   const observation = { firstIndex: 1, lastIndex: 0, commitIndex: 0 } as Observation;
   const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
-  const n3 = { incarnation: 1, isUp: true, role: 'follower', epoch: 5, observation };
+  const n3 = { incarnation: 1, isUp: true, role: 'follower', hasLeaderRole: false, epoch: 5, observation };
   const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 4, seenMs: 0 };
   const withOverwrite: Narration = {
     ...narration,
@@ -82,7 +83,7 @@ test.each([
 
 function withNote(narration: Narration, node: string, code: string, data: object): Narration {
   const note = { type: 'note', instance: serverInstanceName, node, code, data } as TraceEvent;
-  return applyTraceEvent(narration, note, { atMs: 0, seenMs: 0 });
+  return applyTraceEvent(protocolViews.raft.trace, narration, note, { atMs: 0, seenMs: 0 });
 }
 
 test('the headline does not say that a candidate timed out if leadership was transferred to it', () => {

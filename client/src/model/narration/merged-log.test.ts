@@ -21,7 +21,14 @@ function narrationOf(
     const { isUp = true } = given;
     return [
       node,
-      { incarnation: 1, isUp, role: 'follower', epoch: 1, observation: observed(given) },
+      {
+        incarnation: 1,
+        isUp,
+        role: 'follower',
+        hasLeaderRole: false,
+        epoch: 1,
+        observation: observed(given),
+      },
     ] as const;
   });
   const all = entries.map(

@@ -13,8 +13,7 @@ import {
   markLeadershipEnded,
   type TimelineEvent,
 } from '../timeline/timeline-events.js';
-import { convertPaxosStepToTimelineEvent } from './ballot-events.js';
-import { applyDeliveryEvent, type TrackedBroadcast } from './broadcast-events.js';
+import type { TraceRules } from '../trace-rules.js';
 import {
   type CommandLogEntry,
   getPutCommandPath,
@@ -35,8 +34,18 @@ export type NodeStateForNarration = {
   readonly incarnation: number;
   readonly isUp: boolean;
   readonly role: string;
+  /** Leaders are identified by their role, because a candidate may also name itself in its `leader` field. */
+  readonly hasLeaderRole: boolean;
   readonly epoch: Epoch;
   readonly observation: Observation | null;
+};
+
+/** A broadcast message, with its sender, the sender's incarnation and the nodes that have delivered it. */
+export type TrackedBroadcast = {
+  readonly origin: NodeId;
+  readonly incarnation: number;
+  readonly text: string;
+  readonly deliveredBy: ReadonlySet<NodeId>;
 };
 
 /**
@@ -79,22 +88,31 @@ const maxUncommitted = 64;
 const maxCommitted = 512;
 const maxElections = 32;
 
-/**
- * The names that the protocols use for the leader role. Leaders are identified by role, because a candidate
- * may also name itself in its `leader` field.
- */
-const leadingRoles: ReadonlySet<string> = new Set(['leader', 'leading', 'primary']);
-
-export function isActingAsLeader({ isUp, role }: NodeStateForNarration): boolean {
-  return isUp && leadingRoles.has(role);
+export function isActingAsLeader({ isUp, hasLeaderRole }: NodeStateForNarration): boolean {
+  return isUp && hasLeaderRole;
 }
 
 type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
 
 /** Returns the summary of the run (the narration) updated with one trace event. This function is pure. */
-export function applyTraceEvent(narration: Narration, event: TraceEvent, when: EventTime): Narration {
+export function applyTraceEvent(
+  rules: TraceRules,
+  narration: Narration,
+  event: TraceEvent,
+  when: EventTime,
+): Narration {
   // When the runtime itself fails, its `crashed` event names no instance.
   if (event.instance !== serverInstanceName && event.type !== 'crashed') return narration;
+  const next = applyCommonEvent(rules, narration, event, when);
+  return rules.narrate?.(next, event, when) ?? next;
+}
+
+function applyCommonEvent(
+  rules: TraceRules,
+  narration: Narration,
+  event: TraceEvent,
+  when: EventTime,
+): Narration {
   switch (event.type) {
     case 'started':
       return applyStart(narration, event, event.recovered, when);
@@ -105,11 +123,13 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
     case 'stopped':
       return isFromOldIncarnation(narration, event) ? narration : applyStop(narration, event.node, when);
     case 'role':
-      return applyRole(narration, event, event, when);
+      return applyRole(rules, narration, event, event, when);
     case 'state':
-      return applyState(narration, event, event.observation, when);
+      return applyState(rules, narration, event, event.observation, when);
     case 'keyframe':
-      return event.observation === null ? narration : applyState(narration, event, event.observation, when);
+      return event.observation === null
+        ? narration
+        : applyState(rules, narration, event, event.observation, when);
     case 'entryText':
       return applyWrittenEntries(narration, event.entries, when);
     case 'proposed':
@@ -122,8 +142,6 @@ export function applyTraceEvent(narration: Narration, event: TraceEvent, when: E
         createTimelineEventForCutLinks(narration, cut, when),
       );
     }
-    case 'delivery':
-      return withTimelineEvent(...applyDeliveryEvent(narration, event, when));
     case 'note':
       return applyNote(narration, event, when);
     default:
@@ -157,7 +175,7 @@ function isFromOldIncarnation({ members }: Narration, { node, incarnation }: Nod
 export function markNodeReachableAgain(narration: Narration, node: NodeId, when: EventTime): Narration {
   const member = narration.members.get(node);
   if (member === undefined || member.isUp) return narration;
-  const back = withMember(narration, node, { ...member, isUp: true, role: '' }, when);
+  const back = withMember(narration, node, { ...member, isUp: true, role: '', hasLeaderRole: false }, when);
   return withTimelineEvent(back, { ...when, kind: 'restarted', node });
 }
 
@@ -174,13 +192,14 @@ function applyStart(
 ): Narration {
   const member = narration.members.get(node);
   if (member !== undefined && incarnation <= member.incarnation) return narration;
-  const fresh = { incarnation, isUp: true, role: '', epoch: 0, observation: null };
+  const fresh = { incarnation, isUp: true, role: '', hasLeaderRole: false, epoch: 0, observation: null };
   const begun = withMember(narration, node, fresh, when);
   const isRestart = isRecovered && member !== undefined && !hasJustReturned(member);
   return isRestart ? withTimelineEvent(begun, { ...when, kind: 'restarted', node }) : begun;
 }
 
 function applyRole(
+  rules: TraceRules,
   narration: Narration,
   { node, incarnation }: NodeIncarnation,
   { role, epoch }: Pick<Observation, 'role' | 'epoch'>,
@@ -194,6 +213,7 @@ function applyRole(
     incarnation,
     isUp: before?.isUp ?? true,
     role,
+    hasLeaderRole: role === rules.leaderRole,
     epoch,
     observation: before?.observation ?? null,
   };
@@ -204,13 +224,14 @@ function applyRole(
 }
 
 function applyState(
+  rules: TraceRules,
   narration: Narration,
   who: NodeIncarnation,
   observation: Observation,
   when: EventTime,
 ): Narration {
   const { node, incarnation } = who;
-  const withRole = applyRole(narration, who, observation, when);
+  const withRole = applyRole(rules, narration, who, observation, when);
   const member = withRole.members.get(node);
   if (member === undefined || member.incarnation !== incarnation) return withRole;
   const seen = withMember(withRole, node, { ...member, observation }, when);
@@ -355,7 +376,7 @@ function applyNote(
       return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
     }
     default:
-      return withTimelineEvent(narration, convertPaxosStepToTimelineEvent(narration, event, when));
+      return narration;
   }
 }
 
@@ -386,7 +407,8 @@ function withMember(
   return { ...narration, members: new Map(narration.members).set(node, member), events };
 }
 
-function withTimelineEvent(narration: Narration, timelineEvent: TimelineEvent | null): Narration {
+/** Returns the narration with an event added to its timeline, or unchanged if the event is null. */
+export function withTimelineEvent(narration: Narration, timelineEvent: TimelineEvent | null): Narration {
   return timelineEvent === null
     ? narration
     : { ...narration, events: appendTimelineEvent(narration.events, timelineEvent) };

@@ -2,6 +2,7 @@ import type { Observation } from '@quorate/shared/core';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
+import { protocolViews } from '../../protocols/registry.js';
 import { emptyNarration } from './empty-narration.js';
 import { applyTraceEvent, type Narration } from './narration.js';
 import { computePbftPrepareProgress } from './prepare-progress.js';
@@ -62,10 +63,15 @@ test('does not treat the primary’s own copy of a proposal as evidence of equiv
 test('the PREPARE count shown for a pending command is the lowest that any replica has collected', () => {
   const withProposals = ['ada', 'jun', 'lea'].reduce<Narration>(
     (narration, node) =>
-      applyTraceEvent(narration, proposed(node, 3, node === 'lea' ? 'b' : 'a', 'tea'), {
-        atMs: 0,
-        seenMs: 0,
-      }),
+      applyTraceEvent(
+        protocolViews.pbft.trace,
+        narration,
+        proposed(node, 3, node === 'lea' ? 'b' : 'a', 'tea'),
+        {
+          atMs: 0,
+          seenMs: 0,
+        },
+      ),
     emptyNarration,
   );
   const at = (executed: number): Narration => {
@@ -73,6 +79,7 @@ test('the PREPARE count shown for a pending command is the lowest that any repli
       incarnation: 1,
       isUp: true,
       role: 'backup',
+      hasLeaderRole: false,
       epoch: 0,
       observation: {
         slots: { executed, shown: [{ sequence: 3, digest, prepares }] },
@@ -100,7 +107,10 @@ test('attributes equivocation only to the Byzantine node, under every kind of fa
     let narration: Narration = emptyNarration;
     const onTrace = (events: readonly TraceEvent[]): void => {
       for (const event of events)
-        narration = applyTraceEvent(narration, event, { atMs: event.atMs, seenMs: event.atMs });
+        narration = applyTraceEvent(protocolViews.pbft.trace, narration, event, {
+          atMs: event.atMs,
+          seenMs: event.atMs,
+        });
     };
     const byzantineNodes = new Map([[byzantineNode, { strategies, plan: seed, colluders: [byzantineNode] }]]);
     runSeedSimulation({ protocol, nodes: 4, seed, steps: 1_500, faults, byzantineNodes, onTrace });

@@ -1,6 +1,5 @@
 import { clientInstanceName, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { PbftPhaseChange } from './slot-progress.js';
 import { type EventLogItem, maxEventLogItems, type ViewState } from './state.js';
 
 /**
@@ -19,70 +18,32 @@ const mergeWindowMs = 1500;
  */
 const clockErrorMs = 2_000;
 
-/** The roles in which a node waits for a leader. */
-const waitingRoles: ReadonlySet<string> = new Set(['follower', 'view-change']);
-
 /**
- * The roles for which the event log shows no "role changed" line, because the role is permanent or another
- * event describes the change better.
+ * Defines when items with the same code are merged into one line. Their `keys` fields must be equal.
+ *
+ * - `followers`: several nodes follow the same leader. A node without a leader is not logged.
+ * - `reports`: several nodes report the same fact within a few seconds.
+ * - `responses`: several nodes respond to the same request, however late.
+ * - `retries`: one node repeats a failed attempt.
  */
-const unloggedRoles: ReadonlySet<string> = new Set([
-  'member',
-  'acceptor',
-  'proposer',
-  'learner',
-  'preparing',
-  'proposing',
-  'looking',
-  'prospective-leader',
-  'leading',
-  'following',
-  'observing',
-]);
-
-/**
- * The codes of the trace notes that record a response to a vote request. All responses in one election are
- * merged into one event log item.
- */
-const voteNoteCodes: ReadonlySet<string> = new Set([
-  'vote-granted',
-  'vote-refused',
-  'pre-vote-granted',
-  'pre-vote-refused',
-]);
-/**
- * The fields that must be equal for reports from several nodes to be merged into one line of the event log,
- * keyed by event code.
- */
-const mergeKeysByCode: { readonly [code: string]: readonly string[] } = {
-  'note:node-suspected': ['node', 'isReported'],
-  'note:node-trusted': ['node'],
-  'note:node-confirmed': ['node'],
-  'note:relays-for-suspected': ['origin'],
-  'note:view-change': ['view', 'reason'],
-  'note:view-entered': ['view'],
-  'note:checkpoint-stable': ['sequence'],
-  'note:promised': ['to', 'ballot'],
-  'note:ballot-refused': ['to', 'ballot'],
-  'note:accepted': ['ballot', 'digest'],
-  'note:chosen': ['by', 'digest'],
-  'note:looking': ['reason'],
-  'note:votes-for': ['to', 'zxid'],
-  'note:epoch-promised': ['to', 'term'],
-  'note:epoch-adopted': ['leader', 'epoch'],
-  'slot:pre-prepared': ['sequence', 'digest'],
-  'slot:prepared': ['sequence', 'digest'],
-  'slot:executed': ['sequence', 'digest'],
+export type MergeRule = {
+  readonly kind: 'followers' | 'reports' | 'responses' | 'retries';
+  readonly keys: readonly string[];
 };
+
+/** Defines which of a protocol's events the event log lists, and how it merges them. */
+export type EventLogRules = {
+  /** The roles that get a line when a node assumes them. */
+  readonly loggedRoles?: readonly string[];
+  /** The rule for each item code, such as `note:promised`. By default, only one node's repeats are merged. */
+  readonly mergeRules?: { readonly [code: string]: MergeRule };
+};
+
 const multiNodeMergeWindowMs = 3000;
 const lifecycleCodes: ReadonlySet<string> = new Set(['crashed', 'started', 'restarted']);
-/**
- * Events that a node repeats on every failed election attempt. They are merged into one item with a count.
- */
-const retryCodes: ReadonlySet<string> = new Set(['role:pre-candidate', 'note:pre-vote-not-won']);
 
 /** Converts a trace event to an item for the event log, or returns null if the event is not worth listing. */
-export function toEventLogItem(event: TraceEvent, atMs: number): EventLogInput | null {
+export function toEventLogItem(rules: EventLogRules, event: TraceEvent, atMs: number): EventLogInput | null {
   // Client events are omitted, because users see their results as responses.
   if (event.instance === clientInstanceName) return null;
   // Auxiliary instances start and stop together with the server instance.
@@ -90,21 +51,22 @@ export function toEventLogItem(event: TraceEvent, atMs: number): EventLogInput |
   const base = { atMs, node: event.node, epoch: 0 };
   switch (event.type) {
     case 'role':
-      if (unloggedRoles.has(event.role)) return null;
+      if (rules.loggedRoles?.includes(event.role) !== true) return null;
       // Skip a node that has no leader yet, because the preceding note has already explained why.
-      if (waitingRoles.has(event.role) && event.leader === null) return null;
+      if (rules.mergeRules?.[`role:${event.role}`]?.kind === 'followers' && event.leader === null)
+        return null;
       return {
         ...base,
         epoch: event.epoch,
         code: `role:${event.role}`,
         data: { epoch: event.epoch, leader: event.leader, nodes: event.node },
       };
-    case 'note':
-      return {
-        ...base,
-        code: `note:${event.code}`,
-        data: isMultiNode(`note:${event.code}`) ? { ...event.data, nodes: event.node } : event.data,
-      };
+    case 'note': {
+      const code = `note:${event.code}`;
+      const kind = rules.mergeRules?.[code]?.kind;
+      const listsNodes = kind === 'reports' || kind === 'responses';
+      return { ...base, code, data: listsNodes ? { ...event.data, nodes: event.node } : event.data };
+    }
     case 'crashed':
       return { ...base, code: 'crashed', data: { why: event.why } };
     case 'started':
@@ -120,23 +82,11 @@ export function toEventLogItem(event: TraceEvent, atMs: number): EventLogInput |
   }
 }
 
-/** Returns the event log item for a PBFT sequence number that has reached a new phase at `node`. */
-export function createPbftPhaseLogItem(
-  node: string,
-  atMs: number,
-  { phase, slot, quorum }: PbftPhaseChange,
-): EventLogInput {
-  const { sequence, digest, epoch, isNull } = slot;
-  // Abbreviate the digest in the same way as the log's cells do.
-  const data = { sequence, digest: isNull ? 'null' : digest.slice(0, 4), quorum, nodes: node };
-  return { atMs, node, epoch, code: `slot:${phase}`, data };
-}
-
 /**
  * Inserts an item into the event log in time order, or merges it into a recent equivalent item, which keeps
  * its position.
  */
-export function addEventLogItem(before: ViewState, incoming: EventLogInput): ViewState {
+export function addEventLogItem(rules: EventLogRules, before: ViewState, incoming: EventLogInput): ViewState {
   // Remove items that say a node follows the crashed leader, in case they were reported before the crash.
   const state =
     incoming.code === 'crashed'
@@ -147,7 +97,7 @@ export function addEventLogItem(before: ViewState, incoming: EventLogInput): Vie
     (item) => item.node === incoming.data['leader'] && lifecycleCodes.has(item.code),
   );
   if (last?.code === 'crashed' && followsCrashedLeader(incoming, last)) return state;
-  const at = findMergeTarget(eventLog, incoming, mergeWindowMs * state.clock.timeScale);
+  const at = findMergeTarget(eventLog, incoming, rules.mergeRules?.[incoming.code], state.clock.timeScale);
   const like = at < 0 ? undefined : eventLog[at];
   if (like === undefined) {
     const key = Math.max(0, ...eventLog.map((item) => item.key)) + 1;
@@ -203,41 +153,48 @@ function hasNode(item: EventLogItem, node: string): boolean {
 function findMergeTarget(
   eventLog: readonly EventLogItem[],
   incoming: EventLogInput,
-  withinMs: number,
+  rule: MergeRule | undefined,
+  timeScale: number,
 ): number {
   for (let i = eventLog.length - 1; i >= Math.max(0, eventLog.length - mergeLookback); i--) {
     const item = eventLog[i];
     if (item === undefined || item.code !== incoming.code) continue;
-    const lateMs = Object.hasOwn(mergeKeysByCode, incoming.code) ? multiNodeMergeWindowMs : withinMs;
-    const isLate = incoming.atMs - item.lastMs > lateMs;
-    if (isLate && !retryCodes.has(incoming.code) && !isVoteNote(incoming.code)) continue;
+    if (incoming.atMs - item.lastMs > mergeWindowOf(rule, timeScale)) continue;
     // Extend a range only if it is the last item. Otherwise it would appear before events that preceded its
     // end.
     if (incoming.data['first'] !== undefined && i < eventLog.length - 1) continue;
-    if (isSame(item, incoming)) return i;
+    if (isSame(item, incoming, rule)) return i;
   }
   return -1;
 }
 
-function isSame(item: EventLogItem, incoming: EventLogInput): boolean {
-  if (item.epoch !== incoming.epoch) return false;
-  const isAlike = (...keys: readonly string[]): boolean =>
-    keys.every((key) => item.data[key] === incoming.data[key]);
-  if (incoming.code === 'role:follower' || incoming.code === 'role:backup')
-    return isAlike('leader') && !hasNode(item, incoming.node);
-  if (isVoteNote(incoming.code)) return isAlike('to', 'term', 'reason');
-  const about = mergeKeysByCode[incoming.code];
-  if (about !== undefined) return isAlike(...about) && !hasNode(item, incoming.node);
-  if (retryCodes.has(incoming.code)) return item.node === incoming.node && isAlike('epoch', 'term');
-  const isOnce = incoming.code.startsWith('role:') || incoming.code === 'crashed';
-  return !isOnce && item.node === incoming.node && isAlike('to', 'from');
+/** Returns how long after an item's last occurrence a repeat is still merged into it, in cluster ms. */
+function mergeWindowOf(rule: MergeRule | undefined, timeScale: number): number {
+  switch (rule?.kind) {
+    case 'reports':
+      return multiNodeMergeWindowMs;
+    case 'responses':
+    case 'retries':
+      return Number.POSITIVE_INFINITY;
+    case 'followers':
+    case undefined:
+      return mergeWindowMs * timeScale;
+  }
 }
 
-/** Returns whether one log item with this code can list several nodes. */
-function isMultiNode(code: string): boolean {
-  return isVoteNote(code) || Object.hasOwn(mergeKeysByCode, code);
-}
-
-function isVoteNote(code: string): boolean {
-  return code.startsWith('note:') && voteNoteCodes.has(code.slice('note:'.length));
+function isSame(item: EventLogItem, incoming: EventLogInput, rule: MergeRule | undefined): boolean {
+  const keys = rule?.keys ?? ['to', 'from'];
+  if (item.epoch !== incoming.epoch || keys.some((key) => item.data[key] !== incoming.data[key]))
+    return false;
+  switch (rule?.kind) {
+    case 'followers':
+    case 'reports':
+      return !hasNode(item, incoming.node);
+    case 'responses':
+      return true;
+    case 'retries':
+      return item.node === incoming.node;
+    case undefined:
+      return item.node === incoming.node && !incoming.code.startsWith('role:') && incoming.code !== 'crashed';
+  }
 }

@@ -115,3 +115,22 @@ export function hasExpiredInFlightMessages(
 function isExpired({ end, seenMs }: TrackedMessage, nowMs: number): boolean {
   return end === 'in-transit' && nowMs - seenMs > maxTransitMs;
 }
+
+/** Returns the messages queued at `node`, ordered by due time. */
+export function getInboxMessages(state: ViewState, node: NodeId): readonly TrackedMessage[] {
+  const waiting = [...state.flights.values()].filter(
+    (flight) => flight.to === node && flight.end === 'waiting',
+  );
+  return waiting.sort((a, b) => (a.endMs ?? 0) - (b.endMs ?? 0));
+}
+
+/**
+ * Returns whether a message is the next to be delivered from its sender to its receiving process. Messages
+ * between two processes are delivered in order.
+ */
+export function isNextMessageOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
+  const first = getInboxMessages(state, to).find(
+    (other) => other.from === from && other.instance === instance,
+  );
+  return first === undefined || first.id === id;
+}

@@ -7,6 +7,7 @@ import {
 } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, expect, test } from 'vitest';
+import { protocolViews } from '../../protocols/registry.js';
 import { refineOffsetsFromMessages } from './clock.js';
 import { TraceRecording } from './recording.js';
 import { applyEventsToViewState } from './reduce.js';
@@ -49,7 +50,11 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
     for (; (events[taken]?.wallMs ?? Number.POSITIVE_INFINITY) <= atMs; taken++) {
       const event = events[taken];
       if (event !== undefined)
-        view = applyEventsToViewState(view, { run: simulatedRunId, events: [event], nowMs: event.wallMs });
+        view = applyEventsToViewState(protocolViews.raft.trace, view, {
+          run: simulatedRunId,
+          events: [event],
+          nowMs: event.wallMs,
+        });
     }
     shown.push({ atMs, view });
   }
@@ -59,7 +64,7 @@ function live(): readonly { readonly atMs: number; readonly view: ViewState }[] 
 test('rebuilds the same view state as was shown live, in whichever order the nodes’ traces arrive', () => {
   const shown = live();
   const { clock } = shown.at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRunId);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   // Add the events as a late joiner receives them: one node's whole history after another's.
   for (const node of new Set(events.map((event) => event.node)))
     recording.add(
@@ -72,7 +77,7 @@ test('rebuilds the same view state as was shown live, in whichever order the nod
 
 test('shows a node as running before it went down and as crashed afterwards', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRunId);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   recording.add(clock, events);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const node = events.at(-1)?.node ?? '';
@@ -85,7 +90,7 @@ test('shows a node as running before it went down and as crashed afterwards', ()
 
 test('dates a crash at the node’s last trace event, even if that event arrives late', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRunId);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const node = events[0]?.node ?? '';
   const isBefore = (event: TraceEvent): boolean => event.node !== node || event.wallMs < endMs / 2;
@@ -104,7 +109,7 @@ test('dates a crash at the node’s last trace event, even if that event arrives
 
 test('records only one crash when a node’s restart is reported while it is still listed as down', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRunId);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   recording.add(clock, events);
   const last = events.at(-1);
   if (last === undefined) throw new Error('The simulation produced no events.');
@@ -128,7 +133,7 @@ test('records only one crash when a node’s restart is reported while it is sti
 
 test('dates the crash of a mostly idle node at the moment when a peer lost its connection', () => {
   const { clock } = live().at(-1)?.view ?? emptyViewState(null);
-  const recording = new TraceRecording(simulatedRunId);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   recording.add(clock, events);
   const last = events.at(-1);
   const other = events.findLast((event) => event.node !== last?.node);
@@ -145,7 +150,7 @@ test('dates the crash of a mostly idle node at the moment when a peer lost its c
 });
 
 test('estimates a departed node’s clock offset from message timings when its events arrive late', () => {
-  const recording = new TraceRecording(simulatedRunId);
+  const recording = new TraceRecording(protocolViews.raft.trace, simulatedRunId);
   const endMs = events.at(-1)?.wallMs ?? 0;
   const gone = events[0]?.node ?? '';
   const theirs = events.filter(({ node, wallMs }) => node === gone && wallMs < endMs / 2);

@@ -1,5 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceRules } from '../trace-rules.js';
 import { type DisplayClock, eventToLocalTime, refineOffsetsFromMessages } from './clock.js';
 import { applyEventsToViewState } from './reduce.js';
 import { emptyViewState, maxRecordedItems, type ViewState } from './state.js';
@@ -33,6 +34,7 @@ const lateMs = 300;
  * rebuilt.
  */
 export class TraceRecording {
+  readonly #rules: TraceRules;
   #items: RecordedItem[];
   /** The cached view states, oldest first. The first is the state at the start of the recording. */
   #checkpoints: ViewCheckpoint[];
@@ -46,7 +48,8 @@ export class TraceRecording {
   }
 
   /** Creates a recording of `run` that initially contains `items`, which must be in chronological order. */
-  constructor(run: string, items: readonly RecordedItem[] = []) {
+  constructor(rules: TraceRules, run: string, items: readonly RecordedItem[] = []) {
+    this.#rules = rules;
     this.#items = [...items];
     this.#checkpoints = [{ count: 0, view: emptyViewState(run) }];
   }
@@ -186,7 +189,7 @@ export class TraceRecording {
     // Treat the run as not paused at that time, even if it is paused now.
     const then = { ...clock, paused: false };
     const { view } = this.#checkpointAt(then, this.#countUpTo(localMs));
-    return applyEventsToViewState(view, {
+    return applyEventsToViewState(this.#rules, view, {
       run: view.run,
       events: [],
       nowMs: localMs,
@@ -223,7 +226,10 @@ export class TraceRecording {
     if (checkpoint === undefined) throw new Error('The recording has no initial checkpoint.');
     while (checkpoint.count < end) {
       const next = this.#items.slice(checkpoint.count, Math.min(end, checkpoint.count + checkpointInterval));
-      checkpoint = { count: checkpoint.count + next.length, view: replay(clock, checkpoint.view, next) };
+      checkpoint = {
+        count: checkpoint.count + next.length,
+        view: replay(this.#rules, clock, checkpoint.view, next),
+      };
       const isNew = checkpoint.count - (this.#checkpoints.at(-1)?.count ?? 0) >= checkpointInterval;
       if (isNew) this.#checkpoints.push(checkpoint);
     }
@@ -252,11 +258,16 @@ export class TraceRecording {
 }
 
 /** Applies recorded trace events, and records of nodes going down or returning, to a view state. */
-function replay(clock: DisplayClock, before: ViewState, items: readonly RecordedItem[]): ViewState {
+function replay(
+  rules: TraceRules,
+  clock: DisplayClock,
+  before: ViewState,
+  items: readonly RecordedItem[],
+): ViewState {
   let view = before;
   let events: TraceEvent[] = [];
   const flush = (nowMs: number, down: readonly NodeId[]): void => {
-    view = applyEventsToViewState(view, { run: view.run, events, nowMs, down, clock });
+    view = applyEventsToViewState(rules, view, { run: view.run, events, nowMs, down, clock });
     events = [];
   };
   for (const { what, localMs } of items) {

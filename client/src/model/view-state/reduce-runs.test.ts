@@ -1,8 +1,9 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { protocolViews } from '../../protocols/registry.js';
 import { applyEventsToViewState } from './reduce.js';
-import { applyEventsToRunViews, maxUnannouncedRuns, type ViewStatesByRun } from './reduce-runs.js';
+import { applyEventsToRunViews, maxUnannouncedRuns, type RunViews } from './reduce-runs.js';
 import { emptyViewState } from './state.js';
 
 /** Builds a trace event for a node of `run`. `step` selects the type of event. */
@@ -44,55 +45,65 @@ const arbitrarySteps = fc.array(
 );
 const cut = fc.array(fc.nat({ max: 5 }), { maxLength: 20 });
 
+const announced = (...runs: readonly string[]) => new Map(runs.map((run) => [run, protocolViews.raft.trace]));
+
 describe('applyEventsToRunViews', () => {
   it('gives each run the state that its own events produce, however the events are interleaved', () => {
     fc.assert(
       fc.property(arbitrarySteps, cut, (steps, sizes) => {
         const events = steps.map(({ run, node, step }, i) => event(run, node, step, i + 1));
         const batches = [...sizes.map((size) => events.splice(0, size)), events];
-        let views: ViewStatesByRun = new Map();
+        let views: RunViews = new Map();
         const alone = { one: emptyViewState('one'), two: emptyViewState('two') };
         for (const [i, batch] of batches.entries()) {
           const at = { nowMs: 2000 + i, down: [] };
-          views = applyEventsToRunViews(views, { ...at, activeRuns: ['one', 'two'], events: batch });
+          views = applyEventsToRunViews(announced('one', 'two'), views, { ...at, events: batch });
           for (const run of ['one', 'two'] as const)
-            alone[run] = applyEventsToViewState(alone[run], {
+            alone[run] = applyEventsToViewState(protocolViews.raft.trace, alone[run], {
               ...at,
               run,
               events: batch.filter((each) => each.run === run),
             });
         }
-        expect(views.get('one')).toEqual(alone.one);
-        expect(views.get('two')).toEqual(alone.two);
+        expect(views.get('one')?.view).toEqual(alone.one);
+        expect(views.get('two')?.view).toEqual(alone.two);
       }),
     );
   });
 
   it('reuses the state objects of runs that have not changed', () => {
-    const input = { activeRuns: ['one', 'two'], nowMs: 2000, down: [] };
-    const before = applyEventsToRunViews(new Map(), {
+    const input = { nowMs: 2000, down: [] };
+    const runs = announced('one', 'two');
+    const before = applyEventsToRunViews(runs, new Map(), {
       ...input,
       events: [event('one', 'a', 0, 1), event('two', 'b', 0, 1)],
     });
-    expect(applyEventsToRunViews(before, { ...input, events: [] })).toBe(before);
-    const after = applyEventsToRunViews(before, { ...input, events: [event('one', 'a', 2, 2)] });
+    expect(applyEventsToRunViews(runs, before, { ...input, events: [] })).toBe(before);
+    const after = applyEventsToRunViews(runs, before, { ...input, events: [event('one', 'a', 2, 2)] });
     expect(after.get('one')).not.toBe(before.get('one'));
     expect(after.get('two')).toBe(before.get('two'));
   });
 
   it('keeps the events of only the newest few runs that the room has not yet announced', () => {
     const input = { nowMs: 2000, down: [] };
-    const early = applyEventsToRunViews(new Map(), {
+    const early = applyEventsToRunViews(announced(), new Map(), {
       ...input,
-      activeRuns: [],
       events: [event('one', 'a', 0, 1)],
     });
-    const known = applyEventsToRunViews(early, { ...input, activeRuns: ['one'], events: [] });
-    expect(known.get('one')?.nodes.get('a')).toMatchObject({ nodeState: 'running' });
+    const known = applyEventsToRunViews(announced('one'), early, { ...input, events: [] });
+    expect(known.get('one')?.view.nodes.get('a')).toMatchObject({ nodeState: 'running' });
     const strange = Array.from({ length: 50 }, (_, i) => event(`made up ${i}`, 'x', 0, i + 1));
-    const after = applyEventsToRunViews(known, { ...input, activeRuns: ['one'], events: strange });
+    const after = applyEventsToRunViews(announced('one'), known, { ...input, events: strange });
     expect(after.size).toBe(1 + maxUnannouncedRuns);
     expect(after.get('one')).toBe(known.get('one'));
     expect(after.has('made up 49')).toBe(true);
+  });
+
+  it('applies early events with the rules of the protocol that the room announces later', () => {
+    const batch = { nowMs: 2000, down: [], events: [event('one', 'a', 0, 1), event('one', 'a', 4, 2)] };
+    const early = applyEventsToRunViews(announced(), new Map(), batch);
+    const late = applyEventsToRunViews(announced('one'), early, { ...batch, events: [] });
+    expect(late.get('one')?.view.narration.events).toMatchObject([{ kind: 'elected', node: 'a' }]);
+    expect(late).toEqual(applyEventsToRunViews(announced('one'), new Map(), batch));
   });
 });

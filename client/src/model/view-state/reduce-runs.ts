@@ -1,43 +1,62 @@
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
+import type { TraceRules } from '../trace-rules.js';
 import { applyEventsToViewState, type ViewStateEventBatch } from './reduce.js';
 import { emptyViewState, type ViewState } from './state.js';
 
 /**
- * Maximum number of view states kept for runs that the room does not list. A node's events can arrive before
+ * Maximum number of runs that are kept although the room does not list them. A node's events can arrive before
  * the room announces the run.
  */
 export const maxUnannouncedRuns = 4;
+/** Maximum number of events to keep for a run whose protocol is not known yet. The oldest are discarded. */
+const maxBacklogEvents = 10_000;
 
-/** The view state of each run, keyed by run id. */
-export type ViewStatesByRun = ReadonlyMap<RunId, ViewState>;
+/** The view state of one run, and the batches that cannot be applied until the room announces its protocol. */
+export type RunView = { readonly view: ViewState; readonly backlog: readonly ViewStateEventBatch[] };
+export type RunViews = ReadonlyMap<RunId, RunView>;
 
-/**
- * A batch of trace events from any number of runs. `activeRuns` lists the runs that the room has announced.
- */
+/** A batch of trace events from any number of runs. */
 export type MultiRunEventBatch = Required<Pick<ViewStateEventBatch, 'events' | 'nowMs' | 'down'>> &
-  Pick<ViewStateEventBatch, 'hasSharedClock'> & { readonly activeRuns: readonly RunId[] };
+  Pick<ViewStateEventBatch, 'hasSharedClock'>;
 
 /**
- * Applies each run's events to that run's view state. It is pure and returns the same map if nothing has
- * changed.
+ * Applies each run's events to that run's view state. `activeRuns` has the rules of every run that the room has
+ * announced. It is pure and returns the same map if nothing has changed.
  */
 export function applyEventsToRunViews(
-  before: ViewStatesByRun,
-  { activeRuns, events, ...input }: MultiRunEventBatch,
-): ViewStatesByRun {
+  activeRuns: ReadonlyMap<RunId, TraceRules>,
+  before: RunViews,
+  { events, ...input }: MultiRunEventBatch,
+): RunViews {
   const eventsByRun = byRun(events);
-  const ids = evictUnlistedRuns(
-    [...new Set([...before.keys(), ...activeRuns, ...eventsByRun.keys()])],
-    activeRuns,
-  );
-  const after = new Map<RunId, ViewState>();
+  const active = [...activeRuns.keys()];
+  const ids = evictUnlistedRuns([...new Set([...before.keys(), ...active, ...eventsByRun.keys()])], active);
+  const after = new Map<RunId, RunView>();
   for (const run of ids) {
-    const view = before.get(run) ?? emptyViewState(run);
-    after.set(run, applyEventsToViewState(view, { ...input, run, events: eventsByRun.get(run) ?? [] }));
+    const known = before.get(run) ?? { view: emptyViewState(run), backlog: [] };
+    const batch = { ...input, run, events: eventsByRun.get(run) ?? [] };
+    const rules = activeRuns.get(run);
+    after.set(run, rules === undefined ? postpone(known, batch) : apply(rules, known, batch));
   }
   const isSame = after.size === before.size && ids.every((run) => after.get(run) === before.get(run));
   return isSame ? before : after;
+}
+
+function apply(rules: TraceRules, known: RunView, batch: ViewStateEventBatch): RunView {
+  const view = [...known.backlog, batch].reduce(
+    (state, next) => applyEventsToViewState(rules, state, next),
+    known.view,
+  );
+  return view === known.view && known.backlog.length === 0 ? known : { view, backlog: [] };
+}
+
+function postpone(known: RunView, batch: ViewStateEventBatch): RunView {
+  if (batch.events.length === 0) return known;
+  const backlog = [...known.backlog, batch];
+  let count = backlog.reduce((sum, { events }) => sum + events.length, 0);
+  while (count > maxBacklogEvents) count -= backlog.shift()?.events.length ?? 0;
+  return { ...known, backlog };
 }
 
 function byRun(events: readonly TraceEvent[]): ReadonlyMap<RunId, readonly TraceEvent[]> {

@@ -1,9 +1,11 @@
 import type { Observation, SequenceNumberProgress } from '@quorate/shared/core';
 import type { TraceEvent, TraceEventBody } from '@quorate/shared/trace';
 import { describe, expect, it, test } from 'vitest';
+import { protocolViews } from '../../protocols/registry.js';
 import { localToClusterTime } from './clock.js';
 import { findFirstDivergence } from './digests.js';
-import { applyEventsToViewState, getInboxMessages } from './reduce.js';
+import { getInboxMessages } from './flights.js';
+import { applyEventsToViewState } from './reduce.js';
 import {
   emptyViewState,
   maxCompletedMessages,
@@ -43,8 +45,13 @@ function event(node: string, body: TraceEventBody, at: Partial<TraceEvent> = {})
   return { ...body, ...where, ...at } as TraceEvent;
 }
 
-function feed(state: ViewState, events: readonly TraceEvent[], nowMs = 1000): ViewState {
-  return applyEventsToViewState(state, { run: 'r1', events, nowMs });
+function feed(
+  state: ViewState,
+  events: readonly TraceEvent[],
+  nowMs = 1000,
+  rules = protocolViews.raft.trace,
+): ViewState {
+  return applyEventsToViewState(rules, state, { run: 'r1', events, nowMs });
 }
 
 const keyframe = (timeScale: number, paused = false): TraceEventBody => ({
@@ -75,7 +82,9 @@ describe('applyEventsToViewState', () => {
   it('ignores events of another run and resets the state when a new run starts', () => {
     const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     expect(feed(start, [event('c', keyframe(1), { run: 'r0' })]).nodes.has('c')).toBe(false);
-    expect(applyEventsToViewState(start, { run: 'r2', events: [], nowMs: 1 }).nodes.size).toBe(0);
+    expect(
+      applyEventsToViewState(protocolViews.raft.trace, start, { run: 'r2', events: [], nowMs: 1 }).nodes.size,
+    ).toBe(0);
   });
 
   it('tracks a message as it is sent, queued at its receiver and delivered', () => {
@@ -131,22 +140,47 @@ describe('applyEventsToViewState', () => {
   it('logs a crash once even if both the member list and the node’s trace report it', () => {
     const timers = { election: { setAtMs: 0, dueAtMs: 200 } };
     const start = feed(emptyViewState('r1'), [event('a', { ...keyframe(1), timers } as TraceEventBody)]);
-    const gone = applyEventsToViewState(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
+    const gone = applyEventsToViewState(protocolViews.raft.trace, start, {
+      run: 'r1',
+      events: [],
+      nowMs: 1500,
+      down: ['a'],
+    });
     expect(gone.nodes.get('a')).toMatchObject({ nodeState: 'crashed', timers: {}, sinceMs: 500 });
     const reported = event('a', { type: 'crashed', why: 'closed' }, { wallMs: 1600 });
-    const again = applyEventsToViewState(gone, { run: 'r1', events: [reported], nowMs: 1600, down: ['a'] });
+    const again = applyEventsToViewState(protocolViews.raft.trace, gone, {
+      run: 'r1',
+      events: [reported],
+      nowMs: 1600,
+      down: ['a'],
+    });
     expect(again.eventLog.filter((item) => item.code === 'crashed')).toHaveLength(1);
     const back = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
-    const up = applyEventsToViewState(again, { run: 'r1', events: [back], nowMs: 1700, down: ['a'] });
+    const up = applyEventsToViewState(protocolViews.raft.trace, again, {
+      run: 'r1',
+      events: [back],
+      nowMs: 1700,
+      down: ['a'],
+    });
     expect(up.nodes.get('a')?.nodeState).toBe('running');
   });
 
   it('records a restart once even if both the member list and the node’s trace report it', () => {
     const start = feed(emptyViewState('r1'), [event('a', keyframe(1))]);
     const reported = ({ narration }: ViewState) => narration.events.map(({ kind }) => kind);
-    const gone = applyEventsToViewState(start, { run: 'r1', events: [], nowMs: 1500, down: ['a'] });
+    const gone = applyEventsToViewState(protocolViews.raft.trace, start, {
+      run: 'r1',
+      events: [],
+      nowMs: 1500,
+      down: ['a'],
+    });
     expect(gone.narration.members.get('a')?.isUp).toBe(false);
-    const again = applyEventsToViewState(gone, { run: 'r1', events: [], nowMs: 1600, down: [] });
+    const again = applyEventsToViewState(protocolViews.raft.trace, gone, {
+      run: 'r1',
+      events: [],
+      nowMs: 1600,
+      down: [],
+    });
     expect(again.narration.members.get('a')?.isUp).toBe(true);
     expect(reported(again)).toEqual(['crashed', 'restarted']);
     const begun = event('a', { type: 'started', recovered: true }, { incarnation: 2, wallMs: 1700 });
@@ -258,7 +292,7 @@ describe('applyEventsToViewState', () => {
       ] as const
     ).map(([node, wallMs]) => event(node, suspects, { instance: 'detector', wallMs }));
     const view = notes.reduce(
-      (state, one) => feed(state, [one], one.wallMs),
+      (state, one) => feed(state, [one], one.wallMs, protocolViews.reliable.trace),
       feed(emptyViewState('r1'), start, 1_000),
     );
     expect(view.eventLog.map((item) => [item.code, item.data['nodes']])).toEqual([
@@ -372,8 +406,11 @@ describe('applyEventsToViewState', () => {
 
   it('does not show a node as running when its start is reported after its tab has closed', () => {
     const down = { run: 'r1', nowMs: 1000, down: ['a'] };
-    const start = applyEventsToViewState(emptyViewState('r1'), { ...down, events: [] });
-    const view = applyEventsToViewState(start, {
+    const start = applyEventsToViewState(protocolViews.raft.trace, emptyViewState('r1'), {
+      ...down,
+      events: [],
+    });
+    const view = applyEventsToViewState(protocolViews.raft.trace, start, {
       ...down,
       events: [event('a', { type: 'started', recovered: false })],
     });

@@ -1,4 +1,5 @@
 import {
+  type MessageDisplayInfo,
   type NodeId,
   type Observation,
   type RunId,
@@ -7,6 +8,7 @@ import {
 } from '@quorate/shared/core';
 import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
 import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/index.js';
+import type { TraceRules } from '../trace-rules.js';
 import { isBackgroundProcess } from './auxiliary.js';
 import {
   type DisplayClock,
@@ -18,17 +20,15 @@ import {
 } from './clock.js';
 import { addDeliveredMessage } from './deliveries.js';
 import { addNodeDigests, removeNodeDigests } from './digests.js';
-import { addEventLogItem, createPbftPhaseLogItem, toEventLogItem } from './event-log.js';
+import { addEventLogItem, toEventLogItem } from './event-log.js';
 import { hasExpiredInFlightMessages, InFlightMessageTracker } from './flights.js';
-import { recordGossipReceipt } from './gossip-stats.js';
 import { endLeases, noLeases, updateLeaseSpans } from './lease-spans.js';
-import { detectPbftPhaseChange } from './slot-progress.js';
+import { recordCopy } from './spread-stats.js';
 import {
   type EpochSpan,
   emptyViewState,
   maxEpochSpans,
   type NodeView,
-  type TrackedMessage,
   type TrafficRate,
   type ViewState,
   type ViewTimer,
@@ -55,7 +55,11 @@ export type ViewStateEventBatch = {
  * Returns the view state after a batch of trace events. It is pure and reuses unchanged parts, so that views
  * can skip them. Events of other runs are ignored, and a new run starts from an empty state.
  */
-export function applyEventsToViewState(before: ViewState, input: ViewStateEventBatch): ViewState {
+export function applyEventsToViewState(
+  rules: TraceRules,
+  before: ViewState,
+  input: ViewStateEventBatch,
+): ViewState {
   const isNewRun = input.run !== null && input.run !== before.run;
   const start = isNewRun ? emptyViewState(input.run) : before;
   const run = start.run ?? input.events[0]?.run ?? null;
@@ -67,7 +71,7 @@ export function applyEventsToViewState(before: ViewState, input: ViewStateEventB
   const clock =
     input.clock ??
     (input.hasSharedClock ? start.clock : estimateClockOffsets(start.clock, events, input.nowMs));
-  const draft = new ViewStateDraft({ ...start, run, clock }, input.nowMs, historyBeforeMs(input));
+  const draft = new ViewStateDraft(rules, { ...start, run, clock }, input.nowMs, historyBeforeMs(input));
   for (const event of sortByTime(clock, events)) draft.takeEvent(event);
   if (!isSame) draft.takeDown(down);
   return draft.finish();
@@ -97,6 +101,7 @@ type NodeIncarnation = { readonly node: NodeId; readonly incarnation: number };
 
 /** Applies one batch of events to a view state, copying each part of the state at most once. */
 class ViewStateDraft {
+  readonly #rules: TraceRules;
   #state: ViewState;
   #nodes: Map<NodeId, NodeView> | null = null;
   readonly #flights: InFlightMessageTracker;
@@ -105,7 +110,8 @@ class ViewStateDraft {
   #sent = 0;
   #tallies: Map<string, TallyOf> | null = null;
 
-  constructor(state: ViewState, nowMs: number, historyBeforeMs: number) {
+  constructor(rules: TraceRules, state: ViewState, nowMs: number, historyBeforeMs: number) {
+    this.#rules = rules;
     this.#state = state;
     this.#nowMs = nowMs;
     this.#historyBeforeMs = historyBeforeMs;
@@ -122,10 +128,10 @@ class ViewStateDraft {
     // The room may have reported the crash before the trace did.
     const wasDown = event.type === 'crashed' && this.#node(event.node)?.nodeState === 'crashed';
     this.#takeNode(event, atMs);
-    const narration = applyTraceEvent(this.#state.narration, event, { atMs, seenMs: localMs });
+    const narration = applyTraceEvent(this.#rules, this.#state.narration, event, { atMs, seenMs: localMs });
     if (narration !== this.#state.narration) this.#state = { ...this.#state, narration };
-    const logItem = wasDown ? null : toEventLogItem(event, atMs);
-    if (logItem !== null) this.#state = addEventLogItem(this.#state, logItem);
+    const logItem = wasDown ? null : toEventLogItem(this.#rules, event, atMs);
+    if (logItem !== null) this.#state = addEventLogItem(this.#rules, this.#state, logItem);
   }
 
   /**
@@ -140,7 +146,7 @@ class ViewStateDraft {
       this.#goDown({ node: id, incarnation: node.incarnation }, 'crashed', atMs);
       const logItem = { atMs, node: id, epoch: 0, code: 'crashed', data: {} };
       const narration = markNodeCrashed(this.#state.narration, id, { atMs, seenMs: this.#nowMs });
-      this.#state = { ...addEventLogItem(this.#state, logItem), narration };
+      this.#state = { ...addEventLogItem(this.#rules, this.#state, logItem), narration };
     }
     for (const id of this.#state.down) {
       if (down.includes(id)) continue;
@@ -180,7 +186,7 @@ class ViewStateDraft {
         return true;
       case 'delivered':
         this.#flights.delivered(event, atMs, seenMs);
-        this.#takeCopy(event);
+        this.#takeCopy(event.info);
         return true;
       case 'lost':
         this.#flights.ended(event.message, 'lost', atMs, event.reason);
@@ -193,13 +199,11 @@ class ViewStateDraft {
     }
   }
 
-  #takeCopy(event: TraceEvent & { readonly type: 'delivered' }): void {
-    const gossipStats = recordGossipReceipt(
-      this.#state.gossipStats,
-      event,
-      () => countMissingEvents(this.#tallies ?? this.#state.tallies).events,
-    );
-    if (gossipStats !== this.#state.gossipStats) this.#state = { ...this.#state, gossipStats };
+  #takeCopy(info: MessageDisplayInfo): void {
+    const { identifyCopy } = this.#rules;
+    if (identifyCopy === undefined) return;
+    const missed = (): number => countMissingEvents(this.#tallies ?? this.#state.tallies).events;
+    this.#state = { ...this.#state, spread: recordCopy(this.#state.spread, info, identifyCopy, missed) };
   }
 
   #takeNode(event: TraceEvent, atMs: number): void {
@@ -217,7 +221,7 @@ class ViewStateDraft {
         return;
       case 'state':
         if (event.instance !== serverInstanceName) return;
-        this.#takeSlots(event, atMs);
+        this.#logStateChange(event, atMs);
         this.#takeBatches(event.node, event.observation);
         this.#observe(event, atMs, {
           observation: event.observation,
@@ -261,15 +265,13 @@ class ViewStateDraft {
     this.#change(event, () => ({ ...node, observation, epochs: withSpan(node.epochs, atMs, epoch) }));
   }
 
-  /**
-   * Adds an event log item if a PBFT sequence number has reached a new phase since the node's previous state.
-   */
-  #takeSlots(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
+  #logStateChange(event: TraceEvent & { readonly type: 'state' }, atMs: number): void {
     const node = this.#node(event.node);
-    const before = node?.incarnation === event.incarnation ? node.observation : null;
-    const progress = detectPbftPhaseChange(before, event.observation);
-    if (progress !== null)
-      this.#state = addEventLogItem(this.#state, createPbftPhaseLogItem(event.node, atMs, progress));
+    if (node?.incarnation !== event.incarnation || node.observation === null) return;
+    const item = this.#rules.logStateChange?.(node.observation, event.observation) ?? null;
+    if (item === null) return;
+    const data = { ...item.data, nodes: event.node };
+    this.#state = addEventLogItem(this.#rules, this.#state, { ...item, data, node: event.node, atMs });
   }
 
   #takeStore({ node, last, digest, earlier = [] }: TraceEvent & { readonly type: 'applied' }): void {
@@ -278,7 +280,7 @@ class ViewStateDraft {
   }
 
   /**
-   * Stores the PBFT batch digests from a node's state report. They must be accumulated, because each report
+   * Stores the batch digests from a node's state report. They must be accumulated, because each report
    * covers only the latest sequence numbers.
    */
   #takeBatches(node: NodeId, { slots }: Observation): void {
@@ -393,23 +395,4 @@ function countTraffic(traffic: TrafficRate, sent: number, nowMs: number): Traffi
   const elapsedMs = nowMs - traffic.sinceMs;
   if (elapsedMs < 1000) return { ...traffic, counted };
   return { sinceMs: nowMs, counted: 0, perSecond: Math.round((counted * 1000) / elapsedMs) };
-}
-
-/** Returns the messages queued at `node`, ordered by due time. */
-export function getInboxMessages(state: ViewState, node: NodeId): readonly TrackedMessage[] {
-  const waiting = [...state.flights.values()].filter(
-    (flight) => flight.to === node && flight.end === 'waiting',
-  );
-  return waiting.sort((a, b) => (a.endMs ?? 0) - (b.endMs ?? 0));
-}
-
-/**
- * Returns whether a message is the next to be delivered from its sender to its receiving process. Messages
- * between two processes are delivered in order.
- */
-export function isNextMessageOnLink(state: ViewState, { id, from, to, instance }: TrackedMessage): boolean {
-  const first = getInboxMessages(state, to).find(
-    (other) => other.from === from && other.instance === instance,
-  );
-  return first === undefined || first.id === id;
 }

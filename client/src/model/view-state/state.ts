@@ -4,8 +4,8 @@ import { emptyNarration, type Narration } from '../narration/index.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
 import type { DeliveriesByNode } from './deliveries.js';
 import type { NodeDigests } from './digests.js';
-import type { GossipStatsByMessage } from './gossip-stats.js';
 import type { LeaseSpans } from './lease-spans.js';
+import type { SpreadByBroadcast } from './spread-stats.js';
 import type { TraceCounts } from './trace-counts.js';
 
 /** A node's timer, with its start and due times in the view's cluster time. */
@@ -91,7 +91,7 @@ export type ViewState = {
   /** The digest of each node's store after each log entry. */
   readonly stores: NodeDigests;
   readonly batches: NodeDigests;
-  readonly gossipStats: GossipStatsByMessage;
+  readonly spread: SpreadByBroadcast;
   readonly narration: Narration;
   /** The event log, oldest first. */
   readonly eventLog: readonly EventLogItem[];
@@ -123,7 +123,7 @@ export function emptyViewState(run: RunId | null): ViewState {
     deliveries: new Map(),
     stores: new Map(),
     batches: new Map(),
-    gossipStats: new Map(),
+    spread: new Map(),
     narration: emptyNarration,
     eventLog: [],
     traffic: { sinceMs: 0, counted: 0, perSecond: 0 },

@@ -9,12 +9,12 @@ import {
   type ReportedPaxosValue,
 } from '../../model/narration/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { PaxosOutcome } from '../parts/PaxosOutcome.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
-import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
 import { NodeRowHeader } from './NodeRowHeader.js';

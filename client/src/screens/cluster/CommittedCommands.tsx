@@ -1,8 +1,8 @@
 import { elideCommonPrefix } from '../../ui/abbreviate.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
-import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
 

@@ -5,14 +5,14 @@ import {
   type DeliveryOrderComparison,
   dropRepeatedDeliveries,
 } from '../../model/view-state/deliveries.js';
-import { relativeMessageRedundancy } from '../../model/view-state/gossip-stats.js';
+import { relativeMessageRedundancy } from '../../model/view-state/spread-stats.js';
 import { countMissingEvents } from '../../model/view-state/trace-counts.js';
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { useIsVisible } from '../../ui/useIsVisible.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { BroadcastNumbersButton } from '../parts/BroadcastNumbersButton.js';
-import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
 
@@ -96,7 +96,7 @@ function LastBroadcastStats(props: {
 }) {
   const screen = useScreen();
   const last = props.reference.at(-1);
-  const spread = last === undefined ? undefined : screen.store.panels.value.gossipStats.get(last.id);
+  const spread = last === undefined ? undefined : screen.store.panels.value.spread.get(last.id);
   if (last === undefined || spread === undefined) return null;
   const reached = props.reached.filter((shown) => shown.some(({ id }) => id === last.id)).length;
   const more = relativeMessageRedundancy(

@@ -1,8 +1,8 @@
 import { SaveRunButtons } from '../../features/recordings/SaveRunButtons.js';
 import type { EventLogItem } from '../../model/view-state/state.js';
 import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { redact } from '../redaction/redact.js';
 import { type TraceJump, useScreen } from '../screen.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';

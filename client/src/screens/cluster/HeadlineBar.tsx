@@ -17,12 +17,12 @@ import {
 } from '../../model/narration/index.js';
 import { markUpNodeName, parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { useClusterMembers } from '../members.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { getQuorumConfig } from '../quorum.js';
-import { quoteUserText } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { type Screen, useScreen } from '../screen.js';
 import { describeBroadcast } from './describe-broadcast.js';

@@ -8,11 +8,11 @@ import {
 import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import { runStrings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { useSize } from '../../ui/useSize.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
-import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { type DivergenceByColumn, findDivergentStoresByIndex } from './DivergenceSummary.js';
 import { NodeRowHeader } from './NodeRowHeader.js';

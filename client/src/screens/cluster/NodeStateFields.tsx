@@ -1,7 +1,7 @@
 import { formatNumber, runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import type { ClusterMember } from '../members.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;

@@ -1,7 +1,7 @@
 import type { MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { ManualStepRequest } from '../../api/types.js';
-import { getInboxMessages, isNextMessageOnLink } from '../../model/view-state/reduce.js';
+import { getInboxMessages, isNextMessageOnLink } from '../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';

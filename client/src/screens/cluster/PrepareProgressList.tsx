@@ -1,10 +1,10 @@
 import type { PbftPrepareProgress } from '../../model/narration/index.js';
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { QuorumBar } from '../parts/QuorumBar.js';
 import { epochColourIndex } from '../protocol-profiles.js';
 import { getQuorumConfig } from '../quorum.js';
-import { redact } from '../redaction/redact.js';
 import { UserText } from '../redaction/UserText.js';
 import { useScreen } from '../screen.js';
 

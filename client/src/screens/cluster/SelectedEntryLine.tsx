@@ -1,8 +1,8 @@
 import { getLogCell } from '../../model/layout/log-strip.js';
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import type { ClusterMember } from '../members.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
-import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 import { DivergenceSummary } from './DivergenceSummary.js';
 

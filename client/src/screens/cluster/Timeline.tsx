@@ -6,10 +6,10 @@ import {
   type TimelineEvent,
 } from '../../model/narration/index.js';
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { epochColourIndex } from '../protocol-profiles.js';
-import { redact } from '../redaction/redact.js';
 import { type Screen, useScreen } from '../screen.js';
 import { getPartitionLabel } from './describe-partition.js';
 

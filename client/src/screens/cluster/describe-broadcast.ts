@@ -1,6 +1,6 @@
 import { computeBroadcastHeadline } from '../../model/narration/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
-import { quoteUserText } from '../redaction/redact.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
 import type { Screen } from '../screen.js';
 
 /**

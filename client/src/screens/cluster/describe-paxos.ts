@@ -1,7 +1,7 @@
 import { computePaxosHeadline } from '../../model/narration/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
 import { getQuorumConfig } from '../quorum.js';
-import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 
 /** Returns the current headline of a single-decree Paxos run and its explanation. */

@@ -1,8 +1,8 @@
 import { describeEquivocation } from '../../features/byzantine/describe-equivocation.js';
 import type { TimelineEvent } from '../../model/narration/index.js';
 import { markUpNodeName } from '../../strings/index.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
-import { quoteUserText } from '../redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { describePartition } from './describe-partition.js';
 

@@ -1,7 +1,7 @@
 import type { TraceViolation } from '@quorate/shared/check';
 import { getProposalCommands } from '../../model/narration/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
-import { quoteUserText } from '../redaction/redact.js';
+import { quoteUserText } from '../../ui/redaction/redact.js';
 import type { Screen } from '../screen.js';
 import { describeFirstConflict } from './InvariantsPanel.js';
 import { findAgreementViolation } from './violation.js';

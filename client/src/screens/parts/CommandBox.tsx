@@ -5,8 +5,8 @@ import { getCommandWaitReason } from '../../model/membership/waiting.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { commandFieldId } from '../keyboard-shortcuts.js';
-import { redact } from '../redaction/redact.js';
 import { type Screen, type SentCommand, useScreen } from '../screen.js';
 import { getProtocolTerms } from './protocol-terms.js';
 

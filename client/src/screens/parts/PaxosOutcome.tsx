@@ -1,7 +1,7 @@
 import { computePaxosProgress, type PaxosNodeState } from '../../model/narration/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { redact } from '../redaction/redact.js';
 import { useScreen } from '../screen.js';
 
 /** Describes in one sentence how close Paxos is to choosing a value, according to the nodes' reports. */

@@ -1,7 +1,7 @@
 import { runStrings } from '../../strings/index.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { createRedactor } from '../../ui/redaction/redactor.js';
 import { useScreen } from '../screen.js';
-import { redact } from './redact.js';
-import { createRedactor } from './redactor.js';
 
 type Props = {
   readonly text: string;

@@ -28,7 +28,14 @@ function narrationWith(commandCount: number, up: readonly string[] = nodes): Nar
   const member = (node: string) => {
     const role = node === 'ada' ? 'primary' : 'backup';
     const observation = { ...emptyLogObservation, role, appliedIndex: commandCount, detail: {} };
-    return { incarnation: 1, isUp: up.includes(node), role, epoch: 0, observation };
+    return {
+      incarnation: 1,
+      isUp: up.includes(node),
+      role,
+      hasLeaderRole: node === 'ada',
+      epoch: 0,
+      observation,
+    };
   };
   const entry = (index: number) =>
     ({ index, epoch: 0, author: 'kim', text: 'tea', request: `${index}`, seenMs: 0 }) as const;

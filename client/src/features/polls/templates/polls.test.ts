@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import { emptyNarration } from '../../../model/narration/empty-narration.js';
 import { findLeaders } from '../../../model/narration/headline.js';
 import { applyTraceEvent, markNodeCrashed, type Narration } from '../../../model/narration/narration.js';
+import { getProtocolView } from '../../../protocols/registry.js';
 import { findCorrectPollChoice, type PollTopic, type SuggestedPoll, suggestPolls } from './index.js';
 
 const isFull = process.env['QUORATE_FULL'] === '1';
@@ -58,7 +59,11 @@ test.each([
           const atMs = world.scheduler.nowMs;
           endMs = atMs;
           const before = narration;
-          for (const event of events) narration = applyTraceEvent(narration, event, { atMs, seenMs: atMs });
+          for (const event of events)
+            narration = applyTraceEvent(getProtocolView(name).trace, narration, event, {
+              atMs,
+              seenMs: atMs,
+            });
           for (const { id, up } of world.nodes)
             if (!up) narration = markNodeCrashed(narration, id, { atMs, seenMs: atMs });
           if (narration === before) return;
@@ -158,7 +163,7 @@ test('the correct answer to the stale-read poll follows from whether the read re
     choices: ['pizza', 'tea', 'no-answer'],
   };
   const answer = (isUp: boolean, watchedMs: number, readAt = 0) => {
-    const ada = { incarnation: 1, isUp, role: 'leading', epoch: 1, observation: null };
+    const ada = { incarnation: 1, isUp, role: 'leading', hasLeaderRole: true, epoch: 1, observation: null };
     const narration = {
       ...emptyNarration,
       members: new Map([['ada', ada]]),

@@ -1,10 +1,11 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
+import { findCurrentLeader, findNextTimer, getNodeAppearance } from '../../model/layout/node-appearance.js';
+import { applyEventsToViewState, newNodeView } from '../../model/view-state/reduce.js';
+import { emptyViewState } from '../../model/view-state/state.js';
 import { epochColourIndex, getProtocolProfile, messageColourIndex } from '../../screens/protocol-profiles.js';
-import { findCurrentLeader, findNextTimer, getNodeAppearance } from '../layout/node-appearance.js';
-import { applyEventsToViewState, newNodeView } from './reduce.js';
-import { emptyViewState } from './state.js';
+import { protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
 
@@ -33,7 +34,11 @@ function state(node: string, given: Given): TraceEvent {
 }
 
 function viewOf(...traceEvents: readonly TraceEvent[]) {
-  return applyEventsToViewState(emptyViewState('run'), { run: 'run', events: traceEvents, nowMs: 2_000 });
+  return applyEventsToViewState(protocolViews.pbft.trace, emptyViewState('run'), {
+    run: 'run',
+    events: traceEvents,
+    nowMs: 2_000,
+  });
 }
 
 describe('display of PBFT views', () => {
@@ -101,7 +106,7 @@ describe('a batch of trace events from a simulated cluster’s past', () => {
       return { type: 'sent', message: `a:1:${wallMs}`, to: 'b', info, bytes: 1, ...envelope, ...when };
     };
     const events = [sentAt(8_000), sentAt(9_900)];
-    const { flights } = applyEventsToViewState(emptyViewState('run'), {
+    const { flights } = applyEventsToViewState(protocolViews.pbft.trace, emptyViewState('run'), {
       run: 'run',
       events,
       nowMs: 10_000,

@@ -1,10 +1,9 @@
-import { evictOldest } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
+import { evictOldest, type MessageDisplayInfo } from '@quorate/shared/core';
 
 /**
  * How one broadcast spread through an overlay: the total number of copies received and the largest hop count.
  */
-export type GossipStats = {
+export type SpreadStats = {
   readonly copies: number;
   readonly hops: number;
   /**
@@ -18,31 +17,35 @@ export type GossipStats = {
    */
   readonly missedBefore: number;
 };
-/** Gossip statistics keyed by broadcast name, oldest first. */
-export type GossipStatsByMessage = ReadonlyMap<string, GossipStats>;
+/** Statistics keyed by broadcast name, oldest first. */
+export type SpreadByBroadcast = ReadonlyMap<string, SpreadStats>;
 
 const maxTrackedBroadcasts = 100;
 
+/** One received copy of a broadcast: the broadcast's id, and the number of hops that the copy travelled. */
+export type BroadcastCopy = { readonly message: string; readonly hops: number };
+
 /**
- * Updates a broadcast's statistics for one received gossip message. If the message does not say which
- * broadcast it carries, all statistics are marked as uncertain. `missed` returns how many trace events this
- * tab is missing.
+ * Updates a broadcast's statistics for one received message. If `identify` cannot tell which
+ * broadcast the message carries, all statistics are marked as uncertain. `missed` returns how many trace events
+ * this tab is missing.
  */
-export function recordGossipReceipt(
-  all: GossipStatsByMessage,
-  { info }: TraceEvent & { readonly type: 'delivered' },
+export function recordCopy(
+  all: SpreadByBroadcast,
+  info: MessageDisplayInfo,
+  identify: (info: MessageDisplayInfo) => BroadcastCopy | null,
   missed: () => number,
-): GossipStatsByMessage {
-  const { message, round } = info.summary;
+): SpreadByBroadcast {
   if (info.entries === 0) return all;
-  if (typeof message !== 'string' || typeof round !== 'number')
+  const copy = identify(info);
+  if (copy === null)
     return all.size === 0 ? all : new Map([...all].map(([id, stats]) => [id, { ...stats, isUnsure: true }]));
+  const { message, hops } = copy;
   const known = all.get(message) ?? { copies: 0, hops: 0, isUnsure: false, missedBefore: missed() };
   const next = new Map(all).set(message, {
     ...known,
     copies: known.copies + 1,
-    // The sender's own copies are round 0, and have travelled one hop on arrival.
-    hops: Math.max(known.hops, round + 1),
+    hops: Math.max(known.hops, hops),
   });
   evictOldest(next, maxTrackedBroadcasts);
   return next;
@@ -54,7 +57,7 @@ export function recordGossipReceipt(
  * trace events that this tab is missing now.
  */
 export function relativeMessageRedundancy(
-  stats: GossipStats,
+  stats: SpreadStats,
   reached: number,
   missed: number,
 ): number | null {

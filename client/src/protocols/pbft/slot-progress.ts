@@ -1,4 +1,5 @@
 import type { Observation, SequenceNumberPhase, SequenceNumberProgress } from '@quorate/shared/core';
+import type { TraceRules } from '../../model/trace-rules.js';
 
 /**
  * The PBFT phases that appear in the event log, in order. `committed` is omitted, because execution follows
@@ -41,3 +42,13 @@ function rank({ phase }: SequenceNumberProgress): number {
   if (phase === 'committed' || phase === 'tentative') return loggedPhases.indexOf('prepared');
   return loggedPhases.indexOf(phase);
 }
+
+/** Returns the event log item for the sequence number that has reached a new phase, or null if there is none. */
+export const logPhaseChange: NonNullable<TraceRules['logStateChange']> = (before, after) => {
+  const change = detectPbftPhaseChange(before, after);
+  if (change === null) return null;
+  const { sequence, digest, epoch, isNull } = change.slot;
+  // Abbreviate the digest in the same way as the table's cells do.
+  const data = { sequence, digest: isNull ? 'null' : digest.slice(0, 4), quorum: change.quorum };
+  return { epoch, code: `slot:${change.phase}`, data };
+};

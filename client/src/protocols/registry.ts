@@ -1,0 +1,28 @@
+import { isProtocolName, type ProtocolName } from '@quorate/shared/core';
+import { bestEffortView } from './best-effort/view.js';
+import { gossipView } from './gossip/view.js';
+import { multiPaxosView } from './multi-paxos/view.js';
+import { paxosView } from './paxos/view.js';
+import { pbftView } from './pbft/view.js';
+import type { ProtocolView } from './protocol-view.js';
+import { raftView } from './raft/view.js';
+import { reliableView } from './reliable/view.js';
+import { zabView } from './zab/view.js';
+
+/** The view of every protocol. Import this module only from lazily loaded code, because it includes all panels. */
+export const protocolViews: Readonly<Record<ProtocolName, ProtocolView>> = {
+  paxos: paxosView,
+  'multi-paxos': multiPaxosView,
+  raft: raftView,
+  zab: zabView,
+  pbft: pbftView,
+  'best-effort': bestEffortView,
+  reliable: reliableView,
+  gossip: gossipView,
+};
+
+/** Returns the view of the named protocol. Throws if there is no such protocol. */
+export function getProtocolView(name: string): ProtocolView {
+  if (!isProtocolName(name)) throw new Error(`This version of Quorate has no protocol named "${name}".`);
+  return protocolViews[name];
+}
