@@ -1,9 +1,6 @@
+export type { InFlightMessage, TestStore } from './cluster-node.js';
 export * from './format-effects.js';
 export * from './malformed.js';
+export * from './manual-cluster.js';
 export * from './options-table.js';
-export {
-  encodeTestPayload,
-  extractDeliveredBroadcasts,
-  extractSentMessages,
-  ProcessHarness,
-} from './process-harness.js';
+export * from './process-harness.js';

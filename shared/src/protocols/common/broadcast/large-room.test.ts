@@ -1,10 +1,69 @@
 import { describe, expect, test } from 'vitest';
-import { PartiallyConnectedRoom } from '../../../../testing/broadcast/index.js';
-import type { Process } from '../../../core/index.js';
+import { ManualCluster } from '../../../../testing/index.js';
+import { isDeliveredBroadcast, type NodeId, type Process } from '../../../core/index.js';
+import { createStore } from '../../../store/index.js';
 import { bestEffortServer } from '../../best-effort/best-effort.js';
 import { parseOptions as parseBestEffort } from '../../best-effort/options.js';
 import { parseOptions as parseReliable } from '../../reliable/options.js';
 import { reliableBroadcastServer } from '../../reliable/reliable.js';
+
+const linkSetupMs = 50;
+const pairOf = (a: NodeId, b: NodeId): string => [a, b].sort().join(' ');
+
+/**
+ * A cluster that is too large to connect every pair of nodes. Two nodes have a link only while at least one of
+ * them requests it.
+ */
+class PartiallyConnectedRoom extends ManualCluster<unknown, unknown> {
+  readonly #links = new Set<string>();
+  /** The current link requests, as `requester>peer`. */
+  readonly #requests = new Set<string>();
+
+  constructor(
+    process: Process<unknown, unknown, unknown>,
+    { options, voters, others }: { options: unknown; voters: readonly NodeId[]; others: readonly NodeId[] },
+  ) {
+    super(process, { ids: [...voters, ...others], voters, options, createStore });
+    this.delayMs = () => 2;
+    this.onStep = (node, _event, effects) => {
+      for (const effect of effects) {
+        if (effect.type !== 'connect' && effect.type !== 'disconnect') continue;
+        if (effect.type === 'connect') this.#requests.add(`${node}>${effect.peer}`);
+        else this.#requests.delete(`${node}>${effect.peer}`);
+        this.schedule(linkSetupMs, () => this.#updateLink(node, effect.peer));
+      }
+    };
+    this.start();
+  }
+
+  get linkCount(): number {
+    return this.#links.size;
+  }
+
+  /** Returns the payloads that the node has delivered, in order. */
+  delivered(id: NodeId): string[] {
+    return this.effectsOfType('indicate').flatMap(({ node, output }) =>
+      node === id && isDeliveredBroadcast(output) ? [String.fromCharCode(...output.payload)] : [],
+    );
+  }
+
+  broadcast(id: NodeId, text: string): void {
+    this.node(id).propose(1, text);
+  }
+
+  override advanceTime(ms: number): void {
+    super.advanceTime(ms, ({ from, to }) => this.#links.has(pairOf(from, to)));
+  }
+
+  #updateLink(a: NodeId, b: NodeId): void {
+    const isRequested = this.#requests.has(`${a}>${b}`) || this.#requests.has(`${b}>${a}`);
+    if (isRequested === this.#links.has(pairOf(a, b))) return;
+    if (isRequested) this.#links.add(pairOf(a, b));
+    else this.#links.delete(pairOf(a, b));
+    this.step(a, { type: isRequested ? 'peerUp' : 'peerDown', peer: b });
+    this.step(b, { type: isRequested ? 'peerUp' : 'peerDown', peer: a });
+  }
+}
 
 const voters = ['v1', 'v2', 'v3'];
 const others = Array.from({ length: 17 }, (_, i) => `n${i + 1}`);

@@ -10,54 +10,54 @@ const five = ['b', 'c', 'd', 'e', 'f'];
 const join: GossipMessage = { type: 'join' };
 
 /** Returns the peers to which the effects request a link. */
-function connects(effects: ReturnType<GossipTestNode['timeout']>): string[] {
+function connects(effects: ReturnType<GossipTestNode['fire']>): string[] {
   return effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
 }
 
 describe('JOIN', () => {
   it('sends JOIN to the first contact node once the link to it is up', () => {
     const node = new GossipTestNode({}, ['a', 'b']);
-    expect(node.timeout('repair')).toContainEqual({ type: 'connect', peer: 'b' });
-    expect(getSentGossipMessages(node.peer('b', true))).toEqual([{ to: 'b', message: join }]);
+    expect(node.fire('repair')).toContainEqual({ type: 'connect', peer: 'b' });
+    expect(getSentGossipMessages(node.peerUp('b'))).toEqual([{ to: 'b', message: join }]);
     node.deliver('b', { type: 'neighborReply', accepted: true });
     expect(node.active).toEqual(['b']);
   });
 
   it('tries another contact when the first is unreachable', () => {
     const node = new GossipTestNode({}, ['a', 'b', 'c']);
-    const asked = node.timeout('repair').find(({ type }) => type === 'connect');
+    const asked = node.fire('repair').find(({ type }) => type === 'connect');
     const first = asked?.type === 'connect' ? asked.peer : '';
     const other = first === 'b' ? 'c' : 'b';
-    expect(node.step({ type: 'connectFailed', now: node.now, peer: first })).toContainEqual({
+    expect(node.step({ type: 'connectFailed', peer: first })).toContainEqual({
       type: 'disconnect',
       peer: first,
     });
     for (let i = 0; i < 20 && !node.state.membership.wanted.includes(other); i++) {
-      node.now += 3_000;
-      node.timeout('repair');
+      node.nowMs += 3_000;
+      node.fire('repair');
     }
     expect(node.state.membership.wanted).toContain(other);
   });
 
   it('tries each unreachable contact only once per repair interval', () => {
     const node = new GossipTestNode({}, ['a', 'b', 'c', 'd']);
-    for (const peer of ['b', 'c', 'd']) node.peer(peer, true);
+    for (const peer of ['b', 'c', 'd']) node.peerUp(peer);
     for (const peer of ['b', 'c', 'd']) node.deliver(peer, join);
-    node.timeout('repair');
-    const triesUntilRest = (effects: ReturnType<typeof node.timeout>): string[] => {
+    node.fire('repair');
+    const triesUntilRest = (effects: ReturnType<typeof node.fire>): string[] => {
       const asked = connects(effects);
       for (const peer of asked) {
         if (asked.length > 50) break;
-        asked.push(...connects(node.step({ type: 'connectFailed', now: node.now, peer })));
+        asked.push(...connects(node.step({ type: 'connectFailed', peer })));
       }
       return asked.toSorted();
     };
-    const atOnce = ['b', 'c', 'd'].flatMap((peer) => triesUntilRest(node.peer(peer, false)));
+    const atOnce = ['b', 'c', 'd'].flatMap((peer) => triesUntilRest(node.peerDown(peer)));
     expect(atOnce.toSorted()).toEqual(['b', 'c', 'd']);
-    node.now += 1_000;
-    expect([...new Set(triesUntilRest(node.timeout('repair')))]).toEqual(['b', 'c', 'd']);
+    node.nowMs += 1_000;
+    expect([...new Set(triesUntilRest(node.fire('repair')))]).toEqual(['b', 'c', 'd']);
     // A peer that reconnects is asked immediately.
-    const back = node.peer('c', true);
+    const back = node.peerUp('c');
     expect(getRecipients(back, 'join')).toEqual(['c']);
   });
 
@@ -88,7 +88,7 @@ describe('JOIN', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     const effects = node.deliver('b', { type: 'forwardJoin', newNode: 'n', timeToLive: 0 });
     expect(effects).toContainEqual({ type: 'connect', peer: 'n' });
-    expect(getSentGossipMessages(node.peer('n', true))).toEqual([
+    expect(getSentGossipMessages(node.peerUp('n'))).toEqual([
       { to: 'n', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
@@ -131,20 +131,20 @@ describe('NEIGHBOR', () => {
 
   it('replaces a failed neighbour with a peer from the passive view', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
-    node.peer('p', true);
-    expect(getRecipients(node.peer('b', false), 'neighbor')).toEqual(['p']);
+    node.peerUp('p');
+    expect(getRecipients(node.peerDown('b'), 'neighbor')).toEqual(['p']);
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', ask: 'low' }]);
     const lone = GossipTestNode.withNeighbours(['b']);
-    lone.peer('p', true);
-    expect(getSentGossipMessages(lone.peer('b', false))).toEqual([
+    lone.peerUp('p');
+    expect(getSentGossipMessages(lone.peerDown('b'))).toEqual([
       { to: 'p', message: { type: 'neighbor', priority: 'high' } },
     ]);
   });
 
   it('sends JOIN again when both its active view and its passive view are exhausted', () => {
     const node = GossipTestNode.withNeighbours(['b']);
-    node.peer('p', true);
-    node.peer('b', false);
+    node.peerUp('p');
+    node.peerDown('b');
     expect(getSentGossipMessages(node.deliver('p', { type: 'neighborReply', accepted: false }))).toEqual([
       { to: 'p', message: join },
     ]);
@@ -152,13 +152,13 @@ describe('NEIGHBOR', () => {
 
   it('removes a candidate that does not answer in time from the passive view', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
-    for (const peer of ['p', 'q']) node.peer(peer, true);
-    node.peer('b', false);
+    for (const peer of ['p', 'q']) node.peerUp(peer);
+    node.peerDown('b');
     const asked = node.state.membership.requests.map(({ peer }) => peer);
     expect(asked.toSorted()).toEqual(['p', 'q']);
     node.deliver('q', { type: 'neighborReply', accepted: true });
-    node.now += 2_000;
-    node.timeout('repair');
+    node.nowMs += 2_000;
+    node.fire('repair');
     expect(node.state.membership.passive).toEqual([]);
     expect(node.state.membership.requests.map(({ peer }) => peer)).not.toContain('p');
     expect(node.state.membership.lost).toContain('p');
@@ -168,9 +168,9 @@ describe('NEIGHBOR', () => {
   it('asks a previously unreachable peer to become a neighbour as soon as it connects', () => {
     const neighbours = ['b', 'c', 'd', 'e', 'f'];
     const node = GossipTestNode.withNeighbours(neighbours);
-    node.step({ type: 'connectFailed', now: node.now, peer: 'p' });
-    node.peer('p', true);
-    const effects = node.timeout('repair');
+    node.step({ type: 'connectFailed', peer: 'p' });
+    node.peerUp('p');
+    const effects = node.fire('repair');
     expect(getSentGossipMessages(effects)).toContainEqual({
       to: 'p',
       message: { type: 'neighbor', priority: 'high' },
@@ -182,8 +182,8 @@ describe('NEIGHBOR', () => {
 
   it('adds a peer only once when both nodes send NEIGHBOR at the same time', () => {
     const node = GossipTestNode.withNeighbours(['b']);
-    node.peer('p', true);
-    node.timeout('repair');
+    node.peerUp('p');
+    node.fire('repair');
     expect(node.state.membership.requests).toMatchObject([{ peer: 'p', sent: true }]);
     node.deliver('p', { type: 'neighbor', priority: 'low' });
     node.deliver('p', { type: 'neighborReply', accepted: true });
@@ -206,13 +206,13 @@ describe('DISCONNECT and keepalives', () => {
   it('removes a neighbour that misses too many keepalives and sends it DISCONNECT', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 4; i++) {
-      node.now += 1_000;
+      node.nowMs += 1_000;
       node.deliver('c', { type: 'keepalive' });
-      expect(getRecipients(node.timeout('keepalive'), 'keepalive')).toEqual(['b', 'c']);
+      expect(getRecipients(node.fire('keepalive'), 'keepalive')).toEqual(['b', 'c']);
     }
-    node.now += 1_000;
+    node.nowMs += 1_000;
     node.deliver('c', { type: 'keepalive' });
-    const effects = node.timeout('keepalive');
+    const effects = node.fire('keepalive');
     expect(getSentGossipMessages(effects)).toEqual([
       { to: 'b', message: { type: 'disconnect' } },
       { to: 'c', message: { type: 'keepalive' } },
@@ -224,9 +224,9 @@ describe('DISCONNECT and keepalives', () => {
   it('treats any message from a neighbour as a keepalive', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     for (let i = 1; i <= 10; i++) {
-      node.now += 1_000;
+      node.nowMs += 1_000;
       if (i % 3 === 0) node.deliver('b', { type: 'prune' });
-      node.timeout('keepalive');
+      node.fire('keepalive');
     }
     expect(node.active).toEqual(['b']);
   });
@@ -235,9 +235,9 @@ describe('DISCONNECT and keepalives', () => {
     'does not treat its neighbours as failed after this node itself was paused (%s)',
     (how) => {
       const node = GossipTestNode.withNeighbours(['b', 'c']);
-      node.now += 60_000;
-      if (how === 'clockJumped') node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
-      node.timeout('keepalive');
+      node.nowMs += 60_000;
+      if (how === 'clockJumped') node.step({ type: 'clockJumped', byMs: 60_000 });
+      node.fire('keepalive');
       expect(node.active).toEqual(['b', 'c']);
     },
   );
@@ -245,10 +245,10 @@ describe('DISCONNECT and keepalives', () => {
   it('removes a failed neighbour even if its own timers always fire late', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     for (let i = 1; i <= 5; i++) {
-      node.now += 60_000;
+      node.nowMs += 60_000;
       node.deliver('c', { type: 'keepalive' });
-      node.step({ type: 'clockJumped', now: node.now, byMs: 60_000 });
-      node.timeout('keepalive');
+      node.step({ type: 'clockJumped', byMs: 60_000 });
+      node.fire('keepalive');
     }
     expect(node.active).toEqual(['c']);
   });
@@ -262,8 +262,8 @@ describe('DISCONNECT and keepalives', () => {
 
   it('treats a keepalive from a peer as acceptance of the pending NEIGHBOR request to it', () => {
     const node = GossipTestNode.withNeighbours(['b']);
-    node.peer('p', true);
-    node.timeout('repair');
+    node.peerUp('p');
+    node.fire('repair');
     node.deliver('p', { type: 'keepalive' });
     expect(node.active).toEqual(['b', 'p']);
   });
@@ -272,8 +272,8 @@ describe('DISCONNECT and keepalives', () => {
 describe('SHUFFLE', () => {
   it('sends its own id, three nodes from its active view and four from its passive view', () => {
     const node = GossipTestNode.withNeighbours(five);
-    for (const peer of ['p', 'q', 'r', 's', 't', 'u']) node.peer(peer, true);
-    const [only] = getSentGossipMessages(node.timeout('shuffle'));
+    for (const peer of ['p', 'q', 'r', 's', 't', 'u']) node.peerUp(peer);
+    const [only] = getSentGossipMessages(node.fire('shuffle'));
     if (only?.message.type !== 'shuffle') throw new Error('no shuffle was sent');
     const { nodes, path, timeToLive } = only.message;
     expect([path, timeToLive]).toEqual([['a'], 6]);
@@ -295,7 +295,7 @@ describe('SHUFFLE', () => {
     expect(getSentGossipMessages(node.deliver('b', shuffle))).toEqual([
       { to: 'c', message: { ...shuffle, timeToLive: 2, path: ['o', 'b', 'a'] } },
     ]);
-    node.peer('p', true);
+    node.peerUp('p');
     const [answer] = getSentGossipMessages(node.deliver('b', { ...shuffle, timeToLive: 1 }));
     expect(answer).toEqual({
       to: 'b',
@@ -322,9 +322,9 @@ describe('SHUFFLE', () => {
 
   it('replaces the passive view entries that it sent with those in the shuffle reply', () => {
     const node = GossipTestNode.withNeighbours(['b'], { passiveViewMax: 4 });
-    for (const peer of ['p', 'q', 'r', 's']) node.peer(peer, true);
+    for (const peer of ['p', 'q', 'r', 's']) node.peerUp(peer);
     node.state.membership.requests.length = 0;
-    node.timeout('shuffle');
+    node.fire('shuffle');
     const named = node.state.membership.shuffle?.nodes ?? [];
     const reply = { type: 'shuffleReply', shuffle: 1, path: ['a'], nodes: ['w', 'x'] } as const;
     node.deliver('b', reply);
@@ -339,18 +339,18 @@ describe('SHUFFLE', () => {
 describe('reconnecting to failed peers', () => {
   it('retries a failed peer with high-priority NEIGHBOR requests and exponential backoff', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
-    node.peer('b', false);
+    node.peerDown('b');
     let tries = 0;
     for (let i = 0; i < 64; i++) {
-      node.now += 3_000;
-      tries += node.timeout('repair').filter((effect) => effect.type === 'connect').length;
+      node.nowMs += 3_000;
+      tries += node.fire('repair').filter((effect) => effect.type === 'connect').length;
     }
     expect(tries).toBeGreaterThan(4);
     expect(tries).toBeLessThan(12);
-    node.timeout('repair');
-    node.peer('b', true);
-    const effects = node.state.membership.requests.length > 0 ? [] : node.timeout('repair');
-    const asked = [...effects, ...node.timeout('repair')];
+    node.fire('repair');
+    node.peerUp('b');
+    const effects = node.state.membership.requests.length > 0 ? [] : node.fire('repair');
+    const asked = [...effects, ...node.fire('repair')];
     expect(node.state.membership.requests).toMatchObject([{ peer: 'b', ask: 'high' }]);
     expect(asked.filter((effect) => effect.type === 'note')).toEqual([]);
   });
@@ -358,9 +358,9 @@ describe('reconnecting to failed peers', () => {
   it('forgets the oldest failed peers when there are too many', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     for (let i = 0; i < maxRememberedFailedPeers + 10; i++) {
-      node.peer(`n${i}`, true);
+      node.peerUp(`n${i}`);
       node.deliver(`n${i}`, join);
-      node.peer(`n${i}`, false);
+      node.peerDown(`n${i}`);
     }
     expect(node.state.membership.lost).toHaveLength(maxRememberedFailedPeers);
     expect(node.state.membership.lost.at(-1)).toBe(`n${maxRememberedFailedPeers + 9}`);
@@ -425,12 +425,11 @@ describe('arbitrary event sequences', () => {
           );
           for (const one of events) {
             if (one.kind === 'message') tested.deliver(one.from, one.message);
-            else if (one.kind === 'link') tested.peer(one.from, one.up);
-            else if (one.kind === 'failed')
-              tested.step({ type: 'connectFailed', now: tested.now, peer: one.from });
+            else if (one.kind === 'link') one.up ? tested.peerUp(one.from) : tested.peerDown(one.from);
+            else if (one.kind === 'failed') tested.step({ type: 'connectFailed', peer: one.from });
             else {
-              tested.now += one.afterMs;
-              tested.timeout(one.timer);
+              tested.nowMs += one.afterMs;
+              tested.fire(one.timer);
             }
           }
         },
@@ -447,9 +446,9 @@ describe('arbitrary event sequences', () => {
           return JSON.stringify(
             events.map((one) => {
               if (one.kind === 'message') return tested.deliver(one.from, one.message);
-              if (one.kind === 'link') return tested.peer(one.from, one.up);
+              if (one.kind === 'link') return one.up ? tested.peerUp(one.from) : tested.peerDown(one.from);
               if (one.kind === 'failed') return [];
-              return tested.timeout(one.timer);
+              return tested.fire(one.timer);
             }),
           );
         };

@@ -17,7 +17,7 @@ const peers = (count: number): string[] => Array.from({ length: count }, (_, i) 
  */
 function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
   const node = GossipTestNode.withNeighbours([...neighbours], options);
-  for (const peer of linked) node.peer(peer, true);
+  for (const peer of linked) node.peerUp(peer);
   return node;
 }
 
@@ -31,7 +31,7 @@ describe('sending NEIGHBOR requests', () => {
 
   it('keeps at most eight requests outstanding and sends one more after each reply', () => {
     const node = nodeWith('b', peers(20), { activeViewMax: 32 });
-    expect(getRecipients(node.timeout('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
+    expect(getRecipients(node.fire('repair'), 'neighbor')).toHaveLength(maxNeighbourRequests);
     const [first = '', second = ''] = node.state.membership.requests.map(({ peer }) => peer);
     expect(getRecipients(node.deliver(first, yes), 'neighbor')).toHaveLength(1);
     expect(getRecipients(node.deliver(second, no), 'neighbor')).toHaveLength(1);
@@ -44,11 +44,11 @@ describe('sending NEIGHBOR requests', () => {
     node.deliver('b', lastHop('n'));
     const failed = { type: 'note', code: 'candidate-failed', data: { node: 'n' } };
     const repairAfter = (afterMs: number): unknown => {
-      node.now += afterMs;
-      return node.timeout('repair');
+      node.nowMs += afterMs;
+      return node.fire('repair');
     };
     expect(repairAfter(1_999)).not.toContainEqual(failed);
-    expect(getSentGossipMessages(node.peer('n', true))).toEqual([{ to: 'n', message: high }]);
+    expect(getSentGossipMessages(node.peerUp('n'))).toEqual([{ to: 'n', message: high }]);
     expect(repairAfter(1_999)).not.toContainEqual(failed);
     expect(repairAfter(1)).toContainEqual(failed);
     expect(node.state.membership.lost).toEqual(['n']);
@@ -57,12 +57,12 @@ describe('sending NEIGHBOR requests', () => {
   it('releases the link to a peer when the request to that peer fails', () => {
     const node = nodeWith('b', []);
     for (const peer of ['o', 'n', 'm']) node.deliver('b', lastHop(peer));
-    const effects = node.step({ type: 'connectFailed', now: node.now, peer: 'm' });
+    const effects = node.step({ type: 'connectFailed', peer: 'm' });
     expect(effects).toEqual([
       { type: 'disconnect', peer: 'm' },
       { type: 'note', code: 'candidate-failed', data: { node: 'm' } },
     ]);
-    expect(getRecipients(node.peer('n', true), 'neighbor')).toEqual(['n']);
+    expect(getRecipients(node.peerUp('n'), 'neighbor')).toEqual(['n']);
     // The peer that accepts already has a link.
     expect(node.deliver('n', yes)).toEqual([]);
     expect(node.active).toEqual(['b', 'n']);
@@ -71,7 +71,7 @@ describe('sending NEIGHBOR requests', () => {
   it('treats DISCONNECT as a refusal only if the NEIGHBOR request has already been sent', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
-    node.peer('m', true);
+    node.peerUp('m');
     node.deliver('n', disconnect);
     expect(node.state.membership.requests.map(({ peer }) => peer)).toEqual(['m', 'n']);
     node.deliver('m', disconnect);
@@ -82,7 +82,7 @@ describe('sending NEIGHBOR requests', () => {
   it('asks the next peer in the passive view after a refusal or a DISCONNECT', () => {
     for (const answer of [no, disconnect]) {
       const node = nodeWith('bcde', peers(3));
-      const [asked = ''] = getRecipients(node.timeout('repair'), 'neighbor');
+      const [asked = ''] = getRecipients(node.fire('repair'), 'neighbor');
       const [next] = getRecipients(node.deliver(asked, answer), 'neighbor');
       expect(peers(3).filter((peer) => peer !== asked)).toContain(next);
     }
@@ -90,7 +90,7 @@ describe('sending NEIGHBOR requests', () => {
 
   it('sends DISCONNECT to a peer that accepts a low-priority request after the active view has filled up', () => {
     const node = nodeWith('bcde', ['p']);
-    expect(getSentGossipMessages(node.timeout('repair'))).toEqual([{ to: 'p', message: low }]);
+    expect(getSentGossipMessages(node.fire('repair'))).toEqual([{ to: 'p', message: low }]);
     node.deliver('f', { type: 'join' });
     expect(getSentGossipMessages(node.deliver('p', yes))).toEqual([{ to: 'p', message: disconnect }]);
     expect(node.active).toEqual(['b', 'c', 'd', 'e', 'f']);
@@ -116,7 +116,7 @@ describe('receiving NEIGHBOR requests and replies', () => {
   it('treats a keepalive as acceptance only if a request was sent to that peer', () => {
     const node = nodeWith('b', []);
     for (const peer of ['m', 'n']) node.deliver('b', lastHop(peer));
-    node.peer('m', true);
+    node.peerUp('m');
     expect(getSentGossipMessages(node.deliver('n', { type: 'keepalive' }))).toEqual([
       { to: 'n', message: disconnect },
     ]);
@@ -134,12 +134,12 @@ describe('losing a neighbour', () => {
   it('does not ask for a replacement until a silent neighbour has been removed', () => {
     const node = nodeWith('bcd', ['p'], { keepaliveMs: 700 });
     for (let round = 1; round <= 4; round++) {
-      const effects = node.timeout('keepalive');
+      const effects = node.fire('keepalive');
       expect(getRecipients(effects, 'neighbor')).toEqual([]);
       expect(effects).toContainEqual({ type: 'setTimer', timer: 'keepalive', afterMs: 700 });
       for (const peer of ['b', 'c']) node.deliver(peer, { type: 'keepalive' });
     }
-    const effects = node.timeout('keepalive');
+    const effects = node.fire('keepalive');
     expect(getRecipients(effects, 'neighbor')).toEqual(['p']);
     expect(effects).toContainEqual({
       type: 'note',
@@ -162,41 +162,41 @@ describe('losing a neighbour', () => {
 describe('link changes', () => {
   it('does nothing when the link to a non-neighbour closes', () => {
     const node = nodeWith('bcdef', ['p']);
-    expect(node.peer('p', false)).toEqual([]);
+    expect(node.peerDown('p')).toEqual([]);
     expect(node.state.membership.lost).toEqual([]);
   });
 
   it('records a link only once when it is reported twice', () => {
     const node = nodeWith('b', ['p', 'p']);
     expect(node.state.membership.linked).toEqual(['b', 'p']);
-    node.peer('p', false);
+    node.peerDown('p');
     expect(node.state.membership.linked).toEqual(['b']);
   });
 
   it('retries a failed peer first when the link to it comes back', () => {
     const node = nodeWith('bcdef', []);
-    for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
+    for (const peer of ['b', 'c', 'd']) node.peerDown(peer);
     for (let i = 0; i < 12; i++) {
-      node.now += 3_000;
-      node.timeout('repair');
+      node.nowMs += 3_000;
+      node.fire('repair');
     }
     expect(node.state.membership.probeEvery).toBeGreaterThan(4);
     const last = node.state.membership.lost.at(-1) ?? '';
     node.state.membership.requests.length = 0;
-    node.peer(last, true);
+    node.peerUp(last);
     expect(node.state.membership.lost[0]).toBe(last);
-    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual([last]);
+    expect(getRecipients(node.fire('repair'), 'neighbor')).toEqual([last]);
   });
 
   it('does not reset the backoff for retrying failed peers when an unrelated peer connects or joins', () => {
     const node = nodeWith('bcdef', []);
-    node.peer('b', false);
+    node.peerDown('b');
     for (let i = 0; i < 12; i++) {
-      node.now += 3_000;
-      node.timeout('repair');
+      node.nowMs += 3_000;
+      node.fire('repair');
     }
     const { probeEvery } = node.state.membership;
-    node.peer('x', true);
+    node.peerUp('x');
     expect(node.state.membership).toMatchObject({ probeEvery, lost: ['b'] });
     node.deliver('y', { type: 'join' });
     expect(node.state.membership.probeEvery).toBe(probeEvery);
@@ -213,7 +213,7 @@ describe('the passive view', () => {
     const { membership } = node.state;
     expect(membership.passive).toHaveLength(8);
     const before = [...membership.passive];
-    node.timeout('shuffle');
+    node.fire('shuffle');
     const named = membership.shuffle?.nodes ?? [];
     node.deliver('b', { type: 'shuffleReply', shuffle: 1, path: ['a'], nodes: ['w', 'x', 'y'] });
     expect(membership.passive).toEqual(expect.arrayContaining(['w', 'x', 'y']));

@@ -9,12 +9,12 @@ const peers = (count: number): string[] => Array.from({ length: count }, (_, i) 
 
 function nodeWith(neighbours: string, linked: readonly string[], options = {}): GossipTestNode {
   const node = GossipTestNode.withNeighbours([...neighbours], options);
-  for (const peer of linked) node.peer(peer, true);
+  for (const peer of linked) node.peerUp(peer);
   return node;
 }
 
 /** Refuses every NEIGHBOR request until the node stops sending them. Returns the number of requests. */
-function refuseAll(node: GossipTestNode, effects: ReturnType<GossipTestNode['timeout']>): number {
+function refuseAll(node: GossipTestNode, effects: ReturnType<GossipTestNode['fire']>): number {
   const asked = [...getRecipients(effects, 'neighbor')];
   for (const peer of asked) asked.push(...getRecipients(node.deliver(peer, no), 'neighbor'));
   return asked.length;
@@ -23,7 +23,7 @@ function refuseAll(node: GossipTestNode, effects: ReturnType<GossipTestNode['tim
 describe('active view repair', () => {
   it('runs periodically, with random jitter in its interval', () => {
     const node = nodeWith('b', [], { repairMs: 2_000 });
-    const timers = node.timeout('repair').filter(({ type }) => type === 'setTimer');
+    const timers = node.fire('repair').filter(({ type }) => type === 'setTimer');
     expect(timers).toMatchObject([{ timer: 'repair' }]);
     const [timer] = timers;
     const afterMs = timer?.type === 'setTimer' ? timer.afterMs : 0;
@@ -32,38 +32,38 @@ describe('active view repair', () => {
 
   it('sends only as many NEIGHBOR requests as are needed to fill the active view', () => {
     const node = nodeWith('bcd', peers(9));
-    expect(getRecipients(node.timeout('repair'), 'neighbor')).toHaveLength(2);
-    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual([]);
+    expect(getRecipients(node.fire('repair'), 'neighbor')).toHaveLength(2);
+    expect(getRecipients(node.fire('repair'), 'neighbor')).toEqual([]);
   });
 
   it('stops after five refusals and backs off exponentially while attempts fail', () => {
     const node = nodeWith('b', peers(20));
-    const rounds = Array.from({ length: 64 }, (_, i) => [i + 1, refuseAll(node, node.timeout('repair'))]);
+    const rounds = Array.from({ length: 64 }, (_, i) => [i + 1, refuseAll(node, node.fire('repair'))]);
     // Four requests at first, and one more after each of the first four refusals.
     expect(rounds.filter(([, asked]) => asked !== 0)).toEqual(
       [1, 2, 4, 8, 16, 32, 48, 64].map((round) => [round, 8]),
     );
     node.deliver('c', join);
-    expect(refuseAll(node, node.timeout('repair'))).toBe(0);
+    expect(refuseAll(node, node.fire('repair'))).toBe(0);
     expect(node.state.membership.fillEvery).toBe(1);
   });
 
   it('skips the backoff when the node has no neighbours', () => {
     const node = nodeWith('b', ['p']);
-    node.peer('b', false);
+    node.peerDown('b');
     node.state.membership.requests.length = 0;
     node.state.membership.fillIn = 9;
-    expect(getRecipients(node.timeout('repair'), 'neighbor')).toEqual(['p']);
+    expect(getRecipients(node.fire('repair'), 'neighbor')).toEqual(['p']);
   });
 });
 
 describe('a node that has never had a neighbour', () => {
   it('sends NEIGHBOR requests to other peers while its JOIN goes unanswered', () => {
     const node = new GossipTestNode({}, ['a', 'b', 'c', 'd']);
-    for (const peer of ['c', 'd']) node.peer(peer, true);
+    for (const peer of ['c', 'd']) node.peerUp(peer);
     const { requests } = node.state.membership;
     expect(requests).toMatchObject([{ peer: 'c', ask: 'join', sent: true }]);
-    const effects = node.timeout('repair');
+    const effects = node.fire('repair');
     expect(getRecipients(effects, 'join')).toEqual([]);
     expect(getSentGossipMessages(effects)).toEqual([
       { to: 'd', message: { type: 'neighbor', priority: 'high' } },
@@ -73,20 +73,20 @@ describe('a node that has never had a neighbour', () => {
   it('prefers already connected peers to the initially configured contact nodes', () => {
     for (const seed of ['x', 'y', 'z']) {
       const node = new GossipTestNode({}, ['a', ...peers(9)]);
-      expect(getRecipients(node.peer(seed, true), 'join')).toEqual([seed]);
+      expect(getRecipients(node.peerUp(seed), 'join')).toEqual([seed]);
     }
   });
 
   it('limits the number of contacts tried per repair interval', () => {
     const node = new GossipTestNode({}, ['a', ...peers(50)]);
     const asked = new Set<string>();
-    let effects = node.timeout('repair');
+    let effects = node.fire('repair');
     for (;;) {
       const next = effects.flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
       const [peer] = next;
       if (peer === undefined) break;
       asked.add(peer);
-      effects = node.step({ type: 'connectFailed', now: node.now, peer });
+      effects = node.step({ type: 'connectFailed', peer });
     }
     expect(asked.size).toBe(maxJoinAttempts);
   });
@@ -95,13 +95,13 @@ describe('a node that has never had a neighbour', () => {
 describe('reconnecting to failed peers', () => {
   it('retries failed peers in round-robin order, skipping those with an outstanding request', () => {
     const node = nodeWith('bcdef', []);
-    for (const peer of ['b', 'c', 'd']) node.peer(peer, false);
+    for (const peer of ['b', 'c', 'd']) node.peerDown(peer);
     const asked = (): readonly string[] => {
       node.state.membership.probeIn = 1;
-      return node.timeout('repair').flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
+      return node.fire('repair').flatMap((effect) => (effect.type === 'connect' ? [effect.peer] : []));
     };
     expect([asked(), asked(), asked(), asked()]).toEqual([['b'], ['c'], ['d'], []]);
-    node.now += 2_000;
+    node.nowMs += 2_000;
     // All three requests have timed out, so the first peer is probed again.
     expect(asked()).toEqual(['b']);
   });

@@ -27,7 +27,7 @@ describe('FORWARDJOIN', () => {
 describe('SHUFFLE', () => {
   it('runs periodically with jitter, but sends nothing while the node has no neighbours', () => {
     const node = new GossipTestNode({ shuffleMs: 4_000 });
-    const [timer, ...others] = node.timeout('shuffle');
+    const [timer, ...others] = node.fire('shuffle');
     expect(others).toEqual([]);
     const afterMs = timer?.type === 'setTimer' && timer.timer === 'shuffle' ? timer.afterMs : 0;
     expect(Math.abs(afterMs - 4_000)).toBeLessThanOrEqual(1_000);
@@ -35,7 +35,7 @@ describe('SHUFFLE', () => {
 
   it('ignores the reply to an earlier shuffle', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
-    for (let i = 0; i < 2; i++) node.timeout('shuffle');
+    for (let i = 0; i < 2; i++) node.fire('shuffle');
     const reply = { type: 'shuffleReply', path: ['a'], nodes: ['x'] } as const;
     node.deliver('b', { ...reply, shuffle: 1 });
     expect(node.state.membership.passive).toEqual([]);

@@ -36,7 +36,7 @@ function holding(sequencesHeld: readonly number[]): GossipTestNode {
 describe('anti-entropy', () => {
   it('sends a random neighbour the ranges of received sequence numbers', () => {
     const node = holding([1, 2, 3, 7, 5]);
-    const [only, ...others] = getSentGossipMessages(node.timeout('anti-entropy'));
+    const [only, ...others] = getSentGossipMessages(node.fire('anti-entropy'));
     expect(others).toEqual([]);
     expect(['b', 'c']).toContain(only?.to);
     expect(only?.message).toEqual(
@@ -98,10 +98,10 @@ describe('anti-entropy', () => {
 
   it('when two nodes become neighbours, only the one with the lower id sends a digest immediately', () => {
     const node = holding([1]);
-    node.peer('z', true);
+    node.peerUp('z');
     expect(getRecipients(node.deliver('z', { type: 'join' }), 'digest')).toEqual(['z']);
     const other = new GossipTestNode({ antiEntropyMs: 1_000 }, ['z'], 'z');
-    other.peer('a', true);
+    other.peerUp('a');
     expect(getRecipients(other.deliver('a', { type: 'join' }), 'digest')).toEqual([]);
   });
 
@@ -150,7 +150,7 @@ describe('anti-entropy', () => {
     expect(afterMs).toBeGreaterThanOrEqual(750);
     expect(afterMs).toBeLessThanOrEqual(1_250);
     const lone = new GossipTestNode({ antiEntropyMs: 1_000 });
-    expect(lone.timeout('anti-entropy')).toMatchObject([{ type: 'setTimer', timer: 'anti-entropy' }]);
+    expect(lone.fire('anti-entropy')).toMatchObject([{ type: 'setTimer', timer: 'anti-entropy' }]);
   });
 
   it('answers digests only from neighbours, and rate-limits each neighbour', () => {
@@ -200,7 +200,7 @@ describe('anti-entropy', () => {
 
   describe('with more senders than fit into one digest', () => {
     const originsOf = (message: AntiEntropyDigest | undefined): number => message?.streams.length ?? 0;
-    const nextDigest = (effects: ReturnType<GossipTestNode['timeout']>): AntiEntropyDigest | undefined =>
+    const nextDigest = (effects: ReturnType<GossipTestNode['fire']>): AntiEntropyDigest | undefined =>
       getSentGossipMessages(effects).flatMap(({ message }) =>
         message.type === 'digest' ? [message] : [],
       )[0];
@@ -210,7 +210,7 @@ describe('anti-entropy', () => {
       const node = holding([]);
       for (let i = maxStreamsPerDigest + 9; i >= 0; i--)
         node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(name(i), 1)));
-      const [first, second, third] = [1, 2, 3].map(() => nextDigest(node.timeout('anti-entropy')));
+      const [first, second, third] = [1, 2, 3].map(() => nextDigest(node.fire('anti-entropy')));
       expect(first).toMatchObject({ after: null, upTo: `${name(maxStreamsPerDigest - 1)} 1` });
       expect(originsOf(first)).toBe(maxStreamsPerDigest);
       expect(second).toMatchObject({ after: `${name(maxStreamsPerDigest - 1)} 1`, upTo: null });
@@ -236,7 +236,7 @@ describe('anti-entropy', () => {
         for (let i = 1; i <= ranges; i++)
           markReceived(store, { origin, originIncarnation: 1, sequence: 2 * i });
       const parts = [1, 2, 3].map(() =>
-        nextDigest(node.timeout('anti-entropy'))?.streams.map(({ origin }) => origin),
+        nextDigest(node.fire('anti-entropy'))?.streams.map(({ origin }) => origin),
       );
       expect(parts).toEqual([['x'], ['y', 'z'], ['x']]);
     });

@@ -22,7 +22,7 @@ const ihave = (sequence: number, round = 1) =>
 describe('eager push', () => {
   it('delivers its own broadcast and sends it to every eager neighbour', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
-    const effects = node.propose('hello');
+    const effects = node.propose(1, 'hello');
     expect(getRecipients(effects, 'gossip')).toEqual(['b', 'c']);
     expect(getDeliveries(effects)).toMatchObject([{ origin: 'a', originIncarnation: 1, sequence: 1 }]);
   });
@@ -49,7 +49,7 @@ describe('eager push', () => {
     expect(
       getRecipients(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 2))), 'gossip'),
     ).toEqual([]);
-    expect(getSentGossipMessages(node.timeout('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
+    expect(getSentGossipMessages(node.fire('lazy-push'))).toEqual([{ to: 'c', message: ihave(2) }]);
   });
 
   it('makes a link lazy on PRUNE, and eager again when a new message arrives on it', () => {
@@ -89,7 +89,7 @@ describe('lazy push', () => {
     // A message from a lazy neighbour makes its link eager, and its PRUNE makes the link lazy again.
     node.deliver('c', makeGossipMessage(makeTestBroadcastMessage('x', 2)));
     node.deliver('c', { type: 'prune' });
-    const [toD, toC] = getSentGossipMessages(node.timeout('lazy-push'));
+    const [toD, toC] = getSentGossipMessages(node.fire('lazy-push'));
     expect(toD).toMatchObject({ to: 'd', message: { announcements: [{ sequence: 1 }, { sequence: 2 }] } });
     expect(toC).toMatchObject({ to: 'c', message: { announcements: [{ sequence: 1 }] } });
   });
@@ -97,11 +97,11 @@ describe('lazy push', () => {
   it('still sends a queued IHAVE to a peer that became eager after the message was forwarded', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
-    expect(getRecipients(node.propose('m'), 'gossip')).toEqual(['b']);
+    expect(getRecipients(node.propose(1, 'm'), 'gossip')).toEqual(['b']);
     node.deliver('c', makeGossipMessage(first));
     expect(node.state.tree.eager).toContain('c');
     const announcement = { origin: 'a', originIncarnation: 1, sequence: 1, round: 0 };
-    expect(getSentGossipMessages(node.timeout('lazy-push'))).toEqual([
+    expect(getSentGossipMessages(node.fire('lazy-push'))).toEqual([
       { to: 'c', message: { type: 'ihave', announcements: [announcement] } },
     ]);
   });
@@ -109,9 +109,9 @@ describe('lazy push', () => {
   it('sends no IHAVE to a peer that was sent the full message and then became lazy', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.deliver('c', { type: 'prune' });
-    node.propose('m');
+    node.propose(1, 'm');
     node.deliver('b', { type: 'prune' });
-    expect(getRecipients(node.timeout('lazy-push'), 'ihave')).toEqual(['c']);
+    expect(getRecipients(node.fire('lazy-push'), 'ihave')).toEqual(['c']);
   });
 
   it('sends GRAFT to the first announcer after the IHAVE timeout, and then to the next', () => {
@@ -119,16 +119,16 @@ describe('lazy push', () => {
     for (const from of ['b', 'c']) node.deliver(from, { type: 'prune' });
     expect(node.deliver('b', ihave(1))).toContainEqual({ type: 'setTimer', timer: 'missing', afterMs: 300 });
     node.deliver('c', ihave(1));
-    node.now += 299;
-    expect(getSentGossipMessages(node.timeout('missing'))).toEqual([]);
-    node.now += 1;
+    node.nowMs += 299;
+    expect(getSentGossipMessages(node.fire('missing'))).toEqual([]);
+    node.nowMs += 1;
     const graft = { type: 'graft', message: toMessageId(first), round: 1 } as const;
-    expect(getSentGossipMessages(node.timeout('missing'))).toEqual([{ to: 'b', message: graft }]);
+    expect(getSentGossipMessages(node.fire('missing'))).toEqual([{ to: 'b', message: graft }]);
     expect(node.state.tree).toMatchObject({ eager: ['b'], lazy: ['c'] });
-    node.now += 150;
-    expect(getSentGossipMessages(node.timeout('missing'))).toEqual([{ to: 'c', message: graft }]);
-    node.now += 150;
-    expect(getSentGossipMessages(node.timeout('missing'))).toEqual([]);
+    node.nowMs += 150;
+    expect(getSentGossipMessages(node.fire('missing'))).toEqual([{ to: 'c', message: graft }]);
+    node.nowMs += 150;
+    expect(getSentGossipMessages(node.fire('missing'))).toEqual([]);
     expect(node.state.tree.missingCount).toBe(0);
   });
 
@@ -136,8 +136,8 @@ describe('lazy push', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c']);
     node.deliver('c', ihave(1));
     node.deliver('b', makeGossipMessage(first));
-    node.now += 1_000;
-    expect(getSentGossipMessages(node.timeout('missing'))).toEqual([]);
+    node.nowMs += 1_000;
+    expect(getSentGossipMessages(node.fire('missing'))).toEqual([]);
     node.deliver('c', ihave(1));
     expect(node.state.tree.missingCount).toBe(0);
   });
@@ -169,8 +169,8 @@ describe('lazy push', () => {
 
 describe('missing messages', () => {
   const graftsAfter = (node: GossipTestNode, afterMs: number): readonly string[] => {
-    node.now += afterMs;
-    return getRecipients(node.timeout('missing'), 'graft');
+    node.nowMs += afterMs;
+    return getRecipients(node.fire('missing'), 'graft');
   };
 
   it('sends GRAFT once to each peer that announced the message, one timeout apart, and then gives up', () => {
@@ -179,8 +179,8 @@ describe('missing messages', () => {
     expect(graftsAfter(node, 300)).toEqual(['b']);
     expect(graftsAfter(node, 149)).toEqual([]);
     expect(graftsAfter(node, 1)).toEqual(['c']);
-    node.now += 150;
-    expect(node.timeout('missing')).toEqual([
+    node.nowMs += 150;
+    expect(node.fire('missing')).toEqual([
       { type: 'note', code: 'message-abandoned', data: { origin: 'x', originIncarnation: 1, sequence: 1 } },
     ]);
   });
@@ -190,10 +190,10 @@ describe('missing messages', () => {
     node.deliver('b', makeGossipMessage(first));
     expect(node.deliver('c', ihave(1))).toEqual([]);
     expect(node.deliver('c', ihave(2))).toEqual([{ type: 'setTimer', timer: 'missing', afterMs: 300 }]);
-    node.now += 100;
+    node.nowMs += 100;
     expect(node.deliver('c', ihave(3))).toEqual([]);
-    node.now += 200;
-    expect(node.timeout('missing')).toEqual([
+    node.nowMs += 200;
+    expect(node.fire('missing')).toEqual([
       { type: 'note', code: 'graft', data: { to: 'c', origin: 'x', originIncarnation: 1, sequence: 2 } },
       {
         to: 'c',
@@ -207,8 +207,8 @@ describe('missing messages', () => {
   it('requests a missing message only from peers that announced it and are still neighbours', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c', 'd', 'e']);
     for (const from of ['b', 'c', 'd']) node.deliver(from, ihave(1));
-    node.peer('c', false);
-    node.peer('e', false);
+    node.peerDown('c');
+    node.peerDown('e');
     expect([graftsAfter(node, 300), graftsAfter(node, 150), graftsAfter(node, 150)]).toEqual([
       ['b'],
       ['d'],
@@ -222,7 +222,7 @@ describe('messages that leave the tree unchanged', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c', 'd']);
     for (const from of ['c', 'd']) node.deliver(from, { type: 'prune' });
     node.state.tree.floods = true;
-    expect(getRecipients(node.propose('m'), 'gossip')).toEqual(['b', 'c', 'd']);
+    expect(getRecipients(node.propose(1, 'm'), 'gossip')).toEqual(['b', 'c', 'd']);
     expect(getRecipients(node.deliver('c', makeGossipMessage(first)), 'gossip')).toEqual(['b', 'd']);
     expect(node.deliver('b', makeGossipMessage(first))).toEqual([]);
     node.deliver('b', { type: 'prune' });
@@ -250,11 +250,11 @@ describe('messages that leave the tree unchanged', () => {
 describe('announcements', () => {
   it('delays announcements briefly, but sends them immediately when an IHAVE is full', () => {
     const node = GossipTestNode.withNeighbours(['b', 'c'], { lazyPushMs: 70 });
-    const timersSet = (effects: ReturnType<GossipTestNode['timeout']>): number =>
+    const timersSet = (effects: ReturnType<GossipTestNode['fire']>): number =>
       effects.filter((effect) => effect.type === 'setTimer' && effect.timer === 'lazy-push').length;
-    expect(timersSet(node.propose('no lazy peers'))).toBe(0);
+    expect(timersSet(node.propose(1, 'no lazy peers'))).toBe(0);
     node.deliver('c', { type: 'prune' });
-    const effects = Array.from({ length: maxAnnouncementsPerIHave }, () => node.propose('m'));
+    const effects = Array.from({ length: maxAnnouncementsPerIHave }, () => node.propose(1, 'm'));
     expect(effects[0]).toContainEqual({ type: 'setTimer', timer: 'lazy-push', afterMs: 70 });
     expect(effects.map(timersSet).reduce((sum, count) => sum + count, 0)).toBe(1);
     expect(effects.flatMap((each) => getRecipients(each, 'ihave'))).toEqual(['c']);
@@ -285,7 +285,7 @@ describe('neighbour changes', () => {
   it('makes a new neighbour eager', () => {
     const node = GossipTestNode.withNeighbours(['b']);
     node.deliver('b', { type: 'prune' });
-    node.peer('c', true);
+    node.peerUp('c');
     node.deliver('c', { type: 'join' });
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: ['b'] });
   });
@@ -295,10 +295,10 @@ describe('neighbour changes', () => {
     node.deliver('b', { type: 'prune' });
     node.deliver('b', ihave(1));
     node.deliver('c', ihave(1));
-    node.peer('b', false);
+    node.peerDown('b');
     expect(node.state.tree).toMatchObject({ eager: ['c'], lazy: [] });
-    node.now += 300;
-    expect(getRecipients(node.timeout('missing'), 'graft')).toEqual(['c']);
+    node.nowMs += 300;
+    expect(getRecipients(node.fire('missing'), 'graft')).toEqual(['c']);
   });
 
   it('makes a lazy neighbour eager when it sends JOIN again after a restart', () => {
@@ -334,7 +334,7 @@ describe('flood protection', () => {
     for (const [i, from] of ['d', 'e', 'f'].entries()) flood(from, 20_000 * (i + 1));
     expect(node.state.tree.missingCount).toBe(4 * maxMissingMessagesPerPeer);
     expect(maxMissingMessages).toBe(4 * maxMissingMessagesPerPeer);
-    node.peer('g', true);
+    node.peerUp('g');
     node.deliver('b', { type: 'disconnect' });
     node.deliver('g', { type: 'join' });
     expect(flood('g', 100_000)).toBe(maxMissingMessages);
@@ -354,7 +354,7 @@ describe('flood protection', () => {
     for (let i = 0; i < 2_000; i++) answers += getSentGossipMessages(node.deliver('c', graft)).length;
     expect(answers).toBe(maxGraftRepliesPerWindow);
     expect(getSentGossipMessages(node.deliver('b', graft))).toHaveLength(1);
-    node.now += 1_000;
+    node.nowMs += 1_000;
     expect(getSentGossipMessages(node.deliver('c', graft))).toHaveLength(1);
   });
 });

@@ -250,13 +250,13 @@ describe('with the fifo option', () => {
   it('permanently skips a missing message after the timeout', () => {
     const node = GossipTestNode.withNeighbours(['b'], { fifo: true, fifoGapMs: 1_000 });
     deliver(node, 3);
-    node.now += 500;
+    node.nowMs += 500;
     deliver(node, 6);
-    node.now += 500;
-    expect(getDeliveredSequenceNumbers(node.timeout('gaps'))).toEqual([3]);
+    node.nowMs += 500;
+    expect(getDeliveredSequenceNumbers(node.fire('gaps'))).toEqual([3]);
     expect(deliver(node, 2)).toEqual([]);
-    node.now += 500;
-    expect(getDeliveredSequenceNumbers(node.timeout('gaps'))).toEqual([6]);
+    node.nowMs += 500;
+    expect(getDeliveredSequenceNumbers(node.fire('gaps'))).toEqual([6]);
     expect(deliver(node, 7)).toEqual([7]);
   });
 
@@ -272,10 +272,10 @@ describe('with the fifo option', () => {
     expect(node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('x', 6)))).not.toContainEqual(
       gapsTimer(1_000),
     );
-    node.now += 100;
+    node.nowMs += 100;
     node.deliver('b', makeGossipMessage(makeTestBroadcastMessage('y', 2)));
-    node.now += 900;
-    const effects = node.timeout('gaps');
+    node.nowMs += 900;
+    const effects = node.fire('gaps');
     const gap = (origin: string, from: number, to: number) => ({
       type: 'note',
       code: 'gap-abandoned',
@@ -284,8 +284,8 @@ describe('with the fifo option', () => {
     expect(effects.filter(({ type }) => type === 'note')).toEqual([gap('x', 2, 5), gap('x', 7, 8)]);
     expect(getDeliveries(effects)).toMatchObject([{ sequence: 6 }, { sequence: 9 }]);
     expect(effects).toContainEqual(gapsTimer(250));
-    node.now += 250;
-    expect(node.timeout('gaps').at(-1)).toMatchObject({
+    node.nowMs += 250;
+    expect(node.fire('gaps').at(-1)).toMatchObject({
       type: 'indicate',
       output: { origin: 'y', sequence: 2 },
     });
@@ -301,7 +301,7 @@ describe('with the fifo option', () => {
       node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 1)));
     for (const origin of ['x', 'y', 'z']) {
       node.deliver('b', makeGossipMessage(makeTestBroadcastMessage(origin, 3)));
-      node.now += 10;
+      node.nowMs += 10;
     }
     node.state.store.heldCount = maxOutOfOrderMessages - 1;
     expect(deliver(node, 5)).toEqual([]);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { encodeTestPayload } from '../../../../testing/index.js';
 import { emptyDisk, type NodeId, OptionsError } from '../../../core/index.js';
 import { decodeBroadcastReply } from '../../common/broadcast/accepted.js';
 import { gossipServer } from '../gossip.js';
@@ -12,7 +13,6 @@ import {
   getSentGossipMessages,
   makeGossipMessage,
   makeTestBroadcastMessage,
-  textToBytes,
 } from './node.js';
 
 describe('broadcasting', () => {
@@ -23,7 +23,7 @@ describe('broadcasting', () => {
       disk: { ...emptyDisk, values: incarnation > 0 ? { incarnation } : {} },
     }) as const;
   const ask = (request: number) =>
-    ({ type: 'propose', now: 0, request, operation: textToBytes('m') }) as const;
+    ({ type: 'propose', now: 0, request, operation: encodeTestPayload('m') }) as const;
 
   it("delays a broadcast until the node's new incarnation number is on disk", () => {
     const init = { self: 'a', run: 'run', voters: ['a'], options: parseOptions({}), seed: 1 };
@@ -46,9 +46,9 @@ describe('broadcasting', () => {
 
   it('refuses oversized payloads and does not support read requests', () => {
     const node = new GossipTestNode({ payloadBytesMax: 1_024 });
-    expect(getDeliveries(node.propose('.'.repeat(1_024)))).toHaveLength(1);
-    expect(node.propose('.'.repeat(1_025))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
-    const read = { type: 'read', now: 0, request: 2, operation: textToBytes('m') } as const;
+    expect(getDeliveries(node.propose(1, '.'.repeat(1_024)))).toHaveLength(1);
+    expect(node.propose(1, '.'.repeat(1_025))).toEqual([{ type: 'refuse', request: 1, error: 'too-large' }]);
+    const read = { type: 'read', now: 0, request: 2, operation: encodeTestPayload('m') } as const;
     expect(node.step(read)).toEqual([{ type: 'refuse', request: 2, error: 'unsupported' }]);
   });
 
@@ -68,11 +68,11 @@ describe('fan-out gossip', () => {
 
   it('sends each message to ln N + c distinct random peers in a cluster of N nodes', () => {
     const node = fanOut({ fanOutAmong: 'voters', fanOutExtra: 2 });
-    const chosen = getRecipients(node.propose('m'), 'gossip');
+    const chosen = getRecipients(node.propose(1, 'm'), 'gossip');
     expect(chosen).toHaveLength(Math.ceil(Math.log(100) + 2));
     expect(new Set(chosen).size).toBe(chosen.length);
     expect(chosen).not.toContain('n0');
-    expect(getRecipients(node.propose('m'), 'gossip')).not.toEqual(chosen);
+    expect(getRecipients(node.propose(1, 'm'), 'gossip')).not.toEqual(chosen);
   });
 
   it('neither delivers nor forwards a duplicate', () => {
@@ -88,33 +88,33 @@ describe('fan-out gossip', () => {
 
   it('never sends to itself, or to more peers than are available', () => {
     const node = fanOut({ fanOutAmong: 'links', fanOutExtra: 0 }, ['n0']);
-    for (const peer of ids.slice(1, 9)) node.peer(peer, true);
+    for (const peer of ids.slice(1, 9)) node.peerUp(peer);
     // ln 9 is about 2.2.
-    expect(getRecipients(node.propose('m'), 'gossip')).toHaveLength(3);
+    expect(getRecipients(node.propose(1, 'm'), 'gossip')).toHaveLength(3);
     const few = fanOut({ fanOutAmong: 'voters', fanOutExtra: 32 }, ids.slice(0, 5));
-    few.peer('stranger', true);
-    few.peer('stranger', false);
-    expect(getRecipients(few.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3', 'n4']);
-    expect(getRecipients(fanOut({}, ['n0']).propose('m'), 'gossip')).toEqual([]);
+    few.peerUp('stranger');
+    few.peerDown('stranger');
+    expect(getRecipients(few.propose(1, 'm'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3', 'n4']);
+    expect(getRecipients(fanOut({}, ['n0']).propose(1, 'm'), 'gossip')).toEqual([]);
     const left = fanOut({}, ids.slice(0, 5));
-    for (const peer of ['n1', 'n2', 'n3', 'n4']) left.peer(peer, true);
-    left.peer('n4', false);
-    expect(getRecipients(left.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
+    for (const peer of ['n1', 'n2', 'n3', 'n4']) left.peerUp(peer);
+    left.peerDown('n4');
+    expect(getRecipients(left.propose(1, 'm'), 'gossip').toSorted()).toEqual(['n1', 'n2', 'n3']);
   });
 
   it('picks only connected peers when the `fanOutAmong` option is `links`', () => {
     const node = fanOut({}, ['n0', 'x']);
-    for (const peer of ['p', 'q', 'r']) node.peer(peer, true);
-    node.peer('q', false);
-    expect(getRecipients(node.propose('m'), 'gossip').toSorted()).toEqual(['p', 'r']);
+    for (const peer of ['p', 'q', 'r']) node.peerUp(peer);
+    node.peerDown('q');
+    expect(getRecipients(node.propose(1, 'm'), 'gossip').toSorted()).toEqual(['p', 'r']);
   });
 
   it('skips disconnected peers when it is configured to pick among the voting nodes', () => {
     const node = fanOut({ fanOutAmong: 'voters' }, ['n0', 'n1', 'n2', 'n3']);
-    node.peer('n2', false);
-    expect(getRecipients(node.propose('m'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
-    node.peer('n2', true);
-    expect(getRecipients(node.propose('m'), 'gossip')).toHaveLength(3);
+    node.peerDown('n2');
+    expect(getRecipients(node.propose(1, 'm'), 'gossip').toSorted()).toEqual(['n1', 'n3']);
+    node.peerUp('n2');
+    expect(getRecipients(node.propose(1, 'm'), 'gossip')).toHaveLength(3);
   });
 });
 
@@ -145,13 +145,17 @@ describe('gossip messages', () => {
     { type: 'keepalive' },
     { type: 'shuffle', shuffle: 1, timeToLive: 6, path: ['a'], nodes: ['a', 'b'] },
     { type: 'shuffleReply', shuffle: 1, path: ['a'], nodes: [] },
-    { type: 'gossip', message: { ...id, payload: textToBytes('m') }, round: 0, isRepair: false },
+    { type: 'gossip', message: { ...id, payload: encodeTestPayload('m') }, round: 0, isRepair: false },
     { type: 'ihave', announcements: [{ ...id, round: 1 }] },
     { type: 'graft', message: id, round: 1 },
     { type: 'graft', message: null, round: 1 },
     { type: 'prune' },
     { type: 'digest', after: null, upTo: 'x 1', streams: [], isReply: false },
-    { type: 'repair', messages: [{ message: { ...id, payload: textToBytes('m') }, round: 1 }], more: false },
+    {
+      type: 'repair',
+      messages: [{ message: { ...id, payload: encodeTestPayload('m') }, round: 1 }],
+      more: false,
+    },
   ];
 
   it.each(good)('parses a $type message and summarises it for display', (message) => {

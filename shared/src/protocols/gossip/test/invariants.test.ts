@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
+import { encodeTestPayload } from '../../../../testing/index.js';
 import { type Effect, emptyDisk, type ProcessEvent } from '../../../core/index.js';
 import { encodeBroadcastReply } from '../../common/broadcast/accepted.js';
 import { maxMissingMessages } from '../limits.js';
@@ -7,7 +8,7 @@ import { type GossipOptions, parseOptions } from '../options.js';
 import { createState, type OverlayNodeState } from '../state.js';
 import { gossipTimerNames } from '../step.js';
 import { GossipChecker } from '../verification/invariants.js';
-import { makeGossipMessage, textToBytes } from './node.js';
+import { makeGossipMessage } from './node.js';
 
 type Event = ProcessEvent<GossipMessage>;
 const tick: Event = { type: 'timeout', now: 0, timer: 'repair' };
@@ -78,7 +79,7 @@ class CheckerHarness {
   }
 
   message(origin: string, sequence: number): BroadcastMessage {
-    return { origin, originIncarnation: 1, sequence, payload: textToBytes(`${origin}${sequence}`) };
+    return { origin, originIncarnation: 1, sequence, payload: encodeTestPayload(`${origin}${sequence}`) };
   }
 
   keep(node: string, message: BroadcastMessage): void {

@@ -40,8 +40,8 @@ it('a node sends GRAFT to a Byzantine neighbour that falsely announced a message
   if (vote === undefined) throw new Error('it votes');
   const node = GossipTestNode.withNeighbours(['b', 'c']);
   node.deliver('b', vote);
-  node.now += 300;
-  expect(getRecipients(node.timeout('missing'), 'graft')).toEqual(['b']);
+  node.nowMs += 300;
+  expect(getRecipients(node.fire('missing'), 'graft')).toEqual(['b']);
 });
 
 it('only a broadcast received directly from its origin is used for equivocation detection', () => {

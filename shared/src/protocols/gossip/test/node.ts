@@ -1,10 +1,9 @@
+import { encodeTestPayload, ProcessHarness, type TestEvent } from '../../../../testing/index.js';
 import {
   type DeliveredBroadcast,
   type Effect,
-  emptyDisk,
   isDeliveredBroadcast,
   type NodeId,
-  type ProcessEvent,
 } from '../../../core/index.js';
 import { gossipServer } from '../gossip.js';
 import type { BroadcastMessage, GossipMessage } from '../messages.js';
@@ -12,7 +11,6 @@ import { type GossipOptions, parseOptions } from '../options.js';
 import type { GossipState, OverlayNodeState } from '../state.js';
 import { GossipChecker } from '../verification/invariants.js';
 
-type GossipEvent = ProcessEvent<GossipMessage>;
 type GossipEffect = Effect<GossipMessage>;
 export type SentMessage = { readonly to: NodeId; readonly message: GossipMessage };
 
@@ -23,21 +21,22 @@ export const testStartTimeMs = 10_000;
  * A test harness for a single gossip node, whose id is `a` by default. It checks the invariants after every
  * event and throws on a violation.
  */
-export class GossipTestNode<State extends GossipState = OverlayNodeState> {
-  readonly state: State;
-  readonly self: NodeId;
+export class GossipTestNode<State extends GossipState = OverlayNodeState> extends ProcessHarness<
+  GossipState,
+  GossipMessage
+> {
+  declare state: State;
   /** The effects of the node's start event. */
   readonly started: readonly GossipEffect[];
   readonly #checker: GossipChecker;
-  now = testStartTimeMs;
 
-  constructor(options: Partial<GossipOptions> = {}, voters: readonly NodeId[] = ['a'], self = 'a') {
-    const parsed = parseOptions({ antiEntropyMs: 0, ...options });
-    this.self = self;
-    this.state = gossipServer.create({ self, run: 'run', voters, options: parsed, seed: 1 }) as State;
-    this.#checker = new GossipChecker(voters, parsed);
-    this.started = this.step({ type: 'start', now: this.now, disk: emptyDisk });
-    this.step({ type: 'persisted', now: this.now, write: 1 });
+  constructor(given: Partial<GossipOptions> = {}, voters: readonly NodeId[] = ['a'], self = 'a') {
+    const options = parseOptions({ antiEntropyMs: 0, ...given });
+    const checker = new GossipChecker(voters, options);
+    super(gossipServer, { self, voters, options, checker, clock: { nowMs: testStartTimeMs } });
+    this.#checker = checker;
+    this.started = this.boot();
+    this.flush();
   }
 
   /**
@@ -47,18 +46,15 @@ export class GossipTestNode<State extends GossipState = OverlayNodeState> {
   static withNeighbours(neighbours: readonly NodeId[], options: Partial<GossipOptions> = {}): GossipTestNode {
     const node = new GossipTestNode(options);
     for (const peer of neighbours) {
-      node.peer(peer, true);
+      node.peerUp(peer);
       node.deliver(peer, { type: 'join' });
     }
     return node;
   }
 
-  step(event: GossipEvent): GossipEffect[] {
+  override step(event: TestEvent<GossipMessage>): GossipEffect[] {
     if (event.type === 'deliver') this.#registerRemoteBroadcasts(event.message);
-    const effects = gossipServer.step(this.state, event);
-    const violation = this.#checker.afterStep(this.self, this.state, event, effects);
-    if (violation !== null) throw new Error(`${violation.invariant}: ${violation.reason}`);
-    return effects;
+    return super.step(event);
   }
 
   /**
@@ -70,34 +66,14 @@ export class GossipTestNode<State extends GossipState = OverlayNodeState> {
     for (const { message: broadcast } of carried) {
       const { origin, payload: operation } = broadcast;
       if (origin === this.self) continue;
-      const asked = { type: 'propose', now: this.now, request: 1, operation } as const;
+      const asked = { type: 'propose', now: this.nowMs, request: 1, operation } as const;
       this.#checker.afterStep(origin, this.state, asked, []);
     }
-  }
-
-  deliver(from: NodeId, message: GossipMessage): GossipEffect[] {
-    return this.step({ type: 'deliver', now: this.now, from, message });
-  }
-
-  timeout(timer: string): GossipEffect[] {
-    return this.step({ type: 'timeout', now: this.now, timer });
-  }
-
-  peer(peer: NodeId, up: boolean): GossipEffect[] {
-    return this.step({ type: up ? 'peerUp' : 'peerDown', now: this.now, peer });
-  }
-
-  propose(text: string): GossipEffect[] {
-    return this.step({ type: 'propose', now: this.now, request: 1, operation: textToBytes(text) });
   }
 
   get active(): readonly NodeId[] {
     return this.state.kind === 'overlay' ? this.state.membership.active.map(({ node }) => node) : [];
   }
-}
-
-export function textToBytes(text: string): Uint8Array {
-  return Uint8Array.from(text, (letter) => letter.charCodeAt(0));
 }
 
 /** Builds a test broadcast with the given origin and sequence number. */
@@ -106,7 +82,7 @@ export function makeTestBroadcastMessage(
   sequence: number,
   originIncarnation = 1,
 ): BroadcastMessage {
-  return { origin, originIncarnation, sequence, payload: textToBytes(`${origin}${sequence}`) };
+  return { origin, originIncarnation, sequence, payload: encodeTestPayload(`${origin}${sequence}`) };
 }
 
 export function makeGossipMessage(message: BroadcastMessage, round = 0, isRepair = false): GossipMessage {

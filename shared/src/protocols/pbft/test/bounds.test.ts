@@ -10,7 +10,7 @@ import {
   makeProposal,
   makeRequest,
   makeViewChange,
-  TestReplicaGroup,
+  PbftCluster,
 } from './index.js';
 
 const [a, b] = [makeRequest('a', 1), makeRequest('b', 1)];
@@ -19,8 +19,8 @@ const [a, b] = [makeRequest('a', 1), makeRequest('b', 1)];
  * Creates a group in which only r1 is correct. The test sends all messages in the names of the other
  * replicas.
  */
-function backup(given: ConstructorParameters<typeof TestReplicaGroup>[1] = {}): TestReplicaGroup {
-  const group = new TestReplicaGroup(4, given);
+function backup(given: ConstructorParameters<typeof PbftCluster>[1] = {}): PbftCluster {
+  const group = new PbftCluster(4, given);
   for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
   return group;
 }
@@ -29,8 +29,8 @@ function backup(given: ConstructorParameters<typeof TestReplicaGroup>[1] = {}): 
  * Creates a test group in which replica `r2` has entered view 1. The view's Byzantine primary has proposed a
  * batch at each of `sequences` in its NEW-VIEW.
  */
-const entered = (sequences: readonly number[]): TestReplicaGroup => {
-  const group = new TestReplicaGroup(4, { checkpointInterval: 16, window: 64 });
+const entered = (sequences: readonly number[]): PbftCluster => {
+  const group = new PbftCluster(4, { checkpointInterval: 16, window: 64 });
   group.markByzantine('r1');
   const certificates = sequences.map((sequence) =>
     makeCertificate('r0', ['r2', 'r3'], makeProposal(0, sequence, [a])),
@@ -46,7 +46,7 @@ const entered = (sequences: readonly number[]): TestReplicaGroup => {
 };
 
 it('a backup replaces a silent primary on time even while a client keeps sending newer requests', () => {
-  const group = new TestReplicaGroup(4, { viewTimeoutMs: 10_000 });
+  const group = new PbftCluster(4, { viewTimeoutMs: 10_000 });
   group.crash('r0');
   for (let second = 0; second < 11; second++) {
     group.sendRequest('client', 'r1', 'r2', 'r3');
@@ -61,7 +61,7 @@ it('a backup replaces a silent primary on time even while a client keeps sending
 
 describe('batching', () => {
   it('limits the bytes in a batch, and sends a larger request in a batch of its own', () => {
-    const group = new TestReplicaGroup(4, {
+    const group = new PbftCluster(4, {
       requestsPerBatchMax: 64,
       bytesPerBatchMax: 1_024,
       pipelineMax: 1,
@@ -93,7 +93,7 @@ describe('batching', () => {
 
 describe('a missing batch referenced by a NEW-VIEW', () => {
   it('is accepted from a retransmitted PRE-PREPARE only if the digest matches', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r1');
     const prepared = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [a]));
     const viewChanges = [
@@ -174,7 +174,7 @@ describe('a replica that receives messages from other views', () => {
   });
 
   it('ignores a PREPARE or COMMIT from an earlier view', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', ...group.ids);
     for (const id of ['r1', 'r2', 'r3']) group.fire(id, 'view');
     group.settle();
@@ -209,7 +209,7 @@ describe('a replica that receives messages from other views', () => {
     group.sendFrom('r3', makePrePrepare('r2', 2, 1, [a]), 'r1');
     group.sendFrom('r3', makePrePrepare('r1', 1, 1, [a]), 'r1');
     expect(early()).toEqual([]);
-    const other = new TestReplicaGroup(4, { checkpointInterval: 16, window: 64 });
+    const other = new PbftCluster(4, { checkpointInterval: 16, window: 64 });
     other.markByzantine('r1');
     for (let sequence = 1; sequence <= 10; sequence++)
       other.sendFrom('r1', makePrePrepare('r1', 1, sequence, [a]), 'r2');
@@ -234,7 +234,7 @@ describe('a replica that receives messages from other views', () => {
 
 describe('a slot (a replica’s state for one sequence number)', () => {
   it('keeps its prepared batch when it evicts others to stay within five stored batches', () => {
-    const group = new TestReplicaGroup(4);
+    const group = new PbftCluster(4);
     for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
     const state = group.state('r2');
     const batches = Array.from({ length: 9 }, (_, i) => [makeRequest('c', i + 1)]);

@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import type { SignedCheckpoint } from '../messages.js';
 import {
-  type InFlightMessage,
   makeNewView,
   makePrePrepare,
   makeRequest,
   makeSignedStatement,
   makeViewChange,
-  TestReplicaGroup,
+  PbftCluster,
+  type PbftFlight,
 } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
-const lowWatermarks = (group: TestReplicaGroup): readonly number[] =>
+const lowWatermarks = (group: PbftCluster): readonly number[] =>
   all.map((id) => group.state(id).stable.sequence);
 const without =
   (id: string) =>
-  ({ from, to }: InFlightMessage): boolean =>
+  ({ from, to }: PbftFlight): boolean =>
     from !== id && to !== id;
 
 describe('checkpoints (section 4.3)', () => {
   it('a replica that has a quorum of CHECKPOINT messages marks the checkpoint stable and discards earlier slots', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0');
     expect(lowWatermarks(group)).toEqual([4, 4, 4, 4]);
     expect(Object.keys(group.state('r2').slots)).toEqual([]);
@@ -28,7 +28,7 @@ describe('checkpoints (section 4.3)', () => {
   });
 
   it('a replica broadcasts CHECKPOINT only after its snapshot is durable', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(3, 'r0');
     group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
@@ -50,8 +50,8 @@ describe('checkpoints (section 4.3)', () => {
   });
 
   it('the primary stops proposing at the high watermark until a checkpoint becomes stable', () => {
-    const group = new TestReplicaGroup();
-    const noCheckpoint = ({ message }: InFlightMessage): boolean => message.type !== 'checkpoint';
+    const group = new PbftCluster();
+    const noCheckpoint = ({ message }: PbftFlight): boolean => message.type !== 'checkpoint';
     group.orderRequests(12, 'r0', noCheckpoint);
     expect(group.executed()).toEqual([8, 8, 8, 8]);
     expect(group.state('r0').waiting).toHaveLength(4);
@@ -61,7 +61,7 @@ describe('checkpoints (section 4.3)', () => {
   });
 
   it('a CHECKPOINT with a different digest does not count towards making a checkpoint stable', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r3');
     group.orderRequests(4, 'r0', without('r2'));
     const wrongCheckpoint = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
@@ -73,7 +73,7 @@ describe('checkpoints (section 4.3)', () => {
   });
 
   it('a replica stores only two of the 200 future checkpoints that a Byzantine replica announces', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r3');
     for (let i = 1; i <= 200; i++) {
       const body = { sequence: 4 * i, digest: 'f'.repeat(64) };
@@ -88,26 +88,26 @@ describe('checkpoints (section 4.3)', () => {
   });
 
   it('a restarted replica resumes from its checkpoint and the batches that it prepared after that checkpoint', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(6, 'r0');
     group.crash('r2');
     group.restart('r2');
     expect([group.state('r2').executed, group.state('r2').stable.sequence]).toEqual([4, 4]);
     group.advanceTime(1_000);
     expect(group.executed()).toEqual([6, 6, 6, 6]);
-    expect(group.store('r2').digest()).toBe(group.store('r1').digest());
+    expect(group.node('r2').store.digest()).toBe(group.node('r1').store.digest());
   });
 });
 
 it('a replica does not announce a checkpoint that became stable before its own snapshot was written', () => {
-  const group = new TestReplicaGroup();
+  const group = new PbftCluster();
   group.orderRequests(3, 'r0');
   group.sendRequest('client', 'r0');
   // Only r3 has a slow disk.
   for (let i = 0; i < 20; i++) {
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
     if (group.state('r3').executed < 4) group.flush('r3');
-    for (const flight of group.flights.splice(0)) group.deliver(flight);
+    for (const flight of group.inFlight.splice(0)) group.deliver(flight);
   }
   expect(group.state('r3')).toMatchObject({ executed: 4, snapshot: null, stable: { sequence: 0 } });
   const { stable } = group.state('r0');
@@ -124,13 +124,13 @@ describe('a replica that receives CHECKPOINT messages', () => {
   const digest = 'd'.repeat(64);
   const checkpointFrom = (signer: string, sequence: number, what = digest): SignedCheckpoint =>
     makeSignedStatement(signer, 'checkpoint', { sequence, digest: what });
-  const sendCheckpoints = (group: TestReplicaGroup, ...checkpoints: readonly SignedCheckpoint[]): void =>
+  const sendCheckpoints = (group: PbftCluster, ...checkpoints: readonly SignedCheckpoint[]): void =>
     group.sendFrom('r3', { type: 'checkpoint', checkpoints }, 'r1');
-  const known = (group: TestReplicaGroup, id = 'r3'): readonly number[] =>
+  const known = (group: PbftCluster, id = 'r3'): readonly number[] =>
     (group.state('r1').checkpoints[id] ?? []).map(({ body }) => body.sequence);
 
   it('stores a limited number per sender and evicts the oldest first', () => {
-    const group = new TestReplicaGroup(4, { checkpointInterval: 4, window: 12 });
+    const group = new PbftCluster(4, { checkpointInterval: 4, window: 12 });
     for (const sequence of [12, 4, 8]) sendCheckpoints(group, checkpointFrom('r3', sequence));
     expect(known(group)).toEqual([4, 8, 12]);
     sendCheckpoints(group, checkpointFrom('r3', 8, 'e'.repeat(64)));
@@ -142,7 +142,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
   });
 
   it('ignores those from non-replicas and those for sequence numbers that are not checkpoints', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     sendCheckpoints(
       group,
       checkpointFrom('r3', 3),
@@ -154,7 +154,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
   });
 
   it('discards those at or below its stable checkpoint', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     sendCheckpoints(group, checkpointFrom('r3', 8));
     group.orderRequests(4, 'r0');
     expect([known(group), known(group, 'r2'), known(group, 'r1')]).toEqual([[8], [], []]);
@@ -163,7 +163,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
   });
 
   it('remembers the highest quorum-signed checkpoint that is ahead of its own execution', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const proofOf = (sequence: number): SignedCheckpoint[] =>
       ['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, sequence));
     sendCheckpoints(group, ...proofOf(8));
@@ -174,7 +174,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
   });
 
   it('rejects a proof with a mismatched digest or a duplicate signer', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     sendCheckpoints(
       group,
       checkpointFrom('r0', 4),
@@ -189,7 +189,7 @@ describe('a replica that receives CHECKPOINT messages', () => {
   it.each([4, 8])(
     'reports that its state has diverged when a quorum signs a different digest (after %i requests)',
     (ordered) => {
-      const group = new TestReplicaGroup();
+      const group = new PbftCluster();
       group.orderRequests(ordered, 'r0', ({ message }) => message.type !== 'checkpoint');
       sendCheckpoints(group, ...['r0', 'r2', 'r3'].map((signer) => checkpointFrom(signer, 4)));
       expect(group.notes).toContainEqual({ node: 'r1', code: 'state-diverged', data: { sequence: 4 } });
@@ -199,10 +199,10 @@ describe('a replica that receives CHECKPOINT messages', () => {
 });
 
 describe('a replica that lags behind a stable checkpoint', () => {
-  const isNoCommit = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'commit';
+  const isNoCommit = ({ to, message }: PbftFlight): boolean => to !== 'r3' || message.type !== 'commit';
 
   it('waits three timer ticks for delayed messages before it requests a state transfer', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', isNoCommit);
     expect(group.state('r3')).toMatchObject({ executed: 0, ahead: { sequence: 4 } });
     const lowWatermarks = [1, 2, 3].map(() => {
@@ -215,7 +215,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
   });
 
   it('continues its state transfer when a later checkpoint becomes stable', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', isNoCommit);
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
@@ -229,12 +229,12 @@ describe('a replica that lags behind a stable checkpoint', () => {
   });
 
   it('discards its pending votes for slots below the new low watermark', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(3, 'r0', isNoCommit);
     group.sendRequest('client', 'r0');
     for (const id of ['r0', 'r1', 'r2']) group.flush(id);
-    const toR3: InFlightMessage[] = [];
-    for (const flight of group.flights.splice(0)) (flight.to === 'r3' ? toR3 : group.flights).push(flight);
+    const toR3: PbftFlight[] = [];
+    for (const flight of group.inFlight.splice(0)) (flight.to === 'r3' ? toR3 : group.inFlight).push(flight);
     for (const flight of toR3) group.deliver(flight);
     const proof = ['r0', 'r1', 'r2'].map((signer) =>
       makeSignedStatement(signer, 'checkpoint', { sequence: 4, digest: 'd'.repeat(64) }),
@@ -248,8 +248,8 @@ describe('a replica that lags behind a stable checkpoint', () => {
   });
 
   it('requests no state transfer if it reaches the checkpoint by itself in time', () => {
-    const group = new TestReplicaGroup();
-    const late: InFlightMessage[] = [];
+    const group = new PbftCluster();
+    const late: PbftFlight[] = [];
     group.orderRequests(4, 'r0', (flight) => {
       if (!isNoCommit(flight)) late.push(flight);
       return isNoCommit(flight);
@@ -268,7 +268,7 @@ describe('a replica that lags behind a stable checkpoint', () => {
 
 describe('watermarks', () => {
   it('a replica stores nothing for a Byzantine primary’s messages above the high watermark', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r0');
     for (let sequence = 9; sequence <= 400; sequence++) {
       group.sendFrom('r0', makePrePrepare('r0', 0, sequence, [makeRequest('a', sequence)]), 'r1');

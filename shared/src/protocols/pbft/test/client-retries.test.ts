@@ -13,23 +13,22 @@ import {
 } from './index.js';
 
 const peerDown = (client: TestClient, peer: string): readonly string[] =>
-  getSentRequests(client.step({ type: 'peerDown', now: client.nowMs, peer })).map(({ to }) => to);
-const peerUp = (client: TestClient, peer: string): unknown =>
-  client.step({ type: 'peerUp', now: client.nowMs, peer });
+  getSentRequests(client.peerDown(peer)).map(({ to }) => to);
+const peerUp = (client: TestClient, peer: string): unknown => client.peerUp(peer);
 
 describe('a client that receives no replies', () => {
   it('retransmits with exponential backoff up to the maximum delay', () => {
     const client = createClientWithSession({ retryMinMs: 100, retryMaxMs: 300 });
-    client.propose();
+    client.write();
     const sent = Array.from({ length: 12 }, () => getSentRequests(client.advanceTime(100)).length);
     expect(sent).toEqual([4, 0, 4, 0, 0, 4, 0, 0, 4, 0, 0, 4]);
   });
 
   it('times out each command at its own deadline, whether or not it was sent', () => {
     const client = createClientWithSession({ requestTimeoutMs: 5_000 });
-    client.propose();
+    client.write();
     client.advanceTime(1_000);
-    client.propose();
+    client.write();
     expect(getRequestOutcomes(client.advanceTime(3_999))).toEqual([]);
     const effects = client.advanceTime(1);
     expect(getRequestOutcomes(effects)).toEqual([[2, 'timeout']]);
@@ -42,8 +41,8 @@ describe('a client that receives no replies', () => {
 
   it('times out a command that is queued behind another', () => {
     const client = createClientWithSession({ requestTimeoutMs: 5_000 });
-    client.propose();
-    client.propose();
+    client.write();
+    client.write();
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([
       [3, 'timeout'],
@@ -53,10 +52,10 @@ describe('a client that receives no replies', () => {
 
   it('stops trying to open a session when the last waiting command times out', () => {
     const client = new TestClient({ requestTimeoutMs: 5_000 });
-    const [first] = getSentRequests(client.propose());
+    const [first] = getSentRequests(client.write());
     expect(getRequestOutcomes(client.advanceTime(5_000))).toEqual([[1, 'timeout']]);
     expect(client.advanceTime(60_000)).toEqual([]);
-    const [second] = getSentRequests(client.propose());
+    const [second] = getSentRequests(client.write());
     expect(second?.request.body.number).toBe(firstRequestNumberOffset + 2);
     expect(getSessionSequenceNumbers(second?.request)).toEqual(['openSession']);
     expect(second?.request.body.operations).not.toEqual(first?.request.body.operations);
@@ -65,9 +64,9 @@ describe('a client that receives no replies', () => {
 
 it('keeps trying to open a session while any waiting command has not timed out', () => {
   const client = new TestClient({ requestTimeoutMs: 5_000 });
-  client.propose();
+  client.write();
   client.advanceTime(4_000);
-  client.propose();
+  client.write();
   expect(getRequestOutcomes(client.advanceTime(1_000))).toEqual([[1, 'timeout']]);
   expect(getRequestOutcomes(client.advanceTime(3_999))).toEqual([]);
   expect(client.state.isOpening).toBe(true);
@@ -77,7 +76,7 @@ it('keeps trying to open a session while any waiting command has not timed out',
 describe('a PBFT client whose connections change', () => {
   it('sends to all replicas while the link to the primary is down, and only to the primary once it is back', () => {
     const client = createClientWithSession();
-    client.propose();
+    client.write();
     expect(peerDown(client, 'r2')).toEqual([]);
     expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
     expect(peerDown(client, 'r0')).toEqual([]);
@@ -85,11 +84,11 @@ describe('a PBFT client whose connections change', () => {
       client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
     peerUp(client, 'r0');
     peerUp(client, 'r0');
-    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(['r0']);
+    expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r0']);
     expect(peerDown(client, 'r0')).toEqual(testReplicaIds);
     for (const from of ['r1', 'r2'])
       client.receiveReply(from, firstRequestNumberOffset + 4, encodeTestResult(1));
-    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(testReplicaIds);
+    expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(testReplicaIds);
   });
 
   it('ignores a repeated disconnect from the same peer', () => {
@@ -97,18 +96,18 @@ describe('a PBFT client whose connections change', () => {
     for (let i = 0; i < 2; i++) peerDown(client, 'r2');
     for (const from of ['r0', 'r1'])
       client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0), { view: 3 });
-    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(['r3']);
+    expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r3']);
   });
 
   it('treats a primary on the client’s own node as reachable', () => {
     const client = new TestClient({}, { self: 'r0' });
-    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(['r0']);
+    expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(['r0']);
   });
 
   it('does not retransmit a read-only request when the link to the primary goes down', () => {
     const client = createClientWithSession({ readOnlyOptimisation: true });
     client.read();
-    expect(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).toEqual([]);
+    expect(client.peerDown('r0')).toEqual([]);
   });
 });
 
@@ -135,20 +134,20 @@ describe('a PBFT client that builds requests', () => {
 
   it('puts at most 256 commands into a request', () => {
     const client = createClientWithSession();
-    for (let i = 0; i < 300; i++) client.propose();
+    for (let i = 0; i < 300; i++) client.write();
     expect(following(client).map(({ length }) => length)).toEqual([256, 43]);
   });
 
   it('puts at most 128 KB into a request, unless a single command is larger', () => {
     const client = createClientWithSession({ commandBytesMax: 256 * 1024 });
-    client.propose();
-    for (const size of [64, 64, 1, 200, 1]) client.propose(new Uint8Array(size * 1024));
+    client.write();
+    for (const size of [64, 64, 1, 200, 1]) client.write(new Uint8Array(size * 1024));
     expect(following(client)).toEqual([[64, 64], [1], [200], [1]]);
   });
 
   it('accepts partial replies and keeps a request in flight until every command has a result', () => {
     const client = createClientWithSession();
-    for (let i = 0; i < 3; i++) client.propose();
+    for (let i = 0; i < 3; i++) client.write();
     for (const from of ['r0', 'r1'])
       client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
     const receive = (at: number): unknown =>
@@ -171,7 +170,7 @@ describe('a PBFT client that builds requests', () => {
       [firstRequestNumberOffset + 3, encodeAnswer({ kind: 'bad-command', why: 'so' })],
       [firstRequestNumberOffset + 4, Uint8Array.of(255)],
     ] as const) {
-      client.propose();
+      client.write();
       client.receiveReply('r0', number, answer);
       expect(getRequestOutcomes(client.receiveReply('r1', number, answer))).toEqual([
         [number - firstRequestNumberOffset - 1, 'bad-command'],
@@ -183,7 +182,7 @@ describe('a PBFT client that builds requests', () => {
 describe('a PBFT client that manages its session', () => {
   it('tries again to open a session if the replicas’ result contains no session', () => {
     const client = new TestClient();
-    client.propose();
+    client.write();
     client.receiveReply('r0', firstRequestNumberOffset + 1, encodeTestResult(1));
     const [again] = getSentRequests(
       client.receiveReply('r1', firstRequestNumberOffset + 1, encodeTestResult(1)),
@@ -201,12 +200,12 @@ describe('a PBFT client that manages its session', () => {
 
   it('opens a new session for the next command after an expiry, and restarts sequence numbers at 1', () => {
     const client = createClientWithSession();
-    client.propose();
+    client.write();
     const expired = encodeAnswer({ kind: 'session-expired' });
     client.receiveReply('r0', firstRequestNumberOffset + 3, expired);
     const effects = client.receiveReply('r1', firstRequestNumberOffset + 3, expired);
     expect([getRequestOutcomes(effects), getSentRequests(effects)]).toEqual([[[2, 'session-expired']], []]);
-    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual(['openSession']);
+    expect(getSessionSequenceNumbers(getSentRequests(client.write())[0]?.request)).toEqual(['openSession']);
     client.receiveReply('r0', firstRequestNumberOffset + 4, sessionOpenedResult);
     expect(
       getSessionSequenceNumbers(
@@ -230,13 +229,13 @@ describe('a PBFT client with read-only requests', () => {
     const client = new TestClient({ readOnlyOptimisation: true });
     expect(readsIn(client.read())).toEqual([firstRequestNumberOffset + 1]);
     expect(client.state).toMatchObject({ waiting: [], isOpening: false });
-    client.propose();
+    client.write();
     expect(readsIn(client.read())).toEqual([firstRequestNumberOffset + 2]);
   });
 
   it('keeps at most 64 read-only requests in flight', () => {
     const client = reader();
-    client.propose();
+    client.write();
     const numbers = Array.from({ length: 66 }, () => readsIn(client.read())).flat();
     expect(numbers).toHaveLength(64);
     // The remaining reads stay queued, and none of them is ordered yet.
@@ -255,13 +254,13 @@ describe('a PBFT client with read-only requests', () => {
   it('acknowledges earlier command results even while a read-only request is pending', () => {
     const client = reader();
     client.read();
-    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual([[1, 2, 2]]);
+    expect(getSessionSequenceNumbers(getSentRequests(client.write())[0]?.request)).toEqual([[1, 2, 2]]);
   });
 
   it('does not confuse replies to a command with replies to a read that has the same number', () => {
     const client = reader();
     for (let i = 0; i < 3; i++) client.read();
-    client.propose();
+    client.write();
     const replicas = ['r0', 'r1', 'r2'];
     expect(
       getRequestOutcomes(
@@ -310,7 +309,7 @@ describe('a PBFT client with read-only requests', () => {
 describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
   it('resends a request under a new number only after f + 1 replicas have answered it', () => {
     const client = createClientWithSession({ readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 });
-    for (let i = 0; i < 3; i++) client.propose();
+    for (let i = 0; i < 3; i++) client.write();
     for (const from of ['r0', 'r1', 'r2'])
       client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
     for (const from of ['r0', 'r1'])
@@ -329,7 +328,7 @@ describe('a PBFT client that needs a quorum of replies but gets fewer', () => {
       { readOnlyOptimisation: true, retryMinMs: 100, retryMaxMs: 100 },
       { replicaIds: seven },
     );
-    for (let i = 0; i < 3; i++) client.propose();
+    for (let i = 0; i < 3; i++) client.write();
     for (const from of seven) client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
     for (const from of seven)
       client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(9), { at: 1 });

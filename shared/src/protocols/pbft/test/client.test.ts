@@ -15,7 +15,7 @@ import {
 describe('PBFT client (section 4.1)', () => {
   it('sends no request until its restart counter is on disk', () => {
     const client = new TestClient();
-    const sends = client.propose().filter((effect) => effect.type === 'send');
+    const sends = client.write().filter((effect) => effect.type === 'send');
     expect(sends).toMatchObject([
       {
         to: 'r0',
@@ -41,21 +41,21 @@ describe('PBFT client (section 4.1)', () => {
 
   it('opens a session when given an empty operation', () => {
     const client = new TestClient();
-    const effects = client.propose(new Uint8Array());
+    const effects = client.write(new Uint8Array());
     expect(getSessionSequenceNumbers(getSentRequests(effects)[0]?.request)).toEqual(['openSession']);
     expect(effects).toContainEqual({ type: 'reply', request: 1, result: new Uint8Array() });
     client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
     client.receiveReply('r1', firstRequestNumberOffset + 1, sessionOpenedResult);
-    expect(getSentRequests(client.propose(new Uint8Array()))).toEqual([]);
-    expect(getSessionSequenceNumbers(getSentRequests(client.propose())[0]?.request)).toEqual([[1, 1, 1]]);
+    expect(getSentRequests(client.write(new Uint8Array()))).toEqual([]);
+    expect(getSessionSequenceNumbers(getSentRequests(client.write())[0]?.request)).toEqual([[1, 1, 1]]);
   });
 
   it('keeps opening a session for a later command after the first command times out', () => {
     const client = new TestClient({ requestTimeoutMs: 5_000 });
-    client.propose();
-    client.fireTimerAfter(4_000);
-    client.propose();
-    expect(getRequestOutcomes(client.fireTimerAfter(1_000))).toEqual([[1, 'timeout']]);
+    client.write();
+    client.fire('retry', 4_000);
+    client.write();
+    expect(getRequestOutcomes(client.fire('retry', 1_000))).toEqual([[1, 'timeout']]);
     client.receiveReply('r0', firstRequestNumberOffset + 1, sessionOpenedResult);
     expect(
       getSessionSequenceNumbers(
@@ -69,12 +69,12 @@ describe('PBFT client (section 4.1)', () => {
     const client = new TestClient({}, { incarnation: 6 });
     const ops = [{ kind: 'set', key: 'incarnation', value: 7 }];
     expect(client.startEffects).toEqual([{ type: 'persist', write: 1, ops }]);
-    expect(getSentRequests(client.propose())[0]?.request.body.number).toBe(7 * firstRequestNumberOffset + 1);
+    expect(getSentRequests(client.write())[0]?.request.body.number).toBe(7 * firstRequestNumberOffset + 1);
   });
 
   it('accepts f + 1 matching replies from distinct replicas, and does not count repeats', () => {
     const client = createClientWithSession();
-    client.propose();
+    client.write();
     for (let i = 0; i < 5; i++)
       expect(
         getRequestOutcomes(client.receiveReply('r3', firstRequestNumberOffset + 3, encodeTestResult(9))),
@@ -95,7 +95,7 @@ describe('PBFT client (section 4.1)', () => {
 
   it('accepts a result of tentative execution (before the commit) only if a quorum of replicas returns it', () => {
     const client = createClientWithSession();
-    client.propose();
+    client.write();
     expect(
       getRequestOutcomes(
         client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), { tentative: true }),
@@ -113,7 +113,7 @@ describe('PBFT client (section 4.1)', () => {
 
   it('counts tentative replies together only if they come from the same view', () => {
     const client = createClientWithSession();
-    client.propose();
+    client.write();
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7), {
       tentative: true,
       view: 0,
@@ -142,40 +142,38 @@ describe('PBFT client (section 4.1)', () => {
 
   it('retransmits the same request to all replicas with increasing delays', () => {
     const client = createClientWithSession({ retryMinMs: 100, retryMaxMs: 300 });
-    const [first] = getSentRequests(client.propose());
+    const [first] = getSentRequests(client.write());
     expect(first?.to).toBe('r0');
-    const again = getSentRequests(client.fireTimerAfter(100));
+    const again = getSentRequests(client.fire('retry', 100));
     expect(again.map(({ to }) => to)).toEqual(testReplicaIds);
     expect(again.every(({ request }) => request === first?.request)).toBe(true);
-    expect(getSentRequests(client.fireTimerAfter(150))).toEqual([]);
-    expect(getSentRequests(client.fireTimerAfter(50))).toHaveLength(4);
+    expect(getSentRequests(client.fire('retry', 150))).toEqual([]);
+    expect(getSentRequests(client.fire('retry', 50))).toHaveLength(4);
   });
 
   it('switches to a new primary only when f + 1 replicas report its view', () => {
     const client = createClientWithSession();
     client.receiveReply('r3', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 7 });
-    expect(getSentRequests(client.propose())[0]?.to).toBe('r0');
+    expect(getSentRequests(client.write())[0]?.to).toBe('r0');
     for (const from of ['r0', 'r1'])
       client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
     client.receiveReply('r2', firstRequestNumberOffset + 99, encodeTestResult(0), { view: 2 });
-    expect(getSentRequests(client.propose())[0]?.to).toBe('r2');
+    expect(getSentRequests(client.write())[0]?.to).toBe('r2');
   });
 
   it('sends to all replicas immediately when the link to the primary goes down', () => {
     const client = createClientWithSession();
-    client.propose();
-    expect(
-      getSentRequests(client.step({ type: 'peerDown', now: client.nowMs, peer: 'r0' })).map(({ to }) => to),
-    ).toEqual(testReplicaIds);
+    client.write();
+    expect(getSentRequests(client.peerDown('r0')).map(({ to }) => to)).toEqual(testReplicaIds);
     for (const from of ['r1', 'r2'])
       client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
-    expect(getSentRequests(client.propose()).map(({ to }) => to)).toEqual(testReplicaIds);
+    expect(getSentRequests(client.write()).map(({ to }) => to)).toEqual(testReplicaIds);
   });
 
   it('keeps one request in flight and combines later commands into one signed request', () => {
     const client = createClientWithSession();
-    expect(getSentRequests(client.propose())).toHaveLength(1);
-    for (let i = 0; i < 3; i++) expect(getSentRequests(client.propose())).toEqual([]);
+    expect(getSentRequests(client.write())).toHaveLength(1);
+    for (let i = 0; i < 3; i++) expect(getSentRequests(client.write())).toEqual([]);
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(1));
     const [next, ...more] = getSentRequests(
       client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(1)),
@@ -192,17 +190,17 @@ describe('PBFT client (section 4.1)', () => {
 
   it('fails a command with `timeout` after its deadline', () => {
     const client = createClientWithSession({ requestTimeoutMs: 5_000 });
-    client.propose();
-    expect(getRequestOutcomes(client.fireTimerAfter(5_000))).toEqual([[2, 'timeout']]);
+    client.write();
+    expect(getRequestOutcomes(client.fire('retry', 5_000))).toEqual([[2, 'timeout']]);
     expect(client.state.inFlight).toEqual([]);
   });
 
   it('fails the commands already sent when the session expires, and opens a new session', () => {
     const client = createClientWithSession();
-    for (let i = 0; i < 3; i++) client.propose();
+    for (let i = 0; i < 3; i++) client.write();
     for (const from of ['r0', 'r1'])
       client.receiveReply(from, firstRequestNumberOffset + 3, encodeTestResult(1));
-    client.propose();
+    client.write();
     const expired = encodeAnswer({ kind: 'session-expired' });
     client.receiveReply('r0', firstRequestNumberOffset + 4, expired);
     const effects = client.receiveReply('r1', firstRequestNumberOffset + 4, expired);
@@ -216,20 +214,20 @@ describe('PBFT client (section 4.1)', () => {
 
   it('stops counting a command as pending once it is answered, even if its request is incomplete', () => {
     const client = new TestClient({ clientRequestsMax: 2 });
-    client.propose();
-    client.propose();
+    client.write();
+    client.write();
     for (const from of ['r0', 'r1'])
       client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
     for (const from of ['r0', 'r1'])
       client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
-    expect(getRequestOutcomes(client.propose())).toEqual([]);
-    expect(getRequestOutcomes(client.propose())).toEqual([[4, 'busy']]);
+    expect(getRequestOutcomes(client.write())).toEqual([]);
+    expect(getRequestOutcomes(client.write())).toEqual([[4, 'busy']]);
   });
 
   it('applies its pending limit separately to ordinary commands and to session expiry commands', () => {
     const client = createClientWithSession({ clientRequestsMax: 1 });
     const claim = encodeSessionExpiryClaim({ session: 7, lastUse: 9 });
-    const effects = [client.propose(), client.propose(claim), client.propose(claim), client.propose()];
+    const effects = [client.write(), client.write(claim), client.write(claim), client.write()];
     expect(getRequestOutcomes(effects.flat())).toEqual([
       [4, 'busy'],
       [5, 'busy'],
@@ -243,9 +241,9 @@ describe('PBFT client (section 4.1)', () => {
         client.step({ type: 'propose', now: 1_000, request: 9, operation: new Uint8Array(1_025) }),
       ),
     ).toEqual([[9, 'too-large']]);
-    expect(getRequestOutcomes(client.propose(new Uint8Array(1_024)))).toEqual([]);
-    expect(getRequestOutcomes(client.propose())).toEqual([]);
-    expect(getRequestOutcomes(client.propose())).toEqual([[3, 'busy']]);
+    expect(getRequestOutcomes(client.write(new Uint8Array(1_024)))).toEqual([]);
+    expect(getRequestOutcomes(client.write())).toEqual([]);
+    expect(getRequestOutcomes(client.write())).toEqual([[3, 'busy']]);
     expect(
       getRequestOutcomes(
         client.step({
@@ -284,7 +282,7 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
 
   it('completes a read-only request even if the session expires meanwhile', () => {
     const client = reader();
-    client.propose();
+    client.write();
     client.read();
     const expired = encodeAnswer({ kind: 'session-expired' });
     for (const replica of ['r0', 'r1', 'r2'])
@@ -299,13 +297,13 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
   it('sends a read through consensus when it gets no quorum of matching replies in time', () => {
     const client = reader();
     client.read();
-    const [ordered] = getSentRequests(client.fireTimerAfter(100));
+    const [ordered] = getSentRequests(client.fire('retry', 100));
     expect(getSessionSequenceNumbers(ordered?.request)).toEqual([[1, 2, 2]]);
   });
 
   it('requires a quorum of replies for writes as well', () => {
     const client = reader();
-    client.propose();
+    client.write();
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
     expect(
       getRequestOutcomes(client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7))),
@@ -317,12 +315,12 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
 
   it('resends a write under a new request number when only f + 1 replicas have answered', () => {
     const client = reader();
-    client.propose();
+    client.write();
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
-    const again = getSentRequests(client.fireTimerAfter(100));
+    const again = getSentRequests(client.fire('retry', 100));
     client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(7));
-    expect(getSentRequests(client.fireTimerAfter(200))[0]?.request).toBe(again[0]?.request);
-    const renewed = getSentRequests(client.fireTimerAfter(400));
+    expect(getSentRequests(client.fire('retry', 200))[0]?.request).toBe(again[0]?.request);
+    const renewed = getSentRequests(client.fire('retry', 400));
     expect(renewed.map(({ to, request }) => [to, request.body.number])).toEqual(
       testReplicaIds.map((to) => [to, firstRequestNumberOffset + 4]),
     );
@@ -337,11 +335,11 @@ describe('a client with the read-only optimisation (section 5.1.3)', () => {
 
   it('does not resend a write under a new number while fewer than f + 1 replies match', () => {
     const client = reader();
-    client.propose();
+    client.write();
     client.receiveReply('r0', firstRequestNumberOffset + 3, encodeTestResult(7));
     client.receiveReply('r1', firstRequestNumberOffset + 3, encodeTestResult(8));
     const numbers = [100, 200, 400, 800].map(
-      (ms) => getSentRequests(client.fireTimerAfter(ms))[0]?.request.body.number,
+      (ms) => getSentRequests(client.fire('retry', ms))[0]?.request.body.number,
     );
     expect(numbers).toEqual([
       firstRequestNumberOffset + 3,

@@ -1,4 +1,4 @@
-export * from './group.js';
+export * from './client.js';
+export * from './cluster.js';
 export * from './message-builders.js';
-export * from './test-client.js';
 export * from './transcript.js';

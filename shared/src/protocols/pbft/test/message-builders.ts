@@ -15,7 +15,7 @@ import { computeNewViewContents } from '../new-view.js';
 import { initialCheckpoint } from '../state.js';
 
 /**
- * Builds a statement from any signer. `TestReplicaGroup` does not verify signatures, so it counts as validly
+ * Builds a statement from any signer. `PbftCluster` does not verify signatures, so it counts as validly
  * signed.
  */
 export function makeSignedStatement<Body>(signer: NodeId, statement: string, body: Body): Signed<Body> {

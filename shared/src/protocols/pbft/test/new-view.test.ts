@@ -3,19 +3,19 @@ import { nullRequestDigest } from '../digests.js';
 import type { Batch, PbftMessage, SignedViewChange } from '../messages.js';
 import { computeNewViewContents } from '../new-view.js';
 import {
-  type InFlightMessage,
   makeCertificate,
   makeNewView,
   makeProposal,
   makeRequest,
   makeViewChange,
-  TestReplicaGroup,
+  PbftCluster,
+  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
 const isOf =
   (...types: readonly PbftMessage['type'][]) =>
-  ({ message }: InFlightMessage): boolean =>
+  ({ message }: PbftFlight): boolean =>
     types.includes(message.type);
 
 describe('a replica that sends or receives a NEW-VIEW', () => {
@@ -43,8 +43,8 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
    * Creates a group in which r1, the primary of view 1, is Byzantine, and r2 has received a quorum of view
    * changes.
    */
-  const withByzantinePrimary = (): { group: TestReplicaGroup; viewChanges: readonly SignedViewChange[] } => {
-    const group = new TestReplicaGroup();
+  const withByzantinePrimary = (): { group: PbftCluster; viewChanges: readonly SignedViewChange[] } => {
+    const group = new PbftCluster();
     group.markByzantine('r1');
     const viewChanges = [
       makeViewChange('r0', 1),
@@ -62,7 +62,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('persists a previously accepted batch again in the new view before counting its own vote', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r1');
     const { prePrepare } = prepared;
     group.sendFrom('r0', { type: 'prePrepare', prePrepare, batch: a ?? [] }, 'r2');
@@ -127,13 +127,13 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('persists the NEW-VIEW before sending it, and keeps the same one after a restart', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.crash('r0');
     group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     for (let i = 0; i < 10 && !group.state('r1').isActive; i++) {
       for (const id of ['r2', 'r3']) group.flush(id);
-      for (const flight of group.flights.splice(0)) if (flight.to === 'r1') group.deliver(flight);
+      for (const flight of group.inFlight.splice(0)) if (flight.to === 'r1') group.deliver(flight);
     }
     expect(group.state('r1').isActive).toBe(true);
     expect(group.inFlightOfType('newView')).toEqual([]);
@@ -141,7 +141,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     const [sent] = group.inFlightOfType('newView');
     expect(sent?.to).toBe('r0');
     group.crash('r1');
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.restart('r1');
     expect(group.state('r1').newViewRecord?.newView).toEqual(
       sent?.message.type === 'newView' ? sent.message.newView : null,
@@ -160,7 +160,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
     expect(group.inFlightOfType('prepare')).toEqual([]);
     group.sendFrom('r3', { type: 'batch', batch: a ?? [] }, 'r2');
     group.flush('r2');
-    expect(group.flights.filter(isOf('prepare')).map(({ from }) => from)).toEqual(['r2', 'r2', 'r2']);
+    expect(group.inFlight.filter(isOf('prepare')).map(({ from }) => from)).toEqual(['r2', 'r2', 'r2']);
   });
 
   it('rejects a NEW-VIEW with a duplicate view change or with pre-prepares signed by another replica', () => {
@@ -177,7 +177,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('stays in the current view after rejecting a NEW-VIEW for a later view', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r2');
     const viewChanges = ['r0', 'r2', 'r1'].map((signer) => makeViewChange(signer, 2));
     group.state('r3').viewChanges['r0'] = { latest: makeViewChange('r0', 2), earlier: null };
@@ -206,13 +206,13 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('includes exactly a quorum of VIEW-CHANGE messages in a NEW-VIEW, starting with its own', () => {
-    const group = new TestReplicaGroup(6);
+    const group = new PbftCluster(6);
     const others = ['r2', 'r3', 'r4', 'r5'];
     group.sendRequest('client', ...group.ids);
     for (const id of others) group.fire(id, 'view');
     group.flush();
     const toPrimary = group.inFlightOfType('viewChange').filter(({ to }) => to === 'r1');
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     // The primary joins at the second VIEW-CHANGE, and starts the view once it has a quorum of four.
     const signersOfNewView = toPrimary.map((flight) => {
       group.deliver(flight);
@@ -222,7 +222,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('uses a replica’s earlier VIEW-CHANGE even if that replica has since moved to a later view', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     for (const [signer, view] of [
       ['r3', 1],
       ['r3', 5],
@@ -251,7 +251,7 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('ignores a NEW-VIEW’s pre-prepares below the replica’s own stable checkpoint', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0');
     for (const id of ['r0', 'r1', 'r3']) group.markByzantine(id);
     const first = makeCertificate('r0', ['r2', 'r3'], makeProposal(0, 1, [makeRequest('client', 1)]));
@@ -262,9 +262,9 @@ describe('a replica that sends or receives a NEW-VIEW', () => {
   });
 
   it('forwards at most 64 pending requests to the new primary', () => {
-    const group = new TestReplicaGroup(4, { pipelineMax: 1 });
+    const group = new PbftCluster(4, { pipelineMax: 1 });
     for (let i = 0; i < 70; i++) group.sendRequest(`c${i}`, 'r2');
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.markByzantine('r1');
     const viewChanges = [
       makeViewChange('r0', 1),

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { computeBatchDigest } from '../digests.js';
 import { getSlotPhase } from '../slots.js';
-import { makePrePrepare, makePrepare, makeProposal, makeRequest, TestReplicaGroup } from './index.js';
+import { makePrePrepare, makePrepare, makeProposal, makeRequest, PbftCluster } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
-const digestAt = (group: TestReplicaGroup, id: string, sequence = 1): string | undefined =>
+const digestAt = (group: PbftCluster, id: string, sequence = 1): string | undefined =>
   group.state(id).slots[sequence]?.accepted?.body.digest;
 
 describe('normal-case operation (section 4.2)', () => {
   it('a request is ordered in three phases, after which every replica executes it and replies', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     expect(group.executed()).toEqual([1, 1, 1, 1]);
@@ -17,11 +17,11 @@ describe('normal-case operation (section 4.2)', () => {
       expect.arrayContaining(all.map((id) => [id, 'client'])),
     );
     expect(group.replies.every(({ message }) => message.number === asked.body.number)).toBe(true);
-    expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
+    expect(new Set(all.map((id) => group.node(id).store.digest())).size).toBe(1);
   });
 
   it('the primary persists a PRE-PREPARE before sending it, so that it cannot contradict itself after a restart', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const first = group.sendRequest('a', 'r0');
     expect(group.inFlightOfType('prePrepare')).toEqual([]);
     group.flush('r0');
@@ -36,7 +36,7 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it('the primary may reuse a sequence number whose PRE-PREPARE was not persisted before a crash', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('a', 'r0');
     group.crash('r0');
     group.restart('r0');
@@ -47,7 +47,7 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it('a backup sends PREPARE only after the pre-prepare is durable, and COMMIT only after the certificate is durable', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r0');
     group.sendFrom('r0', makePrePrepare('r0', 0, 1, [makeRequest('a', 1)]), 'r1', 'r2', 'r3');
     expect(group.inFlightOfType('prepare')).toEqual([]);
@@ -61,7 +61,7 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it('a replica builds no prepared certificate until the pre-prepare is on its disk, even with enough prepares', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
     const batch = [makeRequest('a', 1)];
     group.sendFrom('r0', makePrePrepare('r0', 0, 1, batch), 'r1');
@@ -77,7 +77,7 @@ describe('normal-case operation (section 4.2)', () => {
     ['is executed once the local certificate is durable', false, 1],
     ['is not executed if the replica has left the view meanwhile', true, 0],
   ])('a batch with commits from all other replicas %s', (_when, isLeft, executed) => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     for (const id of ['r0', 'r2', 'r3']) group.markByzantine(id);
     const batch = [makeRequest('a', 1)];
     const body = makeProposal(0, 1, batch);
@@ -94,14 +94,14 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it('a replica accepts prepares and commits that arrive before their pre-prepare', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('a', 'r0');
     group.flush();
     const late = group.inFlightOfType('prePrepare').filter(({ to }) => to === 'r3');
-    group.flights.splice(
+    group.inFlight.splice(
       0,
-      group.flights.length,
-      ...group.flights.filter(({ to, message }) => to !== 'r3' || message.type !== 'prePrepare'),
+      group.inFlight.length,
+      ...group.inFlight.filter(({ to, message }) => to !== 'r3' || message.type !== 'prePrepare'),
     );
     group.settle();
     expect(group.executed()).toEqual([1, 1, 1, 0]);
@@ -112,7 +112,7 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it('a replica executes batches in sequence number order even if a later one commits first', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('a', 'r0');
     group.sendRequest('b', 'r0');
     const isFirst = (body: { sequence: number }): boolean => body.sequence === 1;
@@ -124,7 +124,7 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it('the primary collects new requests into one batch while its pipeline of uncommitted batches is full', () => {
-    const group = new TestReplicaGroup(4, { requestsPerBatchMax: 3, pipelineMax: 1 });
+    const group = new PbftCluster(4, { requestsPerBatchMax: 3, pipelineMax: 1 });
     for (const client of ['a', 'b', 'c', 'd', 'e']) group.sendRequest(client, 'r0');
     group.settle();
     expect(group.state('r1').slots[1]?.batch).toHaveLength(1);
@@ -134,7 +134,7 @@ describe('normal-case operation (section 4.2)', () => {
   });
 
   it.each([5, 6, 7, 10])('a group of %i replicas makes progress only while a quorum is running', (count) => {
-    const group = new TestReplicaGroup(count);
+    const group = new PbftCluster(count);
     const { quorum } = group.state('r0').group;
     for (const id of group.ids.slice(quorum)) group.crash(id);
     group.orderRequests(2, 'r0');
@@ -147,8 +147,8 @@ describe('normal-case operation (section 4.2)', () => {
 
 describe('a Byzantine replica', () => {
   const batch = [makeRequest('a', 1)];
-  const setUp = (): TestReplicaGroup => {
-    const group = new TestReplicaGroup();
+  const setUp = (): PbftCluster => {
+    const group = new PbftCluster();
     group.markByzantine('r0');
     return group;
   };

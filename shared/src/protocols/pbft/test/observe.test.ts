@@ -4,23 +4,18 @@ import { pbftClient } from '../client/client.js';
 import type { PbftMessage } from '../messages.js';
 import { getLeadershipStatus, summarizePbftState } from '../observe.js';
 import { viewTimerName } from '../step.js';
-import {
-  createClientWithSession,
-  encodeTestResult,
-  type InFlightMessage,
-  TestReplicaGroup,
-} from './index.js';
+import { createClientWithSession, encodeTestResult, PbftCluster, type PbftFlight } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const only =
   (...types: readonly PbftMessage['type'][]) =>
-  ({ message }: InFlightMessage): boolean =>
+  ({ message }: PbftFlight): boolean =>
     types.includes(message.type);
 
 it('a client’s state summary includes its presumed primary and its pending operations', () => {
   const client = createClientWithSession({ readOnlyOptimisation: true });
   client.read();
-  for (let i = 0; i < 3; i++) client.propose();
+  for (let i = 0; i < 3; i++) client.write();
   for (const from of ['r0', 'r1']) client.receiveReply(from, 0, encodeTestResult(0), { view: 5 });
   expect(pbftClient.observe(client.state)).toMatchObject({
     role: 'client',
@@ -33,7 +28,7 @@ it('a client’s state summary includes its presumed primary and its pending ope
 
 describe('a replica’s state summary for the UI', () => {
   it('counts the pre-prepare as one of the prepares for a sequence number', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0', only('prePrepare'));
     expect(summarizePbftState(group.state('r1')).slots).toMatchObject({
       low: 0,
@@ -45,12 +40,12 @@ describe('a replica’s state summary for the UI', () => {
   });
 
   it('shows the number of commits for a sequence number and whether it was executed', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
     expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
       { phase: 'prepared', prepares: 4, commits: 1 },
     ]);
-    const undisturbed = new TestReplicaGroup();
+    const undisturbed = new PbftCluster();
     undisturbed.orderRequests(1, 'r0');
     expect(summarizePbftState(undisturbed.state('r1')).slots).toMatchObject({
       executed: 1,
@@ -59,7 +54,7 @@ describe('a replica’s state summary for the UI', () => {
   });
 
   it('marks a batch that was executed before committing as tentative', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     group.orderRequests(1, 'r0', only('prePrepare', 'prepare'));
     expect(summarizePbftState(group.state('r1')).slots?.shown).toMatchObject([
       { phase: 'tentative', commits: 1 },
@@ -67,7 +62,7 @@ describe('a replica’s state summary for the UI', () => {
   });
 
   it('shows the prepared batches and the VIEW-CHANGE votes during a view change', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', ...all);
     group.settle(only('prePrepare', 'prepare'));
     group.fire('r1', viewTimerName);
@@ -80,13 +75,13 @@ describe('a replica’s state summary for the UI', () => {
   });
 
   it('reports the role, view and primary of each replica', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     expect(getLeadershipStatus(group.state('r0'))).toEqual({ role: 'primary', epoch: 0, leader: 'r0' });
     expect(getLeadershipStatus(group.state('r1'))).toEqual({ role: 'backup', epoch: 0, leader: 'r0' });
   });
 
   it('shows only sequence numbers above the stable checkpoint', () => {
-    const group = new TestReplicaGroup(4, { checkpointInterval: 2, window: 4 });
+    const group = new PbftCluster(4, { checkpointInterval: 2, window: 4 });
     group.orderRequests(3, 'r0');
     expect(summarizePbftState(group.state('r1')).slots).toMatchObject({
       low: 2,
@@ -96,7 +91,7 @@ describe('a replica’s state summary for the UI', () => {
   });
 
   it('shows a limited range of sequence numbers that includes the first unexecuted one', () => {
-    const group = new TestReplicaGroup(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
+    const group = new PbftCluster(4, { pipelineMax: 64, window: 64, checkpointInterval: 32 });
     for (let i = 0; i < 40; i++) group.sendRequest(`client ${i}`, 'r0');
     group.settle(() => false);
     const { slots } = summarizePbftState(group.state('r0'));

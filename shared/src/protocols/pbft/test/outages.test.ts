@@ -1,25 +1,25 @@
 import { describe, expect, it } from 'vitest';
 import { computeBatchDigest } from '../digests.js';
 import {
-  type InFlightMessage,
   makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
-  TestReplicaGroup,
+  PbftCluster,
+  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
-const views = (group: TestReplicaGroup, ids = group.ids): readonly (readonly [number, boolean])[] =>
+const views = (group: PbftCluster, ids = group.ids): readonly (readonly [number, boolean])[] =>
   ids.map((id) => [group.state(id).view, group.state(id).isActive]);
 const without =
   (...ids: readonly string[]) =>
-  ({ from, to }: InFlightMessage): boolean =>
+  ({ from, to }: PbftFlight): boolean =>
     !ids.includes(from) && !ids.includes(to);
 
 describe('recovery from crashes and message loss', () => {
   it('a view change stalls with two of four replicas running, and completes once a third restarts', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0');
     group.crash('r0');
     group.crash('r1');
@@ -37,7 +37,7 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('the primary retransmits a NEW-VIEW that no backup received', () => {
-    const group = new TestReplicaGroup(4, { viewTimeoutMs: 5_000 });
+    const group = new PbftCluster(4, { viewTimeoutMs: 5_000 });
     group.crash('r0');
     group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
@@ -53,7 +53,7 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('the group makes progress under a new primary that lacks the checkpoint from which its view starts', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(5, 'r0', without('r1'));
     expect(group.state('r1').executed).toBe(0);
     group.crash('r0');
@@ -62,11 +62,11 @@ describe('recovery from crashes and message loss', () => {
     group.advanceTime(5_000);
     expect(views(group, backups)).toEqual(backups.map(() => [1, true]));
     expect(backups.map((id) => group.state(id).waiting)).toEqual([[], [], []]);
-    expect(new Set(backups.map((id) => group.store(id).digest())).size).toBe(1);
+    expect(new Set(backups.map((id) => group.node(id).store.digest())).size).toBe(1);
   });
 
   it('a new primary can propose batches before its own state transfer completes', () => {
-    const group = new TestReplicaGroup(4, { pipelineMax: 2 });
+    const group = new PbftCluster(4, { pipelineMax: 2 });
     group.orderRequests(5, 'r0', without('r1'));
     group.crash('r0');
     group.sendRequest('client', ...backups);
@@ -78,7 +78,7 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('a replica that missed two view changes joins the current view', () => {
-    const group = new TestReplicaGroup(7);
+    const group = new PbftCluster(7);
     const others = group.ids.slice(0, 6);
     for (const view of [1, 2]) {
       group.sendRequest('client', ...others);
@@ -93,7 +93,7 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('checkpoints become stable both before and after a view change', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0');
     group.crash('r0');
     group.sendRequest('client', ...backups);
@@ -106,9 +106,9 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('a replica recovers batches that were above its high watermark once the watermark advances', () => {
-    const group = new TestReplicaGroup(4, { pipelineMax: 16 });
+    const group = new PbftCluster(4, { pipelineMax: 16 });
     // r3 misses the other replicas' checkpoints, so its window ends at 8 while theirs ends at 12.
-    const toAll = ({ to, message }: InFlightMessage): boolean => to !== 'r3' || message.type !== 'checkpoint';
+    const toAll = ({ to, message }: PbftFlight): boolean => to !== 'r3' || message.type !== 'checkpoint';
     group.orderRequests(9, 'r0', toAll);
     expect([group.state('r3').stable.sequence, group.state('r3').slots[9]]).toEqual([0, undefined]);
     group.advanceTime(1_000);
@@ -117,7 +117,7 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('a replica recovers all the messages it missed by reporting its progress once', () => {
-    const group = new TestReplicaGroup(4, { checkpointInterval: 64, window: 128 });
+    const group = new PbftCluster(4, { checkpointInterval: 64, window: 128 });
     group.orderRequests(50, 'r0', without('r3'));
     expect(group.executed()).toEqual([50, 50, 50, 0]);
     // An idle replica sends its status only every eighth tick.
@@ -126,7 +126,7 @@ describe('recovery from crashes and message loss', () => {
   });
 
   it('a request that only one backup received is ordered, even if the client never retransmits', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', 'r2');
     group.settle(({ message }) => message.type !== 'request');
     expect(group.executed()).toEqual([0, 0, 0, 0]);
@@ -137,7 +137,7 @@ describe('recovery from crashes and message loss', () => {
 });
 
 it('a replica builds no prepared certificate from prepares without a pre-prepare', () => {
-  const group = new TestReplicaGroup();
+  const group = new PbftCluster();
   group.markByzantine('r0');
   group.markByzantine('r2');
   group.markByzantine('r3');

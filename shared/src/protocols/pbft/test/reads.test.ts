@@ -2,21 +2,21 @@ import { describe, expect, it } from 'vitest';
 import { encodeEnvelope, encodeOperation } from '../../../store/index.js';
 import { parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
-import { TestReplicaGroup } from './index.js';
+import { PbftCluster } from './index.js';
 
 const read = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) } as const;
-const readers = (group: TestReplicaGroup): readonly string[] => group.reads.map(({ from }) => from);
+const readers = (group: PbftCluster): readonly string[] => group.readReplies.map(({ from }) => from);
 
 describe('read-only requests (section 5.1.3)', () => {
   it('every replica answers a read from its own store', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
     group.orderRequests(2, 'r0');
     group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual(group.ids);
   });
 
   it('a replica ignores a read that uses another client’s session', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
     const envelope = {
       client: 'other',
       session: 1,
@@ -29,7 +29,7 @@ describe('read-only requests (section 5.1.3)', () => {
   });
 
   it('a restarted replica ignores reads until its store has caught up', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
     group.orderRequests(2, 'r0');
     group.crash('r1');
     group.restart('r1');
@@ -41,7 +41,7 @@ describe('read-only requests (section 5.1.3)', () => {
   });
 
   it('a replica ignores reads after a view change rolls back a write that it had already answered', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true, tentativeExecution: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true, tentativeExecution: true });
     const asked = group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');
     expect(group.replies.map(({ message }) => message.tentative)).toEqual([true, true, true, true]);
@@ -81,7 +81,7 @@ describe('read-only requests (section 5.1.3)', () => {
   });
 
   it('a replica drops reads when 1,024 are already pending', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
     const { reads } = group.state('r1');
     for (let query = -1_023; query < 0; query++) reads.push({ query, client: `c${query}`, number: 1 });
     group.sendFrom('a', read, 'r1');
@@ -93,7 +93,7 @@ describe('read-only requests (section 5.1.3)', () => {
   });
 
   it('a replica ignores reads while a snapshot is being installed', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
     group.orderRequests(4, 'r0', ({ from, to }) => from !== 'r3' && to !== 'r3');
     group.sendFrom('r3', { type: 'fetch', sequence: 4 }, 'r0');
     for (const flight of group.inFlightOfType('state')) group.deliver(flight);
@@ -105,7 +105,7 @@ describe('read-only requests (section 5.1.3)', () => {
   });
 
   it('a replica ignores read-only requests when the read-only optimisation is off', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0');
     group.sendFrom('client', read, ...group.ids);
     expect(readers(group)).toEqual([]);

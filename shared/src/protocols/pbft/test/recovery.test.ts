@@ -4,13 +4,13 @@ import { parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
 import {
-  type InFlightMessage,
   makeCertificate,
   makePrePrepare,
   makeProposal,
   makeRequest,
   makeSignedStatement,
-  TestReplicaGroup,
+  PbftCluster,
+  type PbftFlight,
 } from './index.js';
 
 /** Extracts the state on which a replica's votes depend. A restart must not change it. */
@@ -25,7 +25,7 @@ function durableStateOf({ view, isActive, newViewRecord, stable, slots, snapshot
   return { view, isActive, newViewRecord, stable, places, snapshot };
 }
 
-function restart(group: TestReplicaGroup, id: string): PbftState {
+function restart(group: PbftCluster, id: string): PbftState {
   group.flush(id);
   group.crash(id);
   group.restart(id);
@@ -34,7 +34,7 @@ function restart(group: TestReplicaGroup, id: string): PbftState {
 
 describe('a restarted replica', () => {
   it.each(['r0', 'r2'])('restores the votes that %s had sent', (id) => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(5, 'r0');
     group.orderRequests(1, 'r0', ({ message }) => message.type !== 'commit');
     group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare');
@@ -50,7 +50,7 @@ describe('a restarted replica', () => {
   });
 
   it('restores the current view, including proposals whose batches it had not received', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     // r2 never receives the first batch, which prepares at r3.
     group.sendRequest('client', 'r0');
     group.settle(
@@ -72,7 +72,7 @@ describe('a restarted replica', () => {
   });
 
   it('restores the NEW-VIEW’s batches and continues after the last sequence number that it assigned', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const backups = ['r1', 'r2', 'r3'];
     // The first request prepares. The others reach only r1 and are never seen again.
     group.sendRequest('client', 'r0');
@@ -96,13 +96,13 @@ describe('a restarted replica', () => {
   });
 
   it('restores its state for every sequence number between the watermarks', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(8, 'r0', ({ message }) => message.type !== 'checkpoint');
     expect(Object.keys(restart(group, 'r1').slots)).toHaveLength(8);
   });
 
   it('resumes a view change that was in progress', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0');
     group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
@@ -112,7 +112,7 @@ describe('a restarted replica', () => {
   });
 
   it('ignores data on disk for sequence numbers before the last stable checkpoint', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(9, 'r0');
     const state = restart(group, 'r1');
     expect(Object.keys(state.slots)).toEqual(['9']);
@@ -121,8 +121,8 @@ describe('a restarted replica', () => {
   });
 
   it('starts a state transfer if it is behind its stable checkpoint', () => {
-    const group = new TestReplicaGroup();
-    group.orderRequests(4, 'r0', ({ from, to }: InFlightMessage) => from !== 'r3' && to !== 'r3');
+    const group = new PbftCluster();
+    group.orderRequests(4, 'r0', ({ from, to }: PbftFlight) => from !== 'r3' && to !== 'r3');
     group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
     for (let i = 0; i < 3; i++) group.fire('r3', 'status');
     expect(restart(group, 'r3')).toMatchObject({

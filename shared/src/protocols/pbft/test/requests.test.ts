@@ -5,13 +5,13 @@ import { maxReplyBytes, maxTrackedClients, type PbftMessage, type Request } from
 import { type PbftOptions, parseOptions } from '../options.js';
 import { pbftReplica } from '../replica.js';
 import type { PbftState } from '../state.js';
-import { formatEffectsCompactly, makePrePrepare, makeRequest, TestReplicaGroup } from './index.js';
+import { formatEffectsCompactly, makePrePrepare, makeRequest, PbftCluster } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 
 describe('a replica that handles client requests', () => {
   it('resends the cached reply for a repeated request without executing it again', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     group.sendFrom('client', { type: 'request', request: asked }, ...all);
@@ -21,7 +21,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('orders an executed request again when a backup has lost its cached reply', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     for (let i = 0; i < 3; i++) {
@@ -33,7 +33,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('does not order a replayed request that is older than its client’s latest', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const first = group.sendRequest('client', 'r0');
     group.settle();
     group.orderRequests(1, 'r0');
@@ -43,7 +43,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('does not start a view change over a request that is older than its client’s latest', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const first = group.sendRequest('client', 'r0');
     group.settle();
     group.orderRequests(3, 'r0');
@@ -59,7 +59,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('keeps only a limited number of pending requests per client, preferring the newest', () => {
-    const group = new TestReplicaGroup(4, { pipelineMax: 1 });
+    const group = new PbftCluster(4, { pipelineMax: 1 });
     for (let i = 0; i < 100; i++) group.sendRequest('flooder', 'r1');
     const numbers = group.state('r1').waiting.map(({ request }) => request.body.number);
     // The first request stays because the view timer is running for it.
@@ -72,7 +72,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('evicts a client’s lowest-numbered pending request regardless of arrival order', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asks = (...numbers: readonly number[]): readonly number[] => {
       for (const number of numbers)
         group.sendFrom('c', { type: 'request', request: makeRequest('c', number) }, 'r1');
@@ -85,16 +85,16 @@ describe('a replica that handles client requests', () => {
   });
 
   it('keeps other clients’ pending requests when one client’s request is executed', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendFrom('a', { type: 'request', request: makeRequest('a', 1) }, 'r1');
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.sendFrom('c', { type: 'request', request: makeRequest('c', 5) }, 'r0');
     group.settle();
     expect(group.state('r1').waiting.map((waiting) => waiting.request.signer)).toEqual(['a']);
   });
 
   it('distinguishes two clients’ requests with the same number after a view change', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const backups = ['r1', 'r2', 'r3'];
     group.sendFrom('a', { type: 'request', request: makeRequest('a', 1) }, 'r0');
     group.settle(({ message }) => message.type !== 'commit');
@@ -106,7 +106,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('does not let a client force a view change with requests that the primary dropped or considers stale', () => {
-    const group = new TestReplicaGroup(4, { pipelineMax: 1 });
+    const group = new PbftCluster(4, { pipelineMax: 1 });
     const asks = (first: number, count: number, ...to: readonly string[]): void => {
       for (let number = first; number < first + count; number++)
         group.sendFrom('byzantine', { type: 'request', request: makeRequest('byzantine', number) }, ...to);
@@ -128,7 +128,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('drops new requests when the pending queue is full', () => {
-    const group = new TestReplicaGroup(4, { pendingRequestsMax: 128 });
+    const group = new PbftCluster(4, { pendingRequestsMax: 128 });
     for (let i = 0; i < 150; i++) group.sendRequest(`c${i}`, 'r2');
     expect(group.state('r2').waiting).toHaveLength(128);
     expect(group.nodesThatNoted('request-refused')).toHaveLength(22);
@@ -139,7 +139,7 @@ describe('a replica that handles client requests', () => {
   });
 
   it('accepts a request only from its client or from a replica that forwards it', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendFrom('stranger', { type: 'request', request: makeRequest('client', 1) }, 'r0');
     expect(group.state('r0').waiting).toEqual([]);
     group.sendFrom('r2', { type: 'request', request: makeRequest('client', 1) }, 'r0');
@@ -149,13 +149,13 @@ describe('a replica that handles client requests', () => {
 });
 
 describe('a backup that handles client requests', () => {
-  const effectsOf = (group: TestReplicaGroup, from: string, asked: Request): readonly string[] =>
+  const effectsOf = (group: PbftCluster, from: string, asked: Request): readonly string[] =>
     formatEffectsCompactly(
       group.step('r2', { type: 'deliver', from, message: { type: 'request', request: asked } }),
     );
 
   it('forwards a request to the primary only if it came directly from the client', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const passedOn = 'r0 <- request, request {a 1}';
     expect(effectsOf(group, 'r1', makeRequest('a', 1))).toEqual(['view in 1000 ms']);
     expect(effectsOf(group, 'a', makeRequest('a', 1))).toEqual([passedOn]);
@@ -164,7 +164,7 @@ describe('a backup that handles client requests', () => {
   });
 
   it('queues requests during a view change and forwards them to the new primary', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('a', 'r1', 'r2', 'r3');
     group.fire('r2', 'view');
     expect(effectsOf(group, 'b', makeRequest('b', 1))).toEqual([]);
@@ -174,7 +174,7 @@ describe('a backup that handles client requests', () => {
   });
 
   it('resends a cached reply only when the client itself repeats the request', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     expect(effectsOf(group, 'r1', asked)).toEqual([]);
@@ -312,7 +312,7 @@ describe('a replica that converts batches to log entries', () => {
       [2, 0, true],
     ]);
     replica.execute(1, 1);
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(2, 'r0');
     group.markByzantine('r0');
     group.sendFrom(

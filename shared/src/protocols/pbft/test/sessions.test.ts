@@ -8,7 +8,7 @@ import {
   encodeOperation,
 } from '../../../store/index.js';
 import type { Request } from '../messages.js';
-import { makePrePrepare, makeProposal, TestReplicaGroup } from './index.js';
+import { makePrePrepare, makeProposal, PbftCluster } from './index.js';
 
 const all = ['r0', 'r1', 'r2', 'r3'];
 const put = (client: string, session: number, sequence: number, value: number): Uint8Array =>
@@ -31,19 +31,19 @@ function asked(client: string, number: number, ...operations: readonly Uint8Arra
 }
 
 /** Returns the kinds of the results in r1's last reply. */
-function lastAnswers(group: TestReplicaGroup): readonly string[] {
+function lastAnswers(group: PbftCluster): readonly string[] {
   const last = group.replies.filter(({ from }) => from === 'r1').at(-1);
   return (last?.message.results ?? []).map(({ result }) => decodeAnswer(result).kind);
 }
 
-function submit(group: TestReplicaGroup, request: Request): void {
+function submit(group: PbftCluster, request: Request): void {
   group.sendFrom(request.signer, { type: 'request', request }, 'r0');
   group.settle();
 }
 
 describe('sessions under PBFT', () => {
   it('a client cannot use another client’s session', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     submit(group, asked('a', 1, encodeOpenSession('a', 'a')));
     expect(lastAnswers(group)).toEqual(['opened']);
     submit(group, asked('b', 1, put('b', 1, 1, 666)));
@@ -57,11 +57,11 @@ describe('sessions under PBFT', () => {
     other.apply(3, null);
     other.apply(4, put('a', 1, 1, 1));
     other.apply(5, put('a', 1, 2, 2));
-    expect(group.store('r3').digest()).toBe(other.digest());
+    expect(group.node('r3').store.digest()).toBe(other.digest());
   });
 
   it('a request that the primary orders twice takes effect only once', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const open = asked('a', 1, encodeOpenSession('a', 'a'));
     const write = asked('a', 2, put('a', 1, 1, 1));
     const answers = (number: number) =>
@@ -79,7 +79,7 @@ describe('sessions under PBFT', () => {
   });
 
   it('a state transfer includes the client sessions', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const reaches = ({ from, to }: { from: string; to: string }): boolean => from !== 'r3' && to !== 'r3';
     group.sendFrom('a', { type: 'request', request: asked('a', 1, encodeOpenSession('a', 'a')) }, 'r0');
     group.settle(reaches);
@@ -87,11 +87,11 @@ describe('sessions under PBFT', () => {
     group.advanceTime(5_000);
     submit(group, asked('b', 1, put('b', 1, 1, 666)));
     submit(group, asked('a', 2, put('a', 1, 1, 1)));
-    expect(new Set(all.map((id) => group.store(id).digest())).size).toBe(1);
+    expect(new Set(all.map((id) => group.node(id).store.digest())).size).toBe(1);
   });
 
   it('a client that opens too many sessions evicts only its own', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     submit(group, asked('correct', 1, encodeOpenSession('correct', 'a')));
     const opening = Array.from({ length: 256 }, (_, i) => encodeOpenSession('greedy', `${i}`));
     for (let number = 1; number <= 5; number++) submit(group, asked('greedy', number, ...opening));
@@ -100,7 +100,7 @@ describe('sessions under PBFT', () => {
   });
 
   it('a session survives when a Byzantine primary replays the client’s old requests', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const openings = [1, 2, 3, 4, 5, 6].map((number) =>
       asked('a', number, encodeOpenSession('a', `${number}`)),
     );

@@ -4,16 +4,16 @@ import { createStatusMessage } from '../extensions/status.js';
 import type { StatusMessage } from '../messages.js';
 import {
   formatEffectsCompactly,
-  type InFlightMessage,
   makePrePrepare,
   makePrepare,
   makeProposal,
   makeRequest,
   makeViewChange,
-  TestReplicaGroup,
+  PbftCluster,
+  type PbftFlight,
 } from './index.js';
 
-const withoutR3 = ({ from, to }: InFlightMessage): boolean => from !== 'r3' && to !== 'r3';
+const withoutR3 = ({ from, to }: PbftFlight): boolean => from !== 'r3' && to !== 'r3';
 const status: StatusMessage = {
   type: 'status',
   view: 0,
@@ -28,7 +28,7 @@ const status: StatusMessage = {
 
 describe('the status message in which a replica reports its progress', () => {
   it('lists the phase of each sequence number, starting at the first uncommitted one', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     expect(createStatusMessage(group.state('r1'))).toEqual(status);
     group.orderRequests(1, 'r0');
     group.orderRequests(1, 'r0', ({ to, message }) => to !== 'r1' || message.type !== 'commit');
@@ -44,7 +44,7 @@ describe('the status message in which a replica reports its progress', () => {
   });
 
   it('lists the received VIEW-CHANGE messages only during a view change', () => {
-    const group = new TestReplicaGroup(7);
+    const group = new PbftCluster(7);
     group.orderRequests(1, 'r0');
     group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 2) }, 'r5');
     expect(createStatusMessage(group.state('r5'))).toMatchObject({ phases: [], viewChanges: [] });
@@ -63,7 +63,7 @@ describe('the status message in which a replica reports its progress', () => {
 
 describe('a replica that periodically reports its progress in a status message', () => {
   /** Fires the status timer `count` times, and returns how many status messages each tick sent. */
-  function ticks(group: TestReplicaGroup, id: string, count: number): readonly number[] {
+  function ticks(group: PbftCluster, id: string, count: number): readonly number[] {
     return Array.from({ length: count }, () => {
       const before = group.inFlightOfType('status').length;
       group.fire(id, 'status');
@@ -72,30 +72,30 @@ describe('a replica that periodically reports its progress in a status message',
   }
   const isNo =
     (...types: readonly string[]) =>
-    ({ message }: InFlightMessage): boolean =>
+    ({ message }: PbftFlight): boolean =>
       !types.includes(message.type);
 
   it('broadcasts its status on every eighth timer tick when idle', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0');
     expect(ticks(group, 'r1', 16)).toEqual([0, 0, 0, 0, 0, 0, 0, 3, 0, 0, 0, 0, 0, 0, 0, 3]);
   });
 
   it('sends the status to a newly connected replica but not to a client', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const sent = ['r2', 'x'].map((peer) => group.step('r1', { type: 'peerUp', peer }));
     expect(sent).toEqual([[{ type: 'send', to: 'r2', message: status }], []]);
   });
 
   it('broadcasts the status after a tick without progress, but not after one with progress', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.fire('r1', 'status');
     // r1 now has the batch but lacks the other replicas' prepares.
     group.orderRequests(1, 'r0', ({ message }) => message.type === 'prePrepare');
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
-  it.each<[string, (group: TestReplicaGroup) => void]>([
+  it.each<[string, (group: PbftCluster) => void]>([
     ['a request is pending', (group) => group.sendRequest('client', 'r1')],
     [
       'an accepted batch has not committed',
@@ -127,13 +127,13 @@ describe('a replica that periodically reports its progress in a status message',
       },
     ],
   ])('broadcasts the status when stalled because %s', (_why, happens) => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     happens(group);
     expect(ticks(group, 'r1', 2)).toEqual([0, 3]);
   });
 
   it('broadcasts the status while waiting for a state transfer', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type === 'checkpoint');
     // The third tick starts the state transfer, which counts as progress.
     expect(ticks(group, 'r3', 4)).toEqual([0, 3, 0, 3]);
@@ -141,7 +141,7 @@ describe('a replica that periodically reports its progress in a status message',
   });
 
   it('does not consider itself stalled because of leftover votes from an earlier view', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const given = makeProposal(0, 5, [makeRequest('a', 1)]);
     group.sendFrom('r3', { type: 'prepare', prepare: makePrepare('r3', given) }, 'r2');
     group.sendFrom('r3', { type: 'commit', ...given }, 'r2');
@@ -156,11 +156,11 @@ describe('a replica that periodically reports its progress in a status message',
   });
 
   it('forwards a pending request to the primary again once half of the view timeout has passed', () => {
-    const group = new TestReplicaGroup(4, { viewTimeoutMs: 1_000 });
+    const group = new PbftCluster(4, { viewTimeoutMs: 1_000 });
     const sent = (): readonly (readonly string[])[] =>
       group.inFlightOfType('request').map(({ from, to }) => [from, to]);
     group.sendRequest('client', 'r0', 'r1');
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.nowMs += 499;
     for (const id of ['r0', 'r1']) group.fire(id, 'status');
     expect(sent()).toEqual([]);
@@ -173,7 +173,7 @@ describe('a replica that periodically reports its progress in a status message',
 describe('a replica that receives another replica’s progress report (status message)', () => {
   /** Delivers a status message (from `r3` by default) to a replica, and returns its effects as text. */
   function answer(
-    group: TestReplicaGroup,
+    group: PbftCluster,
     id: string,
     given: Partial<StatusMessage>,
     from = 'r3',
@@ -185,7 +185,7 @@ describe('a replica that receives another replica’s progress report (status me
   }
 
   it('answers the same sender at most four times per reporting interval', () => {
-    const group = new TestReplicaGroup(4, { statusMs: 100 });
+    const group = new PbftCluster(4, { statusMs: 100 });
     group.orderRequests(1, 'r0', withoutR3);
     const answers = [0, 24, 1, 24, 1].map((ms) => {
       group.nowMs += ms;
@@ -195,14 +195,14 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('ignores a status from a non-replica or from itself', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0', withoutR3);
     expect(answer(group, 'r1', {}, 'x')).toEqual([]);
     expect(answer(group, 'r1', {}, 'r1')).toEqual([]);
   });
 
   it('retransmits only the messages that the sender lacks for each sequence number', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(3, 'r0', withoutR3);
     expect(answer(group, 'r0', { phases: [0, 1, 2] })).toEqual([
       'r3 <- prePrepare, prePrepare {r0 pre-prepare 0/1 A}, batch [{client 1}]',
@@ -219,14 +219,14 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('does not retransmit votes that are not yet durable', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r0');
     group.sendFrom('r0', makePrePrepare('r0', 0, 1, [makeRequest('a', 1)]), 'r1');
     for (let turn = 0; turn < 4; turn++) expect(answer(group, 'r1', {})).toEqual([]);
   });
 
   it('retransmits a missing PRE-PREPARE every time if it is the primary, and only sometimes otherwise', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0', withoutR3);
     const countRetransmissions = (id: string): number =>
       [0, 1, 2, 3].filter(() => answer(group, id, {}).some((line) => line.includes('prePrepare'))).length;
@@ -234,7 +234,7 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('retransmits messages for only one sequence number when the same status is repeated', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(3, 'r0', withoutR3);
     const commits = (phases: readonly number[]): number =>
       answer(group, 'r1', { phases }).filter((line) => line.includes('commit')).length;
@@ -242,7 +242,7 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('sends proof of its latest checkpoint if that is stable, and otherwise its own CHECKPOINT', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', withoutR3);
     const proof = '{r1 checkpoint 4 A} {r0 checkpoint 4 A} {r2 checkpoint 4 A}';
     expect(answer(group, 'r1', {})).toEqual([`r3 <- checkpoint, checkpoints [${proof}]`]);
@@ -256,7 +256,7 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('sends the sender’s missing batches if it has them', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(2, 'r0', withoutR3);
     const digests = [2, 9, 1].map((number) => computeBatchDigest([makeRequest('client', number)]));
     const [second, first] = [2, 1].map((number) => `r3 <- batch, batch [{client ${number}}]`);
@@ -265,7 +265,7 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('stops sending batches once an answer reaches one megabyte', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r0');
     const half = new Uint8Array(512 * 1024);
     const missing = [1, 2, 3].map((number) => {
@@ -286,14 +286,14 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('retransmits a missing NEW-VIEW every time if it is the primary, and only sometimes otherwise', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', 'r0', 'r1', 'r2');
     for (const id of ['r0', 'r1', 'r2']) group.fire(id, 'view');
     group.settle(withoutR3);
     expect(group.state('r2')).toMatchObject({ view: 1, isActive: true });
     const sent = ['viewChange', 'viewChange', 'viewChange', 'newView'];
     // View 0 has no NEW-VIEW, even if a Byzantine replica claims to be waiting for one.
-    expect(answer(new TestReplicaGroup(), 'r0', { isActive: false })).toEqual([]);
+    expect(answer(new PbftCluster(), 'r0', { isActive: false })).toEqual([]);
     const countRetransmissions = (id: string, given: Partial<StatusMessage>): readonly number[] =>
       [0, 1, 2, 3].map(() => {
         const kinds = answer(group, id, given).map((line) => /<- (\w+)/.exec(line)?.[1]);
@@ -307,7 +307,7 @@ describe('a replica that receives another replica’s progress report (status me
   });
 
   it('resends its VIEW-CHANGE during a view change unless the sender already has it', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0', withoutR3);
     group.sendRequest('client', 'r2');
     group.fire('r2', 'view');

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { decodeAnswer, encodeOpenSession } from '../../../store/index.js';
 import { computeBatchDigest } from '../digests.js';
-import { type InFlightMessage, makePrePrepare, makeRequest, TestReplicaGroup } from './index.js';
+import { makePrePrepare, makeRequest, PbftCluster, type PbftFlight } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
-const noCommit = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
-const answersOf = (group: TestReplicaGroup, id: string): readonly boolean[] =>
+const noCommit = ({ message }: PbftFlight): boolean => message.type !== 'commit';
+const answersOf = (group: PbftCluster, id: string): readonly boolean[] =>
   group.replies.filter(({ from }) => from === id).map(({ message }) => message.tentative);
 
 describe('tentative execution (executing a request before it commits, section 5.1.2)', () => {
   it('replies once a request has prepared, and does not reply again when it commits', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     group.sendRequest('client', 'r0');
     group.settle(noCommit);
     expect(group.executed()).toEqual([0, 0, 0, 0]);
@@ -21,7 +21,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('sends each client in a batch its own results', () => {
-    const group = new TestReplicaGroup(4, {
+    const group = new PbftCluster(4, {
       tentativeExecution: true,
       requestsPerBatchMax: 4,
       pipelineMax: 1,
@@ -43,7 +43,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('sends a final reply when the client repeats a committed request', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     const asked = group.sendRequest('client', 'r0');
     group.settle();
     group.sendFrom('client', { type: 'request', request: asked }, 'r2');
@@ -51,7 +51,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('executes a batch tentatively only after all earlier batches have committed', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     group.sendRequest('a', 'r0');
     group.sendRequest('b', 'r0');
     group.settle(noCommit);
@@ -62,7 +62,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('is rolled back on a view change, after which a different batch may be ordered', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     const asked = group.sendRequest('client', 'r0');
     // Only r3 prepares and executes the request. The others start the next view without it.
     group.settle(
@@ -74,13 +74,13 @@ describe('tentative execution (executing a request before it commits, section 5.
     group.settle(({ from }) => from !== 'r3');
     expect(group.rolledBack).toContain('r3');
     group.advanceTime(3_000);
-    expect(new Set(group.ids.map((id) => group.store(id).digest())).size).toBe(1);
+    expect(new Set(group.ids.map((id) => group.node(id).store.digest())).size).toBe(1);
     const first = group.state('r2').slots[1]?.accepted?.body.digest;
     expect(first).not.toBe(computeBatchDigest([asked]));
   });
 
   it('makes a read-only request wait for writes that were answered but have not committed', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true, readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { tentativeExecution: true, readOnlyOptimisation: true });
     group.sendRequest('client', 'r0');
     group.settle(noCommit);
     const effects = group.step('r1', {
@@ -92,14 +92,14 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('is off by default', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', 'r0');
     group.settle(noCommit);
     expect(group.replies).toEqual([]);
   });
 
   it('ignores execution results that are duplicates or belong to another batch', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     const deliverResults = (id: string, ...indexes: readonly number[]): number => {
       const outcomes = indexes.map((index) => ({ index, result: Uint8Array.of(1) }));
       return group.step(id, { type: 'executed', outcomes, digest: '', isTentative: true }).length;
@@ -121,7 +121,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('skips a request that is older than its client’s latest', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     group.orderRequests(2, 'r0');
     group.markByzantine('r0');
     const commands: boolean[] = [];
@@ -142,7 +142,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('ignores the store’s tentative results after leaving the view', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     group.sendRequest('client', ...group.ids);
     group.settle(noCommit);
     group.fire('r1', 'view');
@@ -153,7 +153,7 @@ describe('tentative execution (executing a request before it commits, section 5.
   });
 
   it('does not execute past a checkpoint until its snapshot has been requested', () => {
-    const group = new TestReplicaGroup(4, { tentativeExecution: true });
+    const group = new PbftCluster(4, { tentativeExecution: true });
     group.orderRequests(3, 'r0');
     for (let i = 0; i < 2; i++) group.sendRequest('client', 'r0');
     const done: string[] = [];

@@ -1,7 +1,7 @@
 import { formatEffects } from '../../../../testing/index.js';
 import type { Effect, NodeId } from '../../../core/index.js';
 import type { PbftMessage } from '../messages.js';
-import type { TestReplicaGroup } from './group.js';
+import type { PbftCluster } from './cluster.js';
 
 /**
  * Matches a transcript line for a sent message. A message to several replicas is one line that starts with
@@ -13,7 +13,7 @@ const sendLinePattern = /^([\w ]+) <- (.*)$/;
  * Starts recording a replica's steps. The returned array gains one line for each event and one for each
  * effect.
  */
-export function recordTranscript(group: TestReplicaGroup, watched: NodeId): readonly string[] {
+export function recordTranscript(group: PbftCluster, watched: NodeId): readonly string[] {
   const digests = new Map<string, string>();
   const lines: string[] = [];
   group.onStep = (id, event, effects) => {

@@ -3,7 +3,7 @@ import process from 'node:process';
 import { expect, test } from 'vitest';
 import { encodeOperation } from '../../../store/index.js';
 import type { PbftMessage } from '../messages.js';
-import { type InFlightMessage, recordTranscript, TestReplicaGroup } from './index.js';
+import { PbftCluster, type PbftFlight, recordTranscript } from './index.js';
 
 /**
  * True if `QUORATE_REWRITE=1` is set, which makes the test overwrite the expected transcript files. Review
@@ -14,13 +14,13 @@ const small = { checkpointInterval: 2, window: 4 };
 const read: PbftMessage = { type: 'read', number: 1, operation: encodeOperation({ op: 'get', path: '/a' }) };
 const without =
   (...ids: readonly string[]) =>
-  ({ from, to }: InFlightMessage): boolean =>
+  ({ from, to }: PbftFlight): boolean =>
     !ids.includes(from) && !ids.includes(to);
 
 /** Each scenario runs on a group of four replicas and returns the transcript of one of them. */
 const scenarios: { readonly [name: string]: () => readonly string[] } = {
   'a-backup': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     const lines = recordTranscript(group, 'r1');
     group.sendRequest('client', 'r1');
     group.settle();
@@ -29,17 +29,17 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'a-primary': () => {
-    const group = new TestReplicaGroup(4, { ...small, pipelineMax: 2, requestsPerBatchMax: 2 });
+    const group = new PbftCluster(4, { ...small, pipelineMax: 2, requestsPerBatchMax: 2 });
     const lines = recordTranscript(group, 'r0');
     for (const client of ['a', 'b', 'c', 'd', 'e']) group.sendRequest(client, 'r0');
     group.settle();
     return lines;
   },
   'a-new-primary': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     const lines = recordTranscript(group, 'r1');
     // The second batch prepares but the first does not, so the null request replaces the first.
-    const isFirst = ({ message }: InFlightMessage): boolean =>
+    const isFirst = ({ message }: PbftFlight): boolean =>
       message.type === 'prePrepare' && message.prePrepare.body.sequence === 1;
     for (const client of ['a', 'b']) group.sendRequest(client, 'r0');
     group.settle((flight) => !isFirst(flight) && flight.message.type !== 'commit');
@@ -49,7 +49,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'a-backup-in-a-new-view': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     const lines = recordTranscript(group, 'r2');
     group.sendRequest('a', 'r0');
     group.settle(
@@ -61,21 +61,21 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'lagging-replica': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     group.orderRequests(3, 'r0', without('r3'));
     const lines = recordTranscript(group, 'r3');
     group.advanceTime(2_200);
     return lines;
   },
   'helping-a-lagging-replica': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     group.orderRequests(3, 'r0', without('r3'));
     const lines = recordTranscript(group, 'r0');
     group.advanceTime(2_200);
     return lines;
   },
   'lost-messages': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     const lines = recordTranscript(group, 'r1');
     group.sendRequest('client', 'r0');
     group.settle(({ to }) => to !== 'r3' && to !== 'r2');
@@ -83,7 +83,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'a-restart': () => {
-    const group = new TestReplicaGroup(4, small);
+    const group = new PbftCluster(4, small);
     group.orderRequests(3, 'r0');
     group.sendRequest('client', 'r0');
     group.settle(({ message }) => message.type !== 'commit');
@@ -94,7 +94,7 @@ const scenarios: { readonly [name: string]: () => readonly string[] } = {
     return lines;
   },
   'tentative-execution': () => {
-    const group = new TestReplicaGroup(4, { ...small, tentativeExecution: true, readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { ...small, tentativeExecution: true, readOnlyOptimisation: true });
     const lines = recordTranscript(group, 'r1');
     group.sendRequest('client', ...group.ids);
     group.settle(({ message }) => message.type !== 'commit');

@@ -4,17 +4,17 @@ import { describe, expect, it } from 'vitest';
 import { computeStateDigest } from '../digests.js';
 import type { StateTransferMessage } from '../messages.js';
 import {
-  type InFlightMessage,
   makeNewView,
   makeSignedStatement,
   makeViewChange,
+  PbftCluster,
+  type PbftFlight,
   recordTranscript,
-  TestReplicaGroup,
 } from './index.js';
 
 const without =
   (id: string) =>
-  ({ from, to }: InFlightMessage): boolean =>
+  ({ from, to }: PbftFlight): boolean =>
     from !== id && to !== id;
 
 describe('state transfer (section 4.6.2)', () => {
@@ -22,8 +22,8 @@ describe('state transfer (section 4.6.2)', () => {
    * Creates a test group in which replica r3 has missed all messages, while the others have passed a stable
    * checkpoint at sequence number 4.
    */
-  const behind = (): TestReplicaGroup => {
-    const group = new TestReplicaGroup();
+  const behind = (): PbftCluster => {
+    const group = new PbftCluster();
     group.orderRequests(5, 'r0', without('r3'));
     return group;
   };
@@ -33,7 +33,7 @@ describe('state transfer (section 4.6.2)', () => {
     group.advanceTime(5_000);
     expect(group.executed()).toEqual([5, 5, 5, 5]);
     expect(group.nodesThatNoted('state-sent')).toHaveLength(1);
-    expect(group.store('r3').digest()).toBe(group.store('r0').digest());
+    expect(group.node('r3').store.digest()).toBe(group.node('r0').store.digest());
     group.crash('r0');
     group.sendRequest('client', 'r1', 'r2', 'r3');
     group.advanceTime(5_000);
@@ -41,20 +41,20 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   it('accepts a forwarded checkpoint proof even if one signer sent this replica a different digest', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const falseData = makeSignedStatement('r2', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
     group.sendFrom('r2', { type: 'checkpoint', checkpoints: [falseData] }, 'r3');
     group.orderRequests(5, 'r0', without('r3'));
     // Towards the other replicas r2 behaves correctly, so its statement is part of their proof.
-    const isWithheld = ({ from, to, message }: InFlightMessage): boolean =>
+    const isWithheld = ({ from, to, message }: PbftFlight): boolean =>
       from === 'r2' && to === 'r3' && message.type === 'checkpoint' && message.checkpoints.length === 1;
     group.advanceTime(10_000, (flight) => !isWithheld(flight));
     expect(group.state('r3').executed).toBe(5);
   });
 
   it('trims a checkpoint proof with surplus signatures to exactly one quorum', () => {
-    const group = new TestReplicaGroup();
-    const isCheckpoint = ({ message }: InFlightMessage): boolean => message.type === 'checkpoint';
+    const group = new PbftCluster();
+    const isCheckpoint = ({ message }: PbftFlight): boolean => message.type === 'checkpoint';
     group.orderRequests(4, 'r0', (flight) => !isCheckpoint(flight));
     // r3 has sent r1 a different digest, so r1 cannot count r3's statement and must use the forwarded proof.
     const falseData = makeSignedStatement('r3', 'checkpoint', { sequence: 4, digest: 'f'.repeat(64) });
@@ -84,15 +84,15 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   const expectStateRejected = (
-    group: TestReplicaGroup,
-    change: (message: StateTransferMessage, data: Uint8Array) => InFlightMessage,
+    group: PbftCluster,
+    change: (message: StateTransferMessage, data: Uint8Array) => PbftFlight,
   ): void => {
     group.advanceTime(4_000, ({ snapshot }) => snapshot === undefined);
     const { snapshot } = group.state('r0');
     const { stable } = group.state('r0');
     if (snapshot === null) throw new Error('r0 has no snapshot');
     group.deliver(
-      change({ type: 'state', checkpoint: stable, meta: snapshot.meta }, group.store('r0').snapshot()),
+      change({ type: 'state', checkpoint: stable, meta: snapshot.meta }, group.node('r0').store.snapshot()),
     );
     group.flush('r3');
     expect(group.state('r3').executed).toBe(0);
@@ -142,10 +142,10 @@ describe('state transfer (section 4.6.2)', () => {
   });
 
   it('accepts a snapshot whose checkpoint f + 1 replicas have signed but that is not stable yet', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', without('r3'));
     group.crash('r2');
-    const noProof = ({ message }: InFlightMessage): boolean =>
+    const noProof = ({ message }: PbftFlight): boolean =>
       message.type !== 'checkpoint' || message.checkpoints.length < 3;
     // Batches 5 to 8 commit with r3's votes, although r3 has not executed 1 to 4. Checkpoint 8 cannot become
     // stable without r3.
@@ -161,23 +161,23 @@ describe('state transfer (section 4.6.2)', () => {
  * Returns the state transfer message that carries replica `from`'s latest snapshot to `r3`, without
  * delivering it.
  */
-function stateOf(group: TestReplicaGroup, from = 'r0'): InFlightMessage {
+function stateOf(group: PbftCluster, from = 'r0'): PbftFlight {
   group.sendFrom('r3', { type: 'fetch', sequence: 1 }, from);
   const [flight] = group.inFlightOfType('state');
   if (flight === undefined) throw new Error(`${from} has no proven state`);
-  group.flights.splice(group.flights.indexOf(flight), 1);
+  group.inFlight.splice(group.inFlight.indexOf(flight), 1);
   return flight;
 }
 
 /** Sends `r3` the stable checkpoint's proof and fires its status timer until it starts a state transfer. */
-function overtake(group: TestReplicaGroup): void {
+function overtake(group: PbftCluster): void {
   group.sendFrom('r0', { type: 'checkpoint', checkpoints: group.state('r0').stable.proof }, 'r3');
   for (let i = 0; i < 3; i++) group.fire('r3', 'status');
 }
 
 describe('a replica that requests a state transfer', () => {
   it('asks each replica in turn, with a timeout, until the state arrives', () => {
-    const group = new TestReplicaGroup(4, { fetchMs: 500 });
+    const group = new PbftCluster(4, { fetchMs: 500 });
     group.orderRequests(5, 'r0', without('r3'));
     overtake(group);
     const asked = (): readonly object[] =>
@@ -190,18 +190,17 @@ describe('a replica that requests a state transfer', () => {
     expect(asked().slice(1)).toEqual(['r1', 'r2', 'r0'].map((from) => ({ from, sequence: 4 })));
     group.settle();
     expect(group.state('r3').executed).toBeGreaterThanOrEqual(4);
-    expect(group.timers('r3')).not.toContain('fetch');
+    expect([...group.node('r3').timers.keys()]).not.toContain('fetch');
     group.fire('r3', 'fetch');
     expect(asked()).toHaveLength(4);
   });
 });
 
 describe('a replica that serves a state transfer', () => {
-  const sentTo = (group: TestReplicaGroup): readonly string[] =>
-    group.inFlightOfType('state').map(({ to }) => to);
+  const sentTo = (group: PbftCluster): readonly string[] => group.inFlightOfType('state').map(({ to }) => to);
 
   it('sends the state only to replicas, with one transfer per replica at a time', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0');
     for (const from of ['r3', 'r3', 'r2', 'x', 'r0'])
       group.sendFrom(from, { type: 'fetch', sequence: 4 }, 'r0');
@@ -213,7 +212,7 @@ describe('a replica that serves a state transfer', () => {
   });
 
   it('sends the state only if its snapshot is at the requested checkpoint or later', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0');
     group.sendFrom('r3', { type: 'fetch', sequence: 8 }, 'r0');
     group.orderRequests(4, 'r0');
@@ -225,7 +224,7 @@ describe('a replica that serves a state transfer', () => {
   });
 
   it('defers sending the state until f + 1 replicas have signed its checkpoint', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', ({ message }) => message.type !== 'checkpoint');
     // A request for a checkpoint that this replica has not reached is not queued.
     group.sendFrom('r1', { type: 'fetch', sequence: 8 }, 'r0');
@@ -241,7 +240,7 @@ describe('a replica that serves a state transfer', () => {
 
 describe('a replica that installs a transferred state', () => {
   it('replaces the local state and makes the checkpoint stable if a quorum has signed it', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(5, 'r0', without('r3'));
     group.sendRequest('client', 'r3');
     const lines = recordTranscript(group, 'r3');
@@ -271,7 +270,7 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('does not mark the checkpoint stable if only f + 1 replicas have signed it', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(
       4,
       'r0',
@@ -283,7 +282,7 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('can still mark an older checkpoint stable after installing a newer, unstable one', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', without('r3'));
     const { proof } = group.state('r0').stable;
     group.orderRequests(4, 'r0', (flight) => without('r3')(flight) && flight.message.type !== 'checkpoint');
@@ -298,7 +297,7 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('starts another transfer if a later checkpoint became stable during installation', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.orderRequests(4, 'r0', without('r3'));
@@ -312,7 +311,7 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('ignores a snapshot that it has already executed past, or that arrives during another installation', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0');
     const early = stateOf(group);
     group.deliver(early);
@@ -331,7 +330,7 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('ignores a state older than the stable checkpoint', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.orderRequests(4, 'r0', without('r3'));
@@ -341,7 +340,7 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('starts another transfer if a NEW-VIEW with a later checkpoint arrives during installation', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', without('r3'));
     const early = stateOf(group);
     group.orderRequests(4, 'r0', without('r3'));
@@ -355,10 +354,10 @@ describe('a replica that installs a transferred state', () => {
   });
 
   it('does not install a state while the store is executing or taking a snapshot', () => {
-    const group = new TestReplicaGroup();
-    const isFourth = ({ to, message }: InFlightMessage): boolean =>
+    const group = new PbftCluster();
+    const isFourth = ({ to, message }: PbftFlight): boolean =>
       to === 'r3' && message.type === 'commit' && message.sequence === 4;
-    const late: InFlightMessage[] = [];
+    const late: PbftFlight[] = [];
     group.orderRequests(8, 'r0', (flight) => {
       if (isFourth(flight)) late.push(flight);
       return !isFourth(flight);
@@ -381,8 +380,8 @@ describe('a replica that installs a transferred state', () => {
   it.each([false, true])(
     'executes no batches while a state is being installed (tentative execution: %s)',
     (tentative) => {
-      const group = new TestReplicaGroup(4, { tentativeExecution: tentative });
-      const late: InFlightMessage[] = [];
+      const group = new PbftCluster(4, { tentativeExecution: tentative });
+      const late: PbftFlight[] = [];
       group.orderRequests(5, 'r0', (flight) => {
         const isLate = flight.to === 'r3' && flight.message.type === 'commit';
         if (isLate) late.push(flight);
@@ -406,7 +405,7 @@ describe('a replica that installs a transferred state', () => {
   );
 
   it('keeps its own state when the snapshot is missing or corrupt', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(4, 'r0', without('r3'));
     const whole = stateOf(group);
     const effects = group.step('r3', {

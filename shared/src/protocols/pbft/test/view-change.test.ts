@@ -4,7 +4,6 @@ import { computeBatchDigest, nullRequestDigest } from '../digests.js';
 import type { Batch } from '../messages.js';
 import type { PbftState } from '../state.js';
 import {
-  type InFlightMessage,
   makeCertificate,
   makePrePrepare,
   makePrepare,
@@ -12,7 +11,8 @@ import {
   makeRequest,
   makeSignedStatement,
   makeViewChange,
-  TestReplicaGroup,
+  PbftCluster,
+  type PbftFlight,
 } from './index.js';
 
 const backups = ['r1', 'r2', 'r3'];
@@ -21,7 +21,7 @@ const digestAt = (state: PbftState, sequence: number): string | undefined =>
 
 describe('view change (section 4.4)', () => {
   it('replaces a silent primary, and the new primary orders the pending requests', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.crash('r0');
     group.sendRequest('client', ...backups);
     group.advanceTime(5_000);
@@ -30,7 +30,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('skips a view whose primary is also down', () => {
-    const group = new TestReplicaGroup(7);
+    const group = new PbftCluster(7);
     group.crash('r0');
     group.crash('r1');
     const others = group.ids.slice(2);
@@ -42,7 +42,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('makes the primary leave its own view when a backup has left and no quorum remains', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.crash('r3');
     group.sendRequest('client', 'r0', 'r1', 'r2');
     // Only r1 receives commits. Then r2, whose COMMIT r0 would need, leaves the view.
@@ -58,17 +58,17 @@ describe('view change (section 4.4)', () => {
   });
 
   it('does not make the primary leave its view while no backup has left', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', 'r0');
     group.advanceTime(10_000, () => false);
     expect([group.state('r0').view, group.state('r0').isActive]).toEqual([0, true]);
-    expect(group.timers('r0')).toContain('view');
+    expect([...group.node('r0').timers.keys()]).toContain('view');
   });
 
   it('doubles the view timeout after each failed view, up to a limit', () => {
-    const group = new TestReplicaGroup(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
+    const group = new PbftCluster(7, { viewTimeoutMs: 100, viewTimeoutMaxMs: 300, statusMs: 50 });
     const waits: number[] = [];
-    const isNoNewView = ({ message }: InFlightMessage): boolean => message.type !== 'newView';
+    const isNoNewView = ({ message }: PbftFlight): boolean => message.type !== 'newView';
     const others = group.ids.slice(1);
     group.crash('r0');
     group.sendRequest('client', ...others);
@@ -85,7 +85,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('is joined by a replica once f + 1 others have requested it', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r2');
     group.markByzantine('r3');
     group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 9) }, 'r1');
@@ -100,7 +100,7 @@ describe('view change (section 4.4)', () => {
     ['follows a single replica’s view change after a delay when the read-only optimisation is on', true, 1],
     ['does not follow a single replica’s view change when the read-only optimisation is off', false, 0],
   ])('%s', (_what, readOnlyOptimisation, view) => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation });
+    const group = new PbftCluster(4, { readOnlyOptimisation });
     group.sendRequest('client', 'r3');
     group.settle(({ to }) => to === 'r3');
     group.fire('r3', 'view');
@@ -113,7 +113,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('is joined after a long delay even if fewer than f + 1 replicas request it', () => {
-    const group = new TestReplicaGroup(7, { readOnlyOptimisation: true });
+    const group = new PbftCluster(7, { readOnlyOptimisation: true });
     for (const [signer, view] of [
       ['r5', 4],
       ['r6', 3],
@@ -128,7 +128,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('is not joined when a Byzantine replica requests the maximum view number', () => {
-    const group = new TestReplicaGroup(4, { readOnlyOptimisation: true });
+    const group = new PbftCluster(4, { readOnlyOptimisation: true });
     group.markByzantine('r3');
     group.sendFrom(
       'r3',
@@ -142,7 +142,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('can skip many views once f + 1 replicas have repeated their request', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const view = 2 * maxCounterJump + 1;
     for (const replica of ['r2', 'r2', 'r2', 'r3', 'r3', 'r3'])
       group.sendFrom(replica, { type: 'viewChange', viewChange: makeViewChange(replica, view) }, 'r0');
@@ -150,36 +150,36 @@ describe('view change (section 4.4)', () => {
   });
 
   it('resumes after a restart, because it is persisted before VIEW-CHANGE is sent', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(1, 'r0');
     group.sendRequest('client', 'r1');
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.fire('r1', 'view');
     expect(group.inFlightOfType('viewChange')).toEqual([]);
     group.flush('r1');
     expect(group.inFlightOfType('viewChange')).toHaveLength(3);
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.crash('r1');
     group.restart('r1');
     expect([group.state('r1').view, group.state('r1').isActive]).toEqual([1, false]);
     expect(group.inFlightOfType('viewChange')).toHaveLength(3);
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     group.sendFrom('r0', makePrePrepare('r0', 0, 2, [makeRequest('b', 1)]), 'r1');
     group.flush('r1');
     expect(group.inFlightOfType('prepare')).toEqual([]);
   });
 
   it('does not start the NEW-VIEW timer until a quorum has reached the view', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', 'r2');
     group.fire('r2', 'view');
     group.advanceTime(20_000, ({ from }) => from !== 'r2');
     expect(group.state('r2').view).toBe(1);
-    expect(group.timers('r2')).not.toContain('view');
+    expect([...group.node('r2').timers.keys()]).not.toContain('view');
   });
 
   it('preserves a batch that prepared at only one replica', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     // Only r3 receives enough prepares, no replica receives a commit, and then the primary crashes.
     group.settle(
@@ -196,7 +196,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('keeps a certificate’s batch across a restart even if a later view accepted another batch', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
@@ -219,11 +219,11 @@ describe('view change (section 4.4)', () => {
   });
 
   it('accepts a pre-prepare that arrived before its NEW-VIEW once the NEW-VIEW arrives', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.crash('r0');
     group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
-    const late: InFlightMessage[] = [];
+    const late: PbftFlight[] = [];
     group.settle((flight) => {
       const isLate = flight.to === 'r3' && flight.message.type === 'newView';
       if (isLate) late.push(flight);
@@ -238,8 +238,8 @@ describe('view change (section 4.4)', () => {
   });
 
   it('does not write a stored batch to disk again in a new view', () => {
-    const group = new TestReplicaGroup();
-    const isAgreed = ({ message }: InFlightMessage): boolean => message.type !== 'commit';
+    const group = new PbftCluster();
+    const isAgreed = ({ message }: PbftFlight): boolean => message.type !== 'commit';
     for (let i = 0; i < 8; i++) group.sendRequest('client', ...group.ids);
     group.settle(isAgreed);
     for (const id of backups) group.fire(id, 'view');
@@ -251,7 +251,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('re-proposes a batch even if the only replica with its prepared certificate withholds the batch', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     const asked = group.sendRequest('client', 'r0');
     group.settle(
       ({ to, message }) => message.type !== 'commit' && (message.type !== 'prepare' || to === 'r3'),
@@ -270,7 +270,7 @@ describe('view change (section 4.4)', () => {
       false,
       false,
     ]);
-    const isWithheld = ({ from, to, message }: InFlightMessage): boolean =>
+    const isWithheld = ({ from, to, message }: PbftFlight): boolean =>
       (to === 'r2' && message.type === 'viewChange' && message.viewChange.signer === 'r0') ||
       (from === 'r3' && (message.type === 'batch' || message.type === 'prePrepare'));
     for (const id of ['r0', 'r2']) group.fire(id, 'view');
@@ -288,10 +288,10 @@ describe('view change (section 4.4)', () => {
   });
 
   it('fills a gap in the sequence numbers with the null request', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('a', 'r0');
     group.sendRequest('b', 'r0');
-    const isFirst = ({ message }: InFlightMessage): boolean =>
+    const isFirst = ({ message }: PbftFlight): boolean =>
       message.type === 'prePrepare' && message.prePrepare.body.sequence === 1;
     group.settle((flight) => !isFirst(flight));
     expect(backups.map((id) => group.state(id).executed)).toEqual([0, 0, 0]);
@@ -303,7 +303,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('recovers from a primary that sent conflicting proposals to two sides of a partition', () => {
-    const group = new TestReplicaGroup(7);
+    const group = new PbftCluster(7);
     group.markByzantine('r0');
     const correct = group.ids.slice(1);
     const [a, b]: Batch[] = [[makeRequest('a', 1)], [makeRequest('b', 1)]];
@@ -314,13 +314,13 @@ describe('view change (section 4.4)', () => {
     expect(correct.map((id) => group.state(id).executed)).toEqual([0, 0, 0, 0, 0, 0]);
     group.sendRequest('client', ...correct);
     group.advanceTime(20_000);
-    const stores = new Set(correct.map((id) => group.store(id).digest()));
+    const stores = new Set(correct.map((id) => group.node(id).store.digest()));
     expect(stores.size).toBe(1);
     expect(correct.every((id) => group.state(id).executed >= 1)).toBe(true);
   });
 
   it('retransmits votes for an already executed batch to replicas that have not committed it', () => {
-    const group = new TestReplicaGroup(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
+    const group = new PbftCluster(4, { viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 });
     group.sendRequest('client', 'r0');
     group.settle(({ to, message }) => !(to === 'r2' && message.type === 'commit'));
     expect(group.executed()).toEqual([1, 1, 0, 1]);
@@ -336,14 +336,14 @@ describe('view change (section 4.4)', () => {
   });
 
   it('completes a view change after all replicas restart in the middle of it', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.orderRequests(2, 'r0');
     group.crash('r0');
     group.sendRequest('client', ...backups);
     for (const id of backups) group.fire(id, 'view');
     group.flush();
     for (const id of backups) group.crash(id);
-    group.flights.length = 0;
+    group.inFlight.length = 0;
     for (const id of backups) group.restart(id);
     group.advanceTime(2_000);
     expect(backups.map((id) => [group.state(id).view, group.state(id).isActive])).toEqual(
@@ -353,7 +353,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('accepts a NEW-VIEW that references a VIEW-CHANGE sent before the receiver restarted', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     // r3 misses the other replicas' checkpoints, so its VIEW-CHANGE does not include them.
     group.orderRequests(4, 'r0', ({ to, message }) => to !== 'r3' || message.type !== 'checkpoint');
     group.crash('r0');
@@ -380,7 +380,7 @@ describe('view change (section 4.4)', () => {
   });
 
   it('delivers the NEW-VIEW through backups to a replica that missed it, after the primary has crashed', () => {
-    const group = new TestReplicaGroup(7);
+    const group = new PbftCluster(7);
     group.crash('r0');
     const others = group.ids.slice(1);
     group.sendRequest('client', ...others);
@@ -413,7 +413,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     ],
     ['a sequence number above the window', makeCertificate('r0', ['r1', 'r2'], { ...body, sequence: 9 })],
   ])('is rejected if it has %s', (_what, fabricated) => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r3');
     group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', 1, [fabricated]) }, 'r1');
     expect(group.notes).toMatchObject([
@@ -428,7 +428,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
     ['statements from non-replicas', ['r1', 'r2', 'x'], 4],
     ['a sequence number that is not a checkpoint', ['r1', 'r2', 'r3'], 3],
   ])('is rejected if its checkpoint proof has %s', (_what, signers, sequence) => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r3');
     const checkpoint = { sequence, digest: 'd'.repeat(64) };
     const proof = signers.map((signer) => makeSignedStatement(signer, 'checkpoint', checkpoint));
@@ -441,7 +441,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
   });
 
   it('uses bounded memory however many are sent', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.markByzantine('r3');
     for (let view = 1; view <= 500; view++) {
       group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', view) }, 'r1');
@@ -452,7 +452,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
   });
 
   it('is stored together with one earlier VIEW-CHANGE from the same replica', () => {
-    const group = new TestReplicaGroup(7);
+    const group = new PbftCluster(7);
     const views = [3, 2, 6, 4, 6].map((view) => {
       group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r3', view) }, 'r1');
       const { latest, earlier } = group.state('r1').viewChanges['r3'] ?? {};
@@ -468,7 +468,7 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
   });
 
   it('is ignored if its view has already started or it names the receiver as its signer', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendFrom('r3', { type: 'viewChange', viewChange: makeViewChange('r1', 2) }, 'r1');
     expect(group.state('r1').viewChanges).toEqual({});
     group.sendRequest('client', ...group.ids);
@@ -485,9 +485,9 @@ describe('a VIEW-CHANGE from a Byzantine replica', () => {
 
 describe('the view timer', () => {
   it('runs for one request at a time, and restarts for the next when that request is executed', () => {
-    const group = new TestReplicaGroup(4, { viewTimeoutMs: 1_000 });
+    const group = new PbftCluster(4, { viewTimeoutMs: 1_000 });
     group.orderRequests(1, 'r0');
-    expect(group.timers('r1')).not.toContain('view');
+    expect([...group.node('r1').timers.keys()]).not.toContain('view');
     group.sendRequest('a', 'r1');
     group.nowMs += 400;
     group.sendRequest('b', 'r1');
@@ -499,7 +499,7 @@ describe('the view timer', () => {
   });
 
   it('has no effect when it fires after its view has ended', () => {
-    const group = new TestReplicaGroup();
+    const group = new PbftCluster();
     group.sendRequest('client', ...group.ids);
     for (const id of backups) group.fire(id, 'view');
     group.settle();

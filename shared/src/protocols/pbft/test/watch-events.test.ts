@@ -4,14 +4,14 @@ import { createClientWithSession, firstRequestNumberOffset, getSentRequests } fr
 
 test('a PBFT client limits its polling when one replica keeps announcing changes to watched keys', () => {
   const client = createClientWithSession();
-  client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
+  client.write(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 60_000, events: [] };
   const quiet = encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update });
   for (const from of ['r0', 'r1', 'r2']) client.receiveReply(from, firstRequestNumberOffset + 3, quiet);
   let renewals = 0;
   for (let ms = 0; ms < 1_000; ms += 10) {
     const nudge = { type: 'reply', view: 0, number: 0, tentative: false, results: [] } as const;
-    const nudged = client.step({ type: 'deliver', now: client.nowMs, from: 'r3', message: nudge });
+    const nudged = client.step({ type: 'deliver', from: 'r3', message: nudge });
     const asked = getSentRequests([...nudged, ...client.advanceTime(10)]);
     const number = asked[0]?.request.body.number;
     if (number === undefined) continue;
@@ -24,7 +24,7 @@ test('a PBFT client limits its polling when one replica keeps announcing changes
 
 test('a PBFT client reports a change to a watched key once f + 1 replicas confirm it', () => {
   const client = createClientWithSession();
-  client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
+  client.write(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const notificationsAfterReply = (from: string, watch: number): readonly unknown[] => {
     const update = { sessionMs: 60_000, events: [[1, watch, 9]] } as const;
     const answer = encodeAnswer({ kind: 'result', result: Uint8Array.of(0), update });
@@ -45,7 +45,7 @@ test('a PBFT client reports a change to a watched key once f + 1 replicas confir
 
 test('a PBFT client stops renewing its session after a renewal is rejected', () => {
   const client = createClientWithSession();
-  client.propose(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
+  client.write(new Uint8Array(encodeOperation({ op: 'watch', path: '/a', of: 'value' })));
   const update = { sessionMs: 3_000, events: [] };
   for (const from of ['r0', 'r1', 'r2'])
     client.receiveReply(

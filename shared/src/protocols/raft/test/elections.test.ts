@@ -9,8 +9,7 @@ import {
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
-  SlowLinks,
-  TestCluster,
+  RaftCluster,
   testNowMs,
 } from './index.js';
 
@@ -205,9 +204,10 @@ describe('starting an election (5.2)', () => {
     fireTimer(state, 'election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
     expect(deliver(state, 'b', yes)).toContainEqual(electionTimer);
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     const begunAt = cluster.nowMs;
-    new SlowLinks(cluster, 70).advance(10_000, () => cluster.leader() !== null);
+    cluster.delayMs = () => 70;
+    cluster.advanceUntil(() => cluster.leader() !== null, 10_000);
     expect(cluster.nowMs - begunAt).toBeLessThan(1_000);
   });
 
@@ -385,7 +385,7 @@ describe('the outcome of an election (5.2)', () => {
 
   it('split votes repeat indefinitely when timeouts are not randomised', () => {
     const fixed = { electionTimeoutMinMs: 150, electionTimeoutMaxMs: 150, preVote: false };
-    const cluster = new TestCluster(4, fixed);
+    const cluster = new RaftCluster(4, fixed);
     // All timers fire before any message is delivered, so every node votes for itself.
     for (let round = 0; round < 30; round++) {
       for (const id of cluster.ids) cluster.fire(id, 'election');
@@ -396,10 +396,10 @@ describe('the outcome of an election (5.2)', () => {
   });
 
   it('randomised timeouts resolve a split vote', () => {
-    const cluster = new TestCluster(4, { preVote: false });
+    const cluster = new RaftCluster(4, { preVote: false });
     for (const id of cluster.ids) cluster.fire(id, 'election');
     cluster.settle();
-    cluster.advance(5_000);
+    cluster.advanceTime(5_000);
     expect(cluster.ids.filter((id) => cluster.state(id).role.name === 'leader')).toHaveLength(1);
   });
 });
@@ -409,22 +409,22 @@ describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent elec
     const state = electAsLeader(createServer({ currentTerm: 1 }));
     const beats = getSentMessages(fireTimer(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
     expect(beats).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
-    const cluster = new TestCluster(5);
+    const cluster = new RaftCluster(5);
     cluster.elect('s2');
     const { currentTerm } = cluster.state('s2');
-    cluster.advance(10_000);
+    cluster.advanceTime(10_000);
     for (const id of cluster.ids) expect(cluster.state(id)).toMatchObject({ currentTerm, leader: 's2' });
   });
 });
 
 describe('a disruptive server', () => {
   const partitionAndHeal = (preVote: boolean) => {
-    const cluster = new TestCluster(3, { preVote });
+    const cluster = new RaftCluster(3, { preVote });
     cluster.elect('s1');
     const reaches = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
-    cluster.advance(3_000, reaches);
+    cluster.advanceTime(3_000, reaches);
     const termBefore = cluster.state('s1').currentTerm;
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     return { cluster, termBefore };
   };
 
@@ -442,13 +442,13 @@ describe('a disruptive server', () => {
 
 describe('CheckQuorum (dissertation 6.2)', () => {
   it('an isolated leader steps down within an election timeout and asks its clients to retry', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const [request] = cluster.propose('s1', 'lost');
     const isolated = ({ from, to }: { from: string; to: string }) => from !== 's1' && to !== 's1';
-    cluster.advance(400, isolated);
+    cluster.advanceTime(400, isolated);
     expect(cluster.state('s1').role.name).not.toBe('leader');
-    expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
+    expect(cluster.nodesThatNoted('stepped-down')).toContain('s1');
     expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
   });
 
@@ -465,22 +465,22 @@ describe('CheckQuorum (dissertation 6.2)', () => {
   });
 
   it('a leader stays in its role while a minority is unreachable', () => {
-    const cluster = new TestCluster(5);
+    const cluster = new RaftCluster(5);
     cluster.elect('s1');
     const { currentTerm } = cluster.state('s1');
-    cluster.advance(5_000, ({ from, to }) => ![from, to].some((id) => id === 's4' || id === 's5'));
+    cluster.advanceTime(5_000, ({ from, to }) => ![from, to].some((id) => id === 's4' || id === 's5'));
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });
 
   it('a leader steps down immediately after its clock jumps', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
     expect(cluster.state('s1')).toMatchObject({ role: { name: 'follower' }, leader: null });
   });
 
   it('a follower stops treating the leader as active after its clock jumps', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     expect(cluster.state('s2').grant.until).toBeGreaterThan(cluster.nowMs);
     cluster.step('s2', { type: 'clockJumped', byMs: 60_000 });

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type InFlightMessage, TestCluster } from './index.js';
+import { RaftCluster, type RaftFlight } from './index.js';
 
 const only =
   (...ids: readonly string[]) =>
-  ({ from, to }: InFlightMessage) =>
+  ({ from, to }: RaftFlight) =>
     ids.includes(from) && ids.includes(to);
 
-const isAppend = ({ message }: InFlightMessage) =>
+const isAppend = ({ message }: RaftFlight) =>
   message.type === 'appendEntries' || message.type === 'appendEntriesResponse';
 
 /**
@@ -15,15 +15,15 @@ const isAppend = ({ message }: InFlightMessage) =>
  */
 const votesAndCopies =
   (voters: readonly string[], copies: readonly string[]) =>
-  (flight: InFlightMessage): boolean =>
+  (flight: RaftFlight): boolean =>
     only(...(isAppend(flight) ? copies : voters))(flight);
 
 /** Makes server `id` run elections until it wins exactly `term`, to match Figure 8 of the Raft paper. */
 const electIn = (
-  cluster: TestCluster,
+  cluster: RaftCluster,
   term: number,
   id: string,
-  reaches: (flight: InFlightMessage) => boolean,
+  reaches: (flight: RaftFlight) => boolean,
 ): void => {
   while (cluster.state(id).currentTerm < term - 1) {
     cluster.fire(id, 'election');
@@ -33,7 +33,7 @@ const electIn = (
   expect(cluster.state(id).currentTerm).toBe(term);
 };
 
-const termsOf = (cluster: TestCluster, id: string) => cluster.state(id).log.entries.map(({ term }) => term);
+const termsOf = (cluster: RaftCluster, id: string) => cluster.state(id).log.entries.map(({ term }) => term);
 
 describe('Figure 8: "a leader cannot determine commitment using log entries from older terms"', () => {
   /**
@@ -41,8 +41,8 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
    * S3 and S4, and appends a different entry at index 2. (c) S1 restarts, wins term 4 and resumes
    * replication, subject to the filter `copies`.
    */
-  const upToC = (copies: (flight: InFlightMessage) => boolean) => {
-    const cluster = new TestCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
+  const upToC = (copies: (flight: RaftFlight) => boolean) => {
+    const cluster = new RaftCluster(5, { preVote: false, entriesPerMessageMax: 1, inflightMessagesMax: 1 });
     electIn(cluster, 1, 's1', () => true);
     cluster.crash('s1');
     cluster.restart('s1');
@@ -52,7 +52,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.crash('s5');
     expect(cluster.ids.map((id) => termsOf(cluster, id))).toEqual([[1, 2], [1, 2], [1], [1], [1, 3]]);
     cluster.restart('s1');
-    const reaches = (flight: InFlightMessage) =>
+    const reaches = (flight: RaftFlight) =>
       only('s1', 's2', 's3', 's4')(flight) && (!isAppend(flight) || copies(flight));
     electIn(cluster, 4, 's1', reaches);
     // A heartbeat detects the entries that were dropped earlier.
@@ -60,7 +60,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.settle(reaches);
     return cluster;
   };
-  const old = (flight: InFlightMessage) =>
+  const old = (flight: RaftFlight) =>
     only('s1', 's2', 's3')(flight) &&
     (flight.message.type !== 'appendEntries' || flight.message.entries.every(({ term }) => term < 4));
 
@@ -78,7 +78,7 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     cluster.restart('s5');
     electIn(cluster, 5, 's5', () => true);
     cluster.restart('s1');
-    cluster.advance(200);
+    cluster.advanceTime(200);
     for (const id of cluster.ids) expect(termsOf(cluster, id)).toEqual([1, 3, 5]);
   });
 
@@ -90,14 +90,14 @@ describe('Figure 8: "a leader cannot determine commitment using log entries from
     for (let attempts = 0; attempts < 5; attempts++) {
       expect(() => cluster.elect('s5')).toThrow('s5 was not elected');
     }
-    cluster.advance(3_000);
+    cluster.advanceTime(3_000);
     expect(termsOf(cluster, 's5').slice(0, 3)).toEqual([1, 2, 4]);
   });
 });
 
 describe('Figure 8 with random crashes and lost, delayed and reordered messages', () => {
   it.each([1, 2, 3])('keeps all invariants for 1,000 rounds and ends in agreement (seed %i)', (seed) => {
-    const cluster = new TestCluster(
+    const cluster = new RaftCluster(
       5,
       {
         inflightMessagesMax: 2,
@@ -105,13 +105,13 @@ describe('Figure 8 with random crashes and lost, delayed and reordered messages'
         snapshotEveryEntries: 50,
         snapshotTrailingEntries: 5,
       },
-      seed,
+      { seed },
     );
     for (let round = 0; round < 1_000; round++) {
       const leaders = cluster.ids.filter((id) => cluster.state(id).role.name === 'leader');
       for (const id of leaders) if (cluster.isUp(id)) cluster.propose(id, `${round}`);
       cluster.deliverOutOfOrder(10);
-      cluster.advance(cluster.random(0, 60), () => cluster.random(1, 10) > 2);
+      cluster.advanceTime(cluster.random(0, 60), () => cluster.random(1, 10) > 2);
       const [victim] = leaders;
       if (victim !== undefined && cluster.isUp(victim) && cluster.random(1, 10) <= 2) cluster.crash(victim);
       const down = cluster.ids.filter((id) => !cluster.isUp(id));
@@ -119,11 +119,11 @@ describe('Figure 8 with random crashes and lost, delayed and reordered messages'
       if (first !== undefined && (down.length > 2 || cluster.random(1, 10) <= 3)) cluster.restart(first);
     }
     for (const id of cluster.ids) if (!cluster.isUp(id)) cluster.restart(id);
-    cluster.advance(3_000);
+    cluster.advanceTime(3_000);
     const leader = cluster.ids.find((id) => cluster.state(id).role.name === 'leader');
     if (leader === undefined) throw new Error('a healed cluster has a leader');
     const [request] = cluster.propose(leader, 'last');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(cluster.responses).toContainEqual(expect.objectContaining({ request, status: 'ok' }));
     for (const id of cluster.ids)
       expect(cluster.state(id).commitIndex).toBe(cluster.state(leader).commitIndex);

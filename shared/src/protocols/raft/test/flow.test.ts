@@ -11,8 +11,7 @@ import {
   getSentMessages,
   handleRaftEvent,
   makeAppendSuccess,
-  SlowLinks,
-  TestCluster,
+  RaftCluster,
   testNowMs,
 } from './index.js';
 
@@ -31,29 +30,29 @@ const isBusy = (effects: ReturnType<typeof deliver>) =>
 
 describe('leader flow control', () => {
   it('resumes sending to a follower after all in-flight messages to it are lost', () => {
-    const cluster = new TestCluster(3, { inflightMessagesMax: 2 });
+    const cluster = new RaftCluster(3, { inflightMessagesMax: 2 });
     cluster.elect('s1');
     const requests = [1, 2, 3, 4].flatMap((i) => cluster.propose('s1', `${i}`));
     cluster.settle(createFilterExcludingNodes('s1'));
-    cluster.advance(250);
+    cluster.advanceTime(250);
     expect(requests.map((request) => cluster.statusesOf(request))).toEqual([['ok'], ['ok'], ['ok'], ['ok']]);
   });
 
   it('sends a snapshot to a slow follower once the entries it needs are compacted', () => {
-    const cluster = new TestCluster(3, {
+    const cluster = new RaftCluster(3, {
       inflightMessagesMax: 1,
       entriesPerMessageMax: 1,
       snapshotEveryEntries: 10,
       snapshotTrailingEntries: 0,
     });
     cluster.elect('s1');
-    const links = new SlowLinks(cluster, ({ to }) => (to === 's3' ? 40 : 1));
+    cluster.delayMs = ({ to }) => (to === 's3' ? 40 : 1);
     for (let i = 0; i < 30; i++) {
       cluster.propose('s1', `${i}`);
-      links.advance(4);
+      cluster.advanceTime(4);
     }
-    expect(links.advance(500, () => cluster.state('s3').commitIndex === 31)).toBe(true);
-    expect(cluster.notes).toContainEqual({ node: 's1', code: 'snapshot-sent' });
+    expect(cluster.advanceUntil(() => cluster.state('s3').commitIndex === 31, 500)).toBe(true);
+    expect(cluster.nodesThatNoted('snapshot-sent')).toContain('s1');
   });
 
   it('responds `busy` to writes until a commit brings the log below the uncommitted byte limit', () => {

@@ -1,5 +1,4 @@
 export * from './checker-harness.js';
 export * from './cluster.js';
 export * from './membership.js';
-export * from './slow-links.js';
 export * from './step.js';

@@ -9,7 +9,7 @@ import {
   harnessVoters,
   placeholderEvent,
   RaftCheckerHarness,
-  TestCluster,
+  RaftCluster,
   testNowMs,
 } from './index.js';
 
@@ -20,14 +20,14 @@ describe('the Raft invariant checker', () => {
   });
 
   it('reports no violation for a correct cluster', () => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries: 4, snapshotTrailingEntries: 1 });
     cluster.elect('s1');
     for (let i = 0; i < 20; i++) cluster.propose('s1', `${i}`);
-    cluster.advance(500);
+    cluster.advanceTime(500);
     cluster.crash('s1');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     cluster.restart('s1');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.state('s1').commitIndex).toBeGreaterThan(20);
   });
 

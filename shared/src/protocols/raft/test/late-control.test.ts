@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { initialClusterConfigurationId } from '../../common/client/index.js';
 import { createConfiguration } from '../configuration.js';
 import type { RaftMessage } from '../messages.js';
-import { TestCluster } from './index.js';
+import { RaftCluster } from './index.js';
 
 describe('a delayed or duplicate reconfiguration request', () => {
   const late: RaftMessage = {
@@ -15,18 +15,18 @@ describe('a delayed or duplicate reconfiguration request', () => {
   };
 
   it('does not undo a later reconfiguration', () => {
-    const cluster = new TestCluster(4, {}, 1, 3);
+    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
     cluster.elect('s1');
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.state('s1').configuration).toEqual(createConfiguration(['s1', 's2', 's4']));
     cluster.reconfigure('s1', 's1', 's2', 's3');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     const agreed = createConfiguration(['s1', 's2', 's3']);
     expect(cluster.state('s1').configuration).toEqual(agreed);
     cluster.step('s1', { type: 'deliver', from: 'z', message: late });
     expect(cluster.responses.at(-1)).toEqual({ request: 7, status: 'retry' });
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.state('s1').configuration).toEqual(agreed);
   });
 });

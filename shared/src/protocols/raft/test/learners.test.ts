@@ -16,7 +16,7 @@ import {
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
-  TestCluster,
+  RaftCluster,
   testNowMs,
   voteGrantedResponse,
 } from './index.js';
@@ -53,8 +53,8 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('a node outside the initial configuration stays idle until it is added', () => {
-    const cluster = new TestCluster(4, {}, 1, 3);
-    cluster.advance(5_000);
+    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
+    cluster.advanceTime(5_000);
     expect(cluster.state('s4')).toMatchObject({ role: { name: 'follower' }, currentTerm: 0 });
   });
 
@@ -106,32 +106,32 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('the leader aborts the change if a new server never responds, and allows the next change', () => {
-    const cluster = new TestCluster(5, { catchUpTimeoutMs: 2_000 }, 1, 3);
+    const cluster = new RaftCluster(5, { catchUpTimeoutMs: 2_000 }, { voterCount: 3 });
     cluster.elect('s1');
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's4');
-    cluster.advance(3_000);
+    cluster.advanceTime(3_000);
     expect(cluster.responses).toContainEqual({ request: dead, status: 'refused', reason: 'not-caught-up' });
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
     const next = cluster.reconfigure('s1', 's1', 's2', 's5');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.responses).toContainEqual({ request: next, status: 'ok', result: new Uint8Array() });
   });
 
   it('the leader cancels a pending change when a request asks to keep the current voters', () => {
-    const cluster = new TestCluster(5, {}, 1, 3);
+    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
     cluster.elect('s1');
     cluster.crash('s4');
     const dead = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.state('s1').configuration.learners).toEqual(['s4']);
     const off = cluster.reconfigure('s1', 's1', 's2', 's3');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.statusesOf(dead)).toEqual(['not-caught-up']);
     expect(cluster.statusesOf(off)).toEqual(['ok']);
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
     const next = cluster.reconfigure('s1', 's1', 's2', 's5');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.statusesOf(next)).toEqual(['ok']);
   });
 
@@ -149,38 +149,42 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   it.each(['constructor', 'toString'])(
     'a learner whose id is %s, the name of an inherited object property, is treated like any other node',
     (name) => {
-      const cluster = new TestCluster(3);
+      const cluster = new RaftCluster(3);
       cluster.elect('s1');
       const asked = cluster.reconfigure('s1', 's1', 's2', 's3', name);
-      cluster.advance(cluster.options.catchUpTimeoutMs + 1_000, ({ to }) => to !== name);
+      cluster.advanceTime(cluster.options.catchUpTimeoutMs + 1_000, ({ to }) => to !== name);
       expect(cluster.statusesOf(asked)).toEqual(['not-caught-up']);
       expect(cluster.leader()).toBe('s1');
     },
   );
 
   it('the leader sends a snapshot to a learner that needs compacted entries', () => {
-    const cluster = new TestCluster(4, { snapshotEveryEntries: 5, snapshotTrailingEntries: 0 }, 1, 3);
+    const cluster = new RaftCluster(
+      4,
+      { snapshotEveryEntries: 5, snapshotTrailingEntries: 0 },
+      { voterCount: 3 },
+    );
     cluster.elect('s1');
     for (let i = 0; i < 20; i++) {
       cluster.propose('s1', `${i}`);
       cluster.settle();
     }
     const request = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(cluster.state('s4').snapshot).not.toBeNull();
     expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3', 's4'));
   });
 
   it('a server can be added after all the initial voters have left', () => {
-    const cluster = new TestCluster(6, {}, 1, 2);
+    const cluster = new RaftCluster(6, {}, { voterCount: 2 });
     cluster.elect('s1');
     cluster.reconfigure('s1', 's3', 's4');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     for (const id of ['s1', 's2']) cluster.crash(id);
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     const request = cluster.reconfigure(cluster.leader() ?? '', 's3', 's4', 's5');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(cluster.state('s5').configuration).toEqual(makeStableConfiguration('s3', 's4', 's5'));
   });
@@ -188,15 +192,15 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
 
 describe('a reconfiguration that includes slow or unreachable servers (Raft dissertation, section 4.2.1)', () => {
   it('is aborted if the new servers crash after catching up', () => {
-    const cluster = new TestCluster(6, { catchUpTimeoutMs: 5_000 }, 1, 3);
+    const cluster = new RaftCluster(6, { catchUpTimeoutMs: 5_000 }, { voterCount: 3 });
     cluster.elect('s1');
     cluster.crash('s6');
     const change = cluster.reconfigure('s1', 's4', 's5', 's6');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     for (const id of ['s4', 's5']) cluster.crash(id);
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     cluster.restart('s6');
-    cluster.advance(5_000);
+    cluster.advanceTime(5_000);
     expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
     const [request] = cluster.propose('s1', 'x');
@@ -205,37 +209,37 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('delays removing a live voter until a crashed voter returns', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
-    cluster.advance(5_000);
+    cluster.advanceTime(5_000);
     const change = cluster.reconfigure('s1', 's1', 's3');
-    cluster.advance(5_000);
+    cluster.advanceTime(5_000);
     expect(cluster.state('s1')).toMatchObject({
       role: { name: 'leader' },
       configuration: makeStableConfiguration('s1', 's2', 's3'),
     });
     cluster.restart('s3');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(cluster.statusesOf(change)).toEqual(['ok']);
     expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's3'));
   });
 
   it('waits for all new servers, even if the responsive ones form a majority', () => {
-    const cluster = new TestCluster(6, {}, 1, 3);
+    const cluster = new RaftCluster(6, {}, { voterCount: 3 });
     cluster.elect('s1');
     cluster.crash('s6');
     cluster.reconfigure('s1', 's4', 's5', 's6');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     cluster.crash('s4');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     cluster.restart('s6');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(cluster.state('s1').configuration).toMatchObject({ incoming: null, learners: ['s4', 's5', 's6'] });
   });
 
   it('does not begin joint consensus if a required voter has never responded to this leader', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.crash('s3');
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's3');
@@ -280,15 +284,15 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('is refused, leaving the voters unchanged, if a required voter never returns', () => {
-    const cluster = new TestCluster(3, { catchUpTimeoutMs: 2_000 });
+    const cluster = new RaftCluster(3, { catchUpTimeoutMs: 2_000 });
     cluster.elect('s1');
     cluster.crash('s3');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     const change = cluster.reconfigure('s1', 's1', 's3');
-    cluster.advance(3_000);
+    cluster.advanceTime(3_000);
     expect(cluster.statusesOf(change)).toEqual(['not-caught-up']);
     const removal = cluster.reconfigure('s1', 's1', 's2');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(cluster.statusesOf(removal)).toEqual(['ok']);
   });
 });

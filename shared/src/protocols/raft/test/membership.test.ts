@@ -13,24 +13,23 @@ import {
   getConfigurationsInLog,
   getSentMessages,
   getTraceNotes,
-  type InFlightMessage,
   makeAppendSuccess,
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
-  SlowLinks,
-  TestCluster,
+  RaftCluster,
+  type RaftFlight,
   testNowMs,
   voteGrantedResponse,
 } from './index.js';
 
 describe('changing the voters (section 6, dissertation 4.3)', () => {
   it('adds new servers as learners, then appends C_old,new and C_new', () => {
-    const cluster = new TestCluster(5, {}, 1, 3);
+    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
     cluster.elect('s1');
     cluster.propose('s1', 'x');
     const request = cluster.reconfigure('s1', 's1', 's4', 's5');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     const old = ['s1', 's2', 's3'];
     const next = ['s1', 's4', 's5'];
     const passed = [
@@ -43,7 +42,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 
   it('the leader completes a request for the unchanged set of voters immediately, without appending to the log', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's3', 's2', 's1');
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
@@ -51,15 +50,15 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 
   it('a follower forwards a reconfiguration request to the leader', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s2', 's1', 's2');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
   });
 
   it('during a change, the leader refuses a different change but accepts a duplicate request', () => {
-    const cluster = new TestCluster(4, {}, 1, 3);
+    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
     cluster.elect('s1');
     const first = cluster.reconfigure('s1', 's1', 's2', 's4');
     const other = cluster.reconfigure('s1', 's1', 's2');
@@ -69,7 +68,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
       status: 'refused',
       reason: 'change-in-progress',
     });
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     for (const request of [first, same]) {
       expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     }
@@ -122,7 +121,7 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 
   it('a leader that steps down asks the requester to retry', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's1', 's2');
     cluster.step('s1', { type: 'clockJumped', byMs: 60_000 });
@@ -180,13 +179,13 @@ describe('joint consensus', () => {
   });
 
   it('a leader steps down if only the old voters respond', () => {
-    const cluster = new TestCluster(5, {}, 1, 3);
+    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's4', 's5');
-    const oldOnly = (flight: InFlightMessage): boolean =>
+    const oldOnly = (flight: RaftFlight): boolean =>
       cluster.state('s1').configuration.incoming === null || createFilterExcludingNodes('s4', 's5')(flight);
-    cluster.advance(1_000, oldOnly);
-    expect(cluster.notes).toContainEqual({ node: 's1', code: 'stepped-down' });
+    cluster.advanceTime(1_000, oldOnly);
+    expect(cluster.nodesThatNoted('stepped-down')).toContain('s1');
     expect(cluster.leader()).toBeNull();
     expect(cluster.state('s1').configuration).toEqual(
       makeJointConfiguration(['s1', 's2', 's3'], ['s1', 's4', 's5']),
@@ -194,13 +193,13 @@ describe('joint consensus', () => {
   });
 
   it('a new leader completes an unfinished reconfiguration', () => {
-    const cluster = new TestCluster(5, {}, 1, 3);
+    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's4', 's5');
-    cluster.advance(200, dropFinalConfigurationEntries);
+    cluster.advanceTime(200, dropFinalConfigurationEntries);
     expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s2', 's4', 's5'));
     cluster.crash('s1');
-    cluster.advance(2_000);
+    cluster.advanceTime(2_000);
     const leader = cluster.leader();
     expect(leader).not.toBeNull();
     expect(cluster.state(leader ?? '').configuration).toEqual(makeStableConfiguration('s2', 's4', 's5'));
@@ -209,66 +208,66 @@ describe('joint consensus', () => {
 
 describe('an interrupted reconfiguration', () => {
   /** Runs the cluster until C_old,new is in the logs of all the given servers. */
-  const runUntilJoint = (cluster: TestCluster, links: SlowLinks, ...ids: readonly string[]): void => {
+  const runUntilJoint = (cluster: RaftCluster, ...ids: readonly string[]): void => {
     const isJoint = () => ids.every((id) => cluster.state(id).configuration.incoming !== null);
-    expect(links.advance(1_000, isJoint)).toBe(true);
+    expect(cluster.advanceUntil(isJoint, 1_000)).toBe(true);
   };
 
   it('completes after leadership is transferred to a new server during joint consensus', () => {
-    const cluster = new TestCluster(4, {}, 1, 3);
+    const cluster = new RaftCluster(4, {}, { voterCount: 3 });
     cluster.elect('s1');
-    const links = new SlowLinks(cluster, 5);
+    cluster.delayMs = () => 5;
     cluster.reconfigure('s1', 's2', 's3', 's4');
-    runUntilJoint(cluster, links, 's1', 's4');
+    runUntilJoint(cluster, 's1', 's4');
     cluster.transfer('s1', 's4');
-    links.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.leader()).toBe('s4');
     expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s2', 's3', 's4'));
   });
 
   it('completes after all servers crash and restart during joint consensus', () => {
-    const cluster = new TestCluster(5, {}, 1, 3);
+    const cluster = new RaftCluster(5, {}, { voterCount: 3 });
     cluster.elect('s1');
-    const links = new SlowLinks(cluster, 5);
+    cluster.delayMs = () => 5;
     cluster.reconfigure('s1', 's1', 's4', 's5');
-    runUntilJoint(cluster, links, 's1', 's2', 's4', 's5');
+    runUntilJoint(cluster, 's1', 's2', 's4', 's5');
     for (const id of cluster.ids) cluster.crash(id);
     for (const id of cluster.ids) cluster.restart(id);
-    cluster.advance(2_000);
+    cluster.advanceTime(2_000);
     expect(cluster.state(cluster.leader() ?? '').configuration).toEqual(
       makeStableConfiguration('s1', 's4', 's5'),
     );
   });
 
   it('completes after a learner restarts while catching up', () => {
-    const cluster = new TestCluster(4, { entriesPerMessageMax: 4 }, 1, 3);
+    const cluster = new RaftCluster(4, { entriesPerMessageMax: 4 }, { voterCount: 3 });
     cluster.elect('s1');
     for (let i = 0; i < 30; i++) cluster.propose('s1', `${i}`);
     cluster.settle();
-    const links = new SlowLinks(cluster, 10);
+    cluster.delayMs = () => 10;
     const change = cluster.reconfigure('s1', 's1', 's2', 's3', 's4');
-    links.advance(35);
+    cluster.advanceTime(35);
     expect(cluster.state('s4').log.entries.length).toBeLessThan(30);
     cluster.crash('s4');
-    links.advance(200);
+    cluster.advanceTime(200);
     cluster.restart('s4');
-    links.advance(1_000, () => cluster.statusesOf(change).length > 0);
+    cluster.advanceUntil(() => cluster.statusesOf(change).length > 0, 1_000);
     expect(cluster.statusesOf(change)).toEqual(['ok']);
     expect(cluster.commands('s4')).toHaveLength(30);
   });
 
   it('replaces every voter under load without losing an acknowledged write', () => {
-    const cluster = new TestCluster(6, {}, 1, 3);
+    const cluster = new RaftCluster(6, {}, { voterCount: 3 });
     cluster.elect('s1');
-    const links = new SlowLinks(cluster, 4);
+    cluster.delayMs = () => 4;
     const change = cluster.reconfigure('s1', 's4', 's5', 's6');
     const writes = new Map<string, number | undefined>();
     for (let i = 0; i < 60; i++) {
       const leader = cluster.leader();
       if (leader !== null) writes.set(`${i}`, cluster.propose(leader, `${i}`)[0]);
-      links.advance(8);
+      cluster.advanceTime(8);
     }
-    links.advance(500);
+    cluster.advanceTime(500);
     const answered = [...writes].filter(([, request]) => cluster.statusesOf(request).includes('ok'));
     expect(cluster.statusesOf(change)).toEqual(['ok']);
     expect(answered.length).toBeGreaterThan(40);

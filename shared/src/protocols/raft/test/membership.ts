@@ -3,7 +3,7 @@ import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
 import type { AppendEntries, RaftMessage } from '../messages.js';
 import type { RaftState } from '../state.js';
-import type { InFlightMessage, TestCluster } from './cluster.js';
+import type { RaftCluster, RaftFlight } from './cluster.js';
 import { completeWrite, createServer, deliver } from './step.js';
 
 export const makeStableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
@@ -75,7 +75,7 @@ export function createServerWithConfiguration(configuration: Configuration, opti
 }
 
 /** Returns the configurations in a node's log, oldest first. */
-export function getConfigurationsInLog(cluster: TestCluster, id: NodeId): readonly Configuration[] {
+export function getConfigurationsInLog(cluster: RaftCluster, id: NodeId): readonly Configuration[] {
   const { entries } = cluster.state(id).log;
   return entries.flatMap((held) => (held.kind === 'configuration' ? [held.configuration] : []));
 }
@@ -84,7 +84,7 @@ export function getConfigurationsInLog(cluster: TestCluster, id: NodeId): readon
  * A message filter that drops every AppendEntries containing the final configuration of a membership change
  * (C_new in the Raft paper).
  */
-export const dropFinalConfigurationEntries = ({ message }: InFlightMessage): boolean =>
+export const dropFinalConfigurationEntries = ({ message }: RaftFlight): boolean =>
   message.type !== 'appendEntries' ||
   !message.entries.some(
     (held) =>

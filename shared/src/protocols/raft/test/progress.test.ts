@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { lastIndex } from '../log.js';
 import type { RaftFollowerProgress } from '../state.js';
-import { createFilterExcludingNodes, type InFlightMessage, SlowLinks, TestCluster } from './index.js';
+import { createFilterExcludingNodes, RaftCluster, type RaftFlight } from './index.js';
 
-function progress(cluster: TestCluster, node: string): RaftFollowerProgress | undefined {
+function progress(cluster: RaftCluster, node: string): RaftFollowerProgress | undefined {
   const { role } = cluster.state(cluster.leader() ?? '');
   return role.name === 'leader' ? role.progress[node] : undefined;
 }
 
 /** Proposes `count` commands. After each one, it delivers the messages for which `reaches` returns true. */
-function write(cluster: TestCluster, count: number, reaches?: (flight: InFlightMessage) => boolean): void {
+function write(cluster: RaftCluster, count: number, reaches?: (flight: RaftFlight) => boolean): void {
   for (let i = 0; i < count; i++) {
     cluster.propose(cluster.leader() ?? '', `${i}`);
     cluster.settle(reaches);
@@ -21,7 +21,7 @@ describe('a follower that reconnects', () => {
     ['the leader has its whole log', 4_096],
     ['the leader has compacted older entries', 10],
   ])('receives only the one missing entry when %s', (_what, snapshotEveryEntries) => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 5 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 5 });
     cluster.elect('s1');
     write(cluster, 30);
     // Replace the leader too, so that the new leader has no record of this follower.
@@ -46,7 +46,7 @@ describe('a follower that reconnects', () => {
     ['its log was empty', 0],
     ['it lacked only the last compacted entries', 26],
   ])('is not sent a snapshot that it installed just before disconnecting, when %s', (_what, held) => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, held);
     write(cluster, 30 - held, createFilterExcludingNodes('s3'));
@@ -55,7 +55,7 @@ describe('a follower that reconnects', () => {
     cluster.settle(({ message }) => message.type !== 'installSnapshotResponse');
     expect(progress(cluster, 's3')?.mode).toBe('snapshot');
     for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
-    cluster.advance(100);
+    cluster.advanceTime(100);
     expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
     expect(cluster.state('s3').commitIndex).toBe(31);
   });
@@ -63,7 +63,7 @@ describe('a follower that reconnects', () => {
 
 describe('a follower whose log matches the leader’s', () => {
   it('keeps receiving entries after an obsolete snapshot transfer fails', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.step('s1', { type: 'snapshotSent', to: 's3', ok: false });
     cluster.propose('s1', 'x');
@@ -77,15 +77,15 @@ describe('a follower whose disk has lost acknowledged entries', () => {
     ['receives the whole log if none of it is left', 4_096, 0],
     ['receives a snapshot if the leader has compacted them', 10, 11],
   ])('%s, and then counts towards commit quorums again', (_what, snapshotEveryEntries, kept) => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, 14);
     cluster.crash('s3');
-    const disk = cluster.disk('s3');
+    const { disk } = cluster.node('s3');
     disk.log = disk.log.filter(({ index }) => index <= kept);
     write(cluster, 10);
     cluster.restart('s3');
-    cluster.advance(100);
+    cluster.advanceTime(100);
     expect(cluster.state('s3').commitIndex).toBe(25);
     cluster.crash('s2');
     const [request] = cluster.propose('s1', 'needs s3');
@@ -96,15 +96,15 @@ describe('a follower whose disk has lost acknowledged entries', () => {
 
 describe('a follower that has installed a snapshot', () => {
   it('immediately receives a newer snapshot if the leader has compacted further in the meantime', () => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     write(cluster, 30, createFilterExcludingNodes('s3'));
-    const links = new SlowLinks(cluster, ({ message }) => (message.type === 'installSnapshot' ? 40 : 5));
-    links.advance(500, () => cluster.notes.some(({ code }) => code === 'snapshot-sent'));
+    cluster.delayMs = ({ message }) => (message.type === 'installSnapshot' ? 40 : 5);
+    cluster.advanceUntil(() => cluster.notes.some(({ code }) => code === 'snapshot-sent'), 500);
     for (let i = 0; i < 20; i++) {
       cluster.propose('s1', `meanwhile ${i}`);
-      links.advance(2);
+      cluster.advanceTime(2);
     }
-    expect(links.advance(200, () => cluster.state('s3').commitIndex === 51)).toBe(true);
+    expect(cluster.advanceUntil(() => cluster.state('s3').commitIndex === 51, 200)).toBe(true);
   });
 });

@@ -9,7 +9,7 @@ import {
   fireTimer,
   getSentMessages,
   handleRaftEvent,
-  TestCluster,
+  RaftCluster,
   testNowMs,
   voteGrantedResponse,
 } from './index.js';
@@ -174,7 +174,7 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it.each([2, 3])('answers a pending read when the cluster shrinks from %s voters to one', (count) => {
-    const cluster = new TestCluster(count);
+    const cluster = new RaftCluster(count);
     cluster.elect('s1');
     // The leader persists C_old,new last, and the responses for the read's round arrive only after C_new is
     // durable.
@@ -198,12 +198,12 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('a leader in a minority partition serves no reads', () => {
-    const cluster = new TestCluster(5);
+    const cluster = new RaftCluster(5);
     cluster.elect('s1');
     const split = ({ from, to }: { from: string; to: string }) =>
       (from === 's1' || from === 's2') === (to === 's1' || to === 's2');
     const request = cluster.read('s1');
-    cluster.advance(1_000, split);
+    cluster.advanceTime(1_000, split);
     expect(cluster.responses).toEqual([{ request, status: 'retry' }]);
   });
 });

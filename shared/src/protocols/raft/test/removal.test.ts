@@ -6,21 +6,21 @@ import {
   deliver,
   dropFinalConfigurationEntries,
   electAsLeader,
-  type InFlightMessage,
   makeAppendSuccess,
   makeJointConfiguration,
   makeReconfigureRequest,
   makeStableConfiguration,
-  TestCluster,
+  RaftCluster,
+  type RaftFlight,
   testNowMs,
 } from './index.js';
 
 describe('removing servers', () => {
   it('a leader that removes itself commits C_new and then transfers leadership', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.reconfigure('s1', 's2', 's3');
-    cluster.advance(300);
+    cluster.advanceTime(300);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(['s2', 's3']).toContain(cluster.leader());
     expect(cluster.notes.map(({ code }) => code)).toContain('timeout-now');
@@ -41,11 +41,11 @@ describe('removing servers', () => {
   });
 
   it('a removed leader steps down after an election timeout if the transfer fails', () => {
-    const cluster = new TestCluster(3, { checkQuorum: false });
+    const cluster = new RaftCluster(3, { checkQuorum: false });
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2', 's3');
-    const noTimeoutNow = ({ message }: InFlightMessage): boolean => message.type !== 'timeoutNow';
-    cluster.advance(1_500, noTimeoutNow);
+    const noTimeoutNow = ({ message }: RaftFlight): boolean => message.type !== 'timeoutNow';
+    cluster.advanceTime(1_500, noTimeoutNow);
     expect(cluster.state('s1').role.name).toBe('follower');
     expect(['s2', 's3']).toContain(cluster.leader());
   });
@@ -53,12 +53,12 @@ describe('removing servers', () => {
   it.each([0, 5])(
     'a removed node learns of its removal and starts no election (commitNoticeMs %s)',
     (commitNoticeMs) => {
-      const cluster = new TestCluster(3, { commitNoticeMs });
+      const cluster = new RaftCluster(3, { commitNoticeMs });
       cluster.elect('s1');
       cluster.reconfigure('s1', 's1', 's2');
-      cluster.advance(500);
+      cluster.advanceTime(500);
       const { currentTerm } = cluster.state('s1');
-      cluster.advance(5_000);
+      cluster.advanceTime(5_000);
       expect(cluster.state('s3')).toMatchObject({
         role: { name: 'follower' },
         commitIndex: 3,
@@ -71,20 +71,20 @@ describe('removing servers', () => {
   it.each([true, false])(
     'a node that missed its own removal does not disrupt the leader (PreVote %s)',
     (preVote) => {
-      const cluster = new TestCluster(4, { preVote });
+      const cluster = new RaftCluster(4, { preVote });
       cluster.elect('s1');
       cluster.reconfigure('s1', 's1', 's2', 's3');
-      cluster.advance(1_000, createFilterExcludingNodes('s4'));
+      cluster.advanceTime(1_000, createFilterExcludingNodes('s4'));
       expect(cluster.state('s1').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
       const { currentTerm } = cluster.state('s1');
-      cluster.advance(10_000);
+      cluster.advanceTime(10_000);
       expect(cluster.state('s4').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3', 's4'));
       expect(cluster.state('s1')).toMatchObject({ role: { name: 'leader' }, currentTerm });
     },
   );
 
   it('a server removed by an uncommitted C_new can still become a candidate (dissertation 4.2.2)', () => {
-    const cluster = new TestCluster(2);
+    const cluster = new RaftCluster(2);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's2');
     cluster.settle(dropFinalConfigurationEntries);
@@ -92,55 +92,55 @@ describe('removing servers', () => {
     expect(cluster.state('s2').configuration).toEqual(makeJointConfiguration(['s1', 's2'], ['s2']));
     cluster.crash('s1');
     cluster.restart('s1');
-    cluster.advance(3_000);
+    cluster.advanceTime(3_000);
     expect(cluster.leader()).toBe('s2');
     expect(cluster.state('s2').configuration).toEqual(makeStableConfiguration('s2'));
   });
 
   it('a removed node can be added again', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.reconfigure('s1', 's1', 's2');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     cluster.propose('s1', 'meanwhile');
     const request = cluster.reconfigure('s1', 's1', 's2', 's3');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.responses).toContainEqual({ request, status: 'ok', result: new Uint8Array() });
     expect(cluster.state('s3').configuration).toEqual(makeStableConfiguration('s1', 's2', 's3'));
   });
 
   it('the leader removes an unreachable follower and sends it no more messages', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.crash('s3');
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     const change = cluster.reconfigure('s1', 's1', 's2');
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(cluster.statusesOf(change)).toEqual(['ok']);
     const reached = new Set<string>();
     cluster.propose('s1', 'x');
-    cluster.advance(1_000, ({ to }) => reached.add(to).size > 0);
+    cluster.advanceTime(1_000, ({ to }) => reached.add(to).size > 0);
     expect([...reached].sort()).toEqual(['s1', 's2']);
   });
 
   it('the leader commits pending entries with the smaller quorum after a removal', () => {
-    const cluster = new TestCluster(2);
+    const cluster = new RaftCluster(2);
     cluster.elect('s1');
     const change = cluster.reconfigure('s1', 's1');
     const [request] = cluster.propose('s1', 'x');
     let reached = 0;
     // s2 acknowledges C_old,new but no later entry.
-    cluster.advance(100, ({ to }) => to !== 's2' || reached++ < 1);
+    cluster.advanceTime(100, ({ to }) => to !== 's2' || reached++ < 1);
     expect([cluster.statusesOf(change), cluster.statusesOf(request)]).toEqual([['ok'], ['ok']]);
   });
 
   it('a four-server cluster commits nothing with two servers running, but elects a leader with three', () => {
-    const cluster = new TestCluster(4);
+    const cluster = new RaftCluster(4);
     cluster.elect('s1');
     const [lost] = cluster.propose('s1', 'x');
-    cluster.advance(1_000, ({ from, to }) => from < 's3' === to < 's3');
+    cluster.advanceTime(1_000, ({ from, to }) => from < 's3' === to < 's3');
     expect([cluster.leader(), cluster.statusesOf(lost)]).toEqual([null, ['retry']]);
-    cluster.advance(1_500, createFilterExcludingNodes('s4'));
+    cluster.advanceTime(1_500, createFilterExcludingNodes('s4'));
     expect(cluster.leader()).not.toBeNull();
   });
 

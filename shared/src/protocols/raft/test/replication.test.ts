@@ -13,8 +13,7 @@ import {
   getSentMessages,
   getTraceNotes,
   handleRaftEvent,
-  SlowLinks,
-  TestCluster,
+  RaftCluster,
   testNowMs,
 } from './index.js';
 
@@ -460,14 +459,14 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('stays leader under intermittent writes with the longest allowed heartbeat interval', () => {
-    const cluster = new TestCluster(3, { heartbeatMs: 75 });
-    const links = new SlowLinks(cluster, 3);
-    links.advance(5_000, () => cluster.leader() !== null);
+    const cluster = new RaftCluster(3, { heartbeatMs: 75 });
+    cluster.delayMs = () => 3;
+    cluster.advanceUntil(() => cluster.leader() !== null, 5_000);
     const leader = cluster.leader() ?? '';
     const { currentTerm } = cluster.state(leader);
     for (let i = 0; i < 40; i++) {
       cluster.propose(leader, 'x');
-      links.advance(cluster.random(70, 150));
+      cluster.advanceTime(cluster.random(70, 150));
     }
     expect(cluster.state(leader)).toMatchObject({ role: { name: 'leader' }, currentTerm });
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { createFilterExcludingNodes, TestCluster } from './index.js';
+import { createFilterExcludingNodes, RaftCluster } from './index.js';
 
 /** Creates three servers in which s1 has compacted far beyond the log of s3, which was unreachable. */
-function behind(): TestCluster {
-  const cluster = new TestCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
+function behind(): RaftCluster {
+  const cluster = new RaftCluster(3, { snapshotEveryEntries: 10, snapshotTrailingEntries: 2 });
   cluster.elect('s1');
   for (let i = 0; i < 30; i++) {
     cluster.propose('s1', `${i}`);
@@ -14,7 +14,7 @@ function behind(): TestCluster {
 }
 
 /** Delivers messages until s3 has received a snapshot, without completing any of its disk writes. */
-function receiveSnapshot(cluster: TestCluster): void {
+function receiveSnapshot(cluster: RaftCluster): void {
   cluster.fire('s1', 'heartbeat');
   while (cluster.state('s3').installing === null) {
     const [flight] = cluster.inFlight;
@@ -28,7 +28,7 @@ describe('snapshots with crashes and leader changes', () => {
   it('transfers leadership to a server that first needs a snapshot', () => {
     const cluster = behind();
     const transfer = cluster.transfer('s1', 's3');
-    cluster.advance(250);
+    cluster.advanceTime(250);
     expect(cluster.leader()).toBe('s3');
     expect(cluster.statusesOf(transfer)).toEqual(['ok']);
     expect(cluster.state('s3').commitIndex).toBe(32);
@@ -57,7 +57,7 @@ describe('snapshots with crashes and leader changes', () => {
     cluster.restart('s3');
     expect(cluster.state('s3').snapshot).toBeNull();
     for (const type of ['peerDown', 'peerUp'] as const) cluster.step('s1', { type, peer: 's3' });
-    cluster.advance(100);
+    cluster.advanceTime(100);
     expect(cluster.state('s3').commitIndex).toBe(31);
   });
 
@@ -66,26 +66,26 @@ describe('snapshots with crashes and leader changes', () => {
     receiveSnapshot(cluster);
     cluster.crash('s1');
     cluster.elect('s2');
-    cluster.advance(100);
+    cluster.advanceTime(100);
     expect(cluster.state('s3').commitIndex).toBe(32);
     expect(cluster.notes.filter(({ code }) => code === 'snapshot-sent')).toHaveLength(1);
   });
 
   it('restarts and makes progress when all logs are fully compacted', () => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries: 1, snapshotTrailingEntries: 0 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries: 1, snapshotTrailingEntries: 0 });
     cluster.elect('s1');
     for (let i = 0; i < 5; i++) {
       cluster.propose('s1', `${i}`);
       cluster.settle();
     }
     for (const id of cluster.ids) {
-      expect(cluster.disk(id)).toMatchObject({ log: [], snapshot: { index: 6 } });
+      expect(cluster.node(id).disk).toMatchObject({ log: [], snapshot: { index: 6 } });
       cluster.crash(id);
       cluster.restart(id);
     }
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     const [request] = cluster.propose(cluster.leader() ?? '', 'next');
-    cluster.advance(100);
+    cluster.advanceTime(100);
     expect(cluster.statusesOf(request)).toEqual(['ok']);
     for (const id of cluster.ids) expect(cluster.state(id).commitIndex).toBe(8);
   });

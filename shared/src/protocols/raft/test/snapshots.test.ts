@@ -16,7 +16,7 @@ import {
   getSentMessages,
   getTraceNotes,
   handleRaftEvent,
-  TestCluster,
+  RaftCluster,
   testNowMs,
 } from './index.js';
 
@@ -290,7 +290,7 @@ describe('a follower that needs compacted entries', () => {
   const options = { snapshotEveryEntries: 10, snapshotTrailingEntries: 2, checkQuorum: false };
   /** Creates a cluster in which s1 has compacted far beyond the log of s3, which was unreachable. */
   const behind = () => {
-    const cluster = new TestCluster(3, options);
+    const cluster = new RaftCluster(3, options);
     cluster.elect('s1');
     const away = ({ from, to }: { from: string; to: string }) => from !== 's3' && to !== 's3';
     for (let i = 0; i < 30; i++) {
@@ -302,7 +302,7 @@ describe('a follower that needs compacted entries', () => {
     cluster.nowMs += cluster.options.heartbeatMs;
     return cluster;
   };
-  const sentCount = (cluster: TestCluster) =>
+  const sentCount = (cluster: RaftCluster) =>
     cluster.notes.filter(({ code }) => code === 'snapshot-sent').length;
 
   it('catches up with one snapshot followed by entries', () => {
@@ -324,7 +324,7 @@ describe('a follower that needs compacted entries', () => {
       cluster.nowMs += cluster.options.heartbeatMs;
     }
     expect(sentCount(cluster)).toBe(2);
-    cluster.advance(200);
+    cluster.advanceTime(200);
     expect(cluster.state('s3').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
@@ -444,7 +444,7 @@ function modeOf(state: RaftState): string | undefined {
 
 describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
   it('restores the snapshot, log, term and vote, and resets the commit index to the snapshot', () => {
-    const cluster = new TestCluster(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
+    const cluster = new RaftCluster(3, { snapshotEveryEntries: 5, snapshotTrailingEntries: 2 });
     cluster.elect('s1');
     for (let i = 0; i < 8; i++) {
       cluster.propose('s1', `${i}`);
@@ -464,12 +464,12 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
       role: { name: 'follower' },
       leader: null,
     });
-    cluster.advance(1_000);
+    cluster.advanceTime(1_000);
     expect(cluster.state('s2').commitIndex).toBe(cluster.state('s1').commitIndex);
   });
 
   it('receives unacknowledged entries again after losing them in a crash', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.propose('s1', 'kept');
     cluster.settle();
@@ -481,7 +481,7 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
     cluster.crash('s2');
     cluster.restart('s2');
     expect(lastIndex(cluster.state('s2').log)).toBe(2);
-    cluster.advance(500);
+    cluster.advanceTime(500);
     expect(lastIndex(cluster.state('s2').log)).toBe(lastIndex(cluster.state('s1').log));
   });
 

@@ -10,11 +10,11 @@ import {
   fireTimer,
   getSentMessages,
   getTraceNotes,
-  type InFlightMessage,
   makeAppendEntries,
   makeConfigurationEntry,
   makeStableConfiguration,
-  TestCluster,
+  RaftCluster,
+  type RaftFlight,
   testNowMs,
 } from './index.js';
 
@@ -49,7 +49,7 @@ const done = (request: number) => ({ request, status: 'ok', result: new Uint8Arr
 
 describe('leadership transfer (dissertation 3.10)', () => {
   it('makes the target leader of the next term without a PreVote, and reports success', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const { currentTerm } = cluster.state('s1');
     const request = cluster.transfer('s1', 's3');
@@ -63,7 +63,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('asks the requester to retry if a different server becomes leader', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's3');
     cluster.settle(({ message }) => message.type !== 'timeoutNow');
@@ -86,7 +86,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('the leader answers writes with a `busy` status during a transfer', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
     const [request] = cluster.propose('s1', 'x');
@@ -98,7 +98,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('marks the target’s RequestVote as a transfer, so that voters with an active leader grant it', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const asked: RaftMessage[] = [];
     cluster.transfer('s1', 's2');
@@ -111,11 +111,11 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('aborts the transfer after an election timeout and resumes accepting writes', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's2');
-    const silent = ({ from, to }: InFlightMessage): boolean => from !== 's2' && to !== 's2';
-    cluster.advance(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
+    const silent = ({ from, to }: RaftFlight): boolean => from !== 's2' && to !== 's2';
+    cluster.advanceTime(cluster.options.electionTimeoutMaxMs + cluster.options.heartbeatMs, silent);
     expect(cluster.responses).toContainEqual({ request, status: 'refused', reason: 'not-transferred' });
     const [next] = cluster.propose('s1', 'x');
     cluster.settle(silent);
@@ -123,11 +123,11 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('resends a lost TimeoutNow', () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     cluster.transfer('s1', 's2');
     let lost = 0;
-    cluster.advance(200, ({ message }) => message.type !== 'timeoutNow' || lost++ > 0);
+    cluster.advanceTime(200, ({ message }) => message.type !== 'timeoutNow' || lost++ > 0);
     expect(cluster.leader()).toBe('s2');
   });
 
@@ -211,7 +211,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
 
   /** Creates a cluster in which a TimeoutNow from s1 to s2 is in flight. */
   const startTransfer = () => {
-    const cluster = new TestCluster(3);
+    const cluster = new RaftCluster(3);
     cluster.elect('s1');
     const request = cluster.transfer('s1', 's2');
     const flight = cluster.inFlight.find(({ message }) => message.type === 'timeoutNow');
@@ -230,7 +230,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it('keeps the old leader if the target crashes before receiving TimeoutNow', () => {
     const { cluster, request } = startTransfer();
     cluster.crash('s2');
-    cluster.advance(400);
+    cluster.advanceTime(400);
     expect(cluster.statusesOf(request)).toEqual(['not-transferred']);
     const [next] = cluster.propose('s1', 'x');
     cluster.settle();
@@ -240,7 +240,7 @@ describe('leadership transfer (dissertation 3.10)', () => {
   it('still elects a leader if the target’s election fails', () => {
     const { cluster } = startTransfer();
     let lost = 0;
-    cluster.advance(2_000, ({ message }) => message.type !== 'requestVote' || lost++ > 1);
+    cluster.advanceTime(2_000, ({ message }) => message.type !== 'requestVote' || lost++ > 1);
     const leader = cluster.leader() ?? '';
     const [next] = cluster.propose(leader, 'x');
     cluster.settle();

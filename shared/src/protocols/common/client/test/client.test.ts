@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type Effect, emptyDisk, type Process, type ProcessEvent } from '../../../../core/index.js';
+import { ProcessHarness } from '../../../../../testing/index.js';
+import type { Effect, Process } from '../../../../core/index.js';
 import {
   createStore,
   decodeLogCommand,
   decodeResult,
   encodeOpenSession,
   encodeOperation,
-  type Store,
 } from '../../../../store/index.js';
 import { encodeValue, maxFrameBytes } from '../../../../wire/index.js';
 import type { RaftMessage } from '../../../raft/messages.js';
@@ -18,7 +18,7 @@ import {
   electAsLeader,
   getSentMessages,
   handleRaftEvent,
-  TestCluster,
+  RaftCluster,
   testNowMs,
 } from '../../../raft/test/index.js';
 import { leaderBasedClientProcess } from '../client.js';
@@ -32,37 +32,25 @@ const operation = Uint8Array.of(1, 2, 3);
 const firstIncarnationBase = 2 ** 32;
 
 /** A test harness that feeds events to a client on node `self` and returns the resulting effects. */
-class Client {
-  readonly state: ClientState;
-  nowMs = 1_000;
+class Client extends ProcessHarness<ClientState, RaftMessage> {
   #nextRequest = 1;
 
   constructor(self = 'z', options: Partial<RaftOptions> = {}, incarnation?: number) {
-    this.state = client.create({ self, run: 'run', voters, options: parseOptions(options), seed: 1 });
     const values = incarnation === undefined ? {} : { incarnation };
-    this.step({ type: 'start', now: this.nowMs, disk: { ...emptyDisk, values } });
+    super(client, { self, voters, options: parseOptions(options), disk: { values } });
+    this.boot();
   }
 
-  step(event: ProcessEvent<RaftMessage>): Effect<RaftMessage>[] {
-    return client.step(this.state, event);
-  }
-
-  propose(bytes: Uint8Array = operation): Effect<RaftMessage>[] {
-    return this.step({ type: 'propose', now: this.nowMs, request: this.#nextRequest++, operation: bytes });
+  write(bytes: Uint8Array = operation): Effect<RaftMessage>[] {
+    return this.step({ type: 'propose', request: this.#nextRequest++, operation: bytes });
   }
 
   read(): Effect<RaftMessage>[] {
-    return this.step({ type: 'read', now: this.nowMs, request: this.#nextRequest++, operation });
+    return this.step({ type: 'read', request: this.#nextRequest++, operation });
   }
 
   receive(leader: string | null, ...responses: readonly ClientResponse[]): Effect<RaftMessage>[] {
-    const message: RaftMessage = { type: 'clientResponses', applied: 0, leader, responses };
-    return this.step({ type: 'deliver', now: this.nowMs, from: leader ?? 's1', message });
-  }
-
-  later(ms: number): Effect<RaftMessage>[] {
-    this.nowMs += ms;
-    return this.step({ type: 'timeout', now: this.nowMs, timer: 'retry' });
+    return this.deliver(leader ?? 's1', { type: 'clientResponses', applied: 0, leader, responses });
   }
 }
 
@@ -86,7 +74,7 @@ const expired = Uint8Array.of(0x91, 2);
 /** Creates a client that has opened its session and completed one write. */
 const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
   const client = new Client(self, options);
-  client.propose();
+  client.write();
   client.receive('s1', ok(firstIncarnationBase + 1, opened));
   client.receive('s1', ok(firstIncarnationBase + 2, answered(0)));
   return client;
@@ -95,7 +83,7 @@ const ready = (self = 'z', options: Partial<RaftOptions> = {}) => {
 describe('the client of a leader-based protocol (Raft dissertation, sections 6.2 and 6.3)', () => {
   it('sends nothing until its restart counter is on disk', () => {
     const client = new Client();
-    const effects = client.propose();
+    const effects = client.write();
     expect(effects.filter(({ type }) => type === 'send')).toEqual([
       {
         type: 'send',
@@ -117,7 +105,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
         after: 1,
       },
     ]);
-    expect(client.propose().filter(({ type }) => type === 'send')).toEqual([]);
+    expect(client.write().filter(({ type }) => type === 'send')).toEqual([]);
     expect(sequencesIn(client.receive('s2', ok(firstIncarnationBase + 1, opened)))).toEqual([
       [1, 1],
       [2, 1],
@@ -126,18 +114,18 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
 
   it('ignores responses to requests from before a restart, because it uses new request ids', () => {
     const client = new Client('z', {}, 6);
-    expect(requestsIn(client.propose())[0]?.request).toBe(7 * firstIncarnationBase + 1);
+    expect(requestsIn(client.write())[0]?.request).toBe(7 * firstIncarnationBase + 1);
     expect(client.receive('s1', ok(firstIncarnationBase + 1, opened))).toEqual([]);
   });
 
   it('numbers its writes consecutively and includes the lowest unanswered number in each', () => {
     const client = ready();
-    expect(sequencesIn(client.propose())).toEqual([[2, 2]]);
-    expect(sequencesIn(client.propose())).toEqual([[3, 2]]);
+    expect(sequencesIn(client.write())).toEqual([[2, 2]]);
+    expect(sequencesIn(client.write())).toEqual([[3, 2]]);
     expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(7) },
     ]);
-    expect(sequencesIn(client.propose())).toEqual([[4, 3]]);
+    expect(sequencesIn(client.write())).toEqual([[4, 3]]);
   });
 
   it('sends reads unchanged and without a session', () => {
@@ -168,29 +156,29 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
       expect(
         getSentMessages(client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' })),
       ).toEqual([]);
-      expect(getSentMessages(client.later(waitMs - 1))).toEqual([]);
-      targets.push(...requestsIn(client.later(1)).map(({ to }) => to));
+      expect(getSentMessages(client.fire('retry', waitMs - 1))).toEqual([]);
+      targets.push(...requestsIn(client.fire('retry', 1)).map(({ to }) => to));
     }
     expect(new Set(targets).size).toBeGreaterThan(1);
   });
 
   it('resends an unanswered write to another server with the same sequence number and a growing delay', () => {
     const client = ready();
-    expect(requestsIn(client.propose())[0]?.to).toBe('s1');
-    const again = client.later(250);
+    expect(requestsIn(client.write())[0]?.to).toBe('s1');
+    const again = client.fire('retry', 250);
     expect(requestsIn(again)[0]).toMatchObject({ to: 's2', request: firstIncarnationBase + 3 });
     expect(sequencesIn(again)).toEqual([[2, 2]]);
-    expect(getSentMessages(client.later(250))).toEqual([]);
-    expect(requestsIn(client.later(250))[0]?.to).toBe('s3');
+    expect(getSentMessages(client.fire('retry', 250))).toEqual([]);
+    expect(requestsIn(client.fire('retry', 250))[0]?.to).toBe('s3');
   });
 
   it('does not contact a server to which it has no link while another is connected', () => {
     const client = new Client();
-    client.step({ type: 'peerUp', now: client.nowMs, peer: 's2' });
+    client.peerUp('s2');
     const targets = requestsIn(client.read()).map(({ to }) => to);
     for (let i = 0; i < 6; i++) {
       client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' });
-      targets.push(...requestsIn(client.later(100)).map(({ to }) => to));
+      targets.push(...requestsIn(client.fire('retry', 100)).map(({ to }) => to));
     }
     expect(targets.length).toBeGreaterThan(4);
     expect(new Set(targets)).not.toContain('s3');
@@ -202,37 +190,37 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
     client.read();
     for (let i = 0; i < 8; i++) {
       client.receive(null, { request: firstIncarnationBase + 1, status: 'retry' });
-      client.later(100);
+      client.fire('retry', 100);
     }
-    expect(requestsIn(client.later(250))).toHaveLength(1);
+    expect(requestsIn(client.fire('retry', 250))).toHaveLength(1);
   });
 
   it('resends immediately when the link to its server goes down', () => {
     const client = ready();
-    client.propose();
-    const effects = client.step({ type: 'peerDown', now: client.nowMs, peer: 's1' });
+    client.write();
+    const effects = client.peerDown('s1');
     expect(requestsIn(effects)).toMatchObject([{ to: 's2', request: firstIncarnationBase + 3 }]);
   });
 
   it('ignores a duplicate response', () => {
     const client = ready();
-    client.propose();
+    client.write();
     client.receive('s1', ok(firstIncarnationBase + 3, answered(7)));
     expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(7)))).toEqual([]);
   });
 
   it('resends a request after a delay when the leader is busy', () => {
     const client = ready();
-    client.propose();
+    client.write();
     expect(
       client.receive('s1', { request: firstIncarnationBase + 3, status: 'busy' }).map(({ type }) => type),
     ).toEqual(['setTimer']);
-    expect(sequencesIn(client.later(250))).toEqual([[2, 2]]);
+    expect(sequencesIn(client.fire('retry', 250))).toEqual([[2, 2]]);
   });
 
   it('retries a request that was refused as `busy` as soon as another request completes', () => {
     const client = ready();
-    for (let i = 0; i < 3; i++) client.propose();
+    for (let i = 0; i < 3; i++) client.write();
     const busy = (n: number): ClientResponse => ({ request: firstIncarnationBase + n, status: 'busy' });
     expect(getSentMessages(client.receive('s1', busy(4), busy(5)))).toEqual([]);
     expect(sequencesIn(client.receive('s1', ok(firstIncarnationBase + 3, answered(0))))).toEqual([[3, 3]]);
@@ -241,38 +229,38 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
 
   it('fails requests beyond its pending request limit with a `busy` error', () => {
     const client = ready('z', { clientRequestsMax: 2 });
-    client.propose();
-    client.propose();
-    expect(client.propose()).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
+    client.write();
+    client.write();
+    expect(client.write()).toEqual([{ type: 'refuse', request: 4, error: 'busy' }]);
   });
 
   it('refuses an oversized command immediately', () => {
     const client = ready('z', { commandBytesMax: 1_024 });
-    expect(client.propose(new Uint8Array(1_025))).toEqual([
-      { type: 'refuse', request: 2, error: 'too-large' },
-    ]);
+    expect(client.write(new Uint8Array(1_025))).toEqual([{ type: 'refuse', request: 2, error: 'too-large' }]);
   });
 
   it('fails a request at its deadline and stops resending it', () => {
     const client = ready('z', { requestTimeoutMs: 5_000 });
-    client.propose();
-    const effects = client.later(5_000);
+    client.write();
+    const effects = client.fire('retry', 5_000);
     expect(effects).toContainEqual({ type: 'refuse', request: 2, error: 'timeout' });
     expect(getSentMessages(effects)).toEqual([]);
-    expect(sequencesIn(client.propose())).toEqual([[3, 3]]);
+    expect(sequencesIn(client.write())).toEqual([[3, 3]]);
   });
 
   it('moves to another server after a request reaches its deadline', () => {
     const client = new Client('z', { requestTimeoutMs: 5_000, retryMinMs: 1_250, retryMaxMs: 5_000 });
-    const requests = [client.read(), client.later(1_250), client.later(2_500)].flatMap(requestsIn);
+    const requests = [client.read(), client.fire('retry', 1_250), client.fire('retry', 2_500)].flatMap(
+      requestsIn,
+    );
     expect(requests.map(({ to }) => to)).toEqual(['s1', 's2', 's3']);
-    client.later(1_250);
+    client.fire('retry', 1_250);
     expect(requestsIn(client.read())[0]?.to).not.toBe('s3');
   });
 
   it('batches the requests that queue up while too many messages are in flight', () => {
     const client = ready();
-    const counts = Array.from({ length: 10 }, () => requestsIn(client.propose()).length);
+    const counts = Array.from({ length: 10 }, () => requestsIn(client.write()).length);
     expect(counts).toEqual([1, 1, 1, 1, 0, 0, 0, 0, 0, 0]);
     const effects = client.receive('s1', ok(firstIncarnationBase + 3, answered(1)));
     expect(getSentMessages(effects)).toHaveLength(1);
@@ -281,7 +269,7 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
 
   it('fails the commands that it has already sent when its session expires', () => {
     const client = ready();
-    for (let i = 0; i < 6; i++) client.propose();
+    for (let i = 0; i < 6; i++) client.write();
     const effects = client.receive('s1', ok(firstIncarnationBase + 3, expired));
     expect(effects.filter(({ type }) => type === 'refuse')).toEqual(
       [2, 5, 4, 3].map((request) => ({ type: 'refuse', request, error: 'session-expired' })),
@@ -297,10 +285,10 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
 
   it('ignores a response from a non-voter', () => {
     const client = ready();
-    client.propose();
+    client.write();
     const responses = [ok(firstIncarnationBase + 3, answered(7))];
     const message: RaftMessage = { type: 'clientResponses', applied: 0, leader: 's3', responses };
-    expect(client.step({ type: 'deliver', now: client.nowMs, from: 'y', message })).toEqual([]);
+    expect(client.step({ type: 'deliver', from: 'y', message })).toEqual([]);
     expect(client.state.leader).toBe('s1');
     expect(client.receive('s1', ok(firstIncarnationBase + 3, answered(8)))).toEqual([
       { type: 'reply', request: 2, result: Uint8Array.of(8) },
@@ -316,14 +304,14 @@ describe('the client of a leader-based protocol (Raft dissertation, sections 6.2
       leader: 's3',
       responses: [ok(firstIncarnationBase + 1, Uint8Array.of(5))],
     };
-    expect(client.step({ type: 'deliver', now: client.nowMs, from: 's3', message })).toEqual([
+    expect(client.step({ type: 'deliver', from: 's3', message })).toEqual([
       { type: 'reply', request: 1, result: Uint8Array.of(5) },
     ]);
   });
 
   it('fails a request with a `bad-command` error when its result is malformed', () => {
     const client = ready();
-    client.propose();
+    client.write();
     expect(client.receive('s1', ok(firstIncarnationBase + 3, Uint8Array.of(0xc1)))).toEqual([
       { type: 'refuse', request: 2, error: 'bad-command' },
     ]);
@@ -441,14 +429,7 @@ describe('client requests at a Raft server', () => {
 
 describe('exactly-once execution', () => {
   it('executes a command once when its leader crashes before responding and the client retries', () => {
-    const stores = new Map<string, Store>();
-    const cluster = new TestCluster(3);
-    cluster.execute = (node, index, command) => {
-      const existing = stores.get(node);
-      const used = index === 1 || existing === undefined ? createStore() : existing;
-      stores.set(node, used);
-      return used.apply(index, command);
-    };
+    const cluster = new RaftCluster(3, {}, { createStore });
     const client = new Client();
     /** Relays messages between the client and the servers until none are left. */
     const carry = (
@@ -462,30 +443,32 @@ describe('exactly-once execution', () => {
         for (const { to, message } of getSentMessages(current))
           cluster.step(to, { type: 'deliver', from: 'z', message });
         cluster.settle();
-        const replies = cluster.replies.splice(0);
+        const replies = cluster.clientMessages
+          .splice(0)
+          .filter(({ message }) => message.type === 'clientResponses');
         if (!deliversResponses || replies.length === 0) return seen;
         current = replies.flatMap((reply) =>
-          client.step({ type: 'deliver', now: client.nowMs, from: 's1', message: reply.message }),
+          client.step({ type: 'deliver', from: 's1', message: reply.message }),
         );
       }
     };
     cluster.elect('s1');
     const put = (value: number) => encodeOperation({ op: 'put', path: '/a', value });
-    expect(carry(client.propose(put(1))).some(({ type }) => type === 'reply')).toBe(true);
+    expect(carry(client.write(put(1))).some(({ type }) => type === 'reply')).toBe(true);
     // The command commits everywhere, but the leader crashes before its response is delivered.
-    carry(client.propose(put(2)), false);
+    carry(client.write(put(2)), false);
     cluster.crash('s1');
     cluster.elect('s2');
-    const results = carry(client.later(250)).flatMap((effect) =>
+    const results = carry(client.fire('retry', 250)).flatMap((effect) =>
       effect.type === 'reply' ? [decodeResult(effect.result)] : [],
     );
     expect(results).toMatchObject([{ ok: true, op: 'put', version: 2 }]);
-    const duplicates = cluster.applied['s2']?.filter(({ command }) => {
+    const duplicates = cluster.node('s2').committed.filter((command) => {
       const logged = command === null ? null : decodeLogCommand(command);
       return logged?.kind === 'command' && logged.sequence === 2;
     });
     expect(duplicates).toHaveLength(2);
-    const found = stores.get('s2')?.query(encodeOperation({ op: 'get', path: '/a' }));
-    expect(found === undefined ? null : decodeResult(found)).toMatchObject({ value: 2, version: 2 });
+    const found = cluster.node('s2').store.query(encodeOperation({ op: 'get', path: '/a' }));
+    expect(decodeResult(found)).toMatchObject({ value: 2, version: 2 });
   });
 });

@@ -1,13 +1,15 @@
-import { encodeTestPayload, formatEffects } from '../../../../../testing/index.js';
-import { type Effect, emptyDisk, type ProcessEvent } from '../../../../core/index.js';
+import {
+  encodeTestPayload,
+  formatEffects,
+  ProcessHarness,
+  type TestEvent,
+} from '../../../../../testing/index.js';
+import { type Effect, parseNamedOptions } from '../../../../core/index.js';
 import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../../store/index.js';
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest, ClientResponse } from '../messages.js';
 import { type ClientOptions, clientOptionSpecs } from '../options.js';
-
-type Body =
-  ProcessEvent<ClientMessage> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
 
 const firstIncarnationBase = 2 ** 32;
 export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
@@ -15,32 +17,40 @@ export const encodeTextResult = (text: string): Uint8Array =>
   encodeAnswer({ kind: 'result', result: encodeTestPayload(text) });
 export const sessionExpiredResult = encodeAnswer({ kind: 'session-expired' });
 
+/** Starts a client at time 0, with the default options except for those given. */
+export function startClient(
+  given: Partial<ClientOptions>,
+  voters: readonly string[],
+  self = 'z',
+): ProcessHarness<ClientState, ClientMessage> {
+  const options = parseNamedOptions('client', clientOptionSpecs, {});
+  const client = new ProcessHarness<ClientState, ClientMessage>(leaderBasedClientProcess, {
+    self,
+    voters,
+    options: { ...options, ...given },
+    clock: { nowMs: 0 },
+  });
+  client.boot();
+  return client;
+}
+
 /**
  * A test harness that feeds events to a client and returns the client's output as lines of text. Request ids
  * in that text are renumbered to start at 1.
  */
 export class TestClient {
-  readonly state: ClientState;
-  nowMs = 0;
+  readonly harness: ProcessHarness<ClientState, ClientMessage>;
 
   constructor(given: Partial<ClientOptions> = {}, self = 'z') {
-    const defaults = Object.fromEntries(
-      Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]),
-    );
-    const options = { ...defaults, retryMinMs: 100, retryMaxMs: 400, ...given } as ClientOptions;
-    this.state = leaderBasedClientProcess.create({
-      self,
-      run: 'run',
-      voters: ['s1', 's2', 's3'],
-      options,
-      seed: 1,
-    });
-    this.step({ type: 'start', disk: emptyDisk });
+    this.harness = startClient({ retryMinMs: 100, retryMaxMs: 400, ...given }, ['s1', 's2', 's3'], self);
   }
 
-  step(body: Body): readonly string[] {
-    const event = { ...body, now: this.nowMs } as ProcessEvent<ClientMessage>;
-    return leaderBasedClientProcess.step(this.state, event).map(formatEffect);
+  get state(): ClientState {
+    return this.harness.state;
+  }
+
+  step(event: TestEvent<ClientMessage>): readonly string[] {
+    return this.harness.step(event).map(formatEffect);
   }
 
   write(request: number, operation = encodeTestPayload('w')): readonly string[] {
@@ -64,8 +74,7 @@ export class TestClient {
   }
 
   wake(afterMs: number): readonly string[] {
-    this.nowMs += afterMs;
-    return this.step({ type: 'timeout', timer: 'retry' });
+    return this.harness.fire('retry', afterMs).map(formatEffect);
   }
 }
 
@@ -109,7 +118,7 @@ export function createClientWithSession(given: Partial<ClientOptions> = {}): Tes
   return z;
 }
 
-export const createLeadershipTransferEvent = (request: number): Body => ({
+export const createLeadershipTransferEvent = (request: number): TestEvent<ClientMessage> => ({
   type: 'control',
   request,
   action: { kind: 'transferLeadership', to: 's2' },

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { type AdminAction, type Effect, emptyDisk, type ProcessEvent } from '../../../../core/index.js';
+import { ProcessHarness } from '../../../../../testing/index.js';
+import type { AdminAction, Effect } from '../../../../core/index.js';
 import { parseOptions } from '../../../raft/options.js';
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
@@ -9,40 +10,18 @@ const voters = ['s1', 's2', 's3'];
 const first = { term: 0, index: 0 };
 
 /** A test harness that feeds events to a client on node `z`, which runs no server. */
-class Client {
-  readonly state: ClientState;
-  nowMs = 1_000;
-
-  constructor(options: object = {}, stored: { readonly [key: string]: unknown } = {}) {
-    this.state = leaderBasedClientProcess.create({
-      self: 'z',
-      run: 'run',
-      voters,
-      options: parseOptions(options),
-      seed: 1,
-    });
-    this.step({ type: 'start', now: this.nowMs, disk: { ...emptyDisk, values: stored } });
-  }
-
-  step(event: ProcessEvent<ClientMessage>): Effect<ClientMessage>[] {
-    return leaderBasedClientProcess.step(this.state, event);
+class Client extends ProcessHarness<ClientState, ClientMessage> {
+  constructor(options: object = {}, values: { readonly [key: string]: unknown } = {}) {
+    super(leaderBasedClientProcess, { self: 'z', voters, options: parseOptions(options), disk: { values } });
+    this.boot();
   }
 
   control(action: AdminAction, request = 1): Effect<ClientMessage>[] {
-    return this.step({ type: 'control', now: this.nowMs, request, action });
-  }
-
-  receive(from: string, message: ClientMessage): Effect<ClientMessage>[] {
-    return this.step({ type: 'deliver', now: this.nowMs, from, message });
+    return this.step({ type: 'control', request, action });
   }
 
   answer(from: string, response: ClientResponse, leader: string | null = from): Effect<ClientMessage>[] {
-    return this.receive(from, { type: 'clientResponses', applied: 0, leader, responses: [response] });
-  }
-
-  later(ms: number): Effect<ClientMessage>[] {
-    this.nowMs += ms;
-    return this.step({ type: 'timeout', now: this.nowMs, timer: 'retry' });
+    return this.deliver(from, { type: 'clientResponses', applied: 0, leader, responses: [response] });
   }
 }
 
@@ -82,7 +61,7 @@ describe('a client’s control request (an administrator’s change of voters or
   it('is resent with the same id until it is answered', () => {
     const client = new Client();
     const [before] = controlRequestsIn(client.control(action));
-    const [after] = controlRequestsIn(client.later(1_000));
+    const [after] = controlRequestsIn(client.fire('retry', 1_000));
     expect(after).toEqual({ to: 's2', id: before?.id });
     const [prompt] = controlRequestsIn(
       client.answer('s2', { request: after?.id ?? 0, status: 'retry' }, 's3'),
@@ -102,7 +81,7 @@ describe('a client’s control request (an administrator’s change of voters or
   it('fails at its deadline', () => {
     const client = new Client({ requestTimeoutMs: 5_000 });
     client.control(action, 9);
-    expect(client.later(5_000)).toContainEqual({ type: 'refuse', request: 9, error: 'timeout' });
+    expect(client.fire('retry', 5_000)).toContainEqual({ type: 'refuse', request: 9, error: 'timeout' });
   });
 
   it.each([
@@ -127,14 +106,14 @@ describe('a client’s control request (an administrator’s change of voters or
     const client = new Client();
     const [sent] = controlRequestsIn(client.control(action));
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' }, 's3');
-    client.later(100);
+    client.fire('retry', 100);
     for (let request = 2; request < 6; request += 1) {
       client.nowMs += 200;
-      const [effect] = client.step({ type: 'read', now: client.nowMs, request, operation: Uint8Array.of(1) });
+      const [effect] = client.step({ type: 'read', request, operation: Uint8Array.of(1) });
       expect(effect).toMatchObject({ type: 'send', to: 's3' });
       const message =
         effect?.type === 'send' && effect.message.type === 'clientRequests' ? effect.message : null;
-      client.later(1);
+      client.fire('retry', 1);
       const id = message?.requests[0]?.request ?? 0;
       client.answer('s3', { request: id, status: 'ok', result: new Uint8Array() });
     }
@@ -151,16 +130,16 @@ describe('a client’s control request (an administrator’s change of voters or
 
 it('is sent to each server in turn even if the local server keeps naming an unreachable leader', () => {
   const client = new Client();
-  for (const peer of voters) client.step({ type: 'peerUp', now: client.nowMs, peer });
+  for (const peer of voters) client.peerUp(peer);
   const to = new Set<string>();
   let sent = controlRequestsIn(client.control(action));
-  while (sent[0]?.to !== 'z') sent = controlRequestsIn(client.later(5_000));
+  while (sent[0]?.to !== 'z') sent = controlRequestsIn(client.fire('retry', 5_000));
   for (let tries = 0; tries < 12; tries += 1) {
     for (const each of sent) to.add(each.to);
     const own = sent.find((each) => each.to === 'z');
     sent =
       own === undefined
-        ? controlRequestsIn(client.later(5_000))
+        ? controlRequestsIn(client.fire('retry', 5_000))
         : controlRequestsIn(client.answer('z', { request: own.id, status: 'retry' }, 's3'));
   }
   expect(to).toEqual(new Set(['z', ...voters]));
@@ -175,7 +154,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
 
   it('persists the new server list and then sends requests only to those servers', () => {
     const client = new Client();
-    const effects = client.receive('s2', servers(1, 7, 's4', 's5'));
+    const effects = client.deliver('s2', servers(1, 7, 's4', 's5'));
     const ops = [{ key: 'servers' }, { key: 'former', value: ['s1', 's2', 's3'] }];
     expect(effects).toMatchObject([{ type: 'persist', write: 2, ops }]);
     const [sent] = controlRequestsIn(client.control(action));
@@ -191,48 +170,48 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
   });
 
   it('asks a former server for the current servers when none is reachable', () => {
-    const away = new Client({}, diskValuesAfter(new Client().receive('s2', servers(1, 7, 's3'))));
-    away.step({ type: 'peerUp', now: away.nowMs, peer: 's1' });
+    const away = new Client({}, diskValuesAfter(new Client().deliver('s2', servers(1, 7, 's3'))));
+    away.peerUp('s1');
     const to = [
       controlRequestsIn(away.control(action)),
-      controlRequestsIn(away.later(1_000)),
-      controlRequestsIn(away.later(2_000)),
+      controlRequestsIn(away.fire('retry', 1_000)),
+      controlRequestsIn(away.fire('retry', 2_000)),
     ].flat();
     expect(to.map((each) => each.to)).toContain('s1');
     expect(to.map((each) => each.to)).not.toContain('s3');
-    away.receive('s1', servers(1, 9, 's1', 's2', 's4'));
+    away.deliver('s1', servers(1, 9, 's1', 's2', 's4'));
     expect(away.state.servers).toEqual(['s1', 's2', 's4']);
   });
 
   it('also asks former servers when the only reachable server is the local one', () => {
     const client = new Client();
-    client.receive('s2', servers(1, 7, 'z', 's3'));
-    client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
+    client.deliver('s2', servers(1, 7, 'z', 's3'));
+    client.peerUp('s1');
     const to = [
       controlRequestsIn(client.control(action)),
-      controlRequestsIn(client.later(1_000)),
-      controlRequestsIn(client.later(2_000)),
+      controlRequestsIn(client.fire('retry', 1_000)),
+      controlRequestsIn(client.fire('retry', 2_000)),
     ].flat();
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z', 's1']));
   });
 
   it('contacts only the server on its own node when that server is the only voter', () => {
     const client = new Client();
-    for (const peer of ['s1', 's2', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
-    client.receive('s2', servers(1, 7, 'z'));
+    for (const peer of ['s1', 's2', 's3']) client.peerUp(peer);
+    client.deliver('s2', servers(1, 7, 'z'));
     const to = [
       controlRequestsIn(client.control(action)),
-      controlRequestsIn(client.later(1_000)),
-      controlRequestsIn(client.later(2_000)),
+      controlRequestsIn(client.fire('retry', 1_000)),
+      controlRequestsIn(client.fire('retry', 2_000)),
     ].flat();
     expect(new Set(to.map((each) => each.to))).toEqual(new Set(['z']));
   });
 
   it('ignores former servers while a current server is reachable', () => {
     const client = new Client();
-    client.receive('s2', servers(1, 7, 's3'));
-    for (const peer of ['s1', 's3']) client.step({ type: 'peerUp', now: client.nowMs, peer });
-    client.receive('s1', servers(9, 99, 's1'));
+    client.deliver('s2', servers(1, 7, 's3'));
+    for (const peer of ['s1', 's3']) client.peerUp(peer);
+    client.deliver('s1', servers(9, 99, 's1'));
     expect(client.state.servers).toEqual(['s3']);
     const [sent] = controlRequestsIn(client.control(action));
     expect(client.answer('s1', { request: sent?.id ?? 0, status: 'ok', result: new Uint8Array() })).toEqual(
@@ -243,7 +222,7 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
   it('forgets its presumed leader when that node stops being a voter', () => {
     const client = new Client();
     const leaderAfter = (message: ClientMessage): string | null => {
-      client.receive('s2', message);
+      client.deliver('s2', message);
       return client.state.leader;
     };
     client.answer('s2', { request: 1, status: 'retry' });
@@ -253,9 +232,9 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
 
   it('ignores a server list that is outdated or comes from an unknown node', () => {
     const client = new Client();
-    client.receive('s2', servers(2, 7, 's4', 's5'));
-    client.receive('s4', servers(1, 9, 's8'));
-    client.receive('stranger', servers(9, 99, 'stranger'));
+    client.deliver('s2', servers(2, 7, 's4', 's5'));
+    client.deliver('s4', servers(1, 9, 's8'));
+    client.deliver('stranger', servers(9, 99, 'stranger'));
     expect(client.state.servers).toEqual(['s4', 's5']);
   });
 
@@ -266,14 +245,14 @@ describe('a client after a change of voters (dissertation 6.1)', () => {
     expect(client.state.leader).toBe('s1');
     client.answer('s1', { request: sent?.id ?? 0, status: 'retry' }, null);
     expect(client.state.leader).toBeNull();
-    const [next] = controlRequestsIn(client.later(1_000));
+    const [next] = controlRequestsIn(client.fire('retry', 1_000));
     expect(next?.to).toBe('s2');
   });
 });
 
 describe('a client’s former servers (the voters of earlier configurations)', () => {
   const announce = (client: Client, index: number, servers: readonly string[]) =>
-    client.receive('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
+    client.deliver('z', { type: 'clusterServers', configuration: { term: 1, index }, servers });
 
   it('are remembered across a restart, most recent first', () => {
     const client = new Client();
@@ -290,7 +269,7 @@ describe('a client’s former servers (the voters of earlier configurations)', (
 
   it('are not trusted to answer requests, even when no current server is reachable', () => {
     const client = new Client();
-    client.step({ type: 'peerUp', now: client.nowMs, peer: 's1' });
+    client.peerUp('s1');
     announce(client, 1, ['a']);
     const [{ id = 0 } = {}] = controlRequestsIn(client.control({ kind: 'transferLeadership', to: 'a' }));
     const done = { request: id, status: 'ok', result: new Uint8Array() } as const;

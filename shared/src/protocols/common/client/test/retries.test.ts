@@ -83,7 +83,7 @@ test('a client stops reporting a command as unanswered once it has timed out', (
   const z = createClientWithSession({ requestTimeoutMs: 5_000 });
   z.read(2);
   z.write(3);
-  z.nowMs += 50;
+  z.harness.nowMs += 50;
   expect(z.write(4)).toEqual(['s1 <- 5 write 3 from 2']);
   expect(z.wake(4_950).at(-1)).toBe('s2 <- 5 write 3 from 3');
 });
@@ -126,7 +126,7 @@ test('a client ignores a response to a request that it sent before restarting', 
 test('a client with a command in flight does not switch servers when an administrative request is slow', () => {
   const z = createClientWithSession();
   z.step(createLeadershipTransferEvent(2));
-  z.nowMs += 50;
+  z.harness.nowMs += 50;
   z.read(3);
   expect(z.wake(50).at(-1)).toBe('s1 <- 3 transferLeadership');
 });

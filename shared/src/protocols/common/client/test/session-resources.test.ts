@@ -1,5 +1,6 @@
 import { beforeEach, expect, test } from 'vitest';
-import { type Effect, emptyDisk } from '../../../../core/index.js';
+import type { ProcessHarness, TestEvent } from '../../../../../testing/index.js';
+import type { Effect } from '../../../../core/index.js';
 import {
   decodeLogCommand,
   encodeAnswer,
@@ -9,10 +10,9 @@ import {
   type StoreAnswer,
   sessionRenewalOperation,
 } from '../../../../store/index.js';
-import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientMessage, ClientRequest } from '../messages.js';
-import { type ClientOptions, clientOptionSpecs } from '../options.js';
+import { startClient } from './client.js';
 
 const watch = encodeOperation({ op: 'watch', path: '/a', of: 'value' });
 const get = encodeOperation({ op: 'get', path: '/a' });
@@ -20,15 +20,12 @@ const found = Uint8Array.of(0x80);
 const answer = (update?: SessionUpdate): StoreAnswer =>
   update === undefined ? { kind: 'result', result: found } : { kind: 'result', result: found, update };
 
-let state: ClientState;
-let nowMs: number;
+let client: ProcessHarness<ClientState, ClientMessage>;
 /** The requests that the client has sent, including internal ones such as session renewals. */
 let sent: ClientRequest[];
 
 function step(event: object): readonly Effect<ClientMessage>[] {
-  const effects = leaderBasedClientProcess.step(state, { ...event, now: nowMs } as Parameters<
-    typeof leaderBasedClientProcess.step
-  >[1]);
+  const effects = client.step(event as TestEvent<ClientMessage>);
   for (const effect of effects)
     if (effect.type === 'send' && effect.message.type === 'clientRequests')
       sent.push(...effect.message.requests);
@@ -61,17 +58,13 @@ function takeSent(): readonly string[] {
 }
 
 function after(ms: number): readonly string[] {
-  nowMs += ms;
+  client.nowMs += ms;
   return step({ type: 'timeout', timer: 'retry' }).map(textOf);
 }
 
 beforeEach(() => {
-  const defaults = Object.entries(clientOptionSpecs).map(([name, { defaultValue }]) => [name, defaultValue]);
-  const options = Object.fromEntries(defaults) as ClientOptions;
-  state = leaderBasedClientProcess.create({ self: 'z', run: 'run', voters: ['s1'], options, seed: 1 });
-  nowMs = 0;
+  client = startClient({}, ['s1']);
   sent = [];
-  step({ type: 'start', disk: emptyDisk });
   step({ type: 'propose', request: 1, operation: watch });
   receive([sent[0], encodeAnswer({ kind: 'opened', session: 7 })]);
   receive([sent[1], encodeAnswer(answer({ sessionMs: 3_000, events: [] }))]);
@@ -199,9 +192,9 @@ function nextRenewal(afterMs = 1_000): ClientRequest | undefined {
 }
 
 test('a client postpones its next session renewal when it sends a write', () => {
-  nowMs += 100;
+  client.nowMs += 100;
   const write = submit('propose', put);
-  nowMs += 100;
+  client.nowMs += 100;
   receive([write, owning]);
   receive([submit('read', get), owning]);
   after(899);
@@ -221,7 +214,7 @@ test('a client keeps renewing its session while a request to set a watch is in f
   const renewed = nextRenewal();
   submit('propose', watch);
   receive([renewed, encodeAnswer(answer())]);
-  expect(state.ownership.sessionMs).toBe(3_000);
+  expect(client.state.ownership.sessionMs).toBe(3_000);
 });
 
 test('a client stops renewing its session only when a renewal response reports no watches or ephemeral entries', () => {
@@ -269,7 +262,7 @@ test('a client moves unsent writes and watches to a new session when the old one
   const [inFlight] = [1, 2, 3, 4].map(() => submit('propose', put));
   step({ type: 'propose', request: 3, operation: watch });
   receive([inFlight, encodeAnswer({ kind: 'session-expired' })]);
-  expect(state.ownership.sessionMs).toBeGreaterThan(0);
+  expect(client.state.ownership.sessionMs).toBeGreaterThan(0);
   const [opening] = sent.splice(0);
   after(4_000);
   sent = [];
@@ -288,10 +281,7 @@ test('a client marks a command that expires a session with the special `claim` r
 });
 
 test('a client sets its timer for the next session renewal', () => {
-  nowMs += 400;
-  expect(leaderBasedClientProcess.step(state, { type: 'timeout', timer: 'retry', now: nowMs })).toEqual([
-    { type: 'setTimer', timer: 'retry', afterMs: 600 },
-  ]);
+  expect(client.fire('retry', 400)).toEqual([{ type: 'setTimer', timer: 'retry', afterMs: 600 }]);
 });
 
 test('a client reports no error to the user when a session renewal times out', () => {

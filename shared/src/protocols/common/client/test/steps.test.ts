@@ -288,9 +288,9 @@ test('a client resends requests immediately to a new leader that the local serve
 test('a client resends an overdue request only when the retry timer fires, not on other events', () => {
   const z = createClientWithSession();
   z.read(2);
-  z.nowMs += 150;
+  z.harness.nowMs += 150;
   expect(z.read(3)).toEqual(['s1 <- 4 read']);
-  z.nowMs += 1;
+  z.harness.nowMs += 1;
   expect(z.receive('s1', 's1', okResponse(4, encodeTestPayload('x')))).toEqual([
     'reply, request 3, result "x"',
   ]);
@@ -299,7 +299,7 @@ test('a client resends an overdue request only when the retry timer fires, not o
 test('a client resends only the request that timed out, and keeps waiting for the others', () => {
   const z = createClientWithSession();
   z.read(2);
-  z.nowMs += 50;
+  z.harness.nowMs += 50;
   for (const request of [3, 4, 5]) z.read(request);
   expect(z.wake(50)).toEqual(['retry in 59900 ms', 'retry in 50 ms', 's2 <- 3 read']);
   expect(z.read(6)).toEqual([]);

@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { parseDetectorOptions } from './options.js';
-import { computeIntervalStats } from './phi.js';
+import { parseDetectorOptions } from '../options.js';
+import { computeIntervalStats } from '../phi.js';
 import {
   computeSuspectTimeoutMs,
   createDetectorState,
   createMonitoredPeer,
   maxDetectionTimeMs,
-} from './state.js';
+} from '../state.js';
 
 const options = parseDetectorOptions({});
 const { intervalMaxMs } = options;

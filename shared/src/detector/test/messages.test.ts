@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { makeAck, makePing, makePingReq, makePingReqResponse } from '../../testing/detector/index.js';
 import {
   DetectorMessageError,
   describeDetectorMessage,
   isDetectorMessage,
   maxUpdatesPerMessage,
   parseDetectorMessage,
-} from './messages.js';
+} from '../messages.js';
+import { makeAck, makePing, makePingReq, makePingReqResponse } from './detector.js';
 
 const update = { node: 'b', status: 'suspect', incarnation: 3 } as const;
 const messages = [

@@ -1,10 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { makePing, TestDetector } from '../../testing/detector/index.js';
-import { maxObservationDetailLength } from '../core/index.js';
-import { failureDetector } from './detector.js';
-import { overridesStatus } from './members.js';
-import { type MemberUpdate, memberStatuses } from './messages.js';
+import { maxObservationDetailLength } from '../../core/index.js';
+import { failureDetector } from '../detector.js';
+import { overridesStatus } from '../members.js';
+import { type MemberUpdate, memberStatuses } from '../messages.js';
+import { makePing, TestDetector } from './detector.js';
 
 const verdict = fc.record({
   status: fc.constantFrom(...memberStatuses),
@@ -20,7 +20,7 @@ const update = fc.record({
 function statusesAfter(updates: readonly MemberUpdate[]): string[] {
   const node = TestDetector.createStarted(['b', 'c', 'd', 'e']);
   node.answering.clear();
-  for (const one of updates) node.receive('e', makePing(0, { updates: [one] }));
+  for (const one of updates) node.deliver('e', makePing(0, { updates: [one] }));
   return ['b', 'c', 'd'].map((other) => node.statusOf(other));
 }
 
@@ -78,20 +78,20 @@ describe('status updates (SWIM section 4.2)', () => {
 describe('membership', () => {
   it('includes the initial nodes and any node that sends a message or is reported as alive', () => {
     const node = TestDetector.createStarted(['b']);
-    node.receive('c', makePing(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
+    node.deliver('c', makePing(0, { updates: [{ node: 'd', status: 'alive', incarnation: 2 }] }));
     expect(['b', 'c', 'd'].map((other) => node.statusOf(other))).toEqual(['alive 1', 'alive 1', 'alive 2']);
   });
 
   it('does not add an unknown node that is reported as suspect', () => {
     const node = TestDetector.createStarted(['b']);
-    node.receive('b', makePing(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
+    node.deliver('b', makePing(0, { updates: [{ node: 'd', status: 'suspect', incarnation: 2 }] }));
     expect(node.statusOf('d')).toBe('unknown');
   });
 
   it('stays bounded in size when a peer reports many invented nodes', () => {
     const node = TestDetector.createStarted(['b']);
     for (let i = 0; i < 400; i++) {
-      node.receive('b', makePing(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
+      node.deliver('b', makePing(0, { updates: [{ node: `x${i}`, status: 'alive', incarnation: 1 }] }));
     }
     expect(Object.keys(node.state.members)).toHaveLength(256);
     expect(Object.keys(node.state.watches)).toHaveLength(11);
@@ -102,7 +102,7 @@ describe('membership', () => {
     for (let i = 0; i < 255; i++) {
       const invented = { node: `${i}`.padStart(64, 'x'), incarnation: 1 };
       for (const status of memberStatuses)
-        node.receive('b', makePing(0, { updates: [{ ...invented, status }] }));
+        node.deliver('b', makePing(0, { updates: [{ ...invented, status }] }));
     }
     node.advanceTime(3_000);
     const shown = String(failureDetector.observe(node.state).detail['suspected']);
@@ -124,13 +124,13 @@ describe('membership', () => {
     const others = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(others, { watchedMax: 1, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5', 'n3']) {
-      if (gone !== 'n7') node.event({ type: 'peerDown', peer: gone });
-      node.receive('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
+      if (gone !== 'n7') node.peerDown(gone);
+      node.deliver('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
       node.advanceTime(600);
     }
-    node.receive('x', makePing(1));
+    node.deliver('x', makePing(1));
     node.clearEffects();
-    for (const comer of ['y', 'z', 'late']) node.receive(comer, makePing(1));
+    for (const comer of ['y', 'z', 'late']) node.deliver(comer, makePing(1));
     expect(['n5', 'n3', 'n7', 'x', 'y', 'z', 'late'].map((other) => node.statusOf(other))).toEqual([
       'unknown',
       'unknown',

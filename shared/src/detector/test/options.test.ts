@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { seedRandom } from '../core/index.js';
-import { detectorOptionRanges, parseDetectorOptions } from './options.js';
-import { sampleDetectorOptions } from './sample-options.js';
+import { seedRandom } from '../../core/index.js';
+import { detectorOptionRanges, parseDetectorOptions } from '../options.js';
+import { sampleDetectorOptions } from '../sample-options.js';
 
 const defaults = parseDetectorOptions({}) as { readonly [name: string]: number };
 
@@ -31,7 +31,7 @@ describe('failure detector options', () => {
   });
 
   it('the README lists each option with its default and range', () => {
-    const readme = readFileSync(new URL('README.md', import.meta.url), 'utf8');
+    const readme = readFileSync(new URL('../README.md', import.meta.url), 'utf8');
     for (const [name, value] of Object.entries(defaults)) {
       const row = readme.split('\n').find((line) => line.startsWith(`| \`${name}\` | ${value} |`));
       const [min, max] = (row?.split('|')[3] ?? '').split(' to ').map(Number);

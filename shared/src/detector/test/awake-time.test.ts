@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { makePing, TestDetector } from '../../testing/detector/index.js';
+import { makePing, TestDetector } from './detector.js';
 
 const { createSettled } = TestDetector;
 
@@ -31,11 +31,11 @@ describe('the grace period that peers get after the detector was paused', () => 
   it('starts at most once every ten heartbeats', () => {
     const node = createSettled(['b', 'c'], { acceptablePauseMs: 60_000 });
     node.answering.clear();
-    const from = node.now;
+    const from = node.nowMs;
     const given = [0, 4_999, 5_000, 9_999, 10_000].filter((at) => {
-      node.advanceTime(from + at - node.now);
-      node.event({ type: 'clockJumped', byMs: 0 });
-      return node.state.watches['b']?.lastSeenAt === node.now;
+      node.advanceTime(from + at - node.nowMs);
+      node.step({ type: 'clockJumped', byMs: 0 });
+      return node.state.watches['b']?.lastSeenAt === node.nowMs;
     });
     expect(given).toEqual([0, 5_000, 10_000]);
   });
@@ -44,8 +44,8 @@ describe('the grace period that peers get after the detector was paused', () => 
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
     node.advanceTime(700);
-    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
-    node.event({ type: 'clockJumped', byMs: 0 });
+    node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    node.step({ type: 'clockJumped', byMs: 0 });
     expect(node.indicated()).toEqual(['suspect b']);
   });
 });

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { TestCluster } from '../../testing/detector/index.js';
+import { DetectorCluster } from './cluster.js';
 
 const minute = 60_000;
 
 /** Expects that no node currently suspects another, and that none has since the given time. */
-function expectNoSuspicions(cluster: TestCluster, since = 0): void {
+function expectNoSuspicions(cluster: DetectorCluster, since = 0): void {
   expect(cluster.suspicions()).toEqual([]);
   expect(cluster.indications.filter(({ at, type }) => at > since && type === 'suspect')).toEqual([]);
 }
 
 describe('suspicions of running nodes', () => {
   it('a node that is reachable only through one intermediary is not suspected for long', () => {
-    const cluster = new TestCluster(6, { lambda: 1 });
-    const [, ...leaves] = cluster.nodes;
+    const cluster = new DetectorCluster(6, { lambda: 1 });
+    const [, ...leaves] = cluster.ids;
     cluster.cutAll(leaves, leaves);
     cluster.advanceTime(minute / 2);
     // The random choice of helpers can cause brief suspicions, which are then refuted.
@@ -27,13 +27,13 @@ describe('suspicions of running nodes', () => {
 
   it('reports from a partitioned node do not make healthy nodes suspect each other', () => {
     for (const cutOffMs of [6_500, 30_000]) {
-      const cluster = new TestCluster(6, { watchedMax: 3 });
-      const [one = '', ...others] = cluster.nodes;
+      const cluster = new DetectorCluster(6, { watchedMax: 3 });
+      const [one = '', ...others] = cluster.ids;
       cluster.cutAll([one], others);
       cluster.cutAll(others, [one]);
       cluster.advanceTime(cutOffMs);
       cluster.heal();
-      const healedAt = cluster.now;
+      const healedAt = cluster.nowMs;
       cluster.advanceTime(8_000);
       const wrong = cluster.indications.filter(
         ({ at, by, of, type }) => at >= healedAt && type === 'suspect' && by !== one && of !== one,
@@ -44,11 +44,11 @@ describe('suspicions of running nodes', () => {
   });
 
   it('a node that was frozen for an hour is trusted again promptly', () => {
-    const cluster = new TestCluster(4, { heartbeatMs: 10_000, intervalMaxMs: 20_000 });
+    const cluster = new DetectorCluster(4, { heartbeatMs: 10_000, intervalMaxMs: 20_000 });
     cluster.freeze('n4', 60 * minute);
     cluster.advanceTime(60 * minute - 1);
     expect(cluster.suspicions()).toEqual(['n1 of n4', 'n2 of n4', 'n3 of n4']);
-    const thawedAt = cluster.now;
+    const thawedAt = cluster.nowMs;
     cluster.advanceTime(1_000);
     expectNoSuspicions(cluster, thawedAt);
   });
@@ -56,7 +56,7 @@ describe('suspicions of running nodes', () => {
   it.each(['deaf', 'mute'])(
     'a node whose links work in only one direction (%s) does not make others suspect each other',
     (what) => {
-      const cluster = new TestCluster(4);
+      const cluster = new DetectorCluster(4);
       const others = ['n1', 'n2', 'n3'];
       if (what === 'deaf') cluster.cutAll(others, ['n4']);
       else cluster.cutAll(['n4'], others);
@@ -65,7 +65,7 @@ describe('suspicions of running nodes', () => {
       // The other nodes have refuted at most once, because the faulty node's later reports are outdated.
       for (const node of others) expect(cluster.state(node).incarnation.current).toBeLessThanOrEqual(2);
       cluster.heal();
-      const healedAt = cluster.now;
+      const healedAt = cluster.nowMs;
       cluster.advanceTime(3_000);
       expectNoSuspicions(cluster, healedAt);
     },

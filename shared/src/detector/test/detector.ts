@@ -1,13 +1,13 @@
+import { ProcessHarness } from '../../../testing/index.js';
 import {
   assert,
   type Effect,
-  emptyDisk,
   type NodeId,
   type ProcessEvent,
   type SuspicionChange,
-} from '../../src/core/index.js';
-import { failureDetector } from '../../src/detector/detector.js';
-import { incarnationDiskKey } from '../../src/detector/incarnation.js';
+} from '../../core/index.js';
+import { failureDetector } from '../detector.js';
+import { incarnationDiskKey } from '../incarnation.js';
 import type {
   Ack,
   DetectorMessage,
@@ -16,16 +16,10 @@ import type {
   Ping,
   PingReq,
   PingReqResponse,
-} from '../../src/detector/messages.js';
-import { type DetectorOptions, parseDetectorOptions } from '../../src/detector/options.js';
-import type { DetectorState } from '../../src/detector/state.js';
+} from '../messages.js';
+import { type DetectorOptions, parseDetectorOptions } from '../options.js';
+import type { DetectorState } from '../state.js';
 
-type Body =
-  ProcessEvent<DetectorMessage> extends infer E
-    ? E extends { now: number }
-      ? Omit<E, 'now'>
-      : never
-    : never;
 type PiggybackOptions = {
   readonly incarnation?: number;
   readonly suspectedIncarnation?: number;
@@ -46,33 +40,28 @@ function isOf<Type extends DetectorMessage['type']>(
  * A test harness for a single failure detector `a` with a manual clock. The nodes in `answering` acknowledge
  * pings immediately.
  */
-export class TestDetector {
-  readonly state: DetectorState;
+export class TestDetector extends ProcessHarness<DetectorState, DetectorMessage> {
   readonly answering = new Set<NodeId>();
   readonly incarnations: { [node: NodeId]: number } = {};
   effects: Effect<DetectorMessage>[] = [];
-  now = 1_000;
-  readonly #timers = new Map<string, number>();
-  #unanswered: Ping[] = [];
+  readonly #unansweredPings: { readonly to: NodeId; readonly sequence: number }[] = [];
 
-  constructor(others: readonly NodeId[], options: Partial<DetectorOptions> = {}, disk: number | null = null) {
-    this.state = failureDetector.create({
-      self: 'a',
-      run: 'run',
+  constructor(others: readonly NodeId[], options: Partial<DetectorOptions> = {}, incarnation?: number) {
+    const values = incarnation === undefined ? {} : { [incarnationDiskKey]: incarnation };
+    super(failureDetector, {
       voters: ['a', ...others],
       options: parseDetectorOptions(options),
-      seed: 1,
+      disk: { values },
     });
-    const values = disk === null ? {} : { [incarnationDiskKey]: disk };
-    this.event({ type: 'start', disk: { ...emptyDisk, values } });
-    for (const peer of others) this.event({ type: 'peerUp', peer });
+    this.boot();
+    for (const peer of others) this.peerUp(peer);
   }
 
   /** Creates a detector whose first incarnation number is durable and whose peers all answer pings. */
   static createStarted(others: readonly NodeId[], options: Partial<DetectorOptions> = {}): TestDetector {
     const made = new TestDetector(others, options);
     for (const node of others) made.answering.add(node);
-    made.persisted();
+    made.flush();
     return made;
   }
 
@@ -87,36 +76,9 @@ export class TestDetector {
     return made;
   }
 
-  persisted(): void {
-    const { lastWrite } = this.state.incarnation;
-    this.event({ type: 'persisted', write: lastWrite });
-  }
-
-  event(body: Body): void {
-    this.#performEffects(failureDetector.step(this.state, { ...body, now: this.now }));
-    this.#answer();
-  }
-
-  receive(from: NodeId, message: DetectorMessage): void {
-    this.event({ type: 'deliver', from, message });
-  }
-
-  /** Advances the clock by `forMs`, firing timers when they are due. */
-  advanceTime(forMs: number): void {
-    const until = this.now + forMs;
-    for (;;) {
-      const [next] = [...this.#timers].filter(([, due]) => due <= until).sort(([, a], [, b]) => a - b);
-      if (next === undefined) break;
-      this.now = Math.max(this.now, next[1]);
-      this.#timers.delete(next[0]);
-      this.event({ type: 'timeout', timer: next[0] });
-    }
-    this.now = until;
-  }
-
   /** Advances the clock without firing timers, as if the node were paused. */
   sleep(forMs: number): void {
-    this.now += forMs;
+    this.nowMs += forMs;
   }
 
   /** Returns the messages of one type sent since the effects were last cleared. */
@@ -163,30 +125,29 @@ export class TestDetector {
     return member === undefined ? 'unknown' : `${member.status} ${member.incarnation}`;
   }
 
-  #performEffects(effects: readonly Effect<DetectorMessage>[]): void {
+  protected override afterStep(
+    event: ProcessEvent<DetectorMessage>,
+    effects: readonly Effect<DetectorMessage>[],
+  ): void {
+    super.afterStep(event, effects);
+    assertPositiveTimers(effects);
+    this.effects.push(...effects);
     for (const effect of effects) {
-      this.effects.push(effect);
-      if (effect.type === 'setTimer') {
-        // A timer with no delay would fire forever.
-        assert(effect.afterMs > 0, `the timer ${effect.timer} must have a positive delay`);
-        this.#timers.set(effect.timer, this.now + effect.afterMs);
-      }
-      if (effect.type === 'send' && effect.message.type === 'ping' && this.answering.has(effect.to)) {
-        this.#unanswered.push({ ...effect.message, onBehalfOf: effect.to });
-      }
+      if (effect.type === 'send' && effect.message.type === 'ping' && this.answering.has(effect.to))
+        this.#unansweredPings.push({ to: effect.to, sequence: effect.message.sequence });
     }
+    // Each acknowledgement is a step of its own, which answers the next ping in turn.
+    const ping = this.#unansweredPings.shift();
+    if (ping !== undefined)
+      this.deliver(ping.to, makeAck(ping.sequence, { incarnation: this.incarnations[ping.to] ?? 1 }));
   }
+}
 
-  #answer(): void {
-    for (let next = this.#unanswered.shift(); next !== undefined; next = this.#unanswered.shift()) {
-      const from = next.onBehalfOf ?? '';
-      this.event({
-        type: 'deliver',
-        from,
-        message: makeAck(next.sequence, { incarnation: this.incarnations[from] ?? 1 }),
-      });
-    }
-  }
+/** Throws if a timer is set with no delay, because it would fire forever. */
+export function assertPositiveTimers(effects: readonly Effect<DetectorMessage>[]): void {
+  for (const effect of effects)
+    if (effect.type === 'setTimer')
+      assert(effect.afterMs > 0, `the timer ${effect.timer} has a positive delay`);
 }
 
 const initialStatus: MemberStatusReport = { status: 'alive', incarnation: 0 };

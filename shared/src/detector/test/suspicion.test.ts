@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { makePing, makePingReqResponse, TestDetector } from '../../testing/detector/index.js';
+import { makePing, makePingReqResponse, TestDetector } from './detector.js';
 
 const { createSettled } = TestDetector;
 /**
@@ -31,7 +31,7 @@ describe('a silent node', () => {
   it('is still probed on the usual schedule when another node has reported it as suspect', () => {
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
-    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
     expect(node.timeline(5_100)).toEqual([
       `${probeMs} asks c for b`,
       `${probeMs} node-suspected b 1 true`,
@@ -45,7 +45,7 @@ describe('a silent node', () => {
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
     node.advanceTime(probeMs);
-    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
     expect(node.indicated()).toEqual(['suspect b']);
   });
 });
@@ -54,8 +54,8 @@ it('the detector keeps suspecting a node that a peer reports as suspect at a hig
   const node = createSettled(['b', 'c']);
   node.answering.delete('b');
   node.advanceTime(suspectMs);
-  node.receive('b', makePing(1));
-  node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 2 }] }));
+  node.deliver('b', makePing(1));
+  node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 2 }] }));
   expect(node.indicated()).toEqual(['suspect b']);
 });
 
@@ -70,7 +70,7 @@ describe('a closed link', () => {
   it('triggers repeated indirect probes, and a suspicion once they time out', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 1 });
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     const [helper] = askedForB(node);
     expect(node.timeline(5_000)).toEqual([
       ...[75, 150, 225, 300].map((ms) => `${ms} asks ${helper} for b`),
@@ -84,7 +84,7 @@ describe('a closed link', () => {
     node.answering.delete('b');
     for (let ms = 0; ms < 300; ms += 50) {
       expect(node.indicated()).toEqual([]);
-      node.event({ type: 'connectFailed', peer: 'b' });
+      node.step({ type: 'connectFailed', peer: 'b' });
       node.advanceTime(50);
     }
     expect(node.indicated()).toEqual(['suspect b']);
@@ -92,9 +92,9 @@ describe('a closed link', () => {
 
   it('is remembered even if it closes before the detector has started', () => {
     const node = new TestDetector(['b', 'c', 'd'], { helpers: 16 });
-    node.event({ type: 'peerDown', peer: 'c' });
-    node.persisted();
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('c');
+    node.flush();
+    node.peerDown('b');
     expect(askedForB(node)).toEqual(['d']);
   });
 });
@@ -102,9 +102,9 @@ describe('a closed link', () => {
 describe('the nodes that are asked to probe a target indirectly (helpers)', () => {
   it('are chosen only among connected, alive members other than the target', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 16 });
-    node.event({ type: 'peerUp', peer: 'stranger' });
-    node.receive('f', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
-    node.event({ type: 'peerDown', peer: 'd' });
+    node.peerUp('stranger');
+    node.deliver('f', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
+    node.peerDown('d');
     node.answering.delete('b');
     node.advanceTime(probeMs);
     expect(askedForB(node)).toEqual(['e', 'f']);
@@ -113,13 +113,13 @@ describe('the nodes that are asked to probe a target indirectly (helpers)', () =
   it('are not asked again after they fail to reach the target', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { helpers: 2 });
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     const { sequence } = node.state;
     const [first = '', second = ''] = askedForB(node);
-    node.receive(first, makePingReqResponse(sequence, 'b', false));
+    node.deliver(first, makePingReqResponse(sequence, 'b', false));
     node.advanceTime(75);
     expect(askedForB(node)).toEqual([second]);
-    for (const peer of [first, second]) node.event({ type: 'peerDown', peer });
+    for (const peer of [first, second]) node.peerDown(peer);
     node.clearEffects();
     node.advanceTime(75);
     expect(askedForB(node)).toEqual(['c', 'd', 'e', 'f'].filter((one) => ![first, second].includes(one)));
@@ -128,17 +128,17 @@ describe('the nodes that are asked to probe a target indirectly (helpers)', () =
   it('have duplicate, unsolicited and outdated failure reports ignored', () => {
     const node = createSettled(['b', 'c', 'd', 'e'], { helpers: 2 });
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     const { sequence } = node.state;
     const [first = '', second = ''] = askedForB(node);
     const other = ['c', 'd', 'e'].find((one) => one !== first && one !== second) ?? '';
     for (const helper of [first, first, other])
-      node.receive(helper, makePingReqResponse(sequence, 'b', false));
-    node.receive(second, makePingReqResponse(sequence - 1, 'b', false));
+      node.deliver(helper, makePingReqResponse(sequence, 'b', false));
+    node.deliver(second, makePingReqResponse(sequence - 1, 'b', false));
     expect(node.state.watches['b']?.probe?.refused).toEqual([first]);
     expect(node.indicated()).toEqual([]);
-    node.receive(second, makePingReqResponse(sequence, 'b', false));
+    node.deliver(second, makePingReqResponse(sequence, 'b', false));
     expect(node.indicated()).toEqual(['suspect b']);
-    node.receive(second, makePingReqResponse(sequence, 'stranger', false));
+    node.deliver(second, makePingReqResponse(sequence, 'stranger', false));
   });
 });

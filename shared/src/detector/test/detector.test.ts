@@ -1,13 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import {
-  makeAck,
-  makePing,
-  makePingReq,
-  makePingReqResponse,
-  TestDetector,
-} from '../../testing/detector/index.js';
-import { createFailureDetectorLayer } from './instance.js';
-import { parseDetectorOptions } from './options.js';
+import { createFailureDetectorLayer } from '../instance.js';
+import { parseDetectorOptions } from '../options.js';
+import { makeAck, makePing, makePingReq, makePingReqResponse, TestDetector } from './detector.js';
 
 const { createSettled } = TestDetector;
 
@@ -31,7 +25,7 @@ describe('a silent node', () => {
       node.advanceTime(100);
       const request = node.sent('pingReq').at(-1);
       if (request !== undefined)
-        node.receive(request.to, makePingReqResponse(request.message.sequence, 'b', true));
+        node.deliver(request.to, makePingReqResponse(request.message.sequence, 'b', true));
       expect(node.indicated()).toEqual([]);
     }
   });
@@ -42,10 +36,10 @@ describe('a silent node', () => {
     node.advanceTime(900);
     const early = node.sent('pingReq')[0];
     if (early === undefined) throw new Error('no PING-REQ was sent');
-    node.receive('b', makeAck(0));
+    node.deliver('b', makeAck(0));
     for (let i = 0; i < 30; i++) {
       node.advanceTime(100);
-      node.receive(early.to, makePingReqResponse(early.message.sequence, 'b', true));
+      node.deliver(early.to, makePingReqResponse(early.message.sequence, 'b', true));
     }
     expect(node.indicated()).toEqual(['suspect b']);
   });
@@ -61,9 +55,9 @@ describe('a silent node', () => {
       }
       node.answering.delete('b');
       node.clearEffects();
-      const from = node.now;
+      const from = node.nowMs;
       while (!node.indicated().includes('suspect b')) node.advanceTime(10);
-      return node.now - from;
+      return node.nowMs - from;
     };
     expect(noticedAfter(1_000)).toBeGreaterThan(noticedAfter(0) + 500);
   });
@@ -89,10 +83,10 @@ describe('a silent node', () => {
     node.answering.delete('b');
     node.advanceTime(2_500);
     node.clearEffects();
-    node.receive('b', makePing(9));
+    node.deliver('b', makePing(9));
     expect(node.indicated()).toEqual([]);
     expect(node.sent('ack').at(-1)?.message.suspectedIncarnation).toBe(1);
-    node.receive('b', makePing(10, { incarnation: 2 }));
+    node.deliver('b', makePing(10, { incarnation: 2 }));
     expect(node.indicated()).toEqual(['trust b']);
   });
 });
@@ -101,33 +95,33 @@ describe('a closed link to a peer', () => {
   it('makes the detector suspect the peer immediately if no other node can probe it', () => {
     const node = createSettled(['b']);
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('makes the detector suspect the peer once all nodes asked to probe it report that they have no link either', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     const requests = node.sent('pingReq');
     expect(requests.map(({ to }) => to).sort()).toEqual(['c', 'd']);
     const [first, second] = requests;
     if (first === undefined || second === undefined) throw new Error('expected two PING-REQ messages');
-    node.receive(first.to, makePingReqResponse(first.message.sequence, 'b', false));
+    node.deliver(first.to, makePingReqResponse(first.message.sequence, 'b', false));
     expect(node.indicated()).toEqual([]);
     node.advanceTime(100);
     // Another round has started meanwhile, but the first helper's response still counts.
-    node.receive(second.to, makePingReqResponse(second.message.sequence, 'b', false));
+    node.deliver(second.to, makePingReqResponse(second.message.sequence, 'b', false));
     expect(node.indicated()).toEqual(['suspect b']);
   });
 
   it('does not make the detector suspect the peer if an indirect probe reaches it', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     const [request] = node.sent('pingReq');
     if (request === undefined) throw new Error('no PING-REQ was sent');
-    node.receive(request.to, makePingReqResponse(request.message.sequence, 'b', true));
+    node.deliver(request.to, makePingReqResponse(request.message.sequence, 'b', true));
     node.advanceTime(500);
     expect(node.indicated()).toEqual([]);
   });
@@ -135,9 +129,9 @@ describe('a closed link to a peer', () => {
   it('makes the detector answer a PING-REQ for that peer with a failure', () => {
     const node = createSettled(['b', 'c']);
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     node.clearEffects();
-    node.receive('c', makePingReq(3, 'b'));
+    node.deliver('c', makePingReq(3, 'b'));
     expect(node.sent('pingReqResponse')[0]?.message).toMatchObject({
       sequence: 3,
       target: 'b',
@@ -150,10 +144,10 @@ describe('a node that is asked to probe a target indirectly', () => {
   it('updates its record of the target’s status from a PING-REQ or from the response to one', () => {
     const node = createSettled(['b', 'c']);
     node.answering.clear();
-    node.receive('c', makePingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
+    node.deliver('c', makePingReq(7, 'b', { status: 'suspect', incarnation: 3 }));
     expect(node.statusOf('b')).toBe('suspect 3');
     expect(node.sent('ping').at(-1)).toMatchObject({ to: 'b', message: { suspectedIncarnation: 3 } });
-    node.receive('c', makePingReqResponse(7, 'b', false, { status: 'alive', incarnation: 4 }));
+    node.deliver('c', makePingReqResponse(7, 'b', false, { status: 'alive', incarnation: 4 }));
     expect(node.statusOf('b')).toBe('alive 4');
   });
 
@@ -161,10 +155,10 @@ describe('a node that is asked to probe a target indirectly', () => {
     const node = createSettled(['b', 'c']);
     node.answering.clear();
     const before = structuredClone(node.state);
-    node.receive('c', makePingReq(7, 'b'));
+    node.deliver('c', makePingReq(7, 'b'));
     expect(node.sent('ping').at(-1)).toMatchObject({ to: 'b', message: { sequence: 7, onBehalfOf: 'c' } });
     expect(node.state).toEqual(before);
-    node.receive('b', makeAck(7, {}, 'c'));
+    node.deliver('b', makeAck(7, {}, 'c'));
     expect(node.sent('pingReqResponse')[0]).toMatchObject({
       to: 'c',
       message: { sequence: 7, target: 'b', reached: true },
@@ -173,7 +167,7 @@ describe('a node that is asked to probe a target indirectly', () => {
 
   it('relays an ACK only to a known member', () => {
     const node = createSettled(['b', 'c']);
-    node.receive('b', makeAck(7, {}, 'stranger'));
+    node.deliver('b', makeAck(7, {}, 'stranger'));
     expect(node.sent('pingReqResponse')).toEqual([]);
   });
 });
@@ -184,7 +178,7 @@ describe('a suspicion reported by another node', () => {
   it('is not reported to the application until this node also gets no response from the suspect', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.receive('c', makePing(1, suspect));
+    node.deliver('c', makePing(1, suspect));
     expect(node.indicated()).toEqual([]);
     node.advanceTime(550);
     expect(node.sent('ping').find(({ to }) => to === 'b')?.message.suspectedIncarnation).toBe(1);
@@ -194,7 +188,7 @@ describe('a suspicion reported by another node', () => {
 
   it('is reported to the application if the suspect responds but does not refute it in time', () => {
     const node = createSettled(['b', 'c', 'd']);
-    node.receive('c', makePing(1, suspect));
+    node.deliver('c', makePing(1, suspect));
     node.advanceTime(4_999);
     expect(node.indicated()).toEqual([]);
     node.advanceTime(1);
@@ -205,7 +199,7 @@ describe('a suspicion reported by another node', () => {
     const node = createSettled(['b', 'c', 'd'], { watchedMax: 1 });
     const [other = ''] = ['b', 'c', 'd'].filter((one) => node.state.watches[one] === undefined);
     node.answering.delete(other);
-    node.receive('c', makePing(1, { updates: [{ node: other, status: 'suspect', incarnation: 1 }] }));
+    node.deliver('c', makePing(1, { updates: [{ node: other, status: 'suspect', incarnation: 1 }] }));
     expect(node.sent('ping').at(-1)).toMatchObject({ to: other, message: { suspectedIncarnation: 1 } });
     node.advanceTime(800);
     expect(node.indicated()).toEqual([]);
@@ -216,9 +210,9 @@ describe('a suspicion reported by another node', () => {
   it('does not get a later deadline for refutation when a second node reports it', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.delete('b');
-    node.receive('c', makePing(1, suspect));
+    node.deliver('c', makePing(1, suspect));
     node.advanceTime(4_000);
-    node.receive('d', makePing(1, suspect));
+    node.deliver('d', makePing(1, suspect));
     node.advanceTime(1_000);
     expect(node.statusOf('b')).toBe('confirmed 1');
   });
@@ -227,9 +221,9 @@ describe('a suspicion reported by another node', () => {
 describe('dissemination of updates', () => {
   it('piggybacks each status update on λ ln(n + 1) messages', () => {
     const node = createSettled(['b', 'c', 'd', 'e', 'f'], { updatesMax: 1, lambda: 2 });
-    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
-    node.receive('c', makePing(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
-    for (let i = 0; i < 30; i++) node.receive('e', makePing(3 + i));
+    node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
+    node.deliver('c', makePing(2, { updates: [{ node: 'd', status: 'alive', incarnation: 5 }] }));
+    for (let i = 0; i < 30; i++) node.deliver('e', makePing(3 + i));
     const updates = node.sent('ack').map(({ message }) => message.updates);
     expect(Math.max(...updates.map(({ length }) => length))).toBe(1);
     const carried = updates.flat().map((update) => update.node);
@@ -242,14 +236,14 @@ describe('dissemination of updates', () => {
 
 it('does not piggyback an update about the receiver itself', () => {
   const node = createSettled(['b', 'c']);
-  node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
-  node.receive('b', makePing(1));
+  node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'alive', incarnation: 5 }] }));
+  node.deliver('b', makePing(1));
   expect(node.sent('ack').at(-1)).toMatchObject({ to: 'b', message: { updates: [] } });
 });
 
 it('answers a PING without re-evaluating suspicions', () => {
   const node = createSettled(['b', 'c']);
-  node.receive('b', makePing(1));
+  node.deliver('b', makePing(1));
   expect(node.effects.map(({ type }) => type)).toEqual(['send']);
 });
 
@@ -266,7 +260,7 @@ describe('a detector that was paused', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.clear();
     node.sleep(60_000);
-    node.event({ type: 'clockJumped', byMs: 60_000 });
+    node.step({ type: 'clockJumped', byMs: 60_000 });
     node.advanceTime(600);
     expect(node.indicated()).toEqual([]);
   });
@@ -285,7 +279,7 @@ describe('a detector that was paused', () => {
     const node = createSettled(['b', 'c', 'd']);
     node.answering.clear();
     node.advanceTime(1_000);
-    node.event({ type: 'clockJumped', byMs: 0 });
+    node.step({ type: 'clockJumped', byMs: 0 });
     node.advanceTime(900);
     expect(node.indicated()).toEqual([]);
   });
@@ -295,7 +289,7 @@ describe('a detector that was paused', () => {
     node.answering.delete('b');
     for (let i = 0; i < 30; i++) {
       node.sleep(2_000);
-      node.event({ type: 'clockJumped', byMs: 2_000 });
+      node.step({ type: 'clockJumped', byMs: 2_000 });
       node.advanceTime(1);
     }
     expect(node.indicated()).toContain('suspect b');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { makeAck, makePing, TestDetector } from '../../testing/detector/index.js';
+import { makeAck, makePing, TestDetector } from './detector.js';
 
 const others = ['b', 'c', 'd', 'e', 'f', 'g'];
 
@@ -91,10 +91,10 @@ describe('a detector that monitors only a subset of the nodes', () => {
       const [other = ''] = others.filter((node) => node !== one);
       node.advanceTime(999);
       if (what === 'accused')
-        node.receive(other, makePing(1, { updates: [{ node: one, status: 'suspect', incarnation: 1 }] }));
+        node.deliver(other, makePing(1, { updates: [{ node: one, status: 'suspect', incarnation: 1 }] }));
       if (what === 'cut off') {
         node.answering.delete(one);
-        node.event({ type: 'peerDown', peer: one });
+        node.peerDown(one);
       }
       node.advanceTime(1);
       expect(Object.keys(node.state.watches), what).toEqual(watched);
@@ -105,12 +105,12 @@ describe('a detector that monitors only a subset of the nodes', () => {
     const many = Array.from({ length: 255 }, (_, i) => `n${i + 1}`);
     const node = TestDetector.createStarted(many, { watchedMax: 2, confirmAfterMs: 100 });
     for (const gone of ['n7', 'n5']) {
-      node.event({ type: 'peerDown', peer: gone });
-      node.receive('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
+      node.peerDown(gone);
+      node.deliver('n1', makePing(1, { updates: [{ node: gone, status: 'suspect', incarnation: 1 }] }));
       node.advanceTime(1_000);
     }
     expect(node.state.retried).toEqual(['n7', 'n5']);
-    for (const comer of ['x', 'y']) node.receive(comer, makePing(1));
+    for (const comer of ['x', 'y']) node.deliver(comer, makePing(1));
     expect(node.state.retried).toEqual(['n5']);
     expect(requestedLinks(node)).toEqual(watchedOrRetried(node));
   });
@@ -126,11 +126,11 @@ describe('sampling heartbeat intervals', () => {
     node.advanceTime(1_000);
     const before = intervals(node);
     const { sequence } = node.state;
-    node.receive('b', makeAck(sequence + 1));
+    node.deliver('b', makeAck(sequence + 1));
     expect(intervals(node)).toBe(before);
-    node.receive('b', makeAck(sequence));
-    node.receive('b', makeAck(sequence));
-    node.receive('b', makeAck(sequence - 1));
+    node.deliver('b', makeAck(sequence));
+    node.deliver('b', makeAck(sequence));
+    node.deliver('b', makeAck(sequence - 1));
     expect(intervals(node)).toBe(before + 1);
   });
 
@@ -141,7 +141,7 @@ describe('sampling heartbeat intervals', () => {
     node.advanceTime(3_000);
     expect(node.indicated()).toEqual(['suspect b']);
     const before = intervals(node);
-    node.receive('b', makeAck(node.state.sequence, { incarnation: 2 }));
+    node.deliver('b', makeAck(node.state.sequence, { incarnation: 2 }));
     expect(intervals(node)).toBe(before);
     expect(node.indicated()).toEqual(['suspect b', 'trust b']);
   });
@@ -150,10 +150,10 @@ describe('sampling heartbeat intervals', () => {
 describe('link changes', () => {
   it('pings a newly connected peer only if it is unknown or suspected', () => {
     const node = TestDetector.createStarted(['b', 'c', 'd'], { watchedMax: 1 });
-    node.receive('d', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
+    node.deliver('d', makePing(1, { updates: [{ node: 'c', status: 'suspect', incarnation: 1 }] }));
     node.answering.clear();
     node.clearEffects();
-    for (const peer of ['b', 'c', 'stranger']) node.event({ type: 'peerUp', peer });
+    for (const peer of ['b', 'c', 'stranger']) node.peerUp(peer);
     expect(node.sent('ping').map(({ to, message }) => [to, message.suspectedIncarnation])).toEqual([
       ['c', 1],
       ['stranger', null],
@@ -164,9 +164,9 @@ describe('link changes', () => {
     const node = TestDetector.createStarted(['b', 'c', 'd', 'e']);
     node.advanceTime(5_000);
     node.answering.delete('b');
-    node.event({ type: 'peerDown', peer: 'b' });
+    node.peerDown('b');
     expect(node.indicated()).toEqual([]);
-    node.receive('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
+    node.deliver('c', makePing(1, { updates: [{ node: 'b', status: 'suspect', incarnation: 1 }] }));
     expect(node.indicated()).toEqual(['suspect b']);
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { parseDetectorOptions } from './options.js';
+import { parseDetectorOptions } from '../options.js';
 import {
   addInterval,
   computeIntervalStats,
@@ -8,7 +8,7 @@ import {
   createInitialIntervals,
   deviationsForPhi,
   logNormalTail,
-} from './phi.js';
+} from '../phi.js';
 
 const options = parseDetectorOptions({ heartbeatMs: 500, windowSize: 10, intervalMaxMs: 2_000 });
 const rhythm = fc.record({

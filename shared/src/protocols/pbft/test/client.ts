@@ -1,0 +1,95 @@
+import { ProcessHarness } from '../../../../testing/index.js';
+import type { Effect } from '../../../core/index.js';
+import { createStore, decodeLogCommand, encodeAnswer, encodeOpenSession } from '../../../store/index.js';
+import { pbftClient } from '../client/client.js';
+import type { ClientState } from '../client/client-state.js';
+import type { PbftMessage, Request } from '../messages.js';
+import { type PbftOptions, parseOptions } from '../options.js';
+
+export const testReplicaIds = ['r0', 'r1', 'r2', 'r3'];
+/** The number just below a new client's first request number. */
+export const firstRequestNumberOffset = 2 ** 32;
+const operation: Uint8Array = Uint8Array.of(1, 2, 3);
+export const sessionOpenedResult = createStore().apply(1, encodeOpenSession('client', 'z'));
+export const encodeTestResult = (byte: number): Uint8Array =>
+  encodeAnswer({ kind: 'result', result: Uint8Array.of(byte) });
+
+type ClientSetup = {
+  readonly self?: string;
+  readonly replicaIds?: readonly string[];
+  readonly incarnation?: number;
+};
+
+/**
+ * A test harness for one PBFT client, by default on node `z`. Its methods feed events to the client and
+ * return the effects.
+ */
+export class TestClient extends ProcessHarness<ClientState, PbftMessage> {
+  /** The effects of the client's start event. */
+  readonly startEffects: readonly Effect<PbftMessage>[];
+  #nextRequest = 1;
+
+  constructor(options: Partial<PbftOptions> = {}, setup: ClientSetup = {}) {
+    const { self = 'z', replicaIds: voters = testReplicaIds, incarnation } = setup;
+    const values = incarnation === undefined ? {} : { incarnation };
+    super(pbftClient, { self, voters, options: parseOptions(options), disk: { values } });
+    for (const peer of voters) if (peer !== self) this.peerUp(peer);
+    this.startEffects = this.boot();
+  }
+
+  write(command = operation): Effect<PbftMessage>[] {
+    return this.step({ type: 'propose', request: this.#nextRequest++, operation: command });
+  }
+
+  read(): Effect<PbftMessage>[] {
+    return this.step({ type: 'read', request: this.#nextRequest++, operation });
+  }
+
+  receiveReply(
+    from: string,
+    number: number,
+    result: Uint8Array,
+    { tentative = false, at = 0, view = 0 } = {},
+  ): Effect<PbftMessage>[] {
+    return this.deliver(from, { type: 'reply', view, number, tentative, results: [{ at, result }] });
+  }
+
+  receiveReadReply(from: string, number: number, result: Uint8Array): Effect<PbftMessage>[] {
+    return this.deliver(from, { type: 'readReply', view: 0, number, result });
+  }
+}
+
+export const getSentRequests = (
+  effects: readonly Effect<PbftMessage>[],
+): { to: string; request: Request }[] =>
+  effects.flatMap((effect) =>
+    effect.type === 'send' && effect.message.type === 'request'
+      ? [{ to: effect.to, request: effect.message.request }]
+      : [],
+  );
+export const getRequestOutcomes = (effects: readonly Effect<PbftMessage>[]): unknown[] => {
+  const outcomes: unknown[] = [];
+  for (const effect of effects) {
+    if (effect.type === 'reply') outcomes.push([effect.request, [...effect.result]]);
+    else if (effect.type === 'refuse') outcomes.push([effect.request, effect.error]);
+  }
+  return outcomes;
+};
+export const getSessionSequenceNumbers = (request: Request | undefined): unknown[] =>
+  (request?.body.operations ?? []).map((bytes) => {
+    const command = decodeLogCommand(bytes);
+    return command?.kind === 'command'
+      ? [command.session, command.sequence, command.firstUnanswered]
+      : command?.kind;
+  });
+
+/** Creates a test client that has opened its session and completed one command. */
+export function createClientWithSession(options: Partial<PbftOptions> = {}): TestClient {
+  const client = new TestClient(options);
+  client.write();
+  for (const from of ['r0', 'r1', 'r2'])
+    client.receiveReply(from, firstRequestNumberOffset + 1, sessionOpenedResult);
+  for (const from of ['r0', 'r1', 'r2'])
+    client.receiveReply(from, firstRequestNumberOffset + 2, encodeTestResult(0));
+  return client;
+}

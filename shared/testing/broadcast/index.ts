@@ -1,1 +1,0 @@
-export { PartiallyConnectedRoom } from './sparse-room.js';
