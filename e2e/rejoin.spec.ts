@@ -1,6 +1,6 @@
 import { expect } from '@playwright/test';
 import { test } from './support/live.js';
-import { getHostTab, getItemOrThrow, openRoom } from './support/tabs.js';
+import { getHostTab, getItemOrThrow, openRoom, openTab } from './support/tabs.js';
 
 test('a node that crashed in the previous run joins the next run, even if its code loads slowly @full', async ({
   context,
@@ -46,4 +46,19 @@ test('a node that crashed in the previous run joins the next run, even if its co
     await expect
       .poll(async () => (await tab.page.evaluate(deliveredHere)).toSorted())
       .toEqual(messages.toSorted());
+});
+
+test('a host who returns in a browser without the host key is offered a new room @full', async ({
+  browser,
+  context,
+  server,
+}) => {
+  const host = getHostTab(await openRoom(context, server.url, ['ada', 'jun']));
+  const code = await host.code();
+  await host.page.close();
+  const privateWindow = await browser.newContext();
+  const { page } = await openTab(privateWindow, `${server.url}/?room=${code}&name=ada`);
+  await expect(page.getByText('did not store the host key')).toBeVisible({ timeout: 60_000 });
+  await expect(page.getByRole('button', { name: 'Open a new room' })).toBeVisible();
+  await privateWindow.close();
 });

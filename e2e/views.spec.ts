@@ -327,16 +327,6 @@ test("guests see a notice when the room's host has left @full", async ({ page })
   await expect(page.getByText('The host, Ada, is offline.')).toBeVisible({ timeout: 30_000 });
   await page.evaluate(() => window.dev.sim.host.open());
   await expect(page.getByText('The host, Ada, is offline.')).toHaveCount(0);
-  await page.evaluate(async () => {
-    const { host } = window.dev.sim;
-    await host.quorate.members.rename(
-      host.id,
-      window.dev.quorate.room().tabs.find((tab) => tab.self)?.name ?? '',
-    );
-    host.close();
-  });
-  await expect(page.getByText('did not store the host key')).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByRole('button', { name: 'Open a new room' })).toBeVisible();
 });
 
 test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
