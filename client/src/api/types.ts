@@ -1,7 +1,7 @@
 import type { HistoryLine, SafetyReport as Judged } from '@quorate/shared/check';
 import type { BroadcastId, Observation } from '@quorate/shared/core';
 import type { ByzantineFaultInput, ByzantineStrategy, FaultInput, FaultWithId } from '@quorate/shared/faults';
-import type { InputRecording, PauseTrigger } from '@quorate/shared/runtime';
+import type { Breakpoint, InputRecording, PauseTrigger } from '@quorate/shared/runtime';
 import type { Command, CommandResult, Json, WatchKind } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { EquivocationEvidence } from './evidence.js';
@@ -35,7 +35,7 @@ export type WatchOptions = {
   readonly sessionMs?: number;
 };
 
-export type { BroadcastId, ByzantineStrategy, Command, CommandResult, InputRecording, Json };
+export type { Breakpoint, BroadcastId, ByzantineStrategy, Command, CommandResult, InputRecording, Json };
 
 export const quorateErrorCodes = [
   'not-host',
@@ -67,6 +67,7 @@ export const quorateErrorCodes = [
   'not-caught-up',
   'not-transferred',
   'bad-fault',
+  'bad-breakpoint',
   'bad-pace',
   'bad-step',
   'not-paused',
@@ -449,6 +450,26 @@ export interface FaultsApi {
   clear(run?: string): Promise<void>;
 }
 
+/** A breakpoint that is set in a run. `hitBy` is the first node that it paused or crashed, if any. */
+export type BreakpointInfo = {
+  readonly id: string;
+  readonly breakpoint: Breakpoint;
+  readonly hitBy: string | null;
+};
+
+/**
+ * Makes nodes hold back messages and timeouts, or pause or crash at an event. Each node applies its
+ * breakpoints itself, so the outcome does not depend on timing. Changing them requires `canControl`.
+ */
+export interface BreakpointsApi {
+  list(run?: string): readonly BreakpointInfo[];
+  /** Sets a breakpoint, and resolves to its id once it is in force at all of its running nodes. */
+  add(breakpoint: Breakpoint, run?: string): Promise<string>;
+  /** Removes a breakpoint and releases what it holds. Does nothing if it has already been removed. */
+  remove(id: string): Promise<void>;
+  clear(run?: string): Promise<void>;
+}
+
 /**
  * Options for making a node Byzantine. `plan` (default 1) numbers a coordinated attack: colluding nodes with
  * the same number act together.
@@ -628,6 +649,7 @@ export interface QuorateApi {
    */
   inputs(instance?: string): Promise<InputRecording>;
   readonly faults: FaultsApi;
+  readonly breakpoints: BreakpointsApi;
   readonly byzantine: ByzantineApi;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
@@ -651,7 +673,7 @@ export interface QuorateApi {
    */
   reveal(node: string, run?: string): Promise<void>;
   /**
-   * Removes all faults from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
+   * Removes all faults and breakpoints from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
    */
   clearFaults(run?: string): Promise<void>;
   /**

@@ -39,7 +39,7 @@ function createIdleNode(onCrash: (nodeHandle: NodeHandle) => void = () => undefi
         if (isWanted) wanted.add(`${owner} ${peer}`);
         else wanted.delete(`${owner} ${peer}`);
       },
-      onMilestoneReached: () => undefined,
+      onBreakpointHit: () => undefined,
       onTrace: () => undefined,
       onSummary: () => undefined,
       onCrash: () => onCrash(nodeHandle),
@@ -202,6 +202,7 @@ const run = {
   options: {},
   instances: ['server'],
   faults: [],
+  breakpoints: [],
   recoverFrom: null,
 };
 

@@ -1,11 +1,11 @@
 import type { AdminAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type {
+  BreakpointHit,
   InputRecording,
   ManualStep,
   ManualStepError,
   Membership,
-  PauseCondition,
   RequestResult,
 } from '@quorate/shared/runtime';
 import type { WireErrorCode } from '@quorate/shared/wire';
@@ -66,8 +66,8 @@ export type NodeListener = {
    * protocol process that needs it.
    */
   onWantLink(peer: NodeId, owner: string, wanted: boolean): void;
-  /** Called when the node has paused itself at the protocol event that `pauseAt` requested. */
-  onMilestoneReached(run: RunId): void;
+  /** Called when a breakpoint has stopped the node. If its action is `crash`, the listener must call `crash`. */
+  onBreakpointHit(run: RunId, hit: BreakpointHit): void;
   onTrace(chunk: TraceChunk): void;
   onSummary(summary: Extract<FromWorkerMessage, { type: 'summary' }>): void;
   /**
@@ -121,7 +121,6 @@ export class NodeHandle {
   #hasTraceReaders = false;
   #administrators: readonly NodeId[] | null = [];
   #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
-  #pausesAt: { readonly run: RunId; readonly until: PauseCondition | null } | null = null;
   /** This node's Byzantine behaviour in each run. It is sent to every new worker. */
   readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
   #nextRequest = 1;
@@ -140,6 +139,10 @@ export class NodeHandle {
     return this.#worker !== null;
   }
 
+  get isPaused(): boolean {
+    return this.#timeScale.paused;
+  }
+
   /** Why the worker stopped by itself. Null while it runs, and after a deliberate crash. */
   get failure(): NodeFailure | null {
     return this.#failure;
@@ -153,7 +156,7 @@ export class NodeHandle {
 
   /**
    * Makes the node take part in a run, also after later restarts. If it already does, the call applies the
-   * new configuration, such as changed faults.
+   * new configuration, such as changed faults and breakpoints.
    */
   joinRun(run: RunConfig): void {
     const current = this.#runs.get(run.run);
@@ -162,6 +165,8 @@ export class NodeHandle {
     if (run.instances.some((name) => !current.instances.includes(name)))
       this.#post({ type: 'extend', run: run.run, instances: run.instances });
     this.setFaults(run.run, run.faults);
+    if (run.breakpoints.length > 0 || current.breakpoints.length > 0)
+      this.#post({ type: 'breakpoints', run: run.run, breakpoints: run.breakpoints });
   }
 
   /** Stops taking part in every run except the given one. */
@@ -223,11 +228,12 @@ export class NodeHandle {
     this.#post(this.#membership);
   }
 
-  /** Makes the node pause when the protocol event `until` occurs; null cancels. Call before resuming. */
-  pauseAt(run: RunId, until: PauseCondition | null): void {
-    if (this.#pausesAt?.run === run && this.#pausesAt.until?.milestone === until?.milestone) return;
-    this.#pausesAt = { run, until };
-    this.#post({ type: 'pauseAt', run, until });
+  /** Calls `done` once the worker has applied all earlier settings, or has crashed. */
+  sync(done: () => void): void {
+    if (this.#worker === null) return done();
+    const id = this.#nextRequest++;
+    this.#steps.set(id, () => done());
+    this.#post({ type: 'sync', id });
   }
 
   /** Makes the paused node execute one event: deliver a message, drop a message or fire a timer. */
@@ -418,7 +424,6 @@ export class NodeHandle {
     // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
     for (const [run, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', run, spec });
     for (const run of this.#runs.values()) this.#post({ type: 'run', run });
-    if (this.#pausesAt !== null) this.#post({ type: 'pauseAt', ...this.#pausesAt });
   }
 
   #fail(failure: NodeFailure): void {
@@ -471,11 +476,11 @@ export class NodeHandle {
         return popEntry(this.#pendingInputs, message.id)?.(message.recording);
       case 'stepped':
         return popEntry(this.#steps, message.id)?.(message.error);
-      case 'reached':
+      case 'breakpointHit':
         // The worker has paused itself. Record that, or `setTimeScale` would skip the command that resumes it
         // as a duplicate.
-        this.setTimeScale(this.#timeScale.pace, true);
-        return listener.onMilestoneReached(message.run);
+        if (message.hit.action === 'pause') this.setTimeScale(this.#timeScale.pace, true);
+        return listener.onBreakpointHit(message.run, message.hit);
       case 'trace':
         return listener.onTrace(message.chunk);
       case 'summary':

@@ -41,6 +41,7 @@ class TestCluster {
       options: {},
       instances: found === null ? [] : getProcessNamesForNode(found, true),
       faults: [],
+      breakpoints: [],
       recoverFrom: null,
     };
     for (const handle of this.handles.values()) {
@@ -61,7 +62,7 @@ class TestCluster {
           for (const { to, frame } of frames) this.#carry(self, to, frame.slice());
         },
         onWantLink: () => undefined,
-        onMilestoneReached: () => undefined,
+        onBreakpointHit: () => undefined,
         onSummary: () => undefined,
         onTrace: ({ essential }) => {
           this.#events.push(...(decodeTraceEvents(essential, 1_000_000) as readonly TraceEvent[]));

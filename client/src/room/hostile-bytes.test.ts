@@ -153,7 +153,7 @@ describe('malicious input from another tab', () => {
       encodeControlMessage({ type: 'digest', document: 1, tabs: 2 }),
       encodeControlMessage({ type: 'broadcast', payload: zeros }),
       encodeControlMessage({ type: 'overlay', message: { kind: 'x' } }),
-      encodeControlMessage({ type: 'reached', run: 'r', serial: 1 }),
+      encodeControlMessage({ type: 'breakpointHit', run: 'r', breakpoint: 'b' }),
       encodeRejectionNotice({ plane: 'data', code: 'malformed', message: 'why' }),
     ];
     const accepted = feed(() => {

@@ -463,8 +463,8 @@ export class Room {
       case 'commandReply':
         this.#commands.receive(from, message);
         break;
-      case 'reached':
-        this.#dataPlane.onMilestoneReached(from, message.run, message.serial);
+      case 'breakpointHit':
+        this.#dataPlane.onBreakpointHit(from, message.run, message.breakpoint);
         break;
       case 'flash':
         if (message.node === from) this.#flashed.emit(from, message.serial);
@@ -573,7 +573,7 @@ export class Room {
     this.byzantine.resendToReturned();
     this.answers.sendPending();
     this.byzantine.refreshCollusion();
-    this.#dataPlane.reportReached();
+    this.#dataPlane.reportBreakpointHits();
   }
 
   #save(done = createFailureLogger('The room could not be saved to disk')): void {

@@ -33,6 +33,7 @@ export const errorsEn = {
   'not-paused': 'Pause the cluster first.',
   'not-pending': 'That message or timer is no longer pending.',
   'not-first': 'An earlier message from the same sender must be delivered first.',
+  'bad-breakpoint': 'That is not a valid breakpoint.',
   'bad-fault': 'That is not a valid fault.',
   'bad-pace': 'The speed must be between 1/1000 and 1.',
   'unknown-node': 'There is no such node.',

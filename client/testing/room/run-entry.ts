@@ -16,7 +16,7 @@ export function createRunEntry(id: string, voters: NodeId[], overrides: Partial<
     running: true,
     pace: 1,
     paused: false,
-    until: null,
+    breakpoints: [],
     stoppedAt: null,
     faults: [],
     revealed: [],

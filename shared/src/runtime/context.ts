@@ -1,6 +1,7 @@
 import type { ClientNotification, Effect, InstanceName, NodeId, ProcessEvent, RunId } from '../core/index.js';
 import type { TraceEventBody, TraceRecorder } from '../trace/index.js';
 import type { Frame } from '../wire/index.js';
+import type { BreakpointHit } from './breakpoints/breakpoint.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Clock, Crypto, Disk, Network } from './ports.js';
 import type { InputRecordingLimits } from './record/input-recording.js';
@@ -38,6 +39,8 @@ export type RuntimeContext = {
   readonly onIndicate: (run: RunId, instance: InstanceName, output: unknown) => void;
   readonly onEvidence: (run: RunId, contradiction: EquivocationProof) => void;
   readonly onStep: StepObserver | null;
+  /** Pauses or crashes this node, which has hit a breakpoint. */
+  readonly stopAtBreakpoint: (run: RunId, hit: BreakpointHit) => void;
   readonly fail: (why: string, cause: Error) => void;
   /**
    * Runs `work`, which handles data received from the peer `from`. If it throws, the error is reported as

@@ -1,3 +1,4 @@
+export * from './breakpoints/breakpoint.js';
 export * from './checkpoint/checkpoint.js';
 export type { RunCheckpoint, RuntimeCheckpoint } from './checkpoint/types.js';
 export type { RuntimePlatformServices, StepObserver } from './context.js';
@@ -18,7 +19,6 @@ export { ClusterClock } from './time/cluster-clock.js';
 export {
   type ManualStep,
   type ManualStepError,
-  type PauseCondition,
   type PauseTrigger,
   pauseTriggers,
 } from './time/stepping.js';

@@ -71,7 +71,9 @@ export type ProcessRunnerContext = {
     | ((state: unknown, event: ProcessEvent<unknown>, effects: readonly Effect<unknown>[]) => void)
     | null;
   /** Called after each step, once its effects have been performed. */
-  readonly stepped: (effects: readonly Effect<unknown>[]) => void;
+  readonly stepped: (event: ProcessEvent<unknown>, effects: readonly Effect<unknown>[]) => void;
+  /** Called when a timer expires. Returns true if a breakpoint holds it, in which case it does not fire. */
+  readonly holdTimer: (timer: string, durationMs: number) => boolean;
   /** Stops the node, because a write failed or an internal assertion was violated. */
   readonly fail: (why: string, cause: Error) => void;
   readonly detectSleep: () => void;

@@ -101,7 +101,11 @@ export class Instance {
     this.context = context;
     this.area = `${context.run}/${context.name}`;
     this.pausedRequests = new PausedRequests(context.clock, (request) => this.dispatch(request));
-    this.processTimers = new Timers(context.localClock, (timer) => this.onTimerFired(timer));
+    this.processTimers = new Timers(
+      context.localClock,
+      (timer) => this.onTimerFired(timer),
+      context.holdTimer,
+    );
     this.stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);
     this.sessionExpiry = new SessionExpiry({
       ...context.expiry,
@@ -155,6 +159,10 @@ export class Instance {
   /** Queries this node's store as of its applied index. The read is not linearizable. */
   queryLocal(operation: Uint8Array): Uint8Array {
     return this.stores.committed.query(operation);
+  }
+
+  setTimer(timer: string, afterMs: number): void {
+    this.processTimers.set(timer, afterMs);
   }
 
   /** Fires a running timer early. Returns false if no timer has that name. */
@@ -362,7 +370,7 @@ export class Instance {
     }
     this.receivedSnapshot = null;
     if (this.context.tracing) this.traceRole();
-    this.context.stepped(effects);
+    this.context.stepped(event, effects);
   }
 
   private roleState(): LeadershipStatus {

@@ -18,6 +18,8 @@ export const maxOutboxMessages = 20_000;
 export const maxSignaturesPerMessage = 256;
 /** Maximum number of messages held until a write is durable. Further messages are dropped. */
 export const maxMessagesAwaitingDiskWrite = 20_000;
+/** Maximum number of outgoing messages that breakpoints may hold at a node. Further messages are dropped. */
+export const maxHeldMessages = 256;
 /** Maximum number of events that may be queued for a protocol process while it is still opening its disk. */
 export const maxEventsBeforeStart = 20_000;
 /** Maximum number of links that one protocol process may request. A browser tab supports no more. */

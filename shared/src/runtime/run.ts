@@ -3,7 +3,6 @@ import {
   byzantineFaultsTolerated,
   clientInstanceName,
   type DeliveredBroadcast,
-  type Effect,
   type InstanceName,
   isDeliveredBroadcast,
   isRecoveredDeliveries,
@@ -23,6 +22,7 @@ import {
   type TraceEventBody,
 } from '../trace/index.js';
 import { type Frame, truncateText } from '../wire/index.js';
+import { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import type { RunCheckpoint } from './checkpoint/types.js';
 import type { RuntimeContext } from './context.js';
 import { EquivocationDetector } from './evidence/equivocation-detector.js';
@@ -47,12 +47,7 @@ import { type OutgoingSnapshot, SnapshotExchange } from './snapshots/snapshot-ex
 import { ClockFaults } from './time/clock-faults.js';
 import { ClusterClock } from './time/cluster-clock.js';
 import { getClockDriftBound, notifyProtocolOfClockSpeed } from './time/speed.js';
-import {
-  type ManualStep,
-  type ManualStepError,
-  type PauseCondition,
-  PauseTriggerDetector,
-} from './time/stepping.js';
+import type { ManualStep, ManualStepError } from './time/stepping.js';
 import { type RequestResult, UserRequests } from './user-requests.js';
 
 /** One execution of a protocol on one node. Owns its processes and connects them to the network. */
@@ -60,6 +55,7 @@ export class Run {
   /** The node's local clock in this run, used by its processes and their timers. Clock faults apply to it. */
   readonly clock: ClusterClock;
   readonly spec: RunSpec;
+  readonly breakpoints: BreakpointTable;
   private readonly context: RuntimeContext;
   private readonly random: RandomState;
   private readonly authorisation: SenderAuthorisation;
@@ -81,7 +77,6 @@ export class Run {
   /** Snapshots that this node is delaying or withholding because it is Byzantine. */
   private readonly withheldSnapshots = new Set<OutgoingSnapshot>();
   private readonly peersUp = new Set<NodeId>();
-  private milestone: { readonly watch: PauseTriggerDetector; readonly reached: () => void } | null = null;
   private closed = false;
 
   constructor(spec: RunSpec, runtime: RuntimeContext) {
@@ -146,7 +141,20 @@ export class Run {
       trace: (body) => this.trace(serverInstanceName, body),
       transitMs: (fullMs) => this.transitMs(fullMs),
     });
+    this.breakpoints = this.createBreakpoints();
     for (const name of spec.instances) this.add(name);
+  }
+
+  private createBreakpoints(): BreakpointTable {
+    return new BreakpointTable({
+      self: this.context.self,
+      protocol: this.spec.protocol,
+      server: () => this.instancesByName.get(serverInstanceName),
+      send: ({ to, target, message }) => this.outbound.send(serverInstanceName, to, target, message),
+      overflow: (to) => this.transmitter.traceOverflow(serverInstanceName, to),
+      onMatch: (breakpoint) => this.trace(serverInstanceName, { type: 'breakpoint', breakpoint }),
+      stop: (hit) => this.context.stopAtBreakpoint(this.spec.run, hit),
+    });
   }
 
   /** Loads each process's data from disk and calls `ready` once all processes have started. */
@@ -210,6 +218,7 @@ export class Run {
       clock: this.clock.checkpoint(this.context.clock),
       faults: this.links.checkpoint(),
       clockFaults: this.clockFaults.checkpoint(),
+      breakpoints: this.breakpoints.checkpoint(),
       peersUp: [...this.peersUp],
       instances: [...this.instancesByName].map(
         ([name, instance]) =>
@@ -238,6 +247,7 @@ export class Run {
       this.connectionRequests.get(name)?.restore(connectionRequests);
       this.instancesByName.get(name)?.restore(instance);
     }
+    this.breakpoints.restore(checkpoint.breakpoints);
     this.inbound.restore(checkpoint.inbound);
     this.snapshots.restore(checkpoint.snapshots);
     for (const { name, to, announcement, snapshot } of checkpoint.withheldSnapshots)
@@ -316,18 +326,10 @@ export class Run {
    */
   step(step: ManualStep): ManualStepError | null {
     if (step.kind === 'fire') {
+      if (step.instance === serverInstanceName) this.breakpoints.releaseTimer(step.timer);
       return this.instancesByName.get(step.instance)?.fireTimer(step.timer) === true ? null : 'not-pending';
     }
     return this.inbound.deliverOrDrop(step.message, step.kind === 'lose');
-  }
-
-  /** Calls `reached` once when this node meets the pause condition `until`. Null cancels the condition. */
-  watchFor(until: PauseCondition | null, reached: () => void): void {
-    const server = this.instancesByName.get(serverInstanceName);
-    this.milestone = null;
-    if (until === null || server === undefined) return;
-    const watch = new PauseTriggerDetector(until, this.context.self, server.observe(), this.spec.protocol);
-    this.milestone = { watch, reached };
   }
 
   /** Writes buffered diagnostic data, such as the text of recent commands, to the trace. */
@@ -336,14 +338,6 @@ export class Run {
     const written = this.commandReporter.takeEvent();
     if (written !== null) this.trace(serverInstanceName, written);
     for (const proposed of this.proposalReporter.takeEvents()) this.trace(serverInstanceName, proposed);
-  }
-
-  private stepped(name: InstanceName, effects: readonly Effect<unknown>[]): void {
-    if (this.milestone === null || name !== serverInstanceName) return;
-    const [{ watch, reached }, server] = [this.milestone, this.instancesByName.get(name)];
-    if (server === undefined || !watch.isReached(server.observe(), effects)) return;
-    this.milestone = null;
-    reached();
   }
 
   setByzantine(spec: ByzantineSpec | null): void {
@@ -469,7 +463,10 @@ export class Run {
         context.onStep === null
           ? null
           : (state, event, effects) => context.onStep?.(this.spec.run, name, state, event, effects),
-      stepped: (effects) => this.stepped(name, effects),
+      stepped: (event, effects) => {
+        if (name === serverInstanceName) this.breakpoints.afterStep(event, effects);
+      },
+      holdTimer: (timer, ms) => name === serverInstanceName && this.breakpoints.holdTimer(timer, ms),
       fail: context.fail,
       detectSleep: context.detectSleep,
       recordInputs: context.recordInputs,
@@ -522,6 +519,7 @@ export class Run {
       this.instancesByName.get(target)?.dispatchLocal({ type: 'deliver', from: to, message });
       return;
     }
+    if (name === serverInstanceName && this.breakpoints.holdMessage({ to, target, message })) return;
     this.outbound.send(name, to, target, message);
   }
 

@@ -54,7 +54,7 @@ describe('managing protocol runs', () => {
     runtime.extendRun('none', ['server']);
     runtime.setFaults('none', []);
     runtime.setByzantine('none', null);
-    runtime.pauseAt('none', { milestone: 'commit', committed: 0 }, () => undefined);
+    runtime.setBreakpoints('none', []);
     expect([harness.node(1).failures, runtime.run('none')]).toEqual([[], undefined]);
   });
 
@@ -89,7 +89,9 @@ describe('managing protocol runs', () => {
     node.boot();
     harness.startRun(node, { instances: [] });
     expect(node.request('read', new Uint8Array())).toEqual([{ ok: false, error: 'stopped' }]);
-    node.runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
+    node.runtime.setBreakpoints(harnessRunId, [
+      { id: 'b', breakpoint: { action: 'pause', on: { event: 'commit' } } },
+    ]);
     node.runtime.setTimeScale(1, true);
     const fire = { kind: 'fire', instance: 'server', timer: 't' } as const;
     expect(node.runtime.step(harnessRunId, fire)).toBe('not-pending');

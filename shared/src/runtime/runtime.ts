@@ -9,6 +9,7 @@ import type {
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import { type TraceEvent, type TraceEventBody, type TraceLimits, TraceRecorder } from '../trace/index.js';
 import { decodeFrame, encodeFrame, type Frame } from '../wire/index.js';
+import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.js';
 import type { RuntimeContext, RuntimePlatformServices, StepObserver } from './context.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Instance } from './instance.js';
@@ -19,7 +20,7 @@ import type { CreateRun, Run } from './run.js';
 import type { Membership, RunSpec } from './run-spec.js';
 import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
 import { notifyProtocolOfClockSpeed } from './time/speed.js';
-import type { ManualStep, ManualStepError, PauseCondition } from './time/stepping.js';
+import type { ManualStep, ManualStepError } from './time/stepping.js';
 import type { RequestResult } from './user-requests.js';
 
 export type RuntimeOptions = {
@@ -56,6 +57,11 @@ export type RuntimeOptions = {
   readonly onIndicate?: (run: RunId, instance: InstanceName, output: unknown) => void;
   /** Called when this node holds two conflicting statements from one signer. */
   readonly onEvidence?: (run: RunId, contradiction: EquivocationProof) => void;
+  /**
+   * Called when a breakpoint has paused or closed this runtime. Its owner pauses the other nodes, or treats
+   * this one as crashed.
+   */
+  readonly onBreakpoint?: (run: RunId, hit: BreakpointHit) => void;
   readonly onStep?: StepObserver;
   /** If set, each process's latest inputs are recorded, within these limits, so that they can be replayed. */
   readonly recordInputs?: InputRecordingLimits;
@@ -124,6 +130,7 @@ export class Runtime {
       onIndicate: (run, instance, output) => options.onIndicate?.(run, instance, output),
       onEvidence: (run, contradiction) => options.onEvidence?.(run, contradiction),
       onStep: options.onStep ?? null,
+      stopAtBreakpoint: (run, hit) => this.stopAtBreakpoint(run, hit),
       fail: (why, cause) => this.fail(why, cause),
       runForPeer: (from, work) => this.runForPeer(from, work),
       detectSleep: () => this.detectSleep(),
@@ -295,15 +302,21 @@ export class Runtime {
     return run === undefined ? 'not-pending' : run.step(step);
   }
 
-  /**
-   * Pauses this node as soon as it meets the condition `until`, such as a new commit, and then calls
-   * `reached`. Passing null cancels the condition. Other nodes are not paused.
-   */
-  pauseAt(id: RunId, until: PauseCondition | null, reached: () => void): void {
-    this.runs.get(id)?.watchFor(until, () => {
-      this.setTimeScale(this.clock.timeScale, true);
-      reached();
-    });
+  /** Replaces a run's breakpoints. Those that name only other nodes are ignored. */
+  setBreakpoints(id: RunId, entries: readonly BreakpointWithId[]): void {
+    this.runs.get(id)?.breakpoints.replace(entries);
+  }
+
+  private stopAtBreakpoint(run: RunId, hit: BreakpointHit): void {
+    if (this.closed) return;
+    if (hit.action === 'pause') this.setTimeScale(this.clock.timeScale, true);
+    else {
+      // Flush first, so that the trace shows the step that hit the breakpoint.
+      this.cancelTrace?.();
+      this.flushTrace();
+      this.close();
+    }
+    this.options.onBreakpoint?.(run, hit);
   }
 
   /** Sets the trace flush interval (real ms, effective from the next batch) and the trace rate limits. */

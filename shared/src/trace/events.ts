@@ -127,6 +127,8 @@ export type TraceEventBody =
       readonly by: MessageFaultKind;
       readonly fault: string;
     }
+  /** The breakpoint with this id has held a message or a timeout, or has stopped the node. */
+  | { readonly type: 'breakpoint'; readonly breakpoint: string }
   | { readonly type: 'timerFired'; readonly timer: string }
   | { readonly type: 'persisted'; readonly write: number; readonly ops: number }
   /**

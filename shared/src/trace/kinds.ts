@@ -40,6 +40,7 @@ export function getTraceEventPriority(body: TraceEventBody): TraceEventPriority 
     case 'state':
     case 'pace':
     case 'cuts':
+    case 'breakpoint':
     case 'entryText':
     case 'proposed':
       return 'display';

@@ -185,6 +185,7 @@ const schemas = {
     by: v.picklist(['cut', 'drop', 'delay', 'duplicate']),
     fault: name,
   }),
+  breakpoint: event('breakpoint', { breakpoint: name }),
   timerFired: event('timerFired', { timer: name }),
   persisted: event('persisted', { write: CounterSchema, ops: CounterSchema }),
   state: event('state', {

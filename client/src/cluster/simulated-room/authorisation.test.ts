@@ -203,8 +203,8 @@ test('a non-voting tab cannot pause a run by falsely reporting that a breakpoint
     expect(error).toBeNull(),
   );
   sim.advance(500);
-  const serial = host.room.run?.until?.serial ?? 0;
-  outsider.mesh.send(host.id, 'control', encodeControlMessage({ type: 'reached', run, serial }));
+  const breakpoint = host.room.run?.breakpoints[0]?.id ?? '';
+  outsider.mesh.send(host.id, 'control', encodeControlMessage({ type: 'breakpointHit', run, breakpoint }));
   sim.advance(500);
-  expect(host.room.run).toMatchObject({ paused: false, until: { serial } });
+  expect(host.room.run).toMatchObject({ paused: false, breakpoints: [{ id: breakpoint, hitBy: null }] });
 });

@@ -60,10 +60,10 @@ test.each(['open', 'closed'])(
       links: [...(own?.links ?? []), ada.id],
     };
     eve.mesh.send(host.id, 'control', encodeControlMessage({ type: 'tab', tab }));
-    const serial = host.room.run?.until?.serial ?? 0;
-    forge(eve, host, ada, { type: 'reached', run, serial });
+    const breakpoint = host.room.run?.breakpoints[0]?.id ?? '';
+    forge(eve, host, ada, { type: 'breakpointHit', run, breakpoint });
     sim.advance(500);
-    expect(host.room.run).toMatchObject({ paused: false, until: { serial } });
+    expect(host.room.run).toMatchObject({ paused: false, breakpoints: [{ id: breakpoint, hitBy: null }] });
   },
 );
 

@@ -1,12 +1,13 @@
 import type { AdminAction, ClientNotification, InstanceName, NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type {
+  BreakpointHit,
+  BreakpointWithId,
   FramePriority,
   InputRecording,
   ManualStep,
   ManualStepError,
   Membership,
-  PauseCondition,
   RequestResult,
 } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
@@ -27,6 +28,7 @@ export type RunConfig = {
   readonly options: unknown;
   readonly instances: readonly InstanceName[];
   readonly faults: readonly FaultWithId[];
+  readonly breakpoints: readonly BreakpointWithId[];
   /**
    * The id of an earlier run that lost its quorum, whose data on this node becomes the new run's initial
    * state. Null for a run that starts empty.
@@ -72,8 +74,9 @@ export type ToWorkerMessage =
    * earlier run.
    */
   | { readonly type: 'membership'; readonly run: RunId; readonly membership: Membership }
-  /** Makes the node pause itself when the protocol event `until` occurs. Null cancels the request. */
-  | { readonly type: 'pauseAt'; readonly run: RunId; readonly until: PauseCondition | null }
+  | { readonly type: 'breakpoints'; readonly run: RunId; readonly breakpoints: readonly BreakpointWithId[] }
+  /** Asks for a `stepped` reply, which shows that the worker has executed all earlier commands. */
+  | { readonly type: 'sync'; readonly id: number }
   | { readonly type: 'step'; readonly id: number; readonly run: RunId; readonly step: ManualStep }
   | { readonly type: 'peer'; readonly peer: NodeId; readonly up: boolean }
   /** Reports that an attempt to establish a requested link failed. The page keeps retrying. */
@@ -142,10 +145,10 @@ export type FromWorkerMessage =
    * reply that reflects the same change.
    */
   | { readonly type: 'notice'; readonly run: RunId; readonly notice: ClientNotification }
-  /** The result of a `step`. `error` is null on success. */
+  /** The result of a `step` or `sync`. `error` is null on success. */
   | { readonly type: 'stepped'; readonly id: number; readonly error: ManualStepError | null }
-  /** Reports that the node has paused itself at the protocol event that a `pauseAt` message requested. */
-  | { readonly type: 'reached'; readonly run: RunId }
+  /** Reports that a breakpoint has paused the node or closed its runtime. */
+  | { readonly type: 'breakpointHit'; readonly run: RunId; readonly hit: BreakpointHit }
   /**
    * The reply to an `inputs` message: the events that a protocol process has received. `recording` is null if
    * this node does not run that process.

@@ -64,7 +64,10 @@ function startPair({ hasChannel }: { readonly hasChannel: boolean }) {
     channel.open();
     const run = { run: 'run1', protocol: protocol.name, voters: [slow.self, fast.self], options: {} };
     const instances = getProcessNamesForNode(protocol, true);
-    worker.receive({ type: 'run', run: { ...run, instances, faults: [], recoverFrom: null } });
+    worker.receive({
+      type: 'run',
+      run: { ...run, instances, faults: [], breakpoints: [], recoverFrom: null },
+    });
   }
   return { clock, slow, fast };
 }

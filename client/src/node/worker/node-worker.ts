@@ -184,6 +184,11 @@ export class NodeWorker {
         this.#postAnswers();
         post({ type: 'notice', run, notice });
       },
+      onBreakpoint: (run, hit) => {
+        trace.flush();
+        // The page may terminate this worker, so let the frames of the last step leave first.
+        clock.soon(() => post({ type: 'breakpointHit', run, hit }));
+      },
       isAdministrator: (node) => this.#administrators?.includes(node) ?? true,
       membershipOf: (run) => (this.#membership?.run === run ? this.#membership.membership : null),
       onFailure: (reason, cause) => this.fail(new Error(`${reason}: ${cause.message}`)),
@@ -206,7 +211,7 @@ export class NodeWorker {
 
   /** Starts a run. Other commands are queued until it has started. */
   #start(
-    { run, protocol, voters, options, instances, recoverFrom, faults }: RunConfig,
+    { run, protocol, voters, options, instances, recoverFrom, faults, breakpoints }: RunConfig,
     node: NodeState,
   ): void {
     const { runtime, disk, ended } = node;
@@ -225,6 +230,7 @@ export class NodeWorker {
         runtime.startRun(spec);
         runtime.setByzantine(run, this.#byzantineSpecs.get(run) ?? null);
         runtime.setFaults(run, faults);
+        runtime.setBreakpoints(run, breakpoints);
         this.#drainQueue();
       };
       if (recoverFrom === null) return begin();
@@ -271,10 +277,10 @@ export class NodeWorker {
         this.#membership = message;
         runtime.run(message.run)?.instance(serverInstanceName)?.membershipChanged();
         return trace.refreshSummary();
-      case 'pauseAt': {
-        const { run, until } = message;
-        return runtime.pauseAt(run, until, () => post({ type: 'reached', run }));
-      }
+      case 'breakpoints':
+        return runtime.setBreakpoints(message.run, message.breakpoints);
+      case 'sync':
+        return post({ type: 'stepped', id: message.id, error: null });
       case 'step': {
         const { id, run, step } = message;
         return post({ type: 'stepped', id, error: runtime.step(run, step) });

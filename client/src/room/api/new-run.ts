@@ -47,7 +47,7 @@ export function buildNewRunEntry(
     running: true,
     pace: document.pace,
     paused: false,
-    until: null,
+    breakpoints: [],
     stoppedAt: null,
     faults: [],
     revealed: [],

@@ -14,6 +14,7 @@ import { maxPayloadPreviewLength, type TraceEvent } from '@quorate/shared/trace'
 import { decodePayloadForDisplay, encodeValue } from '@quorate/shared/wire';
 import { QuorateError } from '../../api/error.js';
 import type {
+  BreakpointsApi,
   ByzantineApi,
   ChosenValue,
   ClusterStatus,
@@ -38,8 +39,10 @@ import type {
 } from '../../api/types.js';
 import type { FetchInputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
+import { findNextMilestone } from '../document/breakpoints.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
+  findActiveRun,
   isRunMember,
   listActiveRuns,
   minRunSpeed,
@@ -55,6 +58,7 @@ import type { Room } from '../room.js';
 import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { SafetyMonitor } from '../trace/safety-monitor.js';
+import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
 import {
   assertNameIsFree,
@@ -115,6 +119,7 @@ export class Quorate implements QuorateApi {
   readonly #access = new RoomApiPreconditions();
   readonly byzantine: ByzantineApi = new RoomByzantineApi(this.#access);
   readonly faults: FaultsApi = new RoomFaultsApi(this.#access, this.byzantine);
+  readonly breakpoints: BreakpointsApi = new RoomBreakpointsApi(this.#access);
   readonly groups: GroupsApi = new RoomGroupsApi(this.#access, () => this.#observed);
   readonly polls: QuorateApi['polls'] = new RoomPollsApi(this.#access);
   readonly pace: QuorateApi['pace'] = { set: (pace, run) => this.#setPace(pace, run) };
@@ -192,7 +197,7 @@ export class Quorate implements QuorateApi {
       nodes: seen?.nodes() ?? {},
       pace: run?.pace ?? room?.document?.pace ?? 1,
       paused: run?.paused ?? false,
-      until: run?.until?.milestone ?? null,
+      until: run && findNextMilestone(run),
       stoppedAt: run?.stoppedAt ?? null,
       recoveredFrom: run?.recoveredFrom ?? null,
       traceCursor: room?.trace.telemetry.totalCount ?? 0,
@@ -452,7 +457,8 @@ export class Quorate implements QuorateApi {
     if (run !== null && run.faults.length > 0)
       await changeRoomDocument(room, { kind: 'faults', run: run.id, end: 'all', add: [] });
     if (run !== null) await promisify((done) => room.byzantine.endAll(run, done));
-    if (run !== null && (run.paused || run.until !== null))
+    if (run !== null && run.breakpoints.length > 0) await this.breakpoints.clear(run.id);
+    if (run !== null && findActiveRun(room.document, run.id)?.paused === true)
       await changeRoomDocument(room, { kind: 'pause', run: run.id, paused: false, until: null });
     await restartCrashedNodes(room, (node) => run === null || isRunMember(run, node));
   }

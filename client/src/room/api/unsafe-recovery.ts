@@ -47,7 +47,7 @@ export function planUnsafeRecovery(
     retired: [],
     recoveredFrom,
     paused: false,
-    until: null,
+    breakpoints: [],
     stoppedAt: null,
     faults: [],
     revealed: [],

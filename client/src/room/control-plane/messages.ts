@@ -2,7 +2,7 @@ import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/types.js';
-import { maxFaults } from '../document/document.js';
+import { BreakpointIdSchema, maxFaults } from '../document/document.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
 import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
@@ -33,7 +33,7 @@ const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
  * - `hello` is the first message on a link.
  * - `document` and `tab` broadcast updates. `digest` detects lost ones, and `sync` repairs them.
  * - `command` is a remote command to the linked tab, and `commandReply` is its reply.
- * - `reached` reports that a node has reached the run's milestone.
+ * - `breakpointHit` reports that a breakpoint has paused or crashed the sender's node.
  * - `summary` reports a node's state, and `proofs` passes on evidence of equivocation.
  * - `broadcast` carries a broadcast to linked tabs, and `overlay` gossips it to all others.
  */
@@ -66,7 +66,7 @@ const ControlMessageSchema = v.variant('type', [
   /** Asks a tab to open its end of a data channel between the two node workers. */
   v.object({ type: v.literal('nodeChannel'), id: CounterSchema }),
   v.object({ type: v.literal('command'), id: commandId, command: RemoteCommandSchema }),
-  v.object({ type: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
+  v.object({ type: v.literal('breakpointHit'), run: RunIdSchema, breakpoint: BreakpointIdSchema }),
   v.object({ type: v.literal('commandReply'), id: commandId, error: v.nullable(CommandErrorSchema) }),
   v.object({
     type: v.literal('proofs'),
@@ -94,7 +94,7 @@ export type ControlMessage = v.InferOutput<typeof ControlMessageSchema>;
  * which authenticates the sender.
  */
 export type RoomBroadcast = Extract<ControlMessage, { type: (typeof broadcastTypes)[number] }>;
-const broadcastTypes = ['document', 'tab', 'requestSummaries', 'reached', 'flash', 'summary'] as const;
+const broadcastTypes = ['document', 'tab', 'requestSummaries', 'breakpointHit', 'flash', 'summary'] as const;
 
 export function isRoomBroadcast(message: ControlMessage): message is RoomBroadcast {
   return broadcastTypes.some((type) => type === message.type);

@@ -67,6 +67,8 @@ export const RemoteCommandSchema = v.variant('type', [
     type: v.literal('node'),
     action: v.union([
       v.picklist(['crash', 'restart']),
+      /** Does nothing. The reply shows that the node has applied the sender's version of the document. */
+      v.object({ kind: v.literal('sync') }),
       NodeStepSchema,
       ClusterRequestSchema,
       ByzantineCommandSchema,

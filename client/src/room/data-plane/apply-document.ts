@@ -1,9 +1,10 @@
 import { getProcessNamesForNode, type NodeId } from '@quorate/shared/core';
 import type { NodeHandle } from '../../node/index.js';
+import { listBreakpointsForNode } from '../document/breakpoints.js';
 import { findActiveRunForNode, nodeRunsServer, type RoomDocument } from '../document/document.js';
 import { findSupportedProtocolManifest } from './run-protocol.js';
 
-/** Configures the node `self` to match the room document: its run, membership, speed and faults. */
+/** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
 export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocument, self: NodeId): void {
   const run = findActiveRunForNode(document, self);
   // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
@@ -22,9 +23,8 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
     isGroup: run.group !== null,
     removed: document.removed,
   });
-  // Set the pause condition before resuming, because the very first event may satisfy it.
-  nodeHandle.pauseAt(run.id, run.paused ? null : run.until);
-  nodeHandle.setTimeScale(run.pace, run.paused);
+  // Resume only after the breakpoints are set, because the very first event may hit one.
+  nodeHandle.setTimeScale(run.pace, run.paused || nodeHandle.isPaused);
   nodeHandle.joinRun({
     run: run.id,
     protocol: run.protocol,
@@ -32,6 +32,8 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
     options: run.options,
     instances: getProcessNamesForNode(protocol, nodeRunsServer(run, self)),
     faults: run.faults,
+    breakpoints: listBreakpointsForNode(run, self),
     recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
   });
+  nodeHandle.setTimeScale(run.pace, run.paused);
 }

@@ -1,13 +1,16 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
+import type { BreakpointHit } from '@quorate/shared/runtime';
 import type { Mesh } from '../../net/index.js';
 import type { NodeHandle, NodeListener } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
+import { findPendingBreakpoint, recordBreakpointHit } from '../document/breakpoints.js';
 import {
   findActiveRun,
   findActiveRunForNode,
   isRunMember,
   nodeRunsServer,
   type RoomDocument,
+  upsertRun,
 } from '../document/document.js';
 import { isRemovedFromRoom, listNodesWithControlPermission } from '../document/permissions.js';
 import type { RoomDocumentReplica } from '../document/shared-document.js';
@@ -20,6 +23,7 @@ import { NodePeerTracker } from './node-peers.js';
 
 /** The reason recorded when a user crashes a node deliberately. Such a crash is not logged as a failure. */
 export const manualCrashReason = 'crashed by button';
+const breakpointCrashReason = 'crashed at a breakpoint';
 export const leftRoomCrashReason = 'left the room';
 
 export type DataPlaneDependencies = {
@@ -42,8 +46,8 @@ export class DataPlane {
   readonly nodeHandle: NodeHandle | null;
   readonly peers: NodePeerTracker;
   readonly #context: DataPlaneDependencies;
-  /** The request to "run until an event, then pause" that this tab's node most recently completed. */
-  #pausedAt: { readonly run: RunId; readonly serial: number } | null = null;
+  /** The ids of the breakpoints that this tab's node has hit and that the document does not show as hit yet. */
+  readonly #unrecordedHits = new Set<string>();
 
   constructor(context: DataPlaneDependencies) {
     const { mesh, controlPlane, presence, document, self, createNode } = context;
@@ -82,7 +86,7 @@ export class DataPlane {
     this.peers.updateAll();
     if (this.nodeHandle === null) return;
     this.nodeHandle.setAdministrators(listNodesWithControlPermission(version));
-    applyDocumentToNode(this.nodeHandle, document, self);
+    this.#configureNode();
     presence.write(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
 
@@ -92,44 +96,59 @@ export class DataPlane {
   }
 
   /**
-   * Pauses this tab's node because node `by` has reached the event at which the run should pause, such as a
-   * commit. The host, or a co-host in its absence, also records the pause in the room document.
+   * Handles the report that node `by` has hit a breakpoint. If the breakpoint pauses the run, this tab's node
+   * pauses at once. The host, or a co-host in its absence, records the hit in the room document.
    */
-  onMilestoneReached(by: NodeId, id: RunId, serial: number): void {
+  onBreakpointHit(by: NodeId, id: RunId, breakpoint: string): void {
     const { self, document, links } = this.#context;
     const { version } = document;
     const run = findActiveRun(this.#document, id);
-    if (version === null || run?.until?.serial !== serial || !nodeRunsServer(run, by)) return;
-    if (findActiveRunForNode(version.document, self)?.id === id)
+    const entry = run && findPendingBreakpoint(run, breakpoint, by);
+    if (version === null || run === null || entry === null) return;
+    if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
       this.nodeHandle?.setTimeScale(run.pace, true);
     const signers = [version.document.host, ...version.charter.coHosts];
     if (signers.find((node) => links.isPresent(node)) !== self) return;
-    document.change({ kind: 'reached', run: id, serial }, self, (error) => {
-      // The run was paused or resumed in the meantime.
-      if (error !== null) console.warn(`The run was not paused at its milestone: ${error.message}`);
+    document.change({ kind: 'breakpointHit', run: id, breakpoint, node: by }, self, (error) => {
+      // The breakpoint was removed, or another node hit it first.
+      if (error !== null) console.warn(`The breakpoint's hit was not recorded: ${error.message}`);
     });
   }
 
-  /**
-   * Reports to the room that this node has reached the event at which the run was asked to pause. Called
-   * periodically, since a report can be lost.
-   */
-  reportReached(): void {
-    if (this.#pausedAt === null) return;
-    const { run, serial } = this.#pausedAt;
-    if (findActiveRun(this.#document, run)?.until?.serial !== serial) return;
-    this.#context.controlPlane.broadcast({ type: 'reached', run, serial });
-    this.onMilestoneReached(this.#context.self, run, serial);
+  /** Reports the breakpoints that this node has hit. Called periodically, since a report can be lost. */
+  reportBreakpointHits(): void {
+    const { self, controlPlane } = this.#context;
+    const run = findActiveRunForNode(this.#document, self);
+    if (run === null) return;
+    for (const breakpoint of [...this.#unrecordedHits]) {
+      controlPlane.broadcast({ type: 'breakpointHit', run: run.id, breakpoint });
+      this.onBreakpointHit(self, run.id, breakpoint);
+    }
   }
 
-  #onReached(run: RunId): void {
+  #onOwnBreakpointHit({ id, action }: BreakpointHit): void {
+    if (action === 'crash') this.nodeHandle?.crash(breakpointCrashReason);
+    this.#unrecordedHits.add(id);
+    this.#configureNode();
+    this.reportBreakpointHits();
+  }
+
+  /**
+   * Configures the node from the room document, as it will be once it records this node's hits. Otherwise an
+   * unrelated change would resume a node that has paused, and a restarted node would crash again.
+   */
+  #configureNode(): void {
+    const { self } = this.#context;
     const document = this.#document;
-    const until = findActiveRun(document, run)?.until ?? null;
-    this.#pausedAt = until && { run, serial: until.serial };
-    if (until !== null) return this.reportReached();
-    // The condition was cancelled, or its run stopped, before the worker processed that.
-    if (document !== null && this.nodeHandle !== null)
-      applyDocumentToNode(this.nodeHandle, document, this.#context.self);
+    if (document === null || this.nodeHandle === null) return;
+    let run = findActiveRunForNode(document, self);
+    for (const id of this.#unrecordedHits) {
+      const entry = run && findPendingBreakpoint(run, id, self);
+      if (run === null || entry === null) this.#unrecordedHits.delete(id);
+      else run = recordBreakpointHit(run, entry, self);
+    }
+    const runs = run === null ? document.runs : upsertRun(document.runs, run);
+    applyDocumentToNode(this.nodeHandle, { ...document, runs }, self);
   }
 
   #listener(): NodeListener {
@@ -140,11 +159,11 @@ export class DataPlane {
           controlPlane.sendDataFrame(to, frame, priority === 'bulk');
       },
       onWantLink: (peer, owner, wanted) => this.peers.want(peer, owner, wanted),
-      onMilestoneReached: (run) => this.#onReached(run),
+      onBreakpointHit: (_run, hit) => this.#onOwnBreakpointHit(hit),
       onTrace: (chunk) => trace.addOwnChunk(chunk),
       onSummary: (headlines) => trace.publishSummary(headlines),
       onCrash: (reason) => {
-        if (reason !== manualCrashReason && reason !== leftRoomCrashReason)
+        if (![manualCrashReason, breakpointCrashReason, leftRoomCrashReason].includes(reason))
           console.error(`This tab's node has crashed: ${reason}`);
         presence.write({ nodeState: 'crashed' });
         presence.publishOwnRecord();

@@ -1,11 +1,14 @@
 import { CounterSchema, type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
 import { byzantineSpecSchema } from '@quorate/shared/faults';
-import { pauseTriggers } from '@quorate/shared/runtime';
+import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
 import { maxGroups } from '../../api/plan-groups.js';
+import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import {
+  BreakpointEntrySchema,
+  BreakpointIdSchema,
   countChangesBySigner,
   FaultEntrySchema,
   findActiveRun,
@@ -91,11 +94,20 @@ export const DocumentChangeSchema = v.variant('kind', [
     /** Why the run is being paused. */
     reason: v.optional(v.picklist(pauseReasons)),
   }),
-  /**
-   * Pauses the run because a node has reached the protocol event, such as a commit, at which it was asked to
-   * pause.
-   */
-  v.object({ kind: v.literal('reached'), run: RunIdSchema, serial: CounterSchema }),
+  v.object({
+    kind: v.literal('breakpoints'),
+    run: RunIdSchema,
+    /** The ids of the breakpoints to remove, or `all`. */
+    remove: v.union([v.literal('all'), v.pipe(v.array(BreakpointIdSchema), v.maxLength(maxBreakpoints))]),
+    add: v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)),
+  }),
+  /** Records that a node has hit a breakpoint, and pauses the run if that is the breakpoint's action. */
+  v.object({
+    kind: v.literal('breakpointHit'),
+    run: RunIdSchema,
+    breakpoint: BreakpointIdSchema,
+    node: NodeIdSchema,
+  }),
   /** Sets the speed of the room-wide run, if there is one, and of future runs. */
   v.object({ kind: v.literal('pace'), pace: RunSpeedSchema }),
   v.object({ kind: v.literal('groupPace'), run: RunIdSchema, pace: RunSpeedSchema }),
@@ -210,8 +222,10 @@ function fieldsAfter(
       return { runs: recoveredAfter(document, change) };
     case 'pause':
       return { runs: pausedAfter(document, change) };
-    case 'reached':
-      return { runs: reachedAfter(document, change) };
+    case 'breakpoints':
+      return { runs: breakpointsAfter(document, change) };
+    case 'breakpointHit':
+      return { runs: breakpointHitAfter(document, change) };
     case 'pace':
       return { pace: change.pace, runs: roomPaceAfter(document.runs, change.pace) };
     case 'groupPace':
@@ -296,19 +310,29 @@ function pausedAfter(
   const { poll } = document;
   if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
     throw new QuorateError('poll-open', 'A poll is open. Close it first.');
-  const stopCondition = until === null ? null : { milestone: until, committed, serial: document.version };
-  const stoppedAt = paused ? (reason ?? null) : null;
-  return updateRun(document.runs, requireRun(document, id).id, { paused, until: stopCondition, stoppedAt });
+  const run = requireRun(document, id);
+  if (paused) return updateRun(document.runs, id, { paused, stoppedAt: reason ?? null });
+  if (until === null) return upsertRun(document.runs, resumeRun(run));
+  const breakpoint = {
+    action: 'pause',
+    on: { event: until, afterIndex: committed },
+    untilResume: true,
+  } as const;
+  const entry = { id: `until-${document.version}`, breakpoint, hitBy: null };
+  return upsertRun(document.runs, addBreakpoints(resumeRun(run), [entry]));
 }
 
-function reachedAfter(document: RoomDocument, { run: id, serial }: ChangeOf<'reached'>): Runs {
-  const { until } = requireRun(document, id);
-  if (until?.serial !== serial)
-    throw new QuorateError(
-      'not-pending',
-      'The run has already paused or is now waiting for another milestone.',
-    );
-  return updateRun(document.runs, id, { paused: true, until: null, stoppedAt: until.milestone });
+function breakpointsAfter(document: RoomDocument, { run: id, remove, add }: ChangeOf<'breakpoints'>): Runs {
+  const run = requireRun(document, id);
+  const breakpoints = remove === 'all' ? [] : run.breakpoints.filter((entry) => !remove.includes(entry.id));
+  return upsertRun(document.runs, addBreakpoints({ ...run, breakpoints }, add));
+}
+
+function breakpointHitAfter(document: RoomDocument, change: ChangeOf<'breakpointHit'>): Runs {
+  const run = requireRun(document, change.run);
+  const entry = findPendingBreakpoint(run, change.breakpoint, change.node);
+  if (entry === null) throw new QuorateError('not-pending', 'That breakpoint has been hit or removed.');
+  return upsertRun(document.runs, recordBreakpointHit(run, entry, change.node));
 }
 
 function faultsAfter(document: RoomDocument, { run: id, end, add }: ChangeOf<'faults'>): Runs {

@@ -1,6 +1,6 @@
 import { CounterSchema, minClusterSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
 import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
-import { pauseTriggers } from '@quorate/shared/runtime';
+import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import type { RoomInfo, SuggestedCommandValues } from '../../api/types.js';
@@ -39,6 +39,13 @@ export const pauseReasons = ['poll', 'commands'] as const;
 
 export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minRunSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });
+export const BreakpointIdSchema = v.pipe(v.string(), v.maxLength(64));
+export const BreakpointEntrySchema = v.object({
+  id: BreakpointIdSchema,
+  breakpoint: breakpointSchema,
+  /** The first node that the breakpoint paused or crashed, or null if it has stopped none. */
+  hitBy: v.nullable(NodeIdSchema),
+});
 
 const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** The ids of the nodes that act as servers in a run, as opposed to being only clients. */
@@ -86,20 +93,7 @@ export const RunEntrySchema = v.object({
   running: v.boolean(),
   pace: RunSpeedSchema,
   paused: v.boolean(),
-  /**
-   * The protocol event, such as a commit, at which the run will pause (see `PauseCondition`), or null for
-   * none. `serial` distinguishes consecutive requests.
-   */
-  until: v.optional(
-    v.nullable(
-      v.object({
-        milestone: v.picklist(pauseTriggers),
-        committed: v.optional(CounterSchema, 0),
-        serial: CounterSchema,
-      }),
-    ),
-    null,
-  ),
+  breakpoints: v.optional(v.pipe(v.array(BreakpointEntrySchema), v.maxLength(maxBreakpoints)), []),
   /**
    * Why the run is paused: the protocol event that it reached, or the reason given by a scripted scenario.
    * Null if it is running or was paused manually.
@@ -174,6 +168,7 @@ export const RoomDocumentSchema = v.object({
 });
 
 export type RoomDocument = v.InferOutput<typeof RoomDocumentSchema>;
+export type BreakpointEntry = v.InferOutput<typeof BreakpointEntrySchema>;
 export type RunEntry = v.InferOutput<typeof RunEntrySchema>;
 
 /** Creates the initial document of a room that `host` has just opened. */

@@ -20,7 +20,8 @@ const requiredRole: { readonly [Kind in DocumentChangeKind]: 'host' | 'co-host' 
   retireServers: 'control',
   unsafeRecovery: 'control',
   pause: 'control',
-  reached: 'control',
+  breakpoints: 'control',
+  breakpointHit: 'control',
   pace: 'control',
   groupPace: 'control',
   faults: 'control',
@@ -78,7 +79,7 @@ export function checkDocumentChangePermission(
 ): PermissionDenial {
   const needed = requiredRole[change.kind];
   if (needed === 'control')
-    return version !== null && change.kind !== 'reached' && isBlockedByPoll(version, node)
+    return version !== null && change.kind !== 'breakpointHit' && isBlockedByPoll(version, node)
       ? 'poll-open'
       : checkControlPermission(version, node);
   const role = getRoomRole(version, node);

@@ -1,5 +1,6 @@
 import { type NodeId, nextCounterValue } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
+import { resumeRun } from './breakpoints.js';
 import { findActiveRun, type RoomDocument, updateRun } from './document.js';
 import { isPollAcceptingAnswers, type Poll, type PollContent, type PollOutcome, pollPhases } from './poll.js';
 
@@ -20,7 +21,7 @@ export function openPoll(document: RoomDocument, content: PollContent, by: NodeI
   if (content.run === null) return { poll, runs: document.runs };
   if (findActiveRun(document, content.run) === null)
     throw new QuorateError('not-running', 'The run that the poll is about has been stopped.');
-  return { poll, runs: updateRun(document.runs, content.run, { paused: true, until: null }) };
+  return { poll, runs: updateRun(document.runs, content.run, { paused: true }) };
 }
 
 /**
@@ -37,12 +38,10 @@ export function advancePoll(
   if (pollPhases.indexOf(phase) <= pollPhases.indexOf(poll.phase))
     throw new QuorateError('no-poll', 'The poll has already reached that phase.');
   const isOver = !isPollAcceptingAnswers({ ...poll, phase });
-  const resumesRun = isOver && isPollAcceptingAnswers(poll) && poll.run !== null;
+  const resumesRun = isOver && isPollAcceptingAnswers(poll);
   return {
     poll: { ...poll, phase, outcome },
-    runs: resumesRun
-      ? updateRun(document.runs, poll.run ?? '', { paused: false, stoppedAt: null })
-      : document.runs,
+    runs: document.runs.map((run) => (resumesRun && run.id === poll.run ? resumeRun(run) : run)),
   };
 }
 

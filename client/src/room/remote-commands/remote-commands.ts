@@ -216,6 +216,7 @@ export class RemoteCommands {
         ? nodeHandle.request(runId, request.kind, request.operation, answered)
         : nodeHandle.control(runId, request, answered);
     }
+    if (typeof action === 'object' && action.kind === 'sync') return nodeHandle.sync(() => done(null));
     if (typeof action === 'object')
       return nodeHandle.step(run() ?? '', action, (code) =>
         done(code === null ? null : new QuorateError(code, stepErrorMessages[code])),

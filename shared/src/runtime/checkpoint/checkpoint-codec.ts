@@ -5,7 +5,7 @@ import { decodeValue, encodeValue, WireError } from '../../wire/index.js';
  * The checkpoint format version. Increase it whenever the contents change, including the state of any
  * `Process`.
  */
-const version = 3;
+const version = 4;
 /**
  * The size limits for encoding and decoding a checkpoint. They are large enough for a store, its last
  * snapshot and a log.

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { CounterSchema } from '../../core/index.js';
 import { faultSchema } from '../../faults/index.js';
+import { breakpointSchema } from '../breakpoints/breakpoint.js';
 import type { RunCheckpoint, RuntimeCheckpoint } from './types.js';
 
 const number = v.pipe(v.number(), v.finite());
@@ -142,6 +143,12 @@ const run: v.GenericSchema<unknown, RunCheckpoint> = v.strictObject({
     touched: v.array(v.tuple([v.string(), CounterSchema])),
   }),
   clockFaults: v.strictObject({ done: v.nullable(v.array(v.string())), rate: number }),
+  breakpoints: v.strictObject({
+    entries: v.array(v.strictObject({ id: v.string(), breakpoint: breakpointSchema })),
+    hitIds: v.array(v.string()),
+    heldMessages: v.array(v.strictObject({ to: name, target: name, message: v.unknown() })),
+    heldTimers: v.array(v.tuple([name, number])),
+  }),
   peersUp: v.array(name),
   instances: v.array(v.tuple([name, instance, v.array(name)])),
   inbound: v.array(v.tuple([name, inbox])),

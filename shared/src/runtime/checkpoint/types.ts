@@ -1,6 +1,7 @@
 import type { AcceptedCommandBatch, InstanceName, NodeId, RandomState, RunId } from '../../core/index.js';
 import type { FaultsCheckpoint } from '../../faults/index.js';
 import type { RunEventCounters, TraceRecorder } from '../../trace/index.js';
+import type { BreakpointsCheckpoint } from '../breakpoints/breakpoint-table.js';
 import type { EquivocationDetectorCheckpoint } from '../evidence/equivocation-detector.js';
 import type { InstanceCheckpoint } from '../instance.js';
 import type { InboundCheckpoint } from '../messages/inbound.js';
@@ -22,6 +23,7 @@ export type RunCheckpoint = Pick<RunSpec, 'run' | 'voters' | 'options'> & {
   readonly clock: ClusterClockCheckpoint;
   readonly faults: FaultsCheckpoint;
   readonly clockFaults: ClockFaultsCheckpoint;
+  readonly breakpoints: BreakpointsCheckpoint;
   readonly peersUp: readonly NodeId[];
   readonly instances: readonly (readonly [
     name: InstanceName,

@@ -17,6 +17,9 @@ export type ClusterClockCheckpoint = {
   readonly wakeTimer: { readonly forMs: number; readonly at: TimerPosition } | null;
 };
 
+/** The clock that a `ClusterClock` follows: the machine's, or another `ClusterClock`. */
+type ParentClock = Pick<Clock, 'nowMs' | 'schedule'> & { readonly paused?: boolean };
+
 /** Tolerance for floating-point error in times: far above the rounding error and far too small to notice. */
 const roundingMs = 1e-6;
 
@@ -26,7 +29,7 @@ const roundingMs = 1e-6;
  * to which injected clock faults apply.
  */
 export class ClusterClock {
-  private readonly clock: Pick<Clock, 'nowMs' | 'schedule'>;
+  private readonly clock: ParentClock;
   private readonly timers = new TimerQueue();
   private anchorClusterMs: number;
   private anchorRealMs: number;
@@ -40,7 +43,7 @@ export class ClusterClock {
   private running = false;
   private closed = false;
 
-  constructor(clock: Pick<Clock, 'nowMs' | 'schedule'>, startMs = 0) {
+  constructor(clock: ParentClock, startMs = 0) {
     this.clock = clock;
     this.anchorClusterMs = startMs;
     this.floorMs = startMs;
@@ -185,7 +188,8 @@ export class ClusterClock {
     try {
       // Rounding may leave the clock just before a due time, so allow a small tolerance.
       const untilMs = this.nowMs() + roundingMs;
-      while (!this.isPaused) {
+      // A callback may hit a breakpoint, which pauses the parent clock.
+      while (!this.isPaused && this.clock.paused !== true) {
         const dueMs = this.timers.firstDueMs;
         const callback = this.timers.takeDue(untilMs);
         if (dueMs === undefined || callback === undefined) break;

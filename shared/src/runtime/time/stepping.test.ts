@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { harnessRunId, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
+import { harnessRunId, RuntimeHarness } from '../../../testing/runtime/index.js';
 import type { Observation, ProtocolKind } from '../../core/index.js';
-import { encodeOperation } from '../../store/index.js';
 import { type PauseTrigger, PauseTriggerDetector } from './stepping.js';
 
 const fire = (timer: string) => ({ kind: 'fire', instance: 'server', timer }) as const;
@@ -158,57 +157,4 @@ describe('pausing automatically at a protocol event', () => {
   });
 
   // The toy protocol has no leaders or user commands, so treat it as a single-decree protocol.
-  const choosing = { protocol: { ...toyProtocol, kind: 'decision' } } as const;
-
-  it('pauses the node in the step in which the event occurs', () => {
-    const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
-    const { runtime } = harness.node(1);
-    runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
-    harness.node(1).performEffects([{ type: 'commit', entries: [{ index: 1, epoch: 1, command: null }] }]);
-    expect(runtime.paused).toBe(true);
-  });
-
-  it('pauses only the node at which the event occurred', () => {
-    const harness = new RuntimeHarness({ nodes: 2 }).start(choosing);
-    const [one, other] = harness.nodes.map(({ runtime }) => runtime);
-    let reached = 0;
-    for (const runtime of [one, other]) {
-      runtime?.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => {
-        reached += 1;
-      });
-    }
-    harness.run(100);
-    expect(one?.paused).toBe(false);
-    one?.request(
-      harnessRunId,
-      'propose',
-      encodeOperation({ op: 'put', path: '/a', value: 1 }),
-      () => undefined,
-    );
-    expect(one?.paused).toBe(true);
-    expect(other?.paused).toBe(false);
-    one?.setTimeScale(1, false);
-    one?.request(
-      harnessRunId,
-      'propose',
-      encodeOperation({ op: 'put', path: '/a', value: 2 }),
-      () => undefined,
-    );
-    expect(one?.paused).toBe(false);
-    expect(reached).toBe(1);
-  });
-
-  it('does not pause once the request to pause has been cancelled', () => {
-    const harness = new RuntimeHarness({ nodes: 1 }).start(choosing);
-    const { runtime } = harness.node(1);
-    runtime.pauseAt(harnessRunId, { milestone: 'commit', committed: 0 }, () => undefined);
-    runtime.pauseAt(harnessRunId, null, () => undefined);
-    runtime.request(
-      harnessRunId,
-      'propose',
-      encodeOperation({ op: 'put', path: '/a', value: 1 }),
-      () => undefined,
-    );
-    expect(runtime.paused).toBe(false);
-  });
 });

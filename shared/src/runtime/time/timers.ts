@@ -13,11 +13,18 @@ export type ProcessTimersCheckpoint = readonly (readonly [
 export class Timers {
   private readonly clock: ClusterClock;
   private readonly onFire: (timer: string) => void;
+  private readonly hold: (timer: string, durationMs: number) => boolean;
   private readonly active = new Map<string, RunningTimer & { readonly cancel: CancelCallback }>();
 
-  constructor(clock: ClusterClock, onFire: (timer: string) => void) {
+  /** `hold` is called when a timer expires. If it returns true, the timer stops without firing. */
+  constructor(
+    clock: ClusterClock,
+    onFire: (timer: string) => void,
+    hold: (timer: string, durationMs: number) => boolean,
+  ) {
     this.clock = clock;
     this.onFire = onFire;
+    this.hold = hold;
   }
 
   /**
@@ -34,8 +41,9 @@ export class Timers {
   set(timer: string, afterMs: number): void {
     this.cancel(timer);
     const setAtMs = this.clock.nowMs();
-    const cancel = this.clock.schedule(afterMs, () => this.fire(timer));
-    this.active.set(timer, { setAtMs, dueAtMs: setAtMs + afterMs, cancel });
+    const dueAtMs = setAtMs + afterMs;
+    const cancel = this.clock.schedule(afterMs, () => this.expire(timer, dueAtMs - setAtMs));
+    this.active.set(timer, { setAtMs, dueAtMs, cancel });
   }
 
   cancel(timer: string): void {
@@ -52,7 +60,7 @@ export class Timers {
 
   restore(checkpoint: ProcessTimersCheckpoint): void {
     for (const [timer, setAtMs, at] of checkpoint) {
-      const cancel = this.clock.scheduleAt(at, () => this.fire(timer));
+      const cancel = this.clock.scheduleAt(at, () => this.expire(timer, at[0] - setAtMs));
       this.active.set(timer, { setAtMs, dueAtMs: at[0], cancel });
     }
   }
@@ -69,6 +77,11 @@ export class Timers {
     running.cancel();
     this.fire(timer);
     return true;
+  }
+
+  private expire(timer: string, durationMs: number): void {
+    if (this.hold(timer, durationMs)) this.active.delete(timer);
+    else this.fire(timer);
   }
 
   private fire(timer: string): void {

@@ -31,6 +31,8 @@ export function describeTraceEventBody(event: TraceEventBody): string | null {
       return `message ${event.message} from ${event.from} to ${event.to} is lost: ${event.reason}`;
     case 'faultApplied':
       return `fault ${event.fault} affects message ${event.message}: ${event.by}`;
+    case 'breakpoint':
+      return `breakpoint ${event.breakpoint} matches`;
     case 'timerFired':
       return `timer ${event.timer} fires`;
     case 'persisted':

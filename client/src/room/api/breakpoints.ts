@@ -1,0 +1,69 @@
+import { type Breakpoint, breakpointSchema } from '@quorate/shared/runtime';
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import type { BreakpointInfo, BreakpointsApi } from '../../api/types.js';
+import { listActiveRuns } from '../document/document.js';
+import type { RoomApiPreconditions } from './room-access.js';
+import { changeRoomDocument, sendNodeCommand } from './when-done.js';
+
+/** Implements `window.quorate.breakpoints`. Like faults, breakpoints are published in the room document. */
+export class RoomBreakpointsApi implements BreakpointsApi {
+  readonly #access: RoomApiPreconditions;
+  #count = 0;
+
+  constructor(access: RoomApiPreconditions) {
+    this.#access = access;
+  }
+
+  list(runId?: string): readonly BreakpointInfo[] {
+    return this.#access.requireRun(runId).run.breakpoints;
+  }
+
+  async add(given: Breakpoint, runId?: string): Promise<string> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    const breakpoint = parseBreakpoint(given);
+    for (const node of listNamedNodes(breakpoint)) this.#access.requireTab(node);
+    this.#count += 1;
+    const id = `breakpoint-${room.page.scheduler.dateMs().toString(36)}-${this.#count}`;
+    const add = [{ id, breakpoint, hitBy: null }];
+    await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: [], add });
+    // The document reaches each tab at a different time, so wait for the nodes to confirm that they have it.
+    const nodes = (breakpoint.nodes ?? run.servers).filter((node) => room.isUp(node));
+    try {
+      await Promise.all(nodes.map((node) => sendNodeCommand(room, node, { kind: 'sync' })));
+    } catch (error) {
+      await this.remove(id);
+      throw error;
+    }
+    return id;
+  }
+
+  async remove(id: string): Promise<void> {
+    const { room, document } = this.#access.requireControl();
+    const run = listActiveRuns(document).find(({ breakpoints }) =>
+      breakpoints.some((each) => each.id === id),
+    );
+    if (run !== undefined)
+      await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: [id], add: [] });
+  }
+
+  async clear(runId?: string): Promise<void> {
+    const { room, run } = this.#access.requireRunControl(runId);
+    await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: 'all', add: [] });
+  }
+}
+
+function parseBreakpoint(given: unknown): Breakpoint {
+  const result = v.safeParse(breakpointSchema, given);
+  if (result.success) return result.output;
+  const [issue] = result.issues;
+  throw new QuorateError(
+    'bad-breakpoint',
+    `${v.getDotPath(issue) ?? 'breakpoint'}: ${issue.message}. Give {action: 'hold'|'pause'|'crash', on: {event, …}, nodes?}.`,
+  );
+}
+
+function listNamedNodes({ nodes, on }: Breakpoint): readonly string[] {
+  const peers = on.event === 'send' ? [on.to, on.exceptTo] : on.event === 'receive' ? [on.from] : [];
+  return [nodes, ...peers].flatMap((list) => list ?? []);
+}

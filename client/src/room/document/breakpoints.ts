@@ -1,0 +1,71 @@
+import type { NodeId } from '@quorate/shared/core';
+import {
+  type BreakpointWithId,
+  isMilestone,
+  maxBreakpoints,
+  type PauseTrigger,
+} from '@quorate/shared/runtime';
+import { QuorateError } from '../../api/error.js';
+import { type BreakpointEntry, nodeRunsServer, type RunEntry } from './document.js';
+
+/* The life cycle of a run's breakpoints: they are added, may be hit once, and are removed. */
+
+/** Returns the run with more breakpoints. Throws a `QuorateError` if that exceeds the limit. */
+export function addBreakpoints(run: RunEntry, added: readonly BreakpointEntry[]): RunEntry {
+  const breakpoints = [
+    ...run.breakpoints.filter(({ id }) => !added.some((each) => each.id === id)),
+    ...added,
+  ];
+  if (breakpoints.length > maxBreakpoints)
+    throw new QuorateError('bad-breakpoint', `A run has at most ${maxBreakpoints} breakpoints. Remove some.`);
+  return { ...run, breakpoints };
+}
+
+/** Returns the run after `node` has hit one of its breakpoints. */
+export function recordBreakpointHit(run: RunEntry, hit: BreakpointEntry, node: NodeId): RunEntry {
+  const breakpoints = run.breakpoints.map((entry) =>
+    entry.id === hit.id ? { ...entry, hitBy: node } : entry,
+  );
+  const { action, on } = hit.breakpoint;
+  if (action !== 'pause' || run.paused) return { ...run, breakpoints };
+  return { ...run, breakpoints, paused: true, stoppedAt: isMilestone(on) ? on.event : null };
+}
+
+/** Returns the run resumed, without the breakpoints that were hit or were set only until then. */
+export function resumeRun(run: RunEntry): RunEntry {
+  const breakpoints = run.breakpoints.filter(
+    ({ breakpoint, hitBy }) => hitBy === null && breakpoint.untilResume !== true,
+  );
+  return { ...run, breakpoints, paused: false, stoppedAt: null };
+}
+
+export function isBreakpointSetAt(run: RunEntry, { breakpoint }: BreakpointWithId, node: NodeId): boolean {
+  return breakpoint.nodes?.includes(node) ?? nodeRunsServer(run, node);
+}
+
+/** Returns the breakpoint with this id if it can still stop `node`, and null otherwise. */
+export function findPendingBreakpoint(run: RunEntry, id: string, node: NodeId): BreakpointEntry | null {
+  const entry = run.breakpoints.find((each) => each.id === id);
+  const isPending = entry?.hitBy === null && entry.breakpoint.action !== 'hold';
+  return isPending && isBreakpointSetAt(run, entry, node) ? entry : null;
+}
+
+/**
+ * Returns the breakpoints that a node's runtime applies. A `pause` breakpoint that was hit is included,
+ * because it may be holding messages until the run resumes.
+ */
+export function listBreakpointsForNode(run: RunEntry, node: NodeId): readonly BreakpointWithId[] {
+  return run.breakpoints
+    .filter((entry) => isBreakpointSetAt(run, entry, node))
+    .filter(({ breakpoint, hitBy }) => hitBy === null || breakpoint.action === 'pause')
+    .map(({ id, breakpoint }) => ({ id, breakpoint }));
+}
+
+/** Returns the milestone, such as a commit, at which a running run will pause. Null if there is none. */
+export function findNextMilestone({ paused, breakpoints }: RunEntry): PauseTrigger | null {
+  if (paused) return null;
+  const events = breakpoints.flatMap(({ breakpoint }) =>
+    breakpoint.action === 'pause' ? breakpoint.on : [],
+  );
+  return events.findLast(isMilestone)?.event ?? null;
+}

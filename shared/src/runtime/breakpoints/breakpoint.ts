@@ -1,0 +1,64 @@
+import * as v from 'valibot';
+import { CounterSchema } from '../../core/index.js';
+import { type PauseTrigger, pauseTriggers } from '../time/stepping.js';
+
+/** Maximum number of breakpoints in one run. */
+export const maxBreakpoints = 16;
+/** Maximum number of nodes in one of a breakpoint's lists. */
+const maxListedNodes = 16;
+
+const name = v.pipe(v.string(), v.minLength(1), v.maxLength(64));
+const nodes = v.optional(v.pipe(v.array(name), v.maxLength(maxListedNodes), v.readonly()));
+
+const messageFilter = {
+  /** The message type as it appears in the trace, such as `AppendEntries`. */
+  kind: v.optional(name),
+  /** The least number of log entries or payloads in the message. 1 excludes heartbeats. */
+  minEntries: v.optional(CounterSchema),
+};
+
+/** The events that a breakpoint can hold back. */
+const holdableEvents = [
+  v.strictObject({ event: v.literal('send'), ...messageFilter, to: nodes, exceptTo: nodes }),
+  v.strictObject({ event: v.literal('timeout'), timer: name }),
+] as const;
+
+const eventSchema = v.variant('event', [
+  ...holdableEvents,
+  v.strictObject({ event: v.literal('receive'), ...messageFilter, from: nodes }),
+  v.strictObject({ event: v.literal('note'), code: name }),
+  /** For `commit`, only log entries after `afterIndex` count. */
+  v.strictObject({ event: v.picklist(pauseTriggers), afterIndex: v.optional(CounterSchema) }),
+]);
+
+const scope = {
+  /** The nodes at which the breakpoint is set. The default is every server. */
+  nodes,
+  /** If true, whoever controls the run removes the breakpoint when it next resumes the run. */
+  untilResume: v.optional(v.boolean()),
+};
+
+/**
+ * Schema of a breakpoint: what a node's runtime does when an event occurs in its server process.
+ *
+ * - `hold` withholds matching messages and timeouts. When the breakpoint is removed, the messages are sent
+ *   and the timers start again.
+ * - `pause` and `crash` stop the node, once, at the end of the step in which the event occurs. If the event
+ *   is a `send`, the matching messages are withheld too.
+ */
+export const breakpointSchema = v.variant('action', [
+  v.strictObject({ action: v.literal('hold'), on: v.variant('event', holdableEvents), ...scope }),
+  v.strictObject({ action: v.picklist(['pause', 'crash']), on: eventSchema, ...scope }),
+]);
+
+export type Breakpoint = v.InferOutput<typeof breakpointSchema>;
+export type BreakpointEvent = Breakpoint['on'];
+/** A breakpoint together with the id that is used to remove it. An id is never reused. */
+export type BreakpointWithId = { readonly id: string; readonly breakpoint: Breakpoint };
+/** A breakpoint that has stopped a node, and how it stopped it. */
+export type BreakpointHit = { readonly id: string; readonly action: 'pause' | 'crash' };
+
+/** Returns whether the event is one that every protocol reports: a candidacy, vote, new leader or commit. */
+export function isMilestone(on: BreakpointEvent): on is Extract<BreakpointEvent, { event: PauseTrigger }> {
+  return pauseTriggers.some((milestone) => milestone === on.event);
+}
