@@ -167,8 +167,7 @@ export function createSimulatorCli(): Command {
     .addOption(
       new Option(
         '--checkpoints',
-        'run each seed twice with a pause in the middle, restoring all runtimes from checkpoints the second time, and check ' +
-          'that both runs are identical; disables Byzantine nodes',
+        'run each seed twice, rewinding to checkpoints the second time, and check that both traces are identical',
       )
         .default(false)
         .conflicts(['byzantine', 'transcript']),

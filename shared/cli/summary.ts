@@ -66,7 +66,7 @@ export class SimulationBatchSummary {
       `; ${this.#steps} steps, ${perSecond} per second${threads === 1 ? '' : ` on each of ${threads} threads`}, ` +
       `${this.#acknowledged} writes acknowledged, ` +
       (this.#changes === 0 ? '' : `${this.#changes} changes of voters or leader, `) +
-      (this.#checkpoints === 0 ? '' : `${this.#checkpoints} runtimes restored from checkpoints, `) +
+      (this.#checkpoints === 0 ? '' : `${this.#checkpoints} checkpoints restored, `) +
       `${(this.#virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s`
     );
   }

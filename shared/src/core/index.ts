@@ -25,4 +25,5 @@ export * from './util/portable-math.js';
 export * from './util/random.js';
 export * from './util/throttle.js';
 export * from './util/timer-queue.js';
+export * from './util/weak-cache.js';
 export * from './version.js';

@@ -2,14 +2,6 @@ import type { NodeId } from '../core/index.js';
 import { affectsLink, type FaultWithId, type LinkFault } from './faults.js';
 
 /**
- * The serialized form of a `FaultTable`: its faults, and how many messages each has affected at this node.
- */
-export type FaultsCheckpoint = {
-  readonly entries: readonly FaultWithId[];
-  readonly touched: readonly (readonly [fault: string, count: number])[];
-};
-
-/**
  * Holds the faults of one run, looks them up by link, and counts the messages that each has affected at this
  * node.
  */
@@ -24,15 +16,6 @@ export class FaultTable {
     this.byLink.clear();
     const ids = new Set(entries.map((entry) => entry.id));
     for (const id of [...this.touched.keys()]) if (!ids.has(id)) this.touched.delete(id);
-  }
-
-  checkpoint(): FaultsCheckpoint {
-    return { entries: this.entries, touched: [...this.touched] };
-  }
-
-  restore({ entries, touched }: FaultsCheckpoint): void {
-    this.replace(entries);
-    for (const [fault, count] of touched) this.touched.set(fault, count);
   }
 
   /** Returns the faults that apply to messages from `from` to `to`, in the order in which they were set. */

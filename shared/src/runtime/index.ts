@@ -1,8 +1,5 @@
 export * from './breakpoints/breakpoint.js';
-export * from './checkpoint/checkpoint.js';
-export type { RunCheckpoint, RuntimeCheckpoint } from './checkpoint/types.js';
 export type { RuntimePlatformServices, StepObserver } from './context.js';
-export * from './disk/disk-acceptance.js';
 export * from './disk/disk-area.js';
 export * from './disk/disk-error.js';
 export * from './disk/group-disk.js';

@@ -60,7 +60,7 @@ export type ProcessRunnerContext = {
   readonly answer: (request: RequestId, result: Uint8Array | RequestError) => void;
   readonly notify: (notice: ClientNotification) => void;
   /** Configures how client sessions expire in the process's replicated store. */
-  readonly expiry: Pick<SessionExpiryDependencies, 'trustsLeader' | 'claim' | 'reattachClaim'> & {
+  readonly expiry: Pick<SessionExpiryDependencies, 'trustsLeader' | 'claim'> & {
     readonly claimsNeeded: number;
   };
   /** Whether a node has been removed from the room. */

@@ -14,21 +14,20 @@ import {
   type WriteId,
   type WrittenEntry,
 } from '../core/index.js';
-import { type ChatValueCounts, extractChatMessageFromEntry } from '../store/index.js';
+import { type ChatValueCounts, extractChatMessageFromEntry, type Store } from '../store/index.js';
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
 import { encodeValue } from '../wire/index.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
 import type { LocalSnapshot, ProcessRunnerContext } from './instance-context.js';
 import { maxEventsBeforeStart, maxPendingQueries } from './limits.js';
 import { SendAfterWriteQueue } from './messages/held-sends.js';
-import { PausedRequests, type PausedRequestsCheckpoint } from './paused-requests.js';
 import type { EncodedDiskOp } from './ports.js';
 import { toDeliveryEvent } from './record/delivery-event.js';
 import { InputRecorder, type InputRecording } from './record/input-recording.js';
 import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';
-import { SessionExpiry, type SessionExpiryCheckpoint } from './store/session-expiry.js';
-import { StoreWithTentativeCopy, type TentativeStoreCheckpoint } from './store/stores.js';
-import { type ProcessTimersCheckpoint, Timers } from './time/timers.js';
+import { SessionExpiry } from './store/session-expiry.js';
+import { StoreWithTentativeCopy } from './store/stores.js';
+import { Timers } from './time/timers.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
 type AnyEvent = ProcessEvent<unknown>;
@@ -52,22 +51,6 @@ type QueuedEvent = {
   readonly snapshot?: Uint8Array | null;
 };
 
-/** The saved state of one protocol process, taken while it has no pending writes or events. */
-export type InstanceCheckpoint = {
-  /** The state of the `Process`. It is a reference to the live object, not a copy. */
-  readonly state: unknown;
-  readonly timers: ProcessTimersCheckpoint;
-  readonly lastDurable: WriteId;
-  readonly stores: TentativeStoreCheckpoint;
-  readonly sessionExpiry: SessionExpiryCheckpoint;
-  readonly queries: readonly Query[];
-  readonly snapshot: LocalSnapshot | null;
-  /** User requests that were submitted while the cluster was paused. */
-  readonly pausedRequests: PausedRequestsCheckpoint<RequestBody>;
-  readonly role: string;
-  readonly lastTracedState: string;
-};
-
 /**
  * Runs one `Process` with its timers, disk area and store. Performs the effects of the process and feeds
  * their results back as events.
@@ -79,7 +62,6 @@ export class Instance {
   private readonly events: QueuedEvent[] = [];
   /** User requests and other processes' outputs that arrived before the disk was open. */
   private readonly earlyEvents: UntimedEvent[] = [];
-  private readonly pausedRequests: PausedRequests<RequestBody>;
   private readonly processTimers: Timers;
   private readonly heldSends = new SendAfterWriteQueue<Send>();
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
@@ -89,6 +71,8 @@ export class Instance {
   private readonly sessionExpiry: SessionExpiry;
   private queries: Query[] = [];
   private snapshot: LocalSnapshot | null = null;
+  /** The stores restored from received snapshots that are still being written to disk. */
+  private readonly installing = new Set<Store>();
   private phase: 'opening' | 'running' | 'closed' = 'opening';
   private readonly inputRecorder: InputRecorder | null;
   private draining = false;
@@ -100,7 +84,6 @@ export class Instance {
     this.process = process;
     this.context = context;
     this.area = `${context.run}/${context.name}`;
-    this.pausedRequests = new PausedRequests(context.clock, (request) => this.dispatch(request));
     this.processTimers = new Timers(
       context.localClock,
       (timer) => this.onTimerFired(timer),
@@ -216,42 +199,6 @@ export class Instance {
     });
   }
 
-  /** Takes a checkpoint. The cluster must be paused, with no disk or crypto operation pending. */
-  checkpoint(): InstanceCheckpoint {
-    assert(this.running && !this.draining, 'a checkpoint is taken between the steps of a running instance');
-    return {
-      state: this.state,
-      timers: this.processTimers.checkpoint(),
-      lastDurable: this.heldSends.lastDurable,
-      stores: this.stores.checkpoint(),
-      sessionExpiry: this.sessionExpiry.checkpoint(),
-      queries: this.queries,
-      snapshot: this.snapshot,
-      pausedRequests: this.pausedRequests.checkpoint(),
-      role: this.role,
-      lastTracedState: this.lastTracedState,
-    };
-  }
-
-  /** Resumes from a checkpoint instead of calling `start`. The `Process` cannot observe the difference. */
-  restore(checkpoint: InstanceCheckpoint): void {
-    // The disk queues any writes until the area is open.
-    this.context.disk.open(this.area, (error) => {
-      if (error !== null && !this.isClosed()) this.context.fail('its disk could not be opened', error);
-    });
-    this.state = checkpoint.state;
-    this.processTimers.restore(checkpoint.timers);
-    this.heldSends.restore(checkpoint.lastDurable);
-    this.stores.restore(checkpoint.stores);
-    this.sessionExpiry.restore(checkpoint.sessionExpiry);
-    this.queries = [...checkpoint.queries];
-    this.snapshot = checkpoint.snapshot;
-    this.pausedRequests.restore(checkpoint.pausedRequests);
-    this.role = checkpoint.role;
-    this.lastTracedState = checkpoint.lastTracedState;
-    this.phase = 'running';
-  }
-
   /**
    * Writes the store's digest to the trace after a snapshot is restored, so that the UI need not wait for the
    * next entry.
@@ -274,7 +221,7 @@ export class Instance {
     if (this.phase === 'opening') this.earlyEvents.push(event);
     // Other nodes may not have paused yet or may have resumed, so a paused leader could answer from stale
     // state.
-    else if (this.context.clock.paused) this.pausedRequests.add(event);
+    else if (this.context.clock.paused) this.context.clock.schedule(0, () => this.dispatch(event));
     else this.dispatch(event);
   }
 
@@ -559,7 +506,9 @@ export class Instance {
       this.enqueueFollowUp({ type: 'snapshotRejected', reason });
       return;
     }
+    this.installing.add(restored);
     this.writeSnapshot(index, meta, data, ops, () => {
+      this.installing.delete(restored);
       this.stores.replace(restored);
       this.context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
       this.traceRestored(index);

@@ -23,7 +23,6 @@ import {
 } from '../trace/index.js';
 import { type Frame, truncateText } from '../wire/index.js';
 import { BreakpointTable } from './breakpoints/breakpoint-table.js';
-import type { RunCheckpoint } from './checkpoint/types.js';
 import type { RuntimeContext } from './context.js';
 import { EquivocationDetector } from './evidence/equivocation-detector.js';
 import { Instance } from './instance.js';
@@ -37,13 +36,12 @@ import { formatMessageId } from './messages/message-id.js';
 import { OutboundPipeline } from './messages/outbound.js';
 import { MessageSigner } from './messages/signing.js';
 import { Transmitter } from './messages/transmitter.js';
-import { PendingIoTracker } from './pending-io.js';
 import { CommandReporter } from './record/command-reporter.js';
 import { toDeliveryEvent } from './record/delivery-event.js';
 import { ProposalReporter } from './record/proposal-reporter.js';
 import { RecentCommands } from './record/recent-commands.js';
 import { getProcessDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
-import { type OutgoingSnapshot, SnapshotExchange } from './snapshots/snapshot-exchange.js';
+import { SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
 import { ClusterClock } from './time/cluster-clock.js';
 import { getClockDriftBound, notifyProtocolOfClockSpeed } from './time/speed.js';
@@ -73,14 +71,10 @@ export class Run {
   private readonly proposalReporter = new ProposalReporter();
   private readonly clockFaults: ClockFaults;
   private readonly connectionRequests = new Map<InstanceName, ConnectionRequests>();
-  private readonly pendingIo = new PendingIoTracker();
-  /** Snapshots that this node is delaying or withholding because it is Byzantine. */
-  private readonly withheldSnapshots = new Set<OutgoingSnapshot>();
   private readonly peersUp = new Set<NodeId>();
   private closed = false;
 
-  constructor(spec: RunSpec, runtime: RuntimeContext) {
-    const context = { ...runtime, ports: this.pendingIo.wrapPorts(runtime.ports) };
+  constructor(spec: RunSpec, context: RuntimeContext) {
     this.spec = spec;
     this.context = context;
     this.random = seedRandom(context.seed, spec.run);
@@ -175,15 +169,13 @@ export class Run {
   }
 
   private open(instances: readonly Instance[], ready: () => void): void {
-    let waiting = instances.length;
     for (const instance of instances) {
       instance.start(() => {
         notifyProtocolOfClockSpeed(this, this.context.clock);
         for (const peer of this.peersUp) {
           if (!this.links.isPartitionedFrom(peer)) instance.dispatch({ type: 'peerUp', peer });
         }
-        waiting -= 1;
-        if (waiting === 0) ready();
+        if (instances.every(({ running }) => running)) ready();
       });
     }
   }
@@ -198,64 +190,6 @@ export class Run {
     for (const instance of this.instancesByName.values()) instance.close();
     for (const connectionRequests of this.connectionRequests.values()) connectionRequests.close();
     this.requests.close();
-  }
-
-  /**
-   * Takes a checkpoint of the run, which must be paused. Returns null while I/O is pending, in which case the
-   * caller should retry shortly.
-   */
-  checkpoint(): RunCheckpoint | null {
-    const connectionRequests = [...this.connectionRequests.values()];
-    if (!this.pendingIo.isIdle || !connectionRequests.every(({ areAllAnswered }) => areAllAnswered))
-      return null;
-    const { run, protocol, voters, options } = this.spec;
-    return {
-      run,
-      protocol: protocol.name,
-      voters,
-      options,
-      random: this.random,
-      clock: this.clock.checkpoint(this.context.clock),
-      faults: this.links.checkpoint(),
-      clockFaults: this.clockFaults.checkpoint(),
-      breakpoints: this.breakpoints.checkpoint(),
-      peersUp: [...this.peersUp],
-      instances: [...this.instancesByName].map(
-        ([name, instance]) =>
-          [name, instance.checkpoint(), this.connectionRequests.get(name)?.checkpoint() ?? []] as const,
-      ),
-      inbound: this.inbound.checkpoint(),
-      snapshots: this.snapshots.checkpoint(),
-      withheldSnapshots: [...this.withheldSnapshots],
-      equivocationDetector: this.equivocationDetector.checkpoint(),
-      requests: this.requests.checkpoint(),
-      recentCommands: this.recent.checkpoint(),
-      commandReporter: this.commandReporter.checkpoint(),
-      proposals: this.proposalReporter.checkpoint(),
-    };
-  }
-
-  /** Resumes from a checkpoint instead of calling `start`. */
-  restore(checkpoint: RunCheckpoint): void {
-    Object.assign(this.random, checkpoint.random);
-    this.clock.restore(checkpoint.clock, this.context.clock);
-    this.links.restore(checkpoint.faults);
-    this.clockFaults.restore(checkpoint.clockFaults);
-    for (const peer of checkpoint.peersUp) this.peersUp.add(peer);
-    this.requests.restore(checkpoint.requests);
-    for (const [name, instance, connectionRequests] of checkpoint.instances) {
-      this.connectionRequests.get(name)?.restore(connectionRequests);
-      this.instancesByName.get(name)?.restore(instance);
-    }
-    this.breakpoints.restore(checkpoint.breakpoints);
-    this.inbound.restore(checkpoint.inbound);
-    this.snapshots.restore(checkpoint.snapshots);
-    for (const { name, to, announcement, snapshot } of checkpoint.withheldSnapshots)
-      this.snapshots.send(name, to, announcement, snapshot);
-    this.equivocationDetector.restore(checkpoint.equivocationDetector);
-    this.recent.restore(checkpoint.recentCommands);
-    this.commandReporter.restore(checkpoint.commandReporter);
-    this.proposalReporter.restore(checkpoint.proposals);
   }
 
   instance(name: InstanceName): Instance | undefined {
@@ -305,11 +239,6 @@ export class Run {
     return this.requests.submit(this.requestTarget(), done, (target, request) =>
       target.request({ type: 'control', request, action }),
     );
-  }
-
-  /** Attaches `done` to a request that was pending in the checkpoint from which this run was restored. */
-  reattachRequest(request: RequestId, done: (answer: RequestResult) => void): void {
-    this.requests.reattach(request, done);
   }
 
   private requestTarget(): Instance | undefined {
@@ -455,7 +384,6 @@ export class Run {
         trustsLeader: !toleratesByzantine,
         claimsNeeded: toleratesByzantine ? byzantineFaultsTolerated(this.spec.voters.length) + 1 : 1,
         claim: (operation, done) => this.request('propose', operation, ({ ok }) => done(ok)),
-        reattachClaim: (request, done) => this.reattachRequest(request, ({ ok }) => done(ok)),
       },
       isRemoved: (node) => this.authorisation.isRemoved(node),
       indicate: (output) => this.indicate(name, output),
@@ -530,10 +458,7 @@ export class Run {
     const isCorrect = this.outbound.colluders.length === 0 || name !== serverInstanceName;
     if (isCorrect) return this.snapshots.send(name, to, message, snapshot);
     const outgoing = this.outbound.mutateAnnouncement(name, to, message);
-    const transfer = { name, to, announcement: message, snapshot };
-    this.withheldSnapshots.add(transfer);
     this.context.clock.schedule(outgoing?.afterMs ?? snapshotAbandonTimeoutMs, () => {
-      this.withheldSnapshots.delete(transfer);
       if (this.closed) return;
       if (outgoing === null)
         this.instancesByName.get(name)?.dispatch({ type: 'snapshotSent', to, ok: false });

@@ -74,13 +74,6 @@ export type RuntimeOptions = {
   readonly membershipOf?: (run: RunId) => Membership | null;
 };
 
-export type RuntimeInternals = {
-  readonly context: RuntimeContext;
-  readonly runs: Map<RunId, Run>;
-  readonly peersUp: Set<NodeId>;
-  readonly hasPendingTrace: boolean;
-};
-
 /**
  * Runs protocol processes on one node, and provides their timers, disk and network. It also applies pauses,
  * speed changes and injected faults. It does not depend on any protocol or platform, so browser tabs, the
@@ -144,6 +137,10 @@ export class Runtime {
     return this.options.self;
   }
 
+  get timeScale(): number {
+    return this.clock.timeScale;
+  }
+
   get paused(): boolean {
     return this.clock.paused;
   }
@@ -179,12 +176,6 @@ export class Runtime {
     for (const name of run.instances().keys()) this.trace(id, name, { type: 'stopped' });
     run.close();
     if (this.runs.size === 0) this.cancelWatchdog?.();
-  }
-
-  /** The runtime's internal state, exposed so that checkpoints can save and restore it. */
-  get internals(): RuntimeInternals {
-    const hasPendingTrace = this.cancelTrace !== null;
-    return { context: this.context, runs: this.runs, peersUp: this.peersUp, hasPendingTrace };
   }
 
   run(id: RunId): Run | undefined {
@@ -245,7 +236,6 @@ export class Runtime {
   }
 
   peerUp(peer: NodeId): void {
-    // A runtime restored from a checkpoint already knows its peers.
     if (this.peersUp.has(peer)) return;
     this.peersUp.add(peer);
     for (const run of this.runs.values()) run.peer(peer, true);

@@ -6,12 +6,6 @@ export type RequestResult =
   | { readonly ok: true; readonly result: Uint8Array }
   | { readonly ok: false; readonly error: RequestError };
 
-/**
- * The checkpoint of `UserRequests`: the next id and the pending ids in ascending order. Callbacks are not
- * saved.
- */
-export type UserRequestsCheckpoint = { readonly next: RequestId; readonly open: readonly RequestId[] };
-
 /** Tracks the pending requests that this node's users have submitted to a run. */
 export class UserRequests {
   private readonly pending = new Map<RequestId, (answer: RequestResult) => void>();
@@ -33,20 +27,6 @@ export class UserRequests {
     this.pending.set(request, done);
     dispatch(target, request);
     return request;
-  }
-
-  /** Attaches `done` to a request restored from a checkpoint. Without this call the result is discarded. */
-  reattach(request: RequestId, done: (answer: RequestResult) => void): void {
-    if (this.pending.has(request)) this.pending.set(request, done);
-  }
-
-  checkpoint(): UserRequestsCheckpoint {
-    return { next: this.next, open: [...this.pending.keys()] };
-  }
-
-  restore({ next, open }: UserRequestsCheckpoint): void {
-    this.next = next;
-    for (const request of open) this.pending.set(request, () => undefined);
   }
 
   answer(request: RequestId, answer: Uint8Array | RequestError): void {

@@ -1,3 +1,4 @@
+export { Checkpoint } from './checkpoint.js';
 export { describeInvariant } from './checks/invariant-descriptions.js';
 export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
 export {

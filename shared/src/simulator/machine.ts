@@ -12,6 +12,8 @@ const noop = (): void => undefined;
 export class SimulatedMachine {
   private readonly scheduler: Scheduler;
   private queue: Turn[] = [];
+  /** The function that cancels each running timer. */
+  private readonly timers = new Map<symbol, () => void>();
   /** The simulated time until which the machine runs no tasks, or 0 if it is not frozen. */
   private frozenUntilMs = 0;
   private throttledUntilMs = 0;
@@ -119,23 +121,29 @@ export class SimulatedMachine {
     };
   }
 
-  /** Schedules a timer, and postpones it if the clock was stopped by sleep in the meantime. */
   private schedule(afterMs: number, alive: () => boolean, callback: () => void): () => void {
+    const timer = Symbol();
+    this.arm(timer, afterMs, () => {
+      if (alive()) callback();
+    });
+    return () => {
+      this.timers.get(timer)?.();
+      this.timers.delete(timer);
+    };
+  }
+
+  /** Starts a timer, and postpones it if the clock is stopped by sleep in the meantime. */
+  private arm(timer: symbol, afterMs: number, fire: () => void): void {
     const previousSleepMs = this.previousSleepMs;
     const dueMs = this.nowMs() + afterMs;
-    let cancelled = false;
-    let cancel = this.scheduler.schedule(afterMs, () =>
-      this.turn(() => {
-        if (cancelled || !alive()) return;
-        const leftMs = this.previousSleepMs === previousSleepMs ? 0 : dueMs - this.nowMs();
-        if (leftMs > 0) cancel = this.schedule(leftMs, alive, callback);
-        else callback();
-      }),
-    );
-    return () => {
-      cancelled = true;
-      cancel();
+    const onDue = (): void => {
+      if (!this.timers.delete(timer)) return;
+      const leftMs = this.previousSleepMs === previousSleepMs ? 0 : dueMs - this.nowMs();
+      if (leftMs > 0) this.arm(timer, leftMs, fire);
+      else fire();
     };
+    const cancel = this.scheduler.schedule(afterMs, () => this.turn(onDue, () => this.timers.delete(timer)));
+    this.timers.set(timer, cancel);
   }
 
   /**

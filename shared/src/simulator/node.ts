@@ -6,7 +6,6 @@ import {
   getProcessNamesForNode,
   type NodeId,
   type ProcessEvent,
-  type RequestId,
 } from '../core/index.js';
 import type { ByzantineSpec } from '../faults/index.js';
 import { isValidationError } from '../fuzz/index.js';
@@ -18,14 +17,11 @@ import {
   LinkRequests,
   type ManualStep,
   type Network,
-  parseCheckpoint,
   type RequestResult,
   type Run,
   type RunSpec,
   Runtime,
   type RuntimeOptions,
-  restoreRuntime,
-  takeCheckpoint,
 } from '../runtime/index.js';
 import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
 import { createIdealisedCrypto } from './checks/oracle.js';
@@ -94,11 +90,6 @@ export class VirtualNode {
   private readonly options: VirtualNodeOptions;
   private readonly peersUp = new Set<NodeId>();
   private readonly linkRequests = new LinkRequests();
-  /**
-   * The callbacks of the requests submitted since the node last started, kept so that they can be reattached
-   * after a checkpoint is restored.
-   */
-  private readonly pendingRequests = new Map<RequestId, (answer: RequestResult) => void>();
   private liveRuntime: Runtime | null = null;
   private runClock: ClusterClock | undefined;
   private startCount = 0;
@@ -169,32 +160,6 @@ export class VirtualNode {
     onStartOrCrash();
   }
 
-  /** Returns a checkpoint of the runtime, or null unless it is up, paused and idle. */
-  checkpoint(): Uint8Array | null {
-    return this.liveRuntime && takeCheckpoint(this.liveRuntime);
-  }
-
-  /**
-   * Replaces the runtime with one restored from a checkpoint taken at this instant. The old runtime stays
-   * paused and is never called again.
-   */
-  restoreFromCheckpoint(bytes: Uint8Array): void {
-    const { id, spec } = this.options;
-    const { run, protocol } = spec(id);
-    // The old runtime has no pending operations, so it can simply be dropped.
-    this.liveRuntime = null;
-    const checkpoint = parseCheckpoint(bytes);
-    const runtime = new Runtime({
-      ...this.runtimeOptions(),
-      self: checkpoint.self,
-      incarnation: checkpoint.incarnation,
-    });
-    restoreRuntime(runtime, checkpoint, () => protocol);
-    this.liveRuntime = runtime;
-    this.runClock = runtime.run(run)?.clock;
-    for (const [request, done] of this.pendingRequests) runtime.run(run)?.reattachRequest(request, done);
-  }
-
   private runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
     const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.options;
     const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.options;
@@ -238,7 +203,6 @@ export class VirtualNode {
   crash(survivingWrites = 0): void {
     this.liveRuntime?.close();
     this.liveRuntime = null;
-    this.pendingRequests.clear();
     this.peersUp.clear();
     this.linkRequests.clear();
     this.machine.reset();
@@ -270,7 +234,7 @@ export class VirtualNode {
     if (this.liveRuntime === null) return stopped();
     this.machine.turn(() => {
       if (this.liveRuntime === null) stopped();
-      else this.trackRequest(this.liveRuntime.request(run, kind, operation, done), done);
+      else this.liveRuntime.request(run, kind, operation, done);
     }, stopped);
   }
 
@@ -282,12 +246,8 @@ export class VirtualNode {
     const stopped = (): void => done({ ok: false, error: 'stopped' });
     this.machine.turn(() => {
       if (this.liveRuntime === null) stopped();
-      else this.trackRequest(this.liveRuntime.control(run, action, done), done);
+      else this.liveRuntime.control(run, action, done);
     }, stopped);
-  }
-
-  private trackRequest(request: RequestId | null, done: (answer: RequestResult) => void): void {
-    if (request !== null) this.pendingRequests.set(request, done);
   }
 
   /**

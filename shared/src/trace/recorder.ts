@@ -49,12 +49,9 @@ export type RunEventCounters = { count: number; reports: number; missing: number
  * busy node.
  */
 export class TraceRecorder {
-  /**
-   * The latest event number, Lamport clock value and message number. Saved in checkpoints so that numbering
-   * continues after a restore.
-   */
-  readonly counters = { seq: 0, clock: 0, messages: 0 };
-  readonly countersByRun = new Map<RunId, RunEventCounters>();
+  /** The latest event number, Lamport clock value and message number. */
+  private readonly counters = { seq: 0, clock: 0, messages: 0 };
+  private readonly countersByRun = new Map<RunId, RunEventCounters>();
   private readonly options: TraceRecorderOptions;
   private readonly rateLimiter: TraceRateLimiter;
   /**

@@ -4,12 +4,10 @@ import {
   type Crypto,
   createRun,
   type Network,
-  parseCheckpoint,
   type RequestResult,
   type RunSpec,
   Runtime,
   type RuntimeOptions,
-  restoreRuntime,
 } from '../../src/runtime/index.js';
 import { createMemoryDisk, type MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
 import { Scheduler } from '../../src/simulator/scheduler.js';
@@ -59,8 +57,9 @@ export const harnessRunId = 'run1';
 export class HarnessNode {
   readonly id: NodeId;
   readonly disk: MemoryDisk;
-  readonly #harness: RuntimeHarness;
-  #runtime: Runtime | null = null;
+  private readonly harness: RuntimeHarness;
+  private liveRuntime: Runtime | null = null;
+  private injectedCount = 0;
   incarnation = 0;
   steps: RecordedStep[] = [];
   trace: TraceEvent[] = [];
@@ -75,7 +74,7 @@ export class HarnessNode {
 
   constructor(id: NodeId, harness: RuntimeHarness) {
     this.id = id;
-    this.#harness = harness;
+    this.harness = harness;
     this.disk = createMemoryDisk({
       schedule: (afterMs, callback) => void harness.scheduler.schedule(afterMs, callback),
       flushMs: () => harness.options.flushMs ?? 1,
@@ -83,37 +82,34 @@ export class HarnessNode {
   }
 
   get runtime(): Runtime {
-    if (this.#runtime === null) throw new Error(`${this.id} is down`);
-    return this.#runtime;
+    if (this.liveRuntime === null) throw new Error(`${this.id} is down`);
+    return this.liveRuntime;
   }
 
   get isUp(): boolean {
-    return this.#runtime !== null;
+    return this.liveRuntime !== null;
   }
 
   /** Starts the node's runtime without starting a protocol on it. */
   boot(): void {
     this.incarnation += 1;
-    this.#runtime = new Runtime({ self: this.id, incarnation: this.incarnation, ...this.#options() });
-    for (const peer of this.#harness.nodes) if (peer.id !== this.id) this.#runtime.peerUp(peer.id);
+    this.liveRuntime = new Runtime({
+      self: this.id,
+      incarnation: this.incarnation,
+      ...this.runtimeOptions(),
+    });
+    for (const peer of this.harness.nodes) if (peer.id !== this.id) this.liveRuntime.peerUp(peer.id);
   }
 
-  /** Replaces the runtime with one restored from a checkpoint. Throws a `CheckpointError` if that fails. */
-  restoreFromCheckpoint(checkpoint: Uint8Array): void {
-    const read = parseCheckpoint(checkpoint);
-    this.#runtime = new Runtime({ ...this.#options(), self: read.self, incarnation: read.incarnation });
-    restoreRuntime(this.#runtime, read, () => toyProtocol);
-  }
-
-  #options(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
-    const { scheduler, options, nodes } = this.#harness;
+  private runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
+    const { scheduler, options, nodes } = this.harness;
     const { incarnation } = this;
-    const alive = (): boolean => this.incarnation === incarnation && this.#runtime !== null;
+    const alive = (): boolean => this.incarnation === incarnation && this.liveRuntime !== null;
     const network: Network = {
-      send: (to, frame) => this.#harness.carry(this.id, to, frame),
+      send: (to, frame) => this.harness.carry(this.id, to, frame),
       connect: (peer, owner, done) => {
         this.requestedLinks.add(`${owner} ${peer}`);
-        scheduler.schedule(this.#harness.options.transitMs ?? 1, () => {
+        scheduler.schedule(this.harness.options.transitMs ?? 1, () => {
           if (alive()) done(nodes.some((node) => node.id === peer && node.isUp));
         });
       },
@@ -126,7 +122,7 @@ export class HarnessNode {
       ports: {
         disk: this.disk,
         network,
-        clock: this.#harness.clock(alive),
+        clock: this.harness.clock(alive),
         crypto: options.crypto?.(this.id, scheduler) ?? createFakeCrypto(this.id),
       },
       wallMs: () => scheduler.nowMs,
@@ -147,13 +143,13 @@ export class HarnessNode {
   }
 
   crash(survivingWrites = 0): void {
-    this.#runtime?.close();
-    this.#runtime = null;
+    this.liveRuntime?.close();
+    this.liveRuntime = null;
     this.disk.crash(survivingWrites);
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
-    this.#runtime?.receive(from, frame);
+    this.liveRuntime?.receive(from, frame);
   }
 
   /**
@@ -165,7 +161,7 @@ export class HarnessNode {
 
   /** Delivers a message to the node immediately, as if `from` had sent it. */
   injectMessage(from: NodeId, message: unknown, instance = 'server', run = harnessRunId): void {
-    this.receive(from, encodeTestMessageFrame(message, instance, run));
+    this.receive(from, encodeTestMessageFrame(message, instance, run, ++this.injectedCount));
   }
 
   /** Sends a text from this node's server to another node's server. */
@@ -205,17 +201,19 @@ export class HarnessNode {
   }
 }
 
-let outsiderMessages = 0;
-
-/** Encodes a message frame for a test to inject. Each frame gets a unique message number. */
-export function encodeTestMessageFrame(body: unknown, to = 'server', run = harnessRunId): Uint8Array {
-  outsiderMessages += 1;
+/** Encodes a message frame for a test to inject. `message` is the number in its id. */
+export function encodeTestMessageFrame(
+  body: unknown,
+  to = 'server',
+  run = harnessRunId,
+  message = 1,
+): Uint8Array {
   return encodeFrame({
     kind: 'message',
     run,
     from: to,
     to,
-    message: outsiderMessages,
+    message,
     incarnation: 1,
     clock: 0,
     body,
@@ -230,8 +228,8 @@ export class RuntimeHarness {
   readonly scheduler = new Scheduler();
   readonly options: HarnessOptions;
   readonly nodes: readonly HarnessNode[];
-  #asleepMs = 0;
-  #clockStoppedMs = 0;
+  private asleepMs = 0;
+  private clockStoppedMs = 0;
 
   constructor(options: HarnessOptions) {
     this.options = options;
@@ -273,18 +271,18 @@ export class RuntimeHarness {
 
   /** Simulates the machines sleeping: their clocks jump ahead without any callback running. */
   sleep(forMs: number): void {
-    this.#asleepMs += forMs;
+    this.asleepMs += forMs;
   }
 
   /** Simulates sleep on machines whose monotonic clock stops, so that only the date advances. */
   sleepWithStoppedClock(forMs: number): void {
-    this.#clockStoppedMs += forMs;
+    this.clockStoppedMs += forMs;
   }
 
   clock(alive: () => boolean): Clock {
     const clock = this.scheduler.clock(alive);
-    const nowMs = (): number => clock.nowMs() + this.#asleepMs;
-    return { nowMs, dateMs: () => nowMs() + this.#clockStoppedMs, schedule: clock.schedule };
+    const nowMs = (): number => clock.nowMs() + this.asleepMs;
+    return { nowMs, dateMs: () => nowMs() + this.clockStoppedMs, schedule: clock.schedule };
   }
 
   /** Delivers a frame after the transit time. Returns false if the receiver is not a node of the harness. */

@@ -1,11 +1,7 @@
-/** A timer's position in a `TimerQueue`: its due time, and a sequence number that breaks ties. */
-export type TimerPosition = readonly [dueMs: number, order: number];
-
 type Entry = {
   readonly dueMs: number;
   readonly order: number;
   readonly callback: () => void;
-  readonly cancel: () => void;
   index: number;
 };
 
@@ -28,26 +24,10 @@ export class TimerQueue {
 
   /** Schedules a callback and returns an idempotent function that cancels it. */
   add(dueMs: number, callback: () => void): () => void {
-    return this.addAt([dueMs, this.order], callback);
-  }
-
-  /**
-   * Schedules a callback at a position obtained from `positionOf`, possibly on another queue. Callbacks added
-   * later with the same due time come after it.
-   */
-  addAt([dueMs, order]: TimerPosition, callback: () => void): () => void {
-    const cancel = (): void => this.remove(entry);
-    const entry: Entry = { dueMs, order, callback, cancel, index: this.heap.length };
-    this.order = Math.max(this.order, order + 1);
+    const entry: Entry = { dueMs, order: this.order++, callback, index: this.heap.length };
     this.heap.push(entry);
     this.siftUp(entry.index);
-    return cancel;
-  }
-
-  /** Returns the position of the callback that `cancel` would cancel, or null if it is no longer queued. */
-  positionOf(cancel: (() => void) | null): TimerPosition | null {
-    const entry = this.heap.find((waiting) => waiting.cancel === cancel);
-    return entry === undefined ? null : [entry.dueMs, entry.order];
+    return () => this.remove(entry);
   }
 
   /** Removes and returns the first callback that is due at or before `nowMs`. */

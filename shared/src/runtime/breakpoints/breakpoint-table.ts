@@ -23,13 +23,6 @@ export type OutgoingMessage = {
   readonly message: unknown;
 };
 
-export type BreakpointsCheckpoint = {
-  readonly entries: readonly BreakpointWithId[];
-  readonly hitIds: readonly string[];
-  readonly heldMessages: readonly OutgoingMessage[];
-  readonly heldTimers: readonly (readonly [timer: string, durationMs: number])[];
-};
-
 export type BreakpointTableDependencies = {
   readonly self: NodeId;
   readonly protocol: AnyProtocol;
@@ -75,24 +68,6 @@ export class BreakpointTable {
     }
     for (const timer of this.heldTimers.keys())
       if (this.findTimerHold(timer) === undefined) this.releaseTimer(timer);
-  }
-
-  checkpoint(): BreakpointsCheckpoint {
-    return {
-      entries: this.entries,
-      hitIds: [...this.hitIds],
-      heldMessages: [...this.heldMessages],
-      heldTimers: [...this.heldTimers],
-    };
-  }
-
-  /** Restores from a checkpoint. The server must have been restored first. */
-  restore({ entries, hitIds, heldMessages, heldTimers }: BreakpointsCheckpoint): void {
-    this.entries = entries;
-    this.hitIds = new Set(hitIds);
-    this.heldMessages = [...heldMessages];
-    this.heldTimers = new Map(heldTimers);
-    this.createDetectors();
   }
 
   /** Holds an outgoing message if a breakpoint matches it. Returns false if the caller should send it. */
@@ -173,7 +148,7 @@ export class BreakpointTable {
     }
   }
 
-  /** Creates the missing detectors. They compare each step with the one before, so checkpoints omit them. */
+  /** Creates the missing detectors. They compare each step with the one before. */
   private createDetectors(): void {
     const { self, protocol } = this.context;
     const server = this.context.server();

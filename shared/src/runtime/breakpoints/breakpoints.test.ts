@@ -1,7 +1,7 @@
 import * as v from 'valibot';
 import { describe, expect, it } from 'vitest';
 import { harnessRunId, RuntimeHarness, toyProtocol } from '../../../testing/runtime/index.js';
-import { takeCheckpoint } from '../checkpoint/checkpoint.js';
+import { Checkpoint } from '../../simulator/index.js';
 import { maxHeldMessages } from '../limits.js';
 import { type Breakpoint, type BreakpointEvent, type BreakpointHit, breakpointSchema } from './breakpoint.js';
 
@@ -103,12 +103,10 @@ describe('a hold breakpoint', () => {
     const { harness, set, one, two } = startWith(holdAllMessages, holdTimer);
     one.performEffects([say('n2', 'a'), setTimer]);
     harness.run(500);
-    one.runtime.setTimeScale(1, true);
-    harness.run(50);
-    const checkpoint = takeCheckpoint(one.runtime) ?? expect.fail('the runtime is busy');
-    one.runtime.close();
-    one.restoreFromCheckpoint(checkpoint);
-    one.runtime.setTimeScale(1, false);
+    const checkpoint = new Checkpoint(harness);
+    set([]);
+    harness.run(500);
+    checkpoint.restore();
     one.sendText(two, 'b');
     harness.run(500);
     expect([two.texts(), one.eventsOfType('timeout')]).toEqual([[], []]);

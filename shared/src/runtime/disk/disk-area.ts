@@ -70,8 +70,11 @@ export class DiskArea {
     return { values: new Map(this.values), log: this.log.slice(), snapshot: this.snapshot };
   }
 
-  ops(): Iterable<EncodedDiskOp> {
-    return contentsToOps({ values: this.values, log: this.log, snapshot: this.snapshot });
+  /** Yields the operations that recreate the contents in an empty area. */
+  *ops(): Iterable<EncodedDiskOp> {
+    for (const [key, value] of this.values) yield { kind: 'set', key, value };
+    if (this.snapshot !== null) yield { kind: 'snapshot', ...this.snapshot };
+    for (const { index, value } of this.log) yield { kind: 'append', index, value };
   }
 
   private applyOne(op: EncodedDiskOp): void {
@@ -105,13 +108,6 @@ export class DiskArea {
   private drop(entries: readonly Entry[]): void {
     for (const { value } of entries) this.totalBytes -= value.length + overheadBytes;
   }
-}
-
-/** Yields the operations that recreate the given contents in an empty area. */
-export function* contentsToOps({ values, log, snapshot }: DiskAreaContents): Generator<EncodedDiskOp> {
-  for (const [key, value] of values) yield { kind: 'set', key, value };
-  if (snapshot !== null) yield { kind: 'snapshot', ...snapshot };
-  for (const { index, value } of log) yield { kind: 'append', index, value };
 }
 
 function snapshotBytes(snapshot: DiskAreaContents['snapshot']): number {

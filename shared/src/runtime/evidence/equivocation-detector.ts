@@ -1,15 +1,14 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { assert, type NodeId } from '../../core/index.js';
+import type { NodeId } from '../../core/index.js';
 import type { SignedBytes, TraceEventBody } from '../../trace/index.js';
-import { decodeFrame, encodeFrame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
 import { maxEvidenceFrameBytes, maxQueuedEvidenceFrames, slowMotionBulkTransitMs } from '../limits.js';
 import type { FaultyLinks } from '../links/faulty-links.js';
-import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
+import { Inbox } from '../messages/inbox.js';
 import type { RunSpec } from '../run-spec.js';
-import { type EvidenceCheckpoint, EvidenceCollector, type EvidenceFrame } from './evidence.js';
+import { EvidenceCollector, type EvidenceFrame } from './evidence.js';
 import type { EquivocationProof, SignedStatement } from './statements.js';
-import { UnsignedClaimSampler, type UnsignedClaimsCheckpoint } from './unsigned-claims.js';
+import { UnsignedClaimSampler } from './unsigned-claims.js';
 
 export type EquivocationDetectorDependencies = {
   readonly runtime: RuntimeContext;
@@ -23,16 +22,6 @@ export type EquivocationDetectorDependencies = {
    * at normal speed and approaches `fullMs` as the cluster slows down.
    */
   readonly transitMs: (fullMs: number) => number;
-};
-
-/**
- * The saved state of an `EquivocationDetector`. `evidence` and `unsignedClaims` are null if the protocol does
- * not use them or tracing is off.
- */
-export type EquivocationDetectorCheckpoint = {
-  readonly evidence: EvidenceCheckpoint | null;
-  readonly unsignedClaims: UnsignedClaimsCheckpoint | null;
-  readonly inbox: InboxCheckpoint;
 };
 
 /**
@@ -83,27 +72,6 @@ export class EquivocationDetector {
         refuse: () => undefined,
       },
     );
-  }
-
-  checkpoint(): EquivocationDetectorCheckpoint {
-    return {
-      evidence: this.evidence?.checkpoint() ?? null,
-      unsignedClaims: this.unsignedClaims?.checkpoint() ?? null,
-      inbox: this.inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
-    };
-  }
-
-  restore({ evidence, unsignedClaims, inbox }: EquivocationDetectorCheckpoint): void {
-    if (evidence !== null) this.evidence?.restore(evidence);
-    if (unsignedClaims !== null) this.unsignedClaims?.restore(unsignedClaims);
-    this.inbox.restore(inbox, ({ frame }) => {
-      const read = decodeFrame(frame);
-      assert(
-        read.kind === 'statements' || read.kind === 'statementRequest',
-        'this inbox holds only statement requests and replies',
-      );
-      return read;
-    });
   }
 
   /** Checks a delivered protocol message for equivocation. */

@@ -17,9 +17,8 @@ import {
   maxStatementBytes,
   type SignedStatement,
   StatementStore,
-  type StatementStoreCheckpoint,
 } from './statements.js';
-import { PerNodeRateLimiter, type RateLimiterCheckpoint } from './token-bucket.js';
+import { PerNodeRateLimiter } from './token-bucket.js';
 
 export type EvidenceFrame = Extract<Frame, { kind: 'statementRequest' | 'statements' }>;
 
@@ -69,18 +68,6 @@ type Dependency = { readonly what: string; readonly by: NodeId; readonly slot: s
  */
 type Slot = readonly [NodeId, string];
 
-export type EvidenceCheckpoint = {
-  readonly statements: StatementStoreCheckpoint;
-  readonly dependencies: readonly (readonly [
-    by: NodeId,
-    slots: readonly (readonly [key: string, Dependency])[],
-  ])[];
-  readonly requestedAtMs: readonly (readonly [key: string, atMs: number])[];
-  readonly requestLimiter: RateLimiterCheckpoint;
-  readonly replyLimiter: RateLimiterCheckpoint;
-  readonly verificationLimiter: RateLimiterCheckpoint;
-};
-
 /**
  * Collects proof of equivocation: two conflicting messages signed by the same node.
  *
@@ -107,33 +94,6 @@ export class EvidenceCollector {
 
   constructor(context: EvidenceCollectorDependencies) {
     this.context = context;
-  }
-
-  checkpoint(): EvidenceCheckpoint {
-    return {
-      statements: this.statements.checkpoint(),
-      dependencies: [...this.dependencies].map(([by, slots]) => [by, [...slots]] as const),
-      requestedAtMs: [...this.requestedAtMs],
-      requestLimiter: this.requestLimiter.checkpoint(),
-      replyLimiter: this.replyLimiter.checkpoint(),
-      verificationLimiter: this.verificationLimiter.checkpoint(),
-    };
-  }
-
-  restore({
-    statements,
-    dependencies,
-    requestedAtMs,
-    requestLimiter,
-    replyLimiter,
-    verificationLimiter,
-  }: EvidenceCheckpoint): void {
-    this.statements.restore(statements);
-    for (const [by, slots] of dependencies) this.dependencies.set(by, new Map(slots));
-    for (const [key, atMs] of requestedAtMs) this.requestedAtMs.set(key, atMs);
-    this.requestLimiter.restore(requestLimiter);
-    this.replyLimiter.restore(replyLimiter);
-    this.verificationLimiter.restore(verificationLimiter);
   }
 
   /** Records the statements in a delivered message whose signatures have been verified. */

@@ -34,32 +34,12 @@ export type EquivocationProof = {
 type StoredStatement = { readonly what: string; readonly statement: SignedStatement; isProven: boolean };
 type Signer = { readonly slots: Map<string, StoredStatement>; provenCount: number };
 
-/** The saved state of a `StatementStore`: the signed statements that it holds, by signer and subject. */
-export type StatementStoreCheckpoint = readonly {
-  readonly signer: NodeId;
-  readonly provenCount: number;
-  readonly slots: readonly (readonly [slot: string, StoredStatement])[];
-}[];
-
 /**
  * Stores the first verified statement that each signer made for each subject (slot), in order to detect a
  * later conflicting one. The size limit is per signer, so a Byzantine node can evict only its own statements.
  */
 export class StatementStore {
   private readonly signers = new Map<NodeId, Signer>();
-
-  checkpoint(): StatementStoreCheckpoint {
-    return [...this.signers].map(([signer, { provenCount, slots }]) => ({
-      signer,
-      provenCount,
-      slots: [...slots],
-    }));
-  }
-
-  restore(checkpoint: StatementStoreCheckpoint): void {
-    for (const { signer, provenCount, slots } of checkpoint)
-      this.signers.set(signer, { provenCount, slots: new Map(slots) });
-  }
 
   /** Returns the statement that `signer` signed on the subject `slot`, if one is stored. */
   get(

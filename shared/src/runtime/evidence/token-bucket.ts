@@ -6,14 +6,10 @@ class TokenBucket {
   private left: number;
   private lastMs: number;
 
-  constructor(perSecond: number, lastMs: number, left = perSecond) {
+  constructor(perSecond: number, lastMs: number) {
     this.perSecond = perSecond;
-    this.left = left;
+    this.left = perSecond;
     this.lastMs = lastMs;
-  }
-
-  checkpoint(): readonly [lastMs: number, left: number] {
-    return [this.lastMs, this.left];
   }
 
   /** Consumes one token, or returns false if none is left. */
@@ -27,9 +23,6 @@ class TokenBucket {
   }
 }
 
-/** Each node's remaining tokens and the time of its last refill. */
-export type RateLimiterCheckpoint = readonly (readonly [node: NodeId, lastMs: number, left: number])[];
-
 /** A token bucket per node, so that one node cannot use up the budget of another. */
 export class PerNodeRateLimiter {
   private readonly perSecond: number;
@@ -37,15 +30,6 @@ export class PerNodeRateLimiter {
 
   constructor(perSecond: number) {
     this.perSecond = perSecond;
-  }
-
-  checkpoint(): RateLimiterCheckpoint {
-    return [...this.nodes].map(([node, tokens]) => [node, ...tokens.checkpoint()] as const);
-  }
-
-  restore(checkpoint: RateLimiterCheckpoint): void {
-    for (const [node, lastMs, left] of checkpoint)
-      this.nodes.set(node, new TokenBucket(this.perSecond, lastMs, left));
   }
 
   /**

@@ -16,12 +16,6 @@ type PendingClaims = {
   last: { readonly slot: string; readonly rank: number } | null;
 };
 
-/** The saved state of an `UnsignedClaimSampler`: the values of each sender that were traced most recently. */
-export type UnsignedClaimsCheckpoint = readonly (readonly [
-  from: NodeId,
-  claims: readonly (readonly [slot: string, what: string])[],
-])[];
-
 /**
  * Records a sample of the values that peers assert in unsigned messages, such as a vote in one term.
  * Comparing two nodes' samples can reveal equivocation. All nodes sample the same subjects, so that their
@@ -30,18 +24,6 @@ export type UnsignedClaimsCheckpoint = readonly (readonly [
 export class UnsignedClaimSampler {
   private readonly waiting = new Map<NodeId, PendingClaims>();
   private readonly reported = new Map<NodeId, Map<string, string>>();
-
-  /**
-   * Returns the state to save in a checkpoint. Values that are waiting to be traced are left out, because a
-   * checkpoint is taken only after the trace has been flushed.
-   */
-  checkpoint(): UnsignedClaimsCheckpoint {
-    return [...this.reported].map(([from, claims]) => [from, [...claims]] as const);
-  }
-
-  restore(checkpoint: UnsignedClaimsCheckpoint): void {
-    for (const [from, claims] of checkpoint) this.reported.set(from, new Map(claims));
-  }
 
   /**
    * Adds the values that a sender asserted in an unsigned message to the sample. Values that cannot be

@@ -7,8 +7,8 @@ export class ConnectionRequests {
   private readonly network: Network;
   private readonly owner: string;
   private readonly onAnswer: (peer: NodeId, up: boolean) => void;
-  /** The latest request for each peer. */
-  private readonly requests = new Map<NodeId, { isAnswered: boolean }>();
+  /** A token that identifies the latest request for each peer. */
+  private readonly requests = new Map<NodeId, symbol>();
 
   constructor(network: Network, owner: string, onAnswer: (peer: NodeId, up: boolean) => void) {
     this.network = network;
@@ -16,33 +16,12 @@ export class ConnectionRequests {
     this.onAnswer = onAnswer;
   }
 
-  /** Whether the outcome of every connection request has been reported to the process. */
-  get areAllAnswered(): boolean {
-    return [...this.requests.values()].every(({ isAnswered }) => isAnswered);
-  }
-
-  checkpoint(): readonly NodeId[] {
-    return [...this.requests.keys()];
-  }
-
-  /**
-   * Requests the links to `peers` again after a checkpoint is restored. The process is not notified, because
-   * it received the outcomes before the checkpoint.
-   */
-  restore(peers: readonly NodeId[]): void {
-    for (const peer of peers) {
-      this.requests.set(peer, { isAnswered: true });
-      this.network.connect(peer, this.owner, () => undefined);
-    }
-  }
-
   connect(peer: NodeId): void {
     const isKnown = this.requests.has(peer);
     assert(isKnown || this.requests.size < maxRequestedLinks, 'an overlay asks for few links');
-    const request = { isAnswered: false };
+    const request = Symbol(peer);
     this.requests.set(peer, request);
     this.network.connect(peer, this.owner, (up) => {
-      request.isAnswered = true;
       if (this.requests.get(peer) === request) this.onAnswer(peer, up);
     });
   }

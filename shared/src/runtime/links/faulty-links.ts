@@ -1,5 +1,5 @@
 import { type NodeId, nextBoolean, type RandomState } from '../../core/index.js';
-import { type FaultsCheckpoint, FaultTable, type FaultWithId, type LinkFault } from '../../faults/index.js';
+import { FaultTable, type FaultWithId, type LinkFault } from '../../faults/index.js';
 import type { MessageFaultKind } from '../../trace/index.js';
 
 /**
@@ -25,14 +25,6 @@ export class FaultyLinks {
   constructor(self: NodeId, random: RandomState) {
     this.self = self;
     this.random = random;
-  }
-
-  checkpoint(): FaultsCheckpoint {
-    return this.table.checkpoint();
-  }
-
-  restore(checkpoint: FaultsCheckpoint): void {
-    this.table.restore(checkpoint);
   }
 
   replace(entries: readonly FaultWithId[]): void {

@@ -16,11 +16,6 @@ export class SendAfterWriteQueue<Send extends { readonly to: NodeId; readonly af
     return this.durableUpTo;
   }
 
-  /** Restores from a checkpoint. No messages are held then, because no write is in progress. */
-  restore(lastDurable: WriteId): void {
-    this.durableUpTo = lastDurable;
-  }
-
   /**
    * Holds a message if its write is not durable yet. Returns `due` if it can be sent now, `held` if it is
    * held, and `lost` if the buffer is full.

@@ -1,6 +1,6 @@
-import { assert, type InstanceName, type NodeId } from '../../core/index.js';
+import type { InstanceName, NodeId } from '../../core/index.js';
 import type { MessageLossReason, TraceEventBody } from '../../trace/index.js';
-import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
+import type { Frame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
 import { maxInboxBytes, maxInboxMessages, slowMotionTransitMs } from '../limits.js';
 import type { AppliedFault, FaultyLinks } from '../links/faulty-links.js';
@@ -8,7 +8,7 @@ import type { RunSpec } from '../run-spec.js';
 import type { ArrivedSnapshot } from '../snapshots/snapshot-exchange.js';
 import type { ManualStepError } from '../time/stepping.js';
 import type { SenderAuthorisation } from './authorisation.js';
-import { Inbox, type InboxCheckpoint, type SerializedInboxItem } from './inbox.js';
+import { Inbox } from './inbox.js';
 import { formatMessageId } from './message-id.js';
 import type { MessageSigner } from './signing.js';
 
@@ -17,8 +17,6 @@ export type MessageFrame = Extract<Frame, { kind: 'message' }>;
 export type InboundItem =
   | { readonly message: unknown; readonly id: string; readonly snapshot: null; readonly frame: Uint8Array }
   | { readonly message: unknown; readonly id: null; readonly snapshot: Uint8Array };
-
-export type InboundCheckpoint = readonly (readonly [name: InstanceName, inbox: InboxCheckpoint])[];
 
 export type InboundPipelineDependencies = {
   readonly runtime: RuntimeContext;
@@ -68,34 +66,6 @@ export class InboundPipeline {
       },
     });
     this.inboxes.set(name, inbox);
-  }
-
-  checkpoint(): InboundCheckpoint {
-    return [...this.inboxes].map(
-      ([name, inbox]) => [name, inbox.checkpoint((item) => this.frame(name, item))] as const,
-    );
-  }
-
-  restore(checkpoint: InboundCheckpoint): void {
-    for (const [name, inbox] of checkpoint)
-      this.inboxes.get(name)?.restore(inbox, (item, from) => this.read(name, from, item));
-  }
-
-  private frame(name: InstanceName, { message, snapshot, ...arrived }: InboundItem): SerializedInboxItem {
-    if (snapshot === null && 'frame' in arrived) return { frame: arrived.frame, snapshot };
-    const { run } = this.context.spec;
-    const numbers = { message: 0, incarnation: 0, clock: 0 };
-    const frame = encodeFrame({ kind: 'message', run, from: name, to: name, ...numbers, body: message });
-    return { frame, snapshot };
-  }
-
-  private read(name: InstanceName, from: NodeId, { frame, snapshot }: SerializedInboxItem): InboundItem {
-    const read = decodeFrame(frame);
-    assert(read.kind === 'message', 'this inbox holds only message frames');
-    const message = this.context.spec.protocol.parseMessage(read.body, name);
-    return snapshot === null
-      ? { message, id: formatMessageId(from, read), snapshot, frame }
-      : { message, id: null, snapshot };
   }
 
   close(): void {

@@ -1,4 +1,4 @@
-import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
+import type { NodeId } from '../../core/index.js';
 import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
 export type InboxReceiver<Item> = {
@@ -42,28 +42,6 @@ type Queue<Item> = {
   checks: number;
   isStartingChecks: boolean;
 };
-
-/**
- * A serialised inbox item. `frame` is the encoded message, and `snapshot` is the data of the snapshot that
- * came with it, if any.
- */
-export type SerializedInboxItem = { readonly frame: Uint8Array; readonly snapshot: Uint8Array | null };
-
-/** The saved state of an inbox: each peer's waiting messages, and the timer for the next delivery. */
-export type InboxCheckpoint = readonly {
-  readonly from: NodeId;
-  readonly dueMs: number;
-  readonly lastSequence: number;
-  readonly wakeTimer: TimerPosition;
-  readonly waiting: readonly {
-    readonly item: SerializedInboxItem;
-    readonly bytes: number;
-    readonly dueMs: number;
-    readonly sequence: number;
-    readonly isSigned: boolean;
-    readonly isRefused: boolean;
-  }[];
-}[];
 
 /**
  * Queues the incoming messages of one protocol process until their delivery time. Each peer's messages stay
@@ -153,43 +131,6 @@ export class Inbox<Item> {
     this.bytes -= queue.bytes;
     queue.unchecked.length = 0;
     return inOrder(queue).map(({ item }) => item);
-  }
-
-  /**
-   * Takes a checkpoint. No verification may be in progress, so every item is waiting only for its due time.
-   */
-  checkpoint(write: (item: Item) => SerializedInboxItem): InboxCheckpoint {
-    return [...this.peers].map(([from, queue]) => {
-      const wakeTimer = this.clock.positionOf(this.wakeTimers.get(from) ?? null);
-      assert(
-        wakeTimer !== null && queue.checks === 0,
-        'every item in an idle inbox waits only for its due time',
-      );
-      const written = (isSigned: boolean) => (one: Waiting<Item>) => {
-        const { item, bytes, dueMs, sequence, state } = one;
-        return { item: write(item), bytes, dueMs, sequence, isSigned, isRefused: state === 'refused' };
-      };
-      const waiting = [...queue.signed.map(written(true)), ...queue.plain.map(written(false))];
-      return { from, dueMs: queue.dueMs, lastSequence: queue.lastSequence, wakeTimer, waiting };
-    });
-  }
-
-  restore(checkpoint: InboxCheckpoint, read: (item: SerializedInboxItem, from: NodeId) => Item): void {
-    for (const { from, dueMs, lastSequence, wakeTimer, waiting } of checkpoint) {
-      const queue: Queue<Item> = { ...emptyQueue(), dueMs, lastSequence };
-      this.peers.set(from, queue);
-      for (const { item, isSigned, isRefused, ...one } of waiting) {
-        const state = isRefused ? 'refused' : 'ready';
-        (isSigned ? queue.signed : queue.plain).push({ ...one, state, item: read(item, from) });
-        queue.bytes += one.bytes;
-        this.bytes += one.bytes;
-        this.count += 1;
-      }
-      this.wakeTimers.set(
-        from,
-        this.clock.scheduleAt(wakeTimer, () => this.onWake(from)),
-      );
-    }
   }
 
   /** Discards all items and stops delivery. */

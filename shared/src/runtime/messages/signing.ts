@@ -1,4 +1,4 @@
-import type { AnyProtocol, NodeId, RunId, Signed } from '../../core/index.js';
+import { type AnyProtocol, type NodeId, type RunId, type Signed, WeakCache } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
 import type { Crypto } from '../ports.js';
 import { deepCopyPlainData } from './plain-copy.js';
@@ -29,13 +29,14 @@ type SignatureDone = (signature: Uint8Array) => void;
  */
 export class MessageSigner {
   private readonly options: MessageSignerOptions;
-  /**
-   * Caches the signature of each statement, so that one sent to many peers is signed once. While signing is
-   * in progress, the value is the list of waiting callbacks.
-   */
-  private readonly signatures = new WeakMap<Part, Uint8Array | SignatureDone[]>();
+  /** The signature of each statement, so that one sent to many peers is signed once. */
+  private readonly signatures = new WeakCache<Part, Uint8Array>();
+  /** The callbacks that wait for each statement that is being signed. */
+  private readonly pendingSignatures = new Map<Part, SignatureDone[]>();
+  /** The batches of signatures that are being verified. */
+  private readonly pendingChecks = new Set<{ remaining: number; isValid: boolean }>();
   /** Signed copies by message object, so that a message sent to many peers is copied once. */
-  private readonly signed = new WeakMap<object, unknown>();
+  private readonly signed = new WeakCache<object, unknown>();
   private readonly verified = new SignatureCache();
 
   constructor(options: MessageSignerOptions) {
@@ -57,21 +58,21 @@ export class MessageSigner {
     if (known !== undefined) return done(known);
     const signed = deepCopyPlainData(message);
     const originals = this.partsOf(message);
-    const parts = this.partsOf(signed).map((copy, i) => ({ copy, original: originals[i] ?? copy }));
-    const next = (): void => {
-      const part = parts.pop();
+    const parts = this.partsOf(signed)
+      .map((copy, i) => ({ copy, original: originals[i] ?? copy }))
+      .filter(({ copy }) => this.isOwnUnsigned(copy));
+    const signDownFrom = (at: number): void => {
+      const part = parts[at];
       if (part === undefined) {
         if (isObject(message)) this.signed.set(message, signed);
         return done(signed);
       }
-      const { copy, original } = part;
-      if (!this.isOwnUnsigned(copy)) return next();
-      this.signature(original, copy, (signature) => {
-        Object.assign(copy, { signature });
-        next();
+      this.signature(part.original, part.copy, (signature) => {
+        Object.assign(part.copy, { signature });
+        signDownFrom(at - 1);
       });
     };
-    next();
+    signDownFrom(parts.length - 1);
   }
 
   /**
@@ -96,13 +97,14 @@ export class MessageSigner {
   private checkFrom(parts: readonly Part[], at: number, count: number, done: (valid: boolean) => void): void {
     const group = parts.slice(at, at + count);
     if (group.length === 0) return done(true);
-    let waiting = group.length;
-    let valid = true;
+    const batch = { remaining: group.length, isValid: true };
+    this.pendingChecks.add(batch);
     const checked = (isValid: boolean): void => {
-      valid &&= isValid;
-      waiting -= 1;
-      if (waiting > 0) return;
-      if (valid) this.checkFrom(parts, at + count, maxConcurrentChecks, done);
+      batch.isValid &&= isValid;
+      batch.remaining -= 1;
+      if (batch.remaining > 0) return;
+      this.pendingChecks.delete(batch);
+      if (batch.isValid) this.checkFrom(parts, at + count, maxConcurrentChecks, done);
       else done(false);
     };
     for (const part of group) this.checkOne(part, checked);
@@ -128,16 +130,18 @@ export class MessageSigner {
   }
 
   private signature(original: Part, copy: Part, done: SignatureDone): void {
-    const known = this.signatures.get(original);
-    if (known instanceof Uint8Array) return done(known);
-    if (known !== undefined) {
-      known.push(done);
+    const pending = this.pendingSignatures.get(original);
+    if (pending !== undefined) {
+      pending.push(done);
       return;
     }
+    const known = this.signatures.get(original);
+    if (known !== undefined) return done(known);
     const waiting = [done];
-    this.signatures.set(original, waiting);
+    this.pendingSignatures.set(original, waiting);
     const bytes = this.bytesOf(copy);
     this.options.crypto.sign(bytes, (signature) => {
+      this.pendingSignatures.delete(original);
       this.signatures.set(original, signature);
       // Cache it, because other nodes' certificates will include this statement.
       this.verified.add(bytes, signature);

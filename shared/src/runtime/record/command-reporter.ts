@@ -9,11 +9,6 @@ import { truncateText } from '../../wire/index.js';
  */
 const maxRemembered = 4 * maxLogEntriesPerEvent;
 
-export type CommandReporterCheckpoint = {
-  readonly waiting: readonly WrittenEntry[];
-  readonly emitted: readonly string[];
-};
-
 /**
  * Writes the display text of new log entries to the trace. Entries are decoded only when the trace is
  * flushed, because only the newest are traced if many arrive at once.
@@ -21,15 +16,6 @@ export type CommandReporterCheckpoint = {
 export class CommandReporter {
   private waiting: WrittenEntry[] = [];
   private readonly emitted = new Set<string>();
-
-  checkpoint(): CommandReporterCheckpoint {
-    return { waiting: this.waiting, emitted: [...this.emitted] };
-  }
-
-  restore({ waiting, emitted }: CommandReporterCheckpoint): void {
-    this.waiting = [...waiting];
-    for (const position of emitted) this.emitted.add(position);
-  }
 
   add(entries: readonly WrittenEntry[]): void {
     this.waiting = [...this.waiting, ...entries].slice(-maxLogEntriesPerEvent);

@@ -10,14 +10,6 @@ const maxPending = 8;
 export class ProposalReporter {
   private waiting: readonly AcceptedCommandBatch[] = [];
 
-  checkpoint(): readonly AcceptedCommandBatch[] {
-    return this.waiting;
-  }
-
-  restore(waiting: readonly AcceptedCommandBatch[]): void {
-    this.waiting = waiting;
-  }
-
   add(proposals: readonly AcceptedCommandBatch[]): void {
     if (proposals.length > 0) this.waiting = [...this.waiting, ...proposals].slice(-maxPending);
   }

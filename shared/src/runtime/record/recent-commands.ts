@@ -11,7 +11,6 @@ const maxItems = 64;
 
 /** A log entry's command, or the payload of a broadcast. */
 type CommittedItem = { readonly command: Uint8Array | null } | { readonly payload: Uint8Array };
-export type RecentCommandsCheckpoint = readonly CommittedItem[];
 
 /**
  * The commands that a node committed or delivered most recently. They are stored undecoded, because most are
@@ -47,14 +46,6 @@ export class RecentCommands {
     }
     this.cache = { of: this.items, texts };
     return texts;
-  }
-
-  checkpoint(): RecentCommandsCheckpoint {
-    return this.items;
-  }
-
-  restore(checkpoint: RecentCommandsCheckpoint): void {
-    this.items = checkpoint;
   }
 
   private append(newest: readonly CommittedItem[]): void {

@@ -1,15 +1,13 @@
 import {
-  assert,
   type InstanceName,
   type NodeId,
   nextUint32,
   type RandomState,
   seedRandom,
   serverInstanceName,
-  type TimerPosition,
 } from '../../core/index.js';
 import type { TraceEventBody } from '../../trace/index.js';
-import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
+import type { Frame } from '../../wire/index.js';
 import type { RuntimeContext } from '../context.js';
 import type { Instance } from '../instance.js';
 import type { LocalSnapshot } from '../instance-context.js';
@@ -22,22 +20,17 @@ import {
   snapshotRetryMs,
 } from '../limits.js';
 import type { FaultyLinks } from '../links/faulty-links.js';
-import { Inbox, type InboxCheckpoint } from '../messages/inbox.js';
+import { Inbox } from '../messages/inbox.js';
 import type { MessageSigner } from '../messages/signing.js';
 import type { RunSpec } from '../run-spec.js';
 import type { CancelCallback } from '../time/cluster-clock.js';
-import {
-  SnapshotReceiver,
-  type SnapshotReceiverCheckpoint,
-  SnapshotSender,
-  type SnapshotSenderCheckpoint,
-} from './snapshot-transfer.js';
+import { SnapshotReceiver, SnapshotSender } from './snapshot-transfer.js';
 
 /** A chunk or acknowledgement of a snapshot transfer. */
 export type SnapshotTransferFrame = Extract<Frame, { kind: 'snapshotChunk' | 'snapshotAck' }>;
 type ChunkFrame = Extract<SnapshotTransferFrame, { kind: 'snapshotChunk' }>;
 /** A snapshot to be sent to another node, with the message that announces it. */
-export type OutgoingSnapshot = {
+type OutgoingSnapshot = {
   readonly name: InstanceName;
   readonly to: NodeId;
   readonly announcement: unknown;
@@ -49,21 +42,6 @@ type UnfinishedTransfer = { readonly transfer: number; readonly serial: number }
 
 /** A completely received snapshot, with the message that announced it. */
 export type ArrivedSnapshot = { readonly message: unknown; readonly data: Uint8Array };
-
-export type SnapshotExchangeCheckpoint = {
-  readonly inbox: InboxCheckpoint;
-  readonly receivers: readonly (readonly [name: InstanceName, receiver: SnapshotReceiverCheckpoint])[];
-  readonly transfers: readonly (readonly [
-    transfer: number,
-    outgoingSnapshot: OutgoingSnapshot,
-    sending: SnapshotSenderCheckpoint,
-  ])[];
-  readonly unfinished: readonly (readonly [key: string, unfinished: UnfinishedTransfer])[];
-  /** Transfers that start when the cluster resumes. */
-  readonly waiting: readonly (readonly [outgoingSnapshot: OutgoingSnapshot, at: TimerPosition])[];
-  readonly nextTransfer: number;
-  readonly cleanupTimer: TimerPosition | null;
-};
 
 /** The services that a `SnapshotExchange` needs from its run. */
 export type SnapshotExchangeDependencies = {
@@ -99,8 +77,6 @@ export class SnapshotExchange {
    */
   private nextTransfer: number;
   private cancelCleanup: CancelCallback | null = null;
-  /** The snapshot transfers that became ready while the cluster was paused, and start when it resumes. */
-  private readonly waiting = new Map<OutgoingSnapshot, CancelCallback>();
   private closed = false;
 
   constructor(context: SnapshotExchangeDependencies) {
@@ -126,54 +102,10 @@ export class SnapshotExchange {
       if (this.closed) return;
       const outgoingSnapshot = { name, to, announcement, snapshot };
       if (!runtime.clock.paused) return this.begin(outgoingSnapshot);
-      this.waiting.set(
-        outgoingSnapshot,
-        runtime.clock.schedule(0, () => this.beginDeferred(outgoingSnapshot)),
-      );
+      runtime.clock.schedule(0, () => {
+        if (!this.closed) this.begin(outgoingSnapshot);
+      });
     });
-  }
-
-  checkpoint(): SnapshotExchangeCheckpoint {
-    const { clock } = this.context.runtime;
-    return {
-      inbox: this.inbox.checkpoint((frame) => ({ frame: encodeFrame(frame), snapshot: null })),
-      receivers: [...this.receivers].map(([name, receiver]) => [name, receiver.checkpoint()] as const),
-      transfers: [...this.transfers].map(
-        ([transfer, { outgoingSnapshot, sending }]) =>
-          [transfer, outgoingSnapshot, sending.checkpoint()] as const,
-      ),
-      unfinished: [...this.unfinished],
-      waiting: [...this.waiting].flatMap(([outgoingSnapshot, cancel]) => {
-        const at = clock.positionOf(cancel);
-        return at === null ? [] : [[outgoingSnapshot, at] as const];
-      }),
-      nextTransfer: this.nextTransfer,
-      cleanupTimer: clock.positionOf(this.cancelCleanup),
-    };
-  }
-
-  restore({
-    inbox,
-    receivers,
-    transfers,
-    unfinished,
-    waiting,
-    nextTransfer,
-    cleanupTimer,
-  }: SnapshotExchangeCheckpoint): void {
-    const { clock } = this.context.runtime;
-    this.inbox.restore(inbox, ({ frame }) => this.parse(decodeFrame(frame)));
-    for (const [name, receiver] of receivers) this.receiver(name).restore(receiver);
-    for (const [transfer, outgoingSnapshot, sending] of transfers)
-      this.startSender(transfer, outgoingSnapshot, sending);
-    for (const [key, last] of unfinished) this.unfinished.set(key, last);
-    for (const [outgoingSnapshot, at] of waiting)
-      this.waiting.set(
-        outgoingSnapshot,
-        clock.scheduleAt(at, () => this.beginDeferred(outgoingSnapshot)),
-      );
-    this.nextTransfer = nextTransfer;
-    this.cancelCleanup = cleanupTimer && clock.scheduleAt(cleanupTimer, () => this.cleanUp());
   }
 
   /**
@@ -189,11 +121,7 @@ export class SnapshotExchange {
     this.inbox.add(from, parsed, bytes, delayMs + transitMs(slowMotionBulkTransitMs));
   }
 
-  private parse(frame: Frame): SnapshotTransferFrame {
-    assert(
-      frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck',
-      'the frame belongs to a snapshot transfer',
-    );
+  private parse(frame: SnapshotTransferFrame): SnapshotTransferFrame {
     if (frame.kind === 'snapshotAck') return frame;
     const { protocol } = this.context.spec;
     const announcement = frame.offset === 0 ? protocol.parseMessage(frame.announcement, frame.to) : null;
@@ -232,7 +160,7 @@ export class SnapshotExchange {
    * transfer keeps its number, so that the receiver can resume it.
    */
   private begin(outgoingSnapshot: OutgoingSnapshot): void {
-    const { name, to, snapshot } = outgoingSnapshot;
+    const { name, to, announcement, snapshot } = outgoingSnapshot;
     const { serial, index, data } = snapshot;
     const key = keyOf(outgoingSnapshot);
     for (const [older, outgoing] of this.transfers) {
@@ -245,32 +173,17 @@ export class SnapshotExchange {
     this.unfinished.delete(key);
     const transfer = unfinished?.serial === serial ? unfinished.transfer : this.nextTransfer++;
     this.context.trace(name, { type: 'snapshot', phase: 'sending', index, peer: to, bytes: data.length });
-    this.startSender(transfer, outgoingSnapshot);
-  }
-
-  private beginDeferred(outgoingSnapshot: OutgoingSnapshot): void {
-    this.waiting.delete(outgoingSnapshot);
-    if (!this.closed) this.begin(outgoingSnapshot);
-  }
-
-  /** Starts a transfer, or resumes one from a checkpoint. */
-  private startSender(
-    transfer: number,
-    outgoingSnapshot: OutgoingSnapshot,
-    checkpoint: SnapshotSenderCheckpoint | null = null,
-  ): void {
     const { runtime, spec } = this.context;
-    const { name, to, announcement, snapshot } = outgoingSnapshot;
-    const options = {
+    const sending = new SnapshotSender({
       clock: runtime.clock,
       address: { run: spec.run, to: name },
       transfer,
-      data: snapshot.data,
+      data,
       announcement,
-      send: (frame: ChunkFrame) => this.transmit(to, frame),
-      done: (ok: boolean) => this.ended(transfer, outgoingSnapshot, ok),
-    };
-    this.transfers.set(transfer, { outgoingSnapshot, sending: new SnapshotSender(options, checkpoint) });
+      send: (frame) => this.transmit(to, frame),
+      done: (ok) => this.ended(transfer, outgoingSnapshot, ok),
+    });
+    this.transfers.set(transfer, { outgoingSnapshot, sending });
   }
 
   private ended(transfer: number, outgoingSnapshot: OutgoingSnapshot, ok: boolean): void {

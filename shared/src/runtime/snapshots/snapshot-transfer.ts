@@ -1,4 +1,4 @@
-import { assert, type NodeId, type TimerPosition } from '../../core/index.js';
+import type { NodeId } from '../../core/index.js';
 import type { Frame } from '../../wire/index.js';
 import {
   maxSnapshotBytes,
@@ -13,14 +13,6 @@ import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 type Address = { readonly run: string; readonly to: string };
 type ChunkFrame = Extract<Frame, { kind: 'snapshotChunk' }>;
 type AckFrame = Extract<Frame, { kind: 'snapshotAck' }>;
-
-/** The progress of a `SnapshotSender`. `retryTimer` is the queue position of its retry timer. */
-export type SnapshotSenderCheckpoint = {
-  readonly offset: number;
-  readonly retries: number;
-  readonly restarts: number;
-  readonly retryTimer: TimerPosition;
-};
 
 export type SnapshotSenderOptions = {
   readonly clock: ClusterClock;
@@ -44,22 +36,10 @@ export class SnapshotSender {
   private restarts = 0;
   private cancel: CancelCallback | null = null;
 
-  /** Starts the transfer, or resumes it from a checkpoint. */
-  constructor(options: SnapshotSenderOptions, checkpoint: SnapshotSenderCheckpoint | null = null) {
+  /** Starts the transfer. */
+  constructor(options: SnapshotSenderOptions) {
     this.options = options;
-    if (checkpoint === null) this.sendChunk();
-    else {
-      this.offset = checkpoint.offset;
-      this.retries = checkpoint.retries;
-      this.restarts = checkpoint.restarts;
-      this.cancel = options.clock.scheduleAt(checkpoint.retryTimer, () => this.retry());
-    }
-  }
-
-  checkpoint(): SnapshotSenderCheckpoint {
-    const retryTimer = this.options.clock.positionOf(this.cancel);
-    assert(retryTimer !== null, 'an active transfer has a retry timer');
-    return { offset: this.offset, retries: this.retries, restarts: this.restarts, retryTimer };
+    this.sendChunk();
   }
 
   handleAck({ ok, received }: AckFrame): void {
@@ -114,8 +94,6 @@ export class SnapshotSender {
   }
 }
 
-export type SnapshotReceiverCheckpoint = readonly (readonly [from: NodeId, IncomingTransfer])[];
-
 type IncomingTransfer = {
   readonly transfer: number;
   /**
@@ -157,14 +135,6 @@ export class SnapshotReceiver {
   constructor(slots: number, isVoter: (node: NodeId) => boolean) {
     this.slots = slots;
     this.isVoter = isVoter;
-  }
-
-  checkpoint(): SnapshotReceiverCheckpoint {
-    return [...this.from];
-  }
-
-  restore(checkpoint: SnapshotReceiverCheckpoint): void {
-    for (const [from, receiving] of checkpoint) this.from.set(from, receiving);
   }
 
   /**

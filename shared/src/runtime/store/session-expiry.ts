@@ -1,4 +1,4 @@
-import type { LeadershipStatus, NodeId, RequestId, TimerPosition } from '../../core/index.js';
+import type { LeadershipStatus, NodeId } from '../../core/index.js';
 import { encodeSessionExpiryClaim, type Store, storeLimits } from '../../store/index.js';
 import type { CancelCallback, ClusterClock } from '../time/cluster-clock.js';
 
@@ -9,21 +9,6 @@ type IdleSession = {
   readonly lastUse: number;
   readonly sinceMs: number;
   isClaimed: boolean;
-  /**
-   * The id of the request with which this server asked the cluster to expire the session. Null if it has not
-   * asked yet, or if the request was rejected immediately.
-   */
-  request: RequestId | null;
-};
-
-/**
- * The checkpoint of `SessionExpiry`: each session's idle state, and the position of the next check in the
- * timer queue.
- */
-export type SessionExpiryCheckpoint = {
-  readonly epoch: number;
-  readonly idleSessions: readonly (readonly [session: number, IdleSession])[];
-  readonly checkTimer: TimerPosition | null;
 };
 
 export type SessionExpiryDependencies = {
@@ -41,9 +26,7 @@ export type SessionExpiryDependencies = {
    * Submits an expiry claim: a log command stating that a session has timed out. `done` receives whether it
    * was committed.
    */
-  readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => RequestId | null;
-  /** After a checkpoint is restored, attaches `done` again to a pending request to expire a session. */
-  readonly reattachClaim: (request: RequestId, done: (ok: boolean) => void) => void;
+  readonly claim: (operation: Uint8Array, done: (ok: boolean) => void) => void;
 };
 
 /**
@@ -78,21 +61,6 @@ export class SessionExpiry {
     this.cancel?.();
     this.dueMs = dueMs;
     this.cancel = clock.schedule(afterMs, () => this.onCheckTimer());
-  }
-
-  checkpoint(): SessionExpiryCheckpoint {
-    const checkTimer = this.context.clock.positionOf(this.cancel);
-    return { epoch: this.epoch, idleSessions: [...this.idleSessions], checkTimer };
-  }
-
-  restore({ epoch, idleSessions, checkTimer }: SessionExpiryCheckpoint): void {
-    const { clock, reattachClaim } = this.context;
-    this.epoch = epoch;
-    this.idleSessions = new Map(idleSessions);
-    for (const one of this.idleSessions.values())
-      if (one.request !== null) reattachClaim(one.request, (ok) => this.onClaimResult(one, ok));
-    this.cancel = checkTimer && clock.scheduleAt(checkTimer, () => this.onCheckTimer());
-    this.dueMs = checkTimer?.[0] ?? Number.POSITIVE_INFINITY;
   }
 
   /** Resets all idle times. Called after a clock jump, when they can no longer be trusted. */
@@ -134,8 +102,7 @@ export class SessionExpiry {
     this.idleSessions = new Map();
     for (const { session, lastUse, sessionMs } of this.sessions()) {
       const known = before.get(session);
-      const idle =
-        known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false, request: null };
+      const idle = known?.lastUse === lastUse ? known : { lastUse, sinceMs: now, isClaimed: false };
       this.idleSessions.set(session, idle);
       if (!idle.isClaimed && now - idle.sinceMs >= sessionMs) this.claim(session, idle);
     }
@@ -144,10 +111,8 @@ export class SessionExpiry {
   private claim(session: number, idle: IdleSession): void {
     idle.isClaimed = true;
     const claim = encodeSessionExpiryClaim({ session, lastUse: idle.lastUse });
-    idle.request = this.context.claim(claim, (ok) => this.onClaimResult(idle, ok));
-  }
-
-  private onClaimResult(idle: IdleSession, ok: boolean): void {
-    idle.isClaimed = ok;
+    this.context.claim(claim, (ok) => {
+      idle.isClaimed = ok;
+    });
   }
 }

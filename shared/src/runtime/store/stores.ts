@@ -4,12 +4,6 @@ import { createStore, type Store } from '../../store/index.js';
 /** A log entry as it appears in a `commit` effect. */
 export type StoreLogEntry = { readonly index: Index; readonly command: Uint8Array | null };
 
-/** Snapshots of the committed and the tentative store. Null for a store that is empty or does not exist. */
-export type TentativeStoreCheckpoint = {
-  readonly committed: Uint8Array | null;
-  readonly tentative: Uint8Array | null;
-};
-
 /**
  * Holds two copies of a server's key-value store: one with only committed entries, and one that also includes
  * entries executed tentatively, before their commit. The second is created on first use and then kept up to
@@ -28,19 +22,6 @@ export class StoreWithTentativeCopy {
 
   get committed(): Store {
     return this.committedStore;
-  }
-
-  checkpoint(): TentativeStoreCheckpoint {
-    const snapshotOf = (store: Store | null): Uint8Array | null =>
-      store === null || store.appliedIndex === 0 ? null : store.snapshot();
-    return { committed: snapshotOf(this.committedStore), tentative: snapshotOf(this.tentative) };
-  }
-
-  restore({ committed, tentative }: TentativeStoreCheckpoint): void {
-    if (committed !== null) this.committedStore.restore(committed);
-    if (tentative === null) return;
-    this.tentative = this.create();
-    this.tentative.restore(tentative);
   }
 
   /** Applies committed entries. They must match any tentatively executed entries at the same indices. */

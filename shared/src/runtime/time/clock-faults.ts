@@ -2,9 +2,6 @@ import type { ClockAssumptions, NodeId } from '../../core/index.js';
 import { anyNodeWildcard, clockRateRange, type FaultWithId } from '../../faults/index.js';
 import type { ClusterClock } from './cluster-clock.js';
 
-/** The ids of the clock faults already applied, and the resulting clock rate. */
-export type ClockFaultsCheckpoint = { readonly done: readonly string[] | null; readonly rate: number };
-
 /** Applies injected clock faults to one node's local clock. Its processes are not notified. */
 export class ClockFaults {
   private readonly self: NodeId;
@@ -24,19 +21,6 @@ export class ClockFaults {
   /** Returns whether the faults make this clock lag behind a correct one by more than `bound` allows. */
   isSlowerThan(bound: ClockAssumptions | null): boolean {
     return bound !== null && this.rate < 1 / (1 + bound.driftPercent / 100);
-  }
-
-  checkpoint(): ClockFaultsCheckpoint {
-    return { done: this.applied && [...this.applied], rate: this.rate };
-  }
-
-  /**
-   * Restores the applied faults and the clock rate from a checkpoint. Does not change the clock itself, whose
-   * own checkpoint already includes the rate.
-   */
-  restore({ done, rate }: ClockFaultsCheckpoint): void {
-    this.applied = done && new Set(done);
-    this.rate = rate;
   }
 
   replace(entries: readonly FaultWithId[]): void {

@@ -1,21 +1,8 @@
-import { type TimerPosition, TimerQueue } from '../../core/index.js';
+import { TimerQueue } from '../../core/index.js';
 import type { Clock } from '../ports.js';
 
 /** Cancels a scheduled callback. Does nothing if it has already run. */
 export type CancelCallback = () => void;
-
-/**
- * The saved state of a `ClusterClock`. `realMs` is the time on the parent clock that it follows, or 0 if that
- * is the machine's clock. `wakeTimer` is the timer that it has set on the parent clock.
- */
-export type ClusterClockCheckpoint = {
-  readonly clusterMs: number;
-  readonly realMs: number;
-  readonly floorMs: number;
-  readonly timeScale: number;
-  readonly paused: boolean;
-  readonly wakeTimer: { readonly forMs: number; readonly at: TimerPosition } | null;
-};
 
 /** The clock that a `ClusterClock` follows: the machine's, or another `ClusterClock`. */
 type ParentClock = Pick<Clock, 'nowMs' | 'schedule'> & { readonly paused?: boolean };
@@ -101,48 +88,6 @@ export class ClusterClock {
     const cancel = this.timers.add(this.nowMs() + Math.max(0, afterMs), callback);
     if (!this.running) this.arm();
     return cancel;
-  }
-
-  /** Returns a pending callback's position in the timer queue, or null if it has run or was cancelled. */
-  positionOf(cancel: CancelCallback | null): TimerPosition | null {
-    return this.timers.positionOf(cancel);
-  }
-
-  /** Schedules a callback at a queue position that was saved in a checkpoint. */
-  scheduleAt(position: TimerPosition, callback: () => void): CancelCallback {
-    const cancel = this.timers.addAt(position, callback);
-    this.arm();
-    return cancel;
-  }
-
-  /**
-   * Returns the clock's state without its callbacks, which their owners save. Pass `parent` if the parent is
-   * also a `ClusterClock`.
-   */
-  checkpoint(parent: ClusterClock | null = null): ClusterClockCheckpoint {
-    const wakesAt = parent?.positionOf(this.armed?.cancel ?? null) ?? null;
-    return {
-      clusterMs: this.anchorClusterMs,
-      realMs: parent === null ? 0 : this.anchorRealMs,
-      floorMs: this.floorMs,
-      timeScale: this.speed,
-      paused: this.isPaused,
-      wakeTimer: wakesAt && { forMs: this.armed?.dueMs ?? 0, at: wakesAt },
-    };
-  }
-
-  /** Restores the clock's state. Must be called before anything is scheduled. */
-  restore(
-    { clusterMs, realMs, floorMs, timeScale, paused, wakeTimer }: ClusterClockCheckpoint,
-    parent: ClusterClock | null = null,
-  ): void {
-    this.anchorClusterMs = clusterMs;
-    this.floorMs = floorMs;
-    this.speed = timeScale;
-    this.isPaused = paused;
-    this.anchorRealMs = parent === null ? this.clock.nowMs() : realMs;
-    if (parent !== null && wakeTimer !== null)
-      this.armed = { dueMs: wakeTimer.forMs, cancel: parent.scheduleAt(wakeTimer.at, () => this.fire()) };
   }
 
   /** Cancels all timers and ignores any scheduled later. */

@@ -1,13 +1,5 @@
-import type { TimerPosition } from '../../core/index.js';
 import type { RunningTimer } from '../../trace/index.js';
 import type { CancelCallback, ClusterClock } from './cluster-clock.js';
-
-/** Each running timer with the time at which it was set and its position in the timer queue. */
-export type ProcessTimersCheckpoint = readonly (readonly [
-  timer: string,
-  setAtMs: number,
-  at: TimerPosition,
-])[];
 
 /** The named one-shot timers of one protocol process. Setting a timer that is already running restarts it. */
 export class Timers {
@@ -49,20 +41,6 @@ export class Timers {
   cancel(timer: string): void {
     this.active.get(timer)?.cancel();
     this.active.delete(timer);
-  }
-
-  checkpoint(): ProcessTimersCheckpoint {
-    return [...this.active].flatMap(([timer, { setAtMs, cancel }]) => {
-      const at = this.clock.positionOf(cancel);
-      return at === null ? [] : [[timer, setAtMs, at] as const];
-    });
-  }
-
-  restore(checkpoint: ProcessTimersCheckpoint): void {
-    for (const [timer, setAtMs, at] of checkpoint) {
-      const cancel = this.clock.scheduleAt(at, () => this.expire(timer, at[0] - setAtMs));
-      this.active.set(timer, { setAtMs, dueAtMs: at[0], cancel });
-    }
   }
 
   cancelAll(): void {

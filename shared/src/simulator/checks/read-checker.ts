@@ -2,6 +2,7 @@ import {
   type AnyProtocol,
   assert,
   type Effect,
+  evictOldest,
   type LeadershipStatus,
   type NodeId,
   type ProcessEvent,
@@ -9,6 +10,9 @@ import {
   type Violation,
 } from '../../core/index.js';
 import type { VirtualNode } from '../node.js';
+
+/** Number of most recent reads whose arrival is remembered. An older read is not checked. */
+const maxRememberedReads = 10_000;
 
 /** The protocol-independent part of a client request message that this checker needs. */
 type Requests = {
@@ -28,7 +32,7 @@ export class LinearizableReadChecker {
    * For each pending read, the highest log index that was committed when the read arrived. Keyed by the
    * identity of the request's byte array.
    */
-  private readonly committedBefore = new WeakMap<Uint8Array, number>();
+  private readonly committedBefore = new Map<Uint8Array, number>();
   /**
    * How long each node's machine had slept in total when the node last handled an event. A node that has
    * slept since then is not counted as a lease holder, because it discards its lease on waking.
@@ -56,6 +60,7 @@ export class LinearizableReadChecker {
       for (const { mode, body } of event.message.requests)
         if (mode === 'read' && !this.committedBefore.has(body))
           this.committedBefore.set(body, this.committed);
+      evictOldest(this.committedBefore, maxRememberedReads);
     }
     for (const effect of effects) {
       if (effect.type === 'commit' && !effect.isTentative)

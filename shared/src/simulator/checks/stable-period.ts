@@ -79,13 +79,14 @@ export class StablePeriod {
   private readonly options: StablePeriodOptions;
   private readonly members: ReadonlySet<NodeId>;
   private readonly answered = new Set<NodeId>();
-  private readonly begunMs: number;
+  readonly begunMs: number;
   private readonly progressAtStart: number;
   private readonly conditionsBefore: NetworkConditions;
   private isOver = false;
 
   /** Starts a stable period, or returns null if too few correct nodes remain. */
   static begin(options: StablePeriodOptions): StablePeriod | null {
+    if (options.workload.probe === undefined) return null;
     const random = seedRandom(options.seed, 'lull');
     const members = sampleMembers(options, random);
     return members === null ? null : new StablePeriod(options, random, members);
@@ -113,7 +114,7 @@ export class StablePeriod {
     network.overrideCuts((from, to) => isCut.has(`${from} ${to}`));
     for (const node of this.nodes()) {
       node.heal();
-      workload.probe(
+      workload.probe?.(
         node,
         () => !this.isOver,
         () => this.answered.add(node.id),

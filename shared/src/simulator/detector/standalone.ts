@@ -36,3 +36,8 @@ const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptio
 
 /** The failure detector alone, wrapped as a protocol so that it can be simulated. */
 export const standaloneDetector: AnyProtocol = standalone;
+
+/** Returns whether a protocol is `standaloneDetector` or a variant of it. */
+export function isStandaloneDetector({ parseMessage }: AnyProtocol): boolean {
+  return parseMessage === parseDetectorMessage;
+}

@@ -1,11 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  DiskError,
-  type DiskUnderTest,
-  diskConformanceTests,
-  type EncodedDiskOp,
-} from '../../runtime/index.js';
+import { type DiskUnderTest, diskConformanceTests } from '../../../testing/disk-conformance.js';
+import { DiskError, type EncodedDiskOp } from '../../runtime/index.js';
 import { createMemoryDisk, type MemoryDisk, type MemoryDiskOptions } from './memory-disk.js';
 
 /**

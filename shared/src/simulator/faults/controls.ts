@@ -46,6 +46,8 @@ export class PlaybackFaultInjector {
   /** The newest speed, pause and stop settings that each node has applied. */
   private readonly applied = new Map<VirtualNode, Settings & { readonly version: number }>();
   private isBusy = false;
+  /** The random generator of the latest command. */
+  private random = seedRandom(0);
   private latest = { ...normal, version: 0 };
 
   constructor(context: PlaybackFaultDependencies) {
@@ -60,7 +62,8 @@ export class PlaybackFaultInjector {
     if (this.isBusy) return;
     this.isBusy = true;
     const { world, later } = this.context;
-    const random = seedRandom(seed, 'controls');
+    this.random = seedRandom(seed, 'controls');
+    const { random } = this;
     const begin = {
       speed: { speed },
       pause: { isPaused: true },

@@ -48,6 +48,7 @@ export class HostileClient {
   private readonly guest: VirtualNode | null;
   private readonly corpus: Uint8Array[] = [encodeValue(['no frame yet'])];
   private readonly sentMessages: Message[] = [];
+  private readonly impostor: ServerImpostor | null = null;
   private active = true;
   private transfers = 0;
 
@@ -61,8 +62,8 @@ export class HostileClient {
     // Every participant of a broadcast is a server, and is trusted.
     if (protocol.kind === 'broadcast') return;
     const random = seedRandom(seed, 'impostor');
-    const impostor = new ServerImpostor(world, protocol, guestId, random);
-    this.repeat(random, () => impostor.attack());
+    this.impostor = new ServerImpostor(world, protocol, guestId, random);
+    this.repeat(random, () => this.impostor?.attack());
   }
 
   private repeat(random: RandomState, attack: () => void): void {

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../core/index.js';
 import { encodeOperation } from '../../store/index.js';
+import type { StablePeriod } from '../checks/stable-period.js';
 import type { VirtualNode } from '../node.js';
 import { type SimulatedCluster, simulatedRunId } from '../world.js';
 import type { InjectedFault, ScheduledFault } from './actions.js';
@@ -21,10 +22,10 @@ const isolatedWriteIntervalMs = 100;
 const restartDelayDivisor = 8;
 
 /**
- * Starts a period without faults in which liveness is checked, or returns false if none is possible. Calls
+ * Starts a period without faults in which liveness is checked, or returns null if none is possible. Calls
  * `ended` asynchronously when it is over.
  */
-export type StablePeriodStarter = (seed: number, ended: () => void) => boolean;
+export type StablePeriodStarter = (seed: number, ended: () => void) => StablePeriod | null;
 
 /**
  * Injects scheduled faults into a simulation. The schedule is suspended during the fault-free periods in
@@ -39,8 +40,8 @@ export class Nemesis {
   private readonly controls: PlaybackFaultInjector;
   private next = 0;
   private active = true;
-  /** Start time of the current fault-free (stable) period, or null if none is in progress. */
-  private stableSinceMs: number | null = null;
+  /** The current fault-free (stable) period, or null if none is in progress. */
+  private stablePeriod: StablePeriod | null = null;
   /** Total duration of the fault-free (stable) periods that have ended. */
   private totalStableMs = 0;
   /**
@@ -53,7 +54,7 @@ export class Nemesis {
   constructor(
     world: SimulatedCluster,
     actions: readonly ScheduledFault[],
-    beginStablePeriod: StablePeriodStarter = () => false,
+    beginStablePeriod: StablePeriodStarter = () => null,
   ) {
     this.world = world;
     this.actions = actions;
@@ -67,21 +68,21 @@ export class Nemesis {
   }
 
   get isStable(): boolean {
-    return this.stableSinceMs !== null;
+    return this.stablePeriod !== null;
   }
 
   /** Starts a fault-free period in which liveness is checked. Scheduled faults wait until it ends. */
   startStablePeriod(seed: number): void {
-    const { scheduler } = this.world;
-    if (this.isStable || !this.beginStablePeriod(seed, () => this.resume())) return;
-    this.stableSinceMs = scheduler.nowMs;
+    if (this.isStable) return;
+    this.stablePeriod = this.beginStablePeriod(seed, () => this.resume());
+    if (this.stablePeriod === null) return;
     // A slow leader outside the stable set would hold back the nodes inside it.
     this.controls.reset();
   }
 
   private resume(): void {
-    this.totalStableMs += this.world.scheduler.nowMs - (this.stableSinceMs ?? 0);
-    this.stableSinceMs = null;
+    this.totalStableMs += this.world.scheduler.nowMs - (this.stablePeriod?.begunMs ?? 0);
+    this.stablePeriod = null;
     for (const { afterMs, act } of this.waiting.splice(0)) this.later(afterMs, act);
   }
 
@@ -111,8 +112,8 @@ export class Nemesis {
     const { scheduler } = this.world;
     scheduler.schedule(afterMs, () => {
       if (!this.active) return;
-      if (this.stableSinceMs === null) act();
-      else this.waiting.push({ afterMs: scheduler.nowMs - this.stableSinceMs, act });
+      if (this.stablePeriod === null) act();
+      else this.waiting.push({ afterMs: scheduler.nowMs - this.stablePeriod.begunMs, act });
     });
   }
 

@@ -10,10 +10,10 @@ import {
 } from '../../core/index.js';
 import type { ByzantineStrategy } from '../../faults/index.js';
 import type { TraceEvent } from '../../trace/index.js';
-import { takeRuntimeCheckpoints } from '../checkpoints.js';
+import { Checkpoint } from '../checkpoint.js';
 import { StablePeriod } from '../checks/stable-period.js';
-import { simulateFailureDetector } from '../detector/run-seed.js';
-import { standaloneDetector } from '../detector/standalone.js';
+import { isStandaloneDetector } from '../detector/standalone.js';
+import { createDetectorWorkload } from '../detector/workload.js';
 import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultBudget, sampleFaultBudget } from '../faults/budget.js';
 import {
@@ -39,7 +39,6 @@ import {
 } from '../workloads/workload-types.js';
 import { createSimulatedNodeIds, SimulatedCluster, type SimulationViolation } from '../world.js';
 import { sampleFaultAndLoadPlan } from './swarm.js';
-import { TraceHash } from './trace-hash.js';
 import type { TranscriptLog } from './transcript-log.js';
 
 /**
@@ -54,6 +53,7 @@ const divergenceWaitMs = 5_000;
 const maxLeadTimeMs = 200;
 /** Tracing is enabled for one in this many seeds, so that simulations also exercise the tracing code. */
 const tracedEvery = 10;
+const rewindsPerRun = 8;
 const hostileChance = 0.25;
 /** The invariants that are violated when correct nodes execute or choose different values. */
 const disagreementInvariants: ReadonlySet<string> = new Set([
@@ -90,7 +90,7 @@ export type SeedSimulationOptions = {
    * the protocol tolerates.
    */
   readonly byzantineNodes?: ByzantineNodes | 'beyond' | undefined;
-  /** Whether to checkpoint all runtimes mid-run and verify that restored ones behave identically. */
+  /** Whether to verify that restoring checkpoints in the middle of the run does not change it. */
   readonly checkpoints?: boolean | undefined;
 };
 
@@ -124,7 +124,7 @@ export type SeedSimulationReport = {
   readonly provenByzantine: readonly NodeId[];
   /** Number of successful reconfigurations and leadership transfers. */
   readonly changes: number;
-  /** Number of nodes whose runtime state was saved to a checkpoint during the run. */
+  /** Number of checkpoints that were restored during the run. */
   readonly checkpoints: number;
   readonly hash: string;
 };
@@ -135,38 +135,50 @@ export type SeedSimulationReport = {
  */
 export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulationReport {
   if (options.checkpoints !== true) return runOnce(options, null);
-  if (options.protocol === standaloneDetector)
-    throw new RangeError('checkpoints need a protocol run: the detector alone has none');
-  const run = (
-    shouldRestore: boolean,
-  ): { readonly report: SeedSimulationReport; readonly traceHash: string } => {
-    const traceHash = new TraceHash();
-    const onTrace = (events: readonly TraceEvent[]): void => traceHash.add(JSON.stringify(events));
-    const isTraced = options.seed % tracedEvery === 0;
-    const correctOptions = {
-      ...options,
-      byzantineNodes: noByzantineNodes,
-      onTrace: isTraced ? onTrace : undefined,
-    };
-    return { report: runOnce(correctOptions, shouldRestore), traceHash: traceHash.digest() };
-  };
-  const before = run(false);
-  const after = run(true);
-  const isSame = before.report.hash === after.report.hash && before.traceHash === after.traceHash;
-  const reason = 'runtimes restored from checkpoints behaved or traced differently';
-  return isSame ? after.report : { ...after.report, ...createViolationOutcome('checkpoints', reason) };
+  const [expected, actual]: [string[], string[]] = [[], []];
+  const tracedTo = (trace: string[]): SeedSimulationOptions => ({
+    ...options,
+    onTrace: options.seed % tracedEvery === 0 ? (events) => trace.push(JSON.stringify(events)) : undefined,
+  });
+  const { hash } = runOnce({ ...tracedTo(expected), transcript: undefined }, null);
+  const report = runOnce(tracedTo(actual), actual);
+  const isSame = report.hash === hash && actual.join() === expected.join();
+  const reason = 'the run behaved or traced differently after a checkpoint was restored';
+  return isSame ? report : { ...report, ...createViolationOutcome('checkpoints', reason) };
+}
+
+/**
+ * Runs the simulation until the faults end. At random points it takes a checkpoint of `state`, runs ahead and
+ * restores the checkpoint. Returns the number of checkpoints.
+ */
+function runWithRewinds(
+  world: SimulatedCluster,
+  state: object,
+  seed: number,
+  untilMs: number,
+  steps: number,
+): number {
+  const random = seedRandom(seed, 'checkpoints');
+  const someMoreSteps = (): number => Math.min(steps, world.steps + nextInt(random, 1, steps / 4));
+  let count = 0;
+  for (; count < rewindsPerRun && world.steps < steps; count++) {
+    world.run(untilMs, someMoreSteps());
+    const checkpoint = new Checkpoint(state);
+    world.run(untilMs, someMoreSteps());
+    checkpoint.restore();
+  }
+  return count;
 }
 
 /**
  * Runs one simulation: injects faults under client load, ends the faults, and checks liveness and the
  * clients' history. Throws a `RangeError` for an unknown fault id, or if the protocol does not support the
- * requested Byzantine nodes.
+ * requested Byzantine nodes. If `rewoundTrace` is given, it is rewound together with the simulation.
  */
-function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null): SeedSimulationReport {
+function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null): SeedSimulationReport {
   if (options.byzantineNodes === 'beyond' && options.protocol.mutator === undefined) {
     throw new RangeError('this protocol does not support Byzantine nodes: it has no message mutator');
   }
-  if (options.protocol === standaloneDetector) return simulateFailureDetector(options);
   const run = sampleRun(options);
   const { protocol, seed, steps } = options;
   const { world, budget, byzantineNodes } = run;
@@ -174,15 +186,14 @@ function runOnce(options: SeedSimulationOptions, shouldRestore: boolean | null):
   const workload = startWorkload(options, run);
   const hostile = run.isHostile ? new HostileClient(world, protocol, seed) : null;
   let isLast = false;
-  const nemesis = new Nemesis(
-    world,
-    selectActions(run.sampled, options.actions),
-    (periodSeed, ended) =>
-      StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }) !== null,
+  const nemesis = new Nemesis(world, selectActions(run.sampled, options.actions), (periodSeed, ended) =>
+    StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }),
   );
   const changes = new MembershipChangeDriver(world, run.membership, seedRandom(seed, 'changes'));
-  const checkpoints = shouldRestore === null ? 0 : takeRuntimeCheckpoints(world, seed, steps, shouldRestore);
-  world.run(Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs), steps);
+  const untilMs = Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs);
+  const state = [run, workload, hostile, nemesis, changes, rewoundTrace];
+  const checkpoints = rewoundTrace === null ? 0 : runWithRewinds(world, state, seed, untilMs, steps);
+  world.run(untilMs, steps);
   const faultyMs = world.scheduler.nowMs;
   for (const activity of [workload, changes, hostile]) activity?.stop();
   awaitStablePeriod(world, nemesis);
@@ -233,7 +244,8 @@ function sampleRun(options: SeedSimulationOptions) {
   const nodes = createSimulatedNodeIds(options.nodes);
   const { network, diskLatencyMaxMs, ...load } = sampleFaultAndLoadPlan(seed, faults);
   const protocolOptions = protocol.faultModel.sampleOptions(seedRandom(seed, 'options'));
-  const initialVoters = sampleVoters(protocol, protocolOptions, nodes, seed);
+  const isDetector = isStandaloneDetector(protocol);
+  const initialVoters = isDetector ? nodes : sampleVoters(protocol, protocolOptions, nodes, seed);
   const tolerated =
     protocol.faultModel.maxCrashes?.(initialVoters.length, protocolOptions) ??
     maxToleratedCrashes(initialVoters.length);
@@ -250,7 +262,9 @@ function sampleRun(options: SeedSimulationOptions) {
   const membership = sampleMembershipPlan(protocol, initialVoters, seed, budget);
   const { voters } = membership;
   const isHostile =
-    faults.has('hostile-clients') && nextBoolean(seedRandom(seed, 'hostile clients'), hostileChance);
+    !isDetector &&
+    faults.has('hostile-clients') &&
+    nextBoolean(seedRandom(seed, 'hostile clients'), hostileChance);
   const world = new SimulatedCluster({
     protocol,
     nodes,
@@ -281,6 +295,7 @@ function sampleRun(options: SeedSimulationOptions) {
 
 function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {
   const { world, load, sampled, protocolOptions, membership } = run;
+  if (isStandaloneDetector(options.protocol)) return createDetectorWorkload(world);
   const { kind, faultModel } = options.protocol;
   const users = seedRandom(options.seed, 'workload');
   if (kind === 'log') {

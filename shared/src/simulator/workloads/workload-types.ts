@@ -37,9 +37,9 @@ export interface Workload {
   readonly acknowledged: number;
   /**
    * Submits a write and a read at this node, retrying while `isWanted` returns true. Calls `answered` once
-   * both succeed.
+   * both succeed. Absent if the protocol takes no requests.
    */
-  probe(node: VirtualNode, isWanted: () => boolean, answered: () => void): void;
+  probe?(node: VirtualNode, isWanted: () => boolean, answered: () => void): void;
   /** Stops submitting requests. */
   stop(): void;
   /**

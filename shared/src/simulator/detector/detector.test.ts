@@ -10,7 +10,6 @@ import {
   measureFailureDetectionTimes,
   measureFalseSuspicions,
 } from './measure.js';
-import { simulateFailureDetector } from './run-seed.js';
 import { standaloneDetector } from './standalone.js';
 
 const faults = new Set(faultKinds);
@@ -61,7 +60,7 @@ describe('the failure detector under faults', () => {
     const protocol = { ...standaloneDetector, instances };
     const invariants = Array.from({ length: 10 }, (_, i) => {
       const given = { protocol, nodes: 5, seed: i + 1, steps: 500, faults: new Set(['left-down'] as const) };
-      return simulateFailureDetector(given).invariant;
+      return runSeedSimulation(given).invariant;
     });
     expect(invariants).toContain('completeness');
   });

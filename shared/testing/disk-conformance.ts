@@ -1,6 +1,12 @@
-import { assert } from '../../core/index.js';
-import type { Disk, DiskAreaContents, EncodedDiskOp } from '../ports.js';
-import { DiskError, type DiskErrorCode, type DiskStats } from './disk-error.js';
+import { assert } from '../src/core/index.js';
+import {
+  type Disk,
+  type DiskAreaContents,
+  DiskError,
+  type DiskErrorCode,
+  type DiskStats,
+  type EncodedDiskOp,
+} from '../src/runtime/index.js';
 
 /**
  * A test fixture for one `Disk` implementation: an initially empty disk, with ways to kill it and inject

@@ -1,0 +1,44 @@
+import process from 'node:process';
+import { describe, expect, it } from 'vitest';
+import { type AnyProtocol, assert } from '../../core/index.js';
+import { faultKinds } from '../faults/fault-kinds.js';
+import { findSimulatedProtocol, listSimulatedProtocolNames } from '../simulated.js';
+import { runSeedSimulation } from './run-seed.js';
+
+/** Number of seeds to test. For more and longer runs, use `npm run sim -- --checkpoints`. */
+const seeds = process.env['QUORATE_FULL'] === '1' ? 12 : 2;
+/** Stable periods are left out, because they would take up most of a short run. */
+const faults = new Set(faultKinds.filter((kind) => kind !== 'stable-periods'));
+
+function protocolNamed(name: string): AnyProtocol {
+  const protocol = findSimulatedProtocol(name);
+  assert(protocol !== null, 'the protocol exists');
+  return protocol;
+}
+
+function expectSameTraces(protocol: AnyProtocol): void {
+  // Traces are compared for every tenth seed, and only hashes for the others.
+  for (let seed = 10; seed <= 10 * seeds; seed += 10) {
+    const report = runSeedSimulation({ protocol, nodes: 4, seed, steps: 400, faults, checkpoints: true });
+    expect(report.invariant, `seed ${seed}`).not.toBe('checkpoints');
+    expect(report.verdict, `seed ${seed}: ${report.reason}`).not.toBe('violated');
+    expect(report.checkpoints).toBeGreaterThan(0);
+  }
+}
+
+describe('a seed that is rewound to checkpoints under random faults', { timeout: 300_000 }, () => {
+  it.each(listSimulatedProtocolNames())('has the trace of the uninterrupted run with %s', (name) => {
+    expectSameTraces(protocolNamed(name));
+  });
+
+  it('reports state that a checkpoint misses', () => {
+    const raft = protocolNamed('raft');
+    let described = 0;
+    const protocol: AnyProtocol = {
+      ...raft,
+      describe: (message) => ({ ...raft.describe(message), epoch: described++ }),
+    };
+    const report = runSeedSimulation({ protocol, nodes: 3, seed: 10, steps: 100, faults, checkpoints: true });
+    expect(report.invariant).toBe('checkpoints');
+  });
+});
