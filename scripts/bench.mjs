@@ -4,12 +4,8 @@ import { bundleClient, compileTypeScript, runProgramInThisNodeProcess } from './
 import { runToolMain } from './process.mjs';
 import { ensureBrowser, ensureDependencies, requireSupportedNodeVersion } from './setup.mjs';
 
-/** Benchmarks that need no browser. */
-const simulatedBenches = new Map([
-  ['detector', 'shared/dist/cli/bench-detector.js'],
-  ['gossip', 'shared/dist/cli/gossip-bench.js'],
-  ['figure-16', 'shared/dist/cli/bench-figure-16.js'],
-]);
+/** Benchmarks that need no browser. They are subcommands of the command line in `shared/cli`. */
+const simulatedBenches = ['detector', 'gossip', 'figure-16'];
 
 /** Browser benchmarks that have their own entry point. All others are handled by `e2e/bench/main.ts`. */
 const liveBenches = new Map([
@@ -27,10 +23,9 @@ await runToolMain(async () => {
     await compileTypeScript('signaling-server', 'e2e');
     return runProgramInThisNodeProcess('e2e/dist/bench/server-cluster/main.js', args.slice(1));
   }
-  const simulated = simulatedBenches.get(args[0] ?? '');
-  if (simulated !== undefined) {
+  if (simulatedBenches.includes(args[0] ?? '')) {
     await compileTypeScript('shared');
-    return runProgramInThisNodeProcess(simulated, args.slice(1));
+    return runProgramInThisNodeProcess('shared/dist/cli/main.js', ['bench', ...args]);
   }
   await compileTypeScript('signaling-server', 'e2e');
   if (!args.includes('--help') && !args.includes('-h')) {

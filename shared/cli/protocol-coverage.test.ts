@@ -4,7 +4,7 @@ import { listProtocolsWithMutants } from '../mutants/lists.js';
 import { protocolNames } from '../src/core/index.js';
 import { listProtocolNames } from '../src/manifest.js';
 import { findProtocol } from '../src/registry.js';
-import { planSwarmSimulations } from './swarm-plan.js';
+import { planSwarmSimulations } from './commands/swarm.js';
 
 const registered = protocolNames.filter((name) => findProtocol(name) !== null);
 

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { runSeedsInOrder, type SeedRunner } from './seed-pool.js';
+import { type Runner, runInOrder } from './seed-pool.js';
 
 /** Creates runners whose seeds finish only when the test calls `end`. */
 function manualRunners(count: number) {
   const open = new Map<number, (report: string) => void>();
   const started: number[] = [];
-  const runner: SeedRunner<string> = (seed) => {
+  const runner: Runner<number, string> = (seed) => {
     started.push(seed);
     return new Promise((resolve) => open.set(seed, resolve));
   };
@@ -20,17 +20,17 @@ async function collect(reports: AsyncGenerator<string>): Promise<string[]> {
   return all;
 }
 
-describe('runSeedsInOrder', () => {
+describe('runInOrder', () => {
   test('yields reports in seed order, regardless of which finishes first', async () => {
     const { runners, end } = manualRunners(3);
-    const all = collect(runSeedsInOrder([1, 2, 3], runners));
+    const all = collect(runInOrder([1, 2, 3], runners));
     for (const seed of [3, 2, 1]) end(seed);
     expect(await all).toEqual(['report 1', 'report 2', 'report 3']);
   });
 
   test('runs one seed at a time on each runner', async () => {
     const { runners, started, end } = manualRunners(2);
-    const reports = runSeedsInOrder([1, 2, 3, 4], runners);
+    const reports = runInOrder([1, 2, 3, 4], runners);
     const first = reports.next();
     expect(started).toEqual([1, 2]);
     end(1);
@@ -44,29 +44,29 @@ describe('runSeedsInOrder', () => {
   test('limits how many later seeds it starts while an earlier seed is unfinished', async () => {
     const started: number[] = [];
     const slow = new Promise<number>(() => undefined);
-    const runner: SeedRunner<number> = async (seed) => {
+    const runner: Runner<number, number> = async (seed) => {
       started.push(seed);
       return seed === 1 ? slow : seed;
     };
     const seeds = Array.from({ length: 1_000 }, (_, i) => i + 1);
-    void runSeedsInOrder(seeds, [runner, runner]).next();
+    void runInOrder(seeds, [runner, runner]).next();
     for (let turn = 0; turn < 5_000; turn++) await Promise.resolve();
-    expect(started).toHaveLength(32);
+    expect(started).toHaveLength(64);
   });
 
   test('does not start later seeds early when there is only one runner', async () => {
     const { runners, started, end } = manualRunners(1);
-    const first = runSeedsInOrder([1, 2, 3], runners).next();
+    const first = runInOrder([1, 2, 3], runners).next();
     end(1);
     expect((await first).value).toBe('report 1');
     expect(started).toEqual([1]);
   });
 
   test('rejects with the error that a seed runner throws', async () => {
-    const broken: SeedRunner<string> = async (seed) => {
+    const broken: Runner<number, string> = async (seed) => {
       if (seed === 2) throw new RangeError('no such seed');
       return `report ${seed}`;
     };
-    await expect(collect(runSeedsInOrder([1, 2], [broken]))).rejects.toThrow('no such seed');
+    await expect(collect(runInOrder([1, 2], [broken]))).rejects.toThrow('no such seed');
   });
 });

@@ -1,46 +1,77 @@
-/** Runs one seed. A runner is not called again until its previous call has resolved. */
-export type SeedRunner<Report> = (seed: number) => Promise<Report>;
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+
+/** Processes one input. A runner is not called again until its previous call has resolved. */
+export type Runner<Input, Output> = (input: Input) => Promise<Output>;
+
+/** What the threads of a seed pool run. */
+export type SeedJob = {
+  /** The URL of a module that exports `runSeed(task, seed)`, which returns a report. */
+  readonly moduleUrl: string;
+  /** The parameters that all seeds share, as plain data. */
+  readonly task: unknown;
+};
 
 /**
- * Maximum number of finished results, per runner, that are buffered while an earlier seed is still running.
+ * Maximum number of results, per runner, that are buffered while an earlier input is still running. Some seeds
+ * take a hundred times as long as others.
  */
-const maxLookaheadPerRunner = 16;
+const maxLookaheadPerRunner = 32;
 
-/** Runs seeds concurrently on all runners and yields the reports in seed order. */
-export async function* runSeedsInOrder<Report>(
-  seeds: readonly number[],
-  runners: readonly SeedRunner<Report>[],
-): AsyncGenerator<Report> {
-  const pool = new RunnerPool(runners);
-  const started: Promise<Report>[] = [];
-  const startedMax = runners.length === 1 ? 1 : runners.length * maxLookaheadPerRunner;
-  for (const seed of seeds) {
-    started.push(pool.run(seed));
-    if (started.length < startedMax) continue;
-    const first = started.shift();
-    if (first !== undefined) yield await first;
-  }
-  for (const report of started) yield await report;
+/** With V8's default young generation, a simulated room spends a third of its time in garbage collection. */
+const resourceLimits = { maxYoungGenerationSizeMb: 64 };
+
+/** Returns `count` consecutive seeds. */
+export function listSeeds(first: number, count: number): readonly number[] {
+  return Array.from({ length: count }, (_, i) => first + i);
 }
 
-/** Assigns each seed to the next idle runner. */
-class RunnerPool<Report> {
-  readonly #free: SeedRunner<Report>[];
-  readonly #waiting: ((runner: SeedRunner<Report>) => void)[] = [];
-
-  constructor(runners: readonly SeedRunner<Report>[]) {
-    this.#free = [...runners];
+/** Runs seeds on worker threads and yields the reports in seed order. The threads end with the iteration. */
+export async function* runSeedsOnThreads<Report>(
+  job: SeedJob,
+  seeds: readonly number[],
+  threads: number,
+): AsyncGenerator<Report> {
+  const workers = Array.from(
+    { length: Math.min(threads, seeds.length) },
+    () => new Worker(new URL('./seed-worker.js', import.meta.url), { workerData: job, resourceLimits }),
+  );
+  const runners = workers.map((worker) => async (seed: number): Promise<Report> => {
+    worker.postMessage(seed);
+    const [report] = await once(worker, 'message');
+    return report;
+  });
+  try {
+    yield* runInOrder(seeds, runners);
+  } finally {
+    await Promise.all(workers.map((worker) => worker.terminate()));
   }
+}
 
-  async run(seed: number): Promise<Report> {
+/** Assigns each input to the next idle runner, and yields the outputs in the order of the inputs. */
+export async function* runInOrder<Input, Output>(
+  inputs: readonly Input[],
+  runners: readonly Runner<Input, Output>[],
+): AsyncGenerator<Output> {
+  const idle = [...runners];
+  const waiting: ((runner: Runner<Input, Output>) => void)[] = [];
+  const run = async (input: Input): Promise<Output> => {
     const runner =
-      this.#free.pop() ?? (await new Promise<SeedRunner<Report>>((free) => this.#waiting.push(free)));
-    try {
-      return await runner(seed);
-    } finally {
-      const next = this.#waiting.shift();
-      if (next === undefined) this.#free.push(runner);
-      else next(runner);
-    }
+      idle.pop() ?? (await new Promise<Runner<Input, Output>>((resolve) => waiting.push(resolve)));
+    const output = await runner(input);
+    const next = waiting.shift();
+    if (next === undefined) idle.push(runner);
+    else next(runner);
+    return output;
+  };
+  const started: Promise<Output>[] = [];
+  const maxStarted = runners.length === 1 ? 1 : runners.length * maxLookaheadPerRunner;
+  for (const input of inputs) {
+    const output = run(input);
+    // A failure is thrown when its turn comes, and must not count as unhandled until then.
+    output.catch(() => undefined);
+    started.push(output);
+    if (started.length === maxStarted) yield* started.splice(0, 1);
   }
+  yield* started;
 }

@@ -9,7 +9,7 @@ export class SourceEditError extends Error {
 }
 
 /**
- * Returns the text with one edit applied. Throws an `SourceEditError` unless the search text occurs exactly
+ * Returns the text with one edit applied. Throws a `SourceEditError` unless the search text occurs exactly
  * once.
  */
 export function applySourceEdit(text: string, { file, find, replace }: SourceEdit): string {
@@ -24,10 +24,7 @@ export function applySourceEdit(text: string, { file, find, replace }: SourceEdi
   return text.slice(0, match.index) + replace + text.slice(match.index + match[0].length);
 }
 
-/**
- * Builds a pattern that ignores differences in whitespace, because the compiler breaks lines differently from
- * the source.
- */
+/** Builds a pattern that ignores differences in whitespace, so that an edit survives reformatting. */
 function buildSearchPattern(find: string): RegExp {
   const words = find.split(/\s+/).map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'));
   return new RegExp(words.join('\\s+'), 'g');

@@ -1,5 +1,5 @@
-export { findMutants, listProtocolsWithMutants } from './lists.js';
-export type { Mutant, MutantList } from './mutant.js';
-export type { MutantResult } from './run-mutant.js';
-export { simulationStepsPerSeed } from './run-mutant.js';
-export { runMutantOnThread } from './run-on-thread.js';
+export { applySourceEdit, SourceEditError } from './edits.js';
+export { getMutants, listProtocolsWithMutants } from './lists.js';
+export type { BaseMutant, Mutant, SeedResult, SourceEdit } from './mutant.js';
+export { roomMutants } from './room.js';
+export type { MutantTask } from './simulate-seed.js';

@@ -1,7 +1,7 @@
 import { bestEffortMutants, gossipMutants, reliableMutants } from './broadcast/index.js';
 import { detectorMutants } from './detector.js';
 import { multiPaxosMutants } from './multi-paxos.js';
-import type { MutantList } from './mutant.js';
+import type { Mutant, MutantList } from './mutant.js';
 import { paxosMutants } from './paxos.js';
 import { pbftMutants } from './pbft/index.js';
 import { raftMutants } from './raft/index.js';
@@ -20,9 +20,11 @@ const lists: readonly MutantList[] = [
   detectorMutants,
 ];
 
-/** Returns the mutants of a protocol, or null if it has none. */
-export function findMutants(protocol: string): MutantList | null {
-  return lists.find((list) => list.protocol === protocol) ?? null;
+/** Returns the mutants of a protocol. Throws a `RangeError` if it has none. */
+export function getMutants(protocol: string): readonly Mutant[] {
+  const list = lists.find((each) => each.protocol === protocol);
+  if (list === undefined) throw new RangeError(`${protocol} has no mutants.`);
+  return list.mutants;
 }
 
 export function listProtocolsWithMutants(): readonly string[] {

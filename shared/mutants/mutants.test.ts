@@ -3,10 +3,11 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { findSimulatedProtocol } from '../src/simulator/index.js';
 import { applySourceEdit } from './edits.js';
-import { findMutants, listProtocolsWithMutants } from './lists.js';
-import { simulatorInvariantNames } from './mutant.js';
+import { getMutants, listProtocolsWithMutants } from './lists.js';
+import { type BaseMutant, simulatorInvariantNames } from './mutant.js';
+import { roomMutants } from './room.js';
 
-/** The minimum number of mutants for each protocol. */
+/** The minimum number of mutants in each set. */
 const counts: { readonly [protocol: string]: number } = {
   raft: 25,
   pbft: 25,
@@ -14,11 +15,15 @@ const counts: { readonly [protocol: string]: number } = {
   reliable: 10,
   gossip: 10,
   detector: 12,
+  room: 25,
 };
-const sources = path.join(import.meta.dirname, '../src');
+const sets: readonly { name: string; mutants: readonly BaseMutant[]; folder: string }[] = [
+  ...listProtocolsWithMutants().map((name) => ({ name, mutants: getMutants(name), folder: 'shared/src' })),
+  { name: 'room', mutants: roomMutants, folder: 'client/src' },
+];
 
-describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
-  const mutants = findMutants(name)?.mutants ?? [];
+describe.each(sets)('the mutants of $name', ({ name, mutants, folder }) => {
+  const sources = path.join(import.meta.dirname, '../..', folder);
 
   test('reach the required minimum number and have unique kebab-case names', () => {
     const names = mutants.map((mutant) => mutant.name);
@@ -27,7 +32,8 @@ describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
     for (const each of names) expect(each).toMatch(/^[a-z]+(-[a-z]+)*$/);
   });
 
-  test.each(mutants)('$name edits text that occurs exactly once in the source', ({ edits }) => {
+  test.each(mutants)('$name edits text that occurs exactly once in the source', ({ edits, foundBy }) => {
+    expect(foundBy.length).toBeGreaterThan(0);
     expect(edits.length).toBeGreaterThan(0);
     // Apply the edits in order, because a mutant may change one file twice.
     const texts = new Map<string, string>();
@@ -38,14 +44,15 @@ describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
       texts.set(edit.file, changed);
     }
   });
+});
 
-  test.each(mutants)(
+describe.each(listProtocolsWithMutants())('the mutants of %s', (name) => {
+  test.each(getMutants(name))(
     '$name lists only existing invariants as the ones that should detect it',
     ({ foundBy }) => {
       const invariants =
         findSimulatedProtocol(name)?.invariants.createChecker(['node1'], {}).invariants ?? [];
       const known = [...invariants.map((invariant) => invariant.name), ...simulatorInvariantNames];
-      expect(foundBy.length).toBeGreaterThan(0);
       for (const invariant of foundBy) expect(known).toContain(invariant);
     },
   );

@@ -1,0 +1,14 @@
+// The entry point of the bundle that `npm run rooms` runs on worker threads.
+import { fuzzRoom, type RoomFuzzReport } from './run-room.js';
+
+// Tabs log each other's misbehaviour, which the fuzzer causes on purpose.
+console.warn = () => undefined;
+console.error = () => undefined;
+
+/** Fuzzes the room of one seed. By default, the seed selects three to six tabs. */
+export function runSeed(
+  { tabs, steps }: { readonly tabs?: number; readonly steps: number },
+  seed: number,
+): Promise<RoomFuzzReport> {
+  return fuzzRoom({ seed, tabs: tabs ?? 3 + (seed % 4), steps });
+}

@@ -1,0 +1,13 @@
+import { Command } from 'commander';
+import { detectorCommand } from '../bench/detector.js';
+import { figure16Command } from '../bench/figure-16.js';
+import { gossipCommand } from '../bench/gossip.js';
+
+export const benchCommand = new Command('bench')
+  .summary('run a benchmark in virtual time')
+  .description(
+    'Runs a benchmark in virtual time. `npm run bench -- --help` also lists those in real browsers.',
+  )
+  .addCommand(detectorCommand)
+  .addCommand(gossipCommand)
+  .addCommand(figure16Command);

@@ -1,0 +1,61 @@
+import { Command } from 'commander';
+import {
+  listMeasuredProtocols,
+  measureCommandCostUnderLoad,
+  measureSingleCommandCost,
+} from '../../src/simulator/index.js';
+import { formatMarkdownTable, type TableRow } from '../output.js';
+
+const columns = [
+  'protocol',
+  'nodes',
+  'message delays',
+  'from another node',
+  'messages',
+  'on paper',
+  'bytes',
+  'messages after the response',
+  'disk writes',
+];
+const loadColumns = ['protocol', 'nodes', 'concurrent commands', 'messages', 'bytes', 'disk writes'];
+const loads = [1, 20, 100];
+
+export const costCommand = new Command('cost')
+  .summary('count the messages and disk writes per command')
+  .description(
+    'Simulates sequential and then concurrent commands under every consensus protocol, and counts the cost of each ' +
+      'command across all nodes. See docs/costs.md for the meaning of the columns.',
+  )
+  .action(async () => {
+    console.log(formatMarkdownTable(columns, await measureSequentialCommands()));
+    console.log(`\n${formatMarkdownTable(loadColumns, await measureConcurrentCommands())}`);
+  });
+
+async function measureSequentialCommands(): Promise<TableRow[]> {
+  const rows: TableRow[] = [];
+  for (const { name, sizes, messagesPerCommand } of listMeasuredProtocols()) {
+    for (const nodes of sizes) {
+      const { delays, messages, bytes, messagesAfter, writes } = await measureSingleCommandCost(
+        name,
+        nodes,
+        'leader',
+      );
+      const elsewhere = await measureSingleCommandCost(name, nodes, 'other');
+      const counts = [messages, messagesPerCommand(nodes), bytes, messagesAfter, writes];
+      rows.push([name, nodes, delays, elsewhere.delays, ...counts]);
+    }
+  }
+  return rows;
+}
+
+async function measureConcurrentCommands(): Promise<TableRow[]> {
+  const rows: TableRow[] = [];
+  for (const { name, sizeUnderLoad: nodes } of listMeasuredProtocols()) {
+    if (nodes === null) continue;
+    for (const concurrency of loads) {
+      const { messages, bytes, writes } = await measureCommandCostUnderLoad(name, nodes, concurrency);
+      rows.push([name, nodes, concurrency, messages.toFixed(1), bytes.toFixed(0), writes.toFixed(1)]);
+    }
+  }
+  return rows;
+}

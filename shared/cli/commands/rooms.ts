@@ -1,0 +1,95 @@
+import { availableParallelism } from 'node:os';
+import { Command, Option } from 'commander';
+import { roomMutants, type SeedResult } from '../../mutants/index.js';
+import { maxSeed } from '../../src/simulator/index.js';
+import { createIntegerOptionParser } from '../arguments.js';
+import { bundleForNode } from '../bundle.js';
+import { checkMutants, selectMutants } from '../mutation/runner.js';
+import { listSeeds, runSeedsOnThreads } from '../seed-pool.js';
+
+type Options = {
+  readonly seeds?: number;
+  readonly from: number;
+  readonly tabs?: number;
+  readonly steps: number;
+  readonly workers: number;
+  readonly transcript: boolean;
+  readonly mutants?: string | true;
+};
+
+type RoomReport = SeedResult & { readonly virtualMs: number; readonly transcript: readonly string[] };
+
+/** The room fuzzer is part of the client, which is not compiled for Node, so it runs from a bundle. */
+const entry = 'client/testing/room-fuzzer/run-seed.ts';
+const defaultSeeds = 100;
+const parseCount = createIntegerOptionParser(1, 10_000_000);
+
+export const roomsCommand = new Command('rooms')
+  .summary('simulate whole rooms under random actions and faults')
+  .description(
+    'Simulates one room per seed in virtual time, using the production code of room, mesh and node workers. ' +
+      'Exits with 1 if an invariant is violated.',
+  )
+  .option('--seeds <n>', `number of seeds (default: ${defaultSeeds}, or each mutant's own limit)`, parseCount)
+  .option('--from <seed>', 'the first seed', createIntegerOptionParser(1, maxSeed), 1)
+  .option('--tabs <n>', 'tabs per room (default: three to six, depending on the seed)', parseCount)
+  .option('--steps <n>', 'number of random actions before all faults are cleared', parseCount, 40)
+  .option('--workers <n>', 'number of threads', createIntegerOptionParser(1, 256), availableParallelism())
+  .option('--transcript', 'print a line-by-line transcript', false)
+  .addOption(
+    new Option(
+      '--mutants [names]',
+      'inject all deliberate bugs, or those in a comma-separated list, and exit with 1 unless each is detected',
+    ).conflicts(['from', 'transcript']),
+  )
+  .action(async (options: Options, command: Command) => {
+    const passed = await (options.mutants === undefined
+      ? fuzzRooms(options)
+      : checkRoomMutants(options, command));
+    if (!passed) process.exitCode = 1;
+  });
+
+async function fuzzRooms({
+  seeds = defaultSeeds,
+  from,
+  tabs,
+  steps,
+  workers,
+  transcript,
+}: Options): Promise<boolean> {
+  const startedMs = performance.now();
+  const cpuAtStart = process.cpuUsage();
+  let [finished, failed, virtualMs] = [0, 0, 0];
+  const { moduleUrl, remove } = await bundleForNode(entry);
+  const job = { moduleUrl, task: { tabs, steps } };
+  for await (const report of runSeedsOnThreads<RoomReport>(job, listSeeds(from, seeds), workers)) {
+    virtualMs += report.virtualMs;
+    finished += 1;
+    if (finished % 1_000 === 0 && finished < seeds)
+      console.error(`${finished} rooms, ${failed} failed so far`);
+    if (transcript) for (const line of report.transcript) console.error(line);
+    if (report.violation === null) continue;
+    failed += 1;
+    console.error(`seed ${report.seed}: ${report.violation.invariant}: ${report.violation.reason}`);
+  }
+  // The stack traces of failures refer to the bundle.
+  if (failed === 0) remove();
+  const seconds = (performance.now() - startedMs) / 1000;
+  const { user, system } = process.cpuUsage(cpuAtStart);
+  const cpuMs = (user + system) / 1000;
+  console.error(
+    `${seeds} rooms, ${failed} failed; ${(virtualMs / 1000).toFixed(0)} s of virtual time in ${seconds.toFixed(1)} s, ` +
+      `${(virtualMs / cpuMs).toFixed(0)} times real time on one core`,
+  );
+  return failed === 0;
+}
+
+function checkRoomMutants(
+  { mutants: names, seeds = Number.POSITIVE_INFINITY, tabs, steps, workers }: Options,
+  command: Command,
+): Promise<boolean> {
+  const selected = typeof names === 'string' ? selectMutants(roomMutants, names, command) : roomMutants;
+  const mutants = selected.map((mutant) => ({ ...mutant, maxSeeds: Math.min(seeds, mutant.maxSeeds) }));
+  const simulation = { sourceFolder: 'client/src', entry, createTask: () => ({ tabs, steps }) };
+  return checkMutants(mutants, simulation, { workers, json: false });
+}

@@ -1,0 +1,348 @@
+import type { BaseMutant } from './mutant.js';
+
+/** The mutants of the room, the room document and the mesh, which the room fuzzer must detect. */
+export const roomMutants: readonly BaseMutant[] = [
+  {
+    name: 'students-control-the-run',
+    description: 'A student controls the run only if students have full permissions.',
+    edits: [
+      {
+        file: 'room/document/permissions',
+        find: "getRoomRole(version, node) !== 'student' || version.document.studentPermissions === 'everything'",
+        replace: "version.document.studentPermissions !== 'nothing'",
+      },
+    ],
+    maxSeeds: 50,
+    foundBy: ['rights', 'no-unauthorised-crash'],
+  },
+  {
+    name: 'co-hosts-appoint',
+    description: 'Only the host appoints co-hosts.',
+    edits: [{ file: 'room/document/permissions', find: "appoint: 'host'", replace: "appoint: 'co-host'" }],
+    maxSeeds: 200,
+    foundBy: ['rights'],
+  },
+  {
+    name: 'own-node-always',
+    description: 'Students without permissions cannot crash even their own node.',
+    edits: [
+      {
+        file: 'room/document/permissions',
+        find: "return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;",
+        replace: 'return null;',
+      },
+    ],
+    maxSeeds: 50,
+    foundBy: ['rights', 'no-unauthorised-crash'],
+  },
+  {
+    name: 'own-node-never',
+    description: 'Students can crash their own node unless the host has removed all their permissions.',
+    edits: [
+      {
+        file: 'room/document/permissions',
+        find: "return version.document.studentPermissions === 'nothing' ? 'not-allowed' : null;",
+        replace: "return 'not-allowed';",
+      },
+    ],
+    maxSeeds: 50,
+    foundBy: ['rights'],
+  },
+  {
+    name: 'skip-command-permission-check',
+    description: "The tab that executes a remote command checks the sender's permission again.",
+    edits: [
+      {
+        file: 'room/remote-commands/remote-commands',
+        find: 'const refusal = this.#refusal(from, self, action);',
+        replace: 'const refusal = this.#refusal(self, self, action);',
+      },
+    ],
+    maxSeeds: 200,
+    foundBy: ['no-unauthorised-crash', 'rights'],
+  },
+  {
+    name: 'sign-without-permission-check',
+    description: "A tab that signs a change for another tab checks that tab's permission.",
+    edits: [
+      {
+        file: 'room/document/shared-document',
+        find: 'checkDocumentChangePermission(base, by, change) ?? checkDocumentChangePermission(base, self, change)',
+        replace: 'checkDocumentChangePermission(base, self, change)',
+      },
+    ],
+    maxSeeds: 200,
+    foundBy: ['rights'],
+  },
+  {
+    name: 'accept-without-signature',
+    description: 'A room document takes effect only after its signatures are verified.',
+    edits: [
+      { file: 'room/document/shared-document', find: 'if (isValid) {', replace: 'if (isValid || true) {' },
+    ],
+    maxSeeds: 200,
+    foundBy: ['rights', 'monotonic-version'],
+  },
+  {
+    name: 'take-older-versions',
+    description: 'A room document that is older than the current one is ignored.',
+    edits: [
+      {
+        file: 'room/document/shared-document',
+        find: 'if (this.#version === null || compareDocumentVersions(version, this.#version) > 0)',
+        replace: 'if (this.#version !== version)',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['monotonic-version', 'one-document'],
+  },
+  {
+    name: 'forget-conflicting-changes',
+    description: 'A change that a concurrent change has overwritten is applied again.',
+    edits: [
+      {
+        file: 'room/document/shared-document',
+        find: 'if (!isOwn) this.#reapplyLostChanges(before, version);',
+        replace: ';',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['nothing-lost'],
+  },
+  {
+    name: 'newest-number-wins',
+    description: 'All tabs choose the same one of two documents with equal version numbers.',
+    edits: [
+      {
+        file: 'room/document/signed',
+        find: 'compareIds(a.signer, b.signer) || a.document.changedAtMs - b.document.changedAtMs || compareIds(a.digest, b.digest)',
+        replace: '0',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['one-document'],
+  },
+  {
+    name: 'no-document-broadcast',
+    description: 'A new room document is broadcast to all tabs.',
+    edits: [
+      {
+        file: 'room/room',
+        find: "if (mustBroadcast) this.#controlPlane.broadcast({ type: 'document', document: version.signed });",
+        replace: ';',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['one-document', 'rights', 'requests-complete'],
+  },
+  {
+    name: 'no-anti-entropy',
+    description: 'Anti-entropy with a neighbour recovers lost room broadcasts.',
+    edits: [
+      {
+        file: 'room/control-plane/anti-entropy',
+        find: 'if (own.document !== theirs.document || own.tabs !== theirs.tabs) this.sendState(from, true);',
+        replace: ';',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['one-document', 'roster-converges'],
+  },
+  {
+    name: 'greet-without-document',
+    description: 'The room document is sent on every new link.',
+    edits: [
+      {
+        file: 'room/room',
+        find: 'const document = this.#document.version?.signed ?? null; this.#controlPlane.send',
+        replace: 'const document = null; this.#controlPlane.send',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['one-document', 'rights'],
+  },
+  {
+    name: 'never-resume-signaling',
+    description: 'A tab that cannot reach the host reconnects to the signaling server.',
+    edits: [
+      {
+        file: 'room/tabs/signaling-policy',
+        find: 'isStopped && nowMs - this.#lastWithHostAtMs < signalingReconnectDelayMs',
+        replace: 'isStopped',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['one-document', 'roster-converges', 'all-linked'],
+  },
+  {
+    name: 'trust-stale-member-list',
+    description: "The server's member list is discarded when the connection to the server is lost.",
+    edits: [{ file: 'room/tabs/room-links', find: 'this.#members = [];', replace: ';' }],
+    maxSeeds: 500,
+    foundBy: ['one-document', 'roster-converges', 'all-linked'],
+  },
+  {
+    name: 'wait-for-lost-links',
+    description: 'A remote command fails when its link closes.',
+    edits: [
+      {
+        file: 'room/remote-commands/pending-commands',
+        find: "if (to === peer) settle(unreachable('its link is down'));",
+        replace: ';',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['requests-complete'],
+  },
+  {
+    name: 'no-command-timeout',
+    description: 'A remote command without a response times out.',
+    edits: [
+      {
+        file: 'room/remote-commands/pending-commands',
+        find: 'const cancel = runsInClusterTime(command)',
+        replace: 'const cancel = runsInClusterTime(command) || command !== null',
+      },
+    ],
+    maxSeeds: 1000,
+    foundBy: ['requests-complete'],
+  },
+  {
+    name: 'wait-for-a-link',
+    description: 'A remote command times out if the link that it needs does not open.',
+    edits: [
+      {
+        file: 'room/tabs/room-links',
+        find: 'const cancel = this.#context.scheduler.after(linkTimeoutMs,',
+        replace: 'const cancel = this.#context.scheduler.after(Number.MAX_SAFE_INTEGER,',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['requests-complete'],
+  },
+  {
+    name: 'dead-tabs-count-as-here',
+    description: 'A tab that has no link and is not listed by the server counts as gone.',
+    edits: [
+      {
+        file: 'room/tabs/room-links',
+        find: '...this.#members.map(({ nodeId }) => nodeId)',
+        replace: '...this.#joinOrder',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['roster-converges', 'one-document'],
+  },
+  {
+    name: 'own-record-overwritten',
+    description:
+      'After a reload, a tab publishes its record with a higher stamp than any that others have received.',
+    edits: [
+      {
+        file: 'room/tabs/presence',
+        find: 'if (own !== undefined && tab.stamp > own.stamp) this.write({}, tab.stamp);',
+        replace: ';',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['roster-converges', 'unique-nodes'],
+  },
+  {
+    name: 'accept-removed-tabs',
+    description: 'Messages from a removed tab are ignored.',
+    edits: [
+      {
+        file: 'room/room',
+        find: 'if (this.#isRemoved(from)) return this.#notifyRemoved(from, message); switch',
+        replace: 'switch',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['no-unauthorised-crash', 'rights', 'roster-converges'],
+  },
+  {
+    name: 'no-second-try',
+    description: 'A requested link is retried after it closes.',
+    edits: [
+      {
+        file: 'net/mesh/peer-connector',
+        find: 'if (this.#owners.size > 0) this.#backOff(); if (attempt.upAtMs',
+        replace: 'if (attempt.upAtMs',
+      },
+    ],
+    maxSeeds: 300,
+    foundBy: ['all-linked', 'roster-converges', 'one-document'],
+  },
+  {
+    name: 'no-deadline-for-links',
+    description: 'A connection attempt that does not succeed times out.',
+    edits: [
+      {
+        file: 'net/mesh/peer-connector',
+        find: 'cancelDeadline: scheduler.after(CONNECTION_SETUP_TIMEOUT_MS, fail),',
+        replace: 'cancelDeadline: scheduler.after(Number.MAX_SAFE_INTEGER, fail),',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['all-linked', 'roster-converges', 'one-document'],
+  },
+  {
+    name: 'no-signals-by-tabs',
+    description: 'Tabs forward signaling messages when the server cannot.',
+    edits: [
+      {
+        file: 'net/mesh/mesh',
+        find: "if (this.#presence === 'awake') this.#forwarder.send(to, generation, data, startsAttempt(data));",
+        replace: ';',
+      },
+    ],
+    maxSeeds: 2000,
+    foundBy: ['all-linked', 'roster-converges', 'one-document'],
+  },
+  {
+    name: 'removed-tabs-count-as-here',
+    description: "A removed tab is not present, regardless of links and the server's member list.",
+    edits: [
+      {
+        file: 'room/tabs/room-links',
+        find: 'new Set<NodeId>([...nodes].filter((node) => !isRemoved(node)))',
+        replace: 'new Set<NodeId>(nodes)',
+      },
+    ],
+    maxSeeds: 500,
+    foundBy: ['roster-converges'],
+  },
+  {
+    name: 'ended-room-continues',
+    description: 'A document that ends the room takes precedence over every other version.',
+    edits: [
+      {
+        file: 'room/document/signed',
+        find: 'Number(a.document.ended) - Number(b.document.ended) ||',
+        replace: '',
+      },
+    ],
+    maxSeeds: 3000,
+    foundBy: ['one-document', 'monotonic-version'],
+  },
+  {
+    name: 'dismissed-co-hosts-sign-on',
+    description: 'A newer charter takes precedence over any document signed under an older one.',
+    edits: [{ file: 'room/document/signed', find: 'a.charter.version - b.charter.version ||', replace: '' }],
+    maxSeeds: 3000,
+    foundBy: ['one-document', 'rights', 'monotonic-version'],
+  },
+  {
+    name: 'replaced-page-keeps-running',
+    description: 'A page stops its node worker when another page takes over its node.',
+    edits: [
+      {
+        file: 'room/room',
+        find: "this.nodeHandle?.crash('another tab has taken over this node');",
+        replace: ';',
+      },
+    ],
+    maxSeeds: 1000,
+    foundBy: ['unique-nodes'],
+  },
+];
