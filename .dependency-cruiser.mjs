@@ -31,6 +31,7 @@ const layers = {
     ['model'],
     ['ui'],
     ['strings'],
+    ['stores'],
     ['protocols'],
     ['screens'],
     ['features'],

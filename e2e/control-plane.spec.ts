@@ -1,5 +1,4 @@
 import { expect, type Page } from '@playwright/test';
-import { createSigner } from '../client/src/app/live/signatures.js';
 import { createObserverIdentity } from '../client/src/node/index.js';
 import { createRoomDocument, type RoomDocument } from '../client/src/room/document/document.js';
 import {
@@ -7,6 +6,7 @@ import {
   type Signer,
   signFirstDocumentVersion,
 } from '../client/src/room/document/signed.js';
+import { createSigner } from '../client/src/room/signatures.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
 import {

@@ -32,7 +32,7 @@ async function hideAll(page: Page): Promise<void> {
     for (const word of words) await sim.waitFor(sim.host.quorate.hideWord(word));
   }, userTexts);
   await page.waitForFunction(
-    (count) => window.dev.room.value?.hiddenWords.length === count,
+    (count) => window.dev.room.info.value?.hiddenWords.length === count,
     userTexts.length,
   );
 }

@@ -5,12 +5,12 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page, test } from '@playwright/test';
 import { build, preview } from 'vite';
-import type { SimulatedApp } from '../../client/src/app/live/simulated-app.js';
+import type { SimulatedConnection } from '../../client/src/app/dev/simulated-connection.js';
 import { repositoryRoot } from './root.js';
 
 declare global {
   interface Window {
-    readonly dev: SimulatedApp;
+    readonly dev: SimulatedConnection;
   }
 }
 

@@ -1,19 +1,19 @@
-import type { LinkPath, RoomInfo, TabInfo } from './types.js';
+import type { LinkPath, NodeInfo, RoomInfo } from './types.js';
 
 /** Returns true if the link state means that the link is up and the peer is responding. */
-export function isWorkingLinkState(link: TabInfo['link'] | undefined): link is LinkPath {
+export function isWorkingLinkState(link: NodeInfo['link'] | undefined): link is LinkPath {
   return link === 'direct' || link === 'turn' || link === 'relayed';
 }
 
 /**
  * Returns true if messages from this tab can reach the given tab, either over a link or through other tabs.
  */
-export function isTabReachable({ link }: TabInfo): boolean {
+export function isTabReachable({ link }: NodeInfo): boolean {
   return link === 'self' || link === 'indirect' || isWorkingLinkState(link);
 }
 
 /** Returns the path (direct, TURN or relayed) between two linked tabs, as reported by either of them. */
-export function getLinkPathBetween(a: TabInfo | undefined, b: TabInfo | undefined): LinkPath {
+export function getLinkPathBetween(a: NodeInfo | undefined, b: NodeInfo | undefined): LinkPath {
   const route =
     a?.indirectLinks?.find(({ to }) => to === b?.id) ?? b?.indirectLinks?.find(({ to }) => to === a?.id);
   // A tab that has gone cannot update its record, so ignore the paths that it last reported.
@@ -21,7 +21,7 @@ export function getLinkPathBetween(a: TabInfo | undefined, b: TabInfo | undefine
 }
 
 /** Returns true if any two of these tabs are linked through the signaling server's relay. */
-export function usesRelay(tabs: readonly TabInfo[]): boolean {
+export function usesRelay(tabs: readonly NodeInfo[]): boolean {
   return tabs.some(
     ({ presence, indirectLinks }) => presence === 'here' && indirectLinks?.some(({ by }) => by === 'relayed'),
   );

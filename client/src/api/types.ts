@@ -100,18 +100,16 @@ export type TraceScope = 'nothing' | 'own' | 'run';
 export type LinkPath = 'direct' | 'turn' | 'relayed';
 
 /**
- * What the local tab knows about one tab in the room. Its presence is `left` if the user pressed Leave, and
- * `crashed` if the tab was simply closed.
+ * One node of a cluster, with the real or simulated tab that runs it. Its presence is `left` if the user
+ * pressed Leave, and `crashed` if the tab was simply closed.
  */
-export type TabInfo = {
+export type NodeInfo = {
   readonly id: string;
   /** The display name, unique within the room. A second Ada becomes "Ada (2)". */
   readonly name: string;
   /** The name without the numeric suffix. Present only if a suffix was added. */
   readonly chosenName?: string;
   readonly self: boolean;
-  readonly host: boolean;
-  readonly coHost: boolean;
   readonly watching: boolean;
   /**
    * The state of the local tab's connection to this tab. A working connection is named after its path, such
@@ -122,13 +120,22 @@ export type TabInfo = {
   readonly presence: 'here' | 'crashed' | 'left';
   /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
   readonly nodeState: 'idle' | 'running' | 'crashed';
+  /** The tab's links that go through a TURN server or the relay. */
+  readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
+  /** Absent if the node does not run in a browser tab of its own. */
+  readonly browser?: string;
+  readonly roundTripMs?: number | null;
+};
+
+/** What the local tab knows about one tab in the room. */
+export type TabInfo = NodeInfo & {
+  readonly host: boolean;
+  readonly coHost: boolean;
   readonly hidden: boolean;
   readonly browser: string;
   readonly roundTripMs: number | null;
   /** The ids of the tabs to which the tab described here has a link. Absent until it has reported them. */
   readonly links?: readonly string[];
-  /** The tab's links that go through a TURN server or the relay. */
-  readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
 };
 
 /**
@@ -394,6 +401,9 @@ export type ClusterStatus = {
  */
 export type Fault = FaultInput | ByzantineFaultInput;
 
+/** An active fault and the number of messages that it has affected. */
+export type ActiveFault = FaultWithId & { readonly touched: number };
+
 /**
  * A request to advance a paused run by one step:
  * - `deliver`, `lose`: deliver or drop one message that is pending at `node`.
@@ -569,14 +579,35 @@ export interface MembersApi {
 /** The value that was chosen, and the node that proposed it. */
 export type ChosenValue = { readonly value: Json; readonly by: string };
 
-/**
- * The type of `window.quorate`. Queries are synchronous; actions return a promise that rejects with a
- * `QuorateError`.
- */
-export interface QuorateApi {
-  nodeId(): string;
-  room(): RoomInfo;
+/** Sends requests to the cluster through one node, and returns their results. */
+export interface ClientApi {
   status(): ClusterStatus;
+  /** Submits a command to the cluster that this tab belongs to, even if the tab is displaying another one. */
+  submit(command: Command): Promise<CommandResult>;
+  /**
+   * Opens this tab's client session in advance. Opening a session needs a quorum, so without this call a
+   * first command could not reach the log while the quorum is lost.
+   */
+  openSession(): Promise<void>;
+  /**
+   * Calls `onChange` once when the value at `path`, or its list of children, changes. Resolves to the current
+   * contents.
+   */
+  watch(path: string, onChange: (event: WatchEvent) => void, options?: WatchOptions): Promise<CommandResult>;
+  /**
+   * Broadcasts a value to every node, if the run uses a broadcast protocol. Resolves to the broadcast's id
+   * once this tab's node has accepted it. Each delivery appears as a `delivery` trace event.
+   */
+  broadcast(value: Json): Promise<BroadcastId>;
+  /**
+   * Proposes a value, if the run uses a single-value consensus protocol. Resolves to the value that was
+   * chosen.
+   */
+  propose(value: Json): Promise<ChosenValue>;
+}
+
+/** Starts and stops runs, changes their speed and membership, and injects faults. */
+export interface RunControlApi {
   /** Starts a protocol and resolves to the id of the new run. */
   start(options: StartOptions): Promise<string>;
   /**
@@ -597,33 +628,48 @@ export interface QuorateApi {
    * a description of the recovered log once the surviving nodes are voters. Requires `canControl`.
    */
   unsafeRecovery(run?: string): Promise<UnsafeRecoveryResult>;
-  /** Submits a command to the cluster that this tab belongs to, even if the tab is displaying another one. */
-  submit(command: Command): Promise<CommandResult>;
+  readonly faults: FaultsApi;
+  readonly byzantine: ByzantineApi;
+  /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
+  crash(node?: string): Promise<void>;
+  restart(node?: string): Promise<void>;
   /**
-   * Opens this tab's client session in advance. Opening a session needs a quorum, so without this call a
-   * first command could not reach the log while the quorum is lost.
+   * Shows everyone in the room that a node is Byzantine, until the run ends. Allowed for the host, co-hosts
+   * and the node's own tab.
    */
-  openSession(): Promise<void>;
+  reveal(node: string, run?: string): Promise<void>;
+  /**
+   * Removes all faults and breakpoints from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
+   */
+  clearFaults(run?: string): Promise<void>;
+  /**
+   * Sets how fast the cluster runs: 1 is real time, and 1/40 is forty times slower. A value above 1 is read
+   * as a slowdown factor, so 40 also means 1/40.
+   */
+  readonly pace: { set(pace: number, run?: string): Promise<void> };
+  /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
+  pause(run?: string, reason?: PauseReason): Promise<void>;
+  resume(run?: string): Promise<void>;
+  /**
+   * Advances a paused run by one step, such as delivering a message or firing a timer, and resolves once it
+   * has happened. A request to run until a vote or commit resolves as soon as the run resumes. Requires
+   * `canControl`.
+   */
+  step(next: ManualStepRequest, run?: string): Promise<void>;
+}
+
+/**
+ * The type of `window.quorate`. Queries are synchronous; actions return a promise that rejects with a
+ * `QuorateError`.
+ */
+export interface QuorateApi extends ClientApi, RunControlApi {
+  nodeId(): string;
+  room(): RoomInfo;
   /**
    * Makes another tab's node submit a command, and resolves once that node has the result. The result appears
    * only in the trace. Host and co-hosts only.
    */
   submitAt(node: string, command: Command, run?: string): Promise<void>;
-  /**
-   * Calls `onChange` once when the value at `path`, or its list of children, changes. Resolves to the current
-   * contents.
-   */
-  watch(path: string, onChange: (event: WatchEvent) => void, options?: WatchOptions): Promise<CommandResult>;
-  /**
-   * Broadcasts a value to every node, if the run uses a broadcast protocol. Resolves to the broadcast's id
-   * once this tab's node has accepted it. Each delivery appears as a `delivery` trace event.
-   */
-  broadcast(value: Json): Promise<BroadcastId>;
-  /**
-   * Proposes a value, if the run uses a single-value consensus protocol. Resolves to the value that was
-   * chosen.
-   */
-  propose(value: Json): Promise<ChosenValue>;
   history(): readonly OperationHistoryEvent[];
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
@@ -648,9 +694,7 @@ export interface QuorateApi {
    * defaults to `server`.
    */
   inputs(instance?: string): Promise<InputRecording>;
-  readonly faults: FaultsApi;
   readonly breakpoints: BreakpointsApi;
-  readonly byzantine: ByzantineApi;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
   readonly polls: PollsApi;
@@ -664,26 +708,6 @@ export interface QuorateApi {
   showWord(word: string): Promise<void>;
   /** Ends the room permanently, so that tabs cannot reopen it from their stored state. Host only. */
   endRoom(): Promise<void>;
-  /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
-  crash(node?: string): Promise<void>;
-  restart(node?: string): Promise<void>;
-  /**
-   * Shows everyone in the room that a node is Byzantine, until the run ends. Allowed for the host, co-hosts
-   * and the node's own tab.
-   */
-  reveal(node: string, run?: string): Promise<void>;
-  /**
-   * Removes all faults and breakpoints from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
-   */
-  clearFaults(run?: string): Promise<void>;
-  /**
-   * Sets how fast the cluster runs: 1 is real time, and 1/40 is forty times slower. A value above 1 is read
-   * as a slowdown factor, so 40 also means 1/40.
-   */
-  readonly pace: { set(pace: number, run?: string): Promise<void> };
-  /** Pauses a run. Every screen displays `reason` as the cause of the pause. */
-  pause(run?: string, reason?: PauseReason): Promise<void>;
-  resume(run?: string): Promise<void>;
   /**
    * Disconnects every tab from the signaling server, to show that the cluster runs without it. Requires
    * permission to control the cluster (`canControl`).
@@ -691,10 +715,4 @@ export interface QuorateApi {
   stopSignaling(): Promise<void>;
   /** Reconnects every tab to the signaling server. Requires `canControl`. */
   resumeSignaling(): Promise<void>;
-  /**
-   * Advances a paused run by one step, such as delivering a message or firing a timer, and resolves once it
-   * has happened. A request to run until a vote or commit resolves as soon as the run resumes. Requires
-   * `canControl`.
-   */
-  step(next: ManualStepRequest, run?: string): Promise<void>;
 }

@@ -1,12 +1,15 @@
 import { useEffect } from 'preact/hooks';
 import { usesRelay } from '../api/link-path.js';
-import type { App, AppError } from '../screens/app.js';
+import { isPollFullScreen, isPollOwner, isResolvingPoll } from '../features/polls/poll-state.js';
+import { useChallenge } from '../lessons/challenges/session/context.js';
 import { HomePage } from '../screens/home/HomePage.js';
 import { Lobby } from '../screens/lobby/Lobby.js';
 import { NodeFailureNotice } from '../screens/parts/NodeFailureNotice.js';
 import { ReopenedRoomPrompt } from '../screens/parts/ReopenedRoomPrompt.js';
 import { PreferenceButtons, TopBar } from '../screens/parts/TopBar.js';
-import { type Screen, ScreenProvider, useScreen } from '../screens/screen.js';
+import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
+import { useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
 import { formatDateTime, language, strings } from '../strings/index.js';
 import { Button } from '../ui/Button.js';
 import { keepScreenAwake } from '../ui/keep-awake.js';
@@ -15,36 +18,32 @@ import { Overlay } from '../ui/Overlay.js';
 import { loadRunScreens, RunScreen } from './RunScreen.js';
 
 /** The root component of the application. */
-export function Root(props: { readonly screen: Screen }) {
-  const { screen } = props;
-  const isWrongHost = screen.app.room.value?.hostMismatch ?? false;
-  const isRoom = screen.app.page.value === 'room' && !isWrongHost;
-  const isChallenge = screen.app.playground?.challenge?.value != null;
-  const shown = isChallenge
-    ? 'challenge'
-    : isRoom
-      ? screen.view.value
-      : isWrongHost
-        ? 'error'
-        : screen.app.page.value;
+export function Root() {
+  const room = useRoom();
+  const navigation = useNavigation();
+  const page = usePage();
+  const isWrongHost = getRoomInfo(room)?.hostMismatch ?? false;
+  const isRoom = page === 'room' && !isWrongHost;
+  const isChallenge = useChallenge()?.state.value != null;
+  const shown = isChallenge ? 'challenge' : isRoom ? navigation.view.value : isWrongHost ? 'error' : page;
   useEffect(() => {
     document.documentElement.dataset['screen'] = shown;
   }, [shown]);
   useEffect(() => {
     if (!isRoom) return;
-    loadRunScreens(screen.app.room);
+    loadRunScreens(room);
     void keepScreenAwake();
   }, [isRoom]);
-  const isJoining = screen.app.page.value === 'joining';
+  const isJoining = page === 'joining';
   useEffect(() => {
     if (!isJoining) loadFonts();
   }, [isJoining]);
-  const isProjector = screen.isProjector && isRoom;
+  const isProjector = navigation.isProjector && isRoom;
   useEffect(() => {
     document.documentElement.classList.toggle('projected', isProjector);
   }, [isProjector]);
   return (
-    <ScreenProvider value={screen}>
+    <>
       {isRoom ? (
         !isProjector && !isChallenge && <TopBar />
       ) : (
@@ -55,23 +54,26 @@ export function Root(props: { readonly screen: Screen }) {
           <PreferenceButtons />
         </header>
       )}
-      <NoticeLine app={screen.app} />
+      <NoticeLine />
       {isRoom && <RunScreen view="notices" />}
       {isProjector && <RunScreen view="replays" />}
-      {isRoom && <SignalingNotice app={screen.app} />}
+      {isRoom && <SignalingNotice />}
       {isRoom && <ReopenedRoomPrompt />}
       {isRoom && <NodeFailureNotice />}
-      {isWrongHost && screen.app.page.value === 'room' ? <WrongHostPage /> : <Page app={screen.app} />}
-      {isRoom && screen.poll.value?.phase === 'closed' && screen.isPollOwner && (
-        <RunScreen view="poll-resolver" />
-      )}
+      {isWrongHost && page === 'room' ? <WrongHostPage /> : <Page />}
+      {isRoom && isResolvingPoll(room) && <RunScreen view="poll-resolver" />}
       <Overlay />
-    </ScreenProvider>
+    </>
   );
 }
 
-function NoticeLine(props: { readonly app: App }) {
-  const notice = props.app.notice.value;
+/** Returns how far this tab is with joining a room. A standalone page has nothing to join. */
+function usePage(): RoomConnection['page']['value'] {
+  return useConnection()?.page.value ?? 'room';
+}
+
+function NoticeLine() {
+  const notice = useConnection()?.notice.value ?? null;
   if (notice === null) return null;
   return (
     <p class="error notice" role="alert">
@@ -80,20 +82,23 @@ function NoticeLine(props: { readonly app: App }) {
   );
 }
 
-function SignalingNotice(props: { readonly app: App }) {
-  const room = props.app.room.value;
-  if (room?.signalingEnabled !== false) return null;
+function SignalingNotice() {
+  const room = useRoom();
+  const info = getRoomInfo(room);
+  if (info?.signalingEnabled !== false) return null;
   return (
     <p class="notice info" role="status">
-      {strings.value.signaling[usesRelay(room.tabs) ? 'stillRelays' : 'stopped']}
+      {strings.value.signaling[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}
     </p>
   );
 }
 
-function Page(props: { readonly app: App }) {
-  const screen = useScreen();
-  const view = screen.view.value;
-  switch (props.app.page.value) {
+function Page() {
+  const room = useRoom();
+  const navigation = useNavigation();
+  const view = navigation.view.value;
+  const challenge = useChallenge();
+  switch (usePage()) {
     case 'home':
       return <HomePage />;
     case 'joining':
@@ -101,13 +106,13 @@ function Page(props: { readonly app: App }) {
     case 'error':
       return <ProblemPage />;
     case 'room':
-      if (screen.app.playground?.challenge?.value != null) return <RunScreen view="challenge" />;
-      if (screen.isPollFullScreen) return <RunScreen view="poll" />;
-      if (screen.isProjector) return <RunScreen view="projector" />;
+      if (challenge?.state.value != null) return <RunScreen view="challenge" />;
+      if (isPollFullScreen({ room, navigation })) return <RunScreen view="poll" />;
+      if (navigation.isProjector) return <RunScreen view="projector" />;
       if (view !== 'lobby') return <RunScreen view={view} />;
       return (
         <>
-          {screen.isPollOwner && <RunScreen view="poll-bar" />}
+          {isPollOwner(room) && <RunScreen view="poll-bar" />}
           <Lobby />
         </>
       );
@@ -119,17 +124,19 @@ function Page(props: { readonly app: App }) {
  * invitation link.
  */
 function WrongHostPage() {
-  const screen = useScreen();
+  const room = useRoom();
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.control;
   return (
     <main class="home">
       <h1>{text.hostMismatch}</h1>
       <p class="intro" role="alert">
-        {text.hostMismatchText(screen.app.room.value?.code ?? '')}
+        {text.hostMismatchText(getRoomInfo(room)?.code ?? '')}
       </p>
       <p class="muted">{text.hostMismatchAdvice}</p>
       <div>
-        <Button kind="main" onClick={() => screen.act(() => screen.app.leave())}>
+        <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).leave())}>
           {strings.value.bar.leave}
         </Button>
       </div>
@@ -138,26 +145,28 @@ function WrongHostPage() {
 }
 
 function Joining() {
-  const screen = useScreen();
-  const { app } = screen;
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.joining;
   return (
     <main class="home">
       <h1>{text.title}</h1>
       <p class="intro" role="status">
-        {app.progress.value ?? strings.value.home.working}
+        {requireConnection(connection).progress.value ?? strings.value.home.working}
       </p>
       <div>
-        <Button onClick={() => screen.act(() => app.leave())}>{text.leave}</Button>
+        <Button onClick={() => commands.act(() => requireConnection(connection).leave())}>
+          {text.leave}
+        </Button>
       </div>
     </main>
   );
 }
 
 function ProblemPage() {
-  const { app } = useScreen();
+  const connection = useConnection();
   const text = strings.value;
-  const problem = app.problem.value;
+  const problem = requireConnection(connection).problem.value;
   // The URL still holds the room code, so the home page can offer it for correction.
   const asked = problem?.code === 'unknown-room' ? new URLSearchParams(location.search).get('room') : null;
   // An ended room cannot be rejoined, so offer to open a new one under the name in the URL.
@@ -201,7 +210,7 @@ function ProblemPage() {
  * Returns the heading of the error page. If the host ended the room or removed this tab, the heading does not
  * call that a failure.
  */
-function headingOf({ code }: AppError): string {
+function headingOf({ code }: RoomError): string {
   const text = strings.value.problem;
   return code === 'ended' || code === 'removed' ? text.closedTitles[code] : text.title;
 }
@@ -210,7 +219,7 @@ function headingOf({ code }: AppError): string {
  * Shows the detail that suits an error, such as the time at which the room ended or the room code that was
  * not found.
  */
-function ProblemDetail(props: { readonly problem: AppError; readonly asked: string | null }) {
+function ProblemDetail(props: { readonly problem: RoomError; readonly asked: string | null }) {
   const text = strings.value;
   const { problem, asked } = props;
   if (problem.atMs !== undefined && problem.atMs !== null)

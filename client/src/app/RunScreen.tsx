@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import type { App } from '../screens/app.js';
+import type { RoomSignals } from '../room/index.js';
+import { loadedReducers } from '../stores/view-store.js';
 import { strings } from '../strings/index.js';
 import { preloadLanguages } from '../ui/text/language.js';
-import { loadedReducers } from './screens.js';
 
 const loaded = signal<typeof import('./run-screens.js') | 'missing' | null>(null);
 
@@ -16,10 +16,10 @@ const runScreens = () => import('./run-screens.js');
  * Loads the lazy chunk with the components that `RunScreen` renders. Call it as soon as a tab joins a room,
  * because the server may be offline by the time they are needed.
  */
-export function loadRunScreens(room: App['room']): void {
+export function loadRunScreens(room: RoomSignals | null): void {
   runScreens().then(
     (screens) => {
-      screens.enableRedaction(room);
+      if (room !== null) screens.enableRedaction(() => room.info.value?.hiddenWords);
       loadedReducers.value = screens.reducers;
       loaded.value = screens;
       preloadRemainingChunks();

@@ -1,5 +1,5 @@
-import { mountNetworkCheck } from './index.js';
-import { openNetworkCheck } from './live/check-app.js';
+import { mountNetworkCheck } from '../features/network-check/views/mount.js';
+import { openNetworkCheck } from './open-network-check.js';
 
 const place = document.getElementById('app');
 if (place === null) throw new Error('the page has no #app element');

@@ -1,7 +1,7 @@
 import { type SimulatedRoom, simulatedRoomCode } from '../cluster/simulated-room/simulated-room.js';
-import { mountApp } from './index.js';
-import { SimulatedApp } from './live/simulated-app.js';
-import { uiFixtures } from './live/ui-fixtures.js';
+import { SimulatedConnection } from './dev/simulated-connection.js';
+import { uiFixtures } from './dev/ui-fixtures.js';
+import { mountRoomPage } from './mount.js';
 
 /*
  * Entry point of dev.html, which shows the UI over a simulated room for development. URL parameters:
@@ -10,7 +10,7 @@ import { uiFixtures } from './live/ui-fixtures.js';
  * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room.
  * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
  *   commands per second.
- * - `fixture=two-leaders` runs a fixture from live/ui-fixtures.ts and pauses. With `late=1`, this tab joins
+ * - `fixture=two-leaders` runs a fixture from dev/ui-fixtures.ts and pauses. With `late=1`, this tab joins
  *   afterwards.
  *
  * Scripts can control any tab, for example with `dev.sim.tab(3).quorate` or `dev.sim.tab(3).close()`.
@@ -20,28 +20,28 @@ const number = (name: string, otherwise: number): number => Number(query.get(nam
 const tabs = number('tabs', 5);
 const maxVoters = 9;
 
-const app = new SimulatedApp(tabs, number('tab', 2));
+const dev = new SimulatedConnection(tabs, number('tab', 2));
 const place = document.getElementById('app');
 if (place === null) throw new Error('the page has no #app element');
-mountApp(app, place);
-Object.assign(window, { quorate: app.quorate, dev: app, uiFixtures: Object.keys(uiFixtures) });
+mountRoomPage({ cluster: dev.cluster, room: dev.room, connection: dev }, place);
+Object.assign(window, { quorate: dev.quorate, dev, uiFixtures: Object.keys(uiFixtures) });
 
 async function enter(): Promise<void> {
   const page = query.get('page');
   if (page === 'home') return;
-  if (page === 'error') return app.join('amber-fox-17', 'Ada');
-  if (query.get('watch') === '1') await app.watch(simulatedRoomCode);
-  else if (query.get('host') === '0') await app.join(simulatedRoomCode, '민지 Minji');
-  else await app.host('Ada');
+  if (page === 'error') return dev.join('amber-fox-17', 'Ada');
+  if (query.get('watch') === '1') await dev.watch(simulatedRoomCode);
+  else if (query.get('host') === '0') await dev.join(simulatedRoomCode, '민지 Minji');
+  else await dev.host('Ada');
   if (page === 'lobby') return;
   const play = uiFixtures[query.get('fixture') ?? ''];
   if (play !== undefined) {
-    await (query.get('late') === '1' ? app.rejoinAfter(play) : play(app.sim));
-    const { host } = app.sim;
-    if (host.quorate.status().protocol !== null) await app.sim.waitFor(host.quorate.pause());
+    await (query.get('late') === '1' ? dev.rejoinAfter(play) : play(dev.sim));
+    const { host } = dev.sim;
+    if (host.quorate.status().protocol !== null) await dev.sim.waitFor(host.quorate.pause());
     document.body.dataset['fixture'] = 'ready';
-  } else if (query.get('protocol') === 'gossip') await gossip(app.sim);
-  else await raft(app.sim);
+  } else if (query.get('protocol') === 'gossip') await gossip(dev.sim);
+  else await raft(dev.sim);
 }
 
 /** Starts a Raft run whose log spans several terms and whose leader is the host. */

@@ -1,21 +1,23 @@
-import { mountApp } from './index.js';
-import { parseRoute } from './live/address.js';
-import { reloadOnHistoryNavigation } from './live/follow-address.js';
-import { LiveApp } from './live/live-app.js';
+import { LiveCluster } from '../cluster/live-cluster.js';
+import { parseRoute } from './connection/address.js';
+import { BrowserConnection } from './connection/browser-connection.js';
+import { reloadOnHistoryNavigation } from './connection/follow-address.js';
+import { mountRoomPage } from './mount.js';
 
-const app = new LiveApp();
-Object.assign(window, { quorate: app.quorate });
+const connection = new BrowserConnection();
+const { room } = connection;
+Object.assign(window, { quorate: room.api });
 const place = document.getElementById('app');
 if (place === null) throw new Error('the page has no #app element');
-mountApp(app, place);
-reloadOnHistoryNavigation(app);
+mountRoomPage({ cluster: new LiveCluster(room), room, connection }, place);
+reloadOnHistoryNavigation(connection, room);
 
-/** Enters the room that the URL requests. The app itself displays any error. */
+/** Enters the room that the URL requests. The page itself displays any error. */
 async function enter(): Promise<void> {
   const address = parseRoute(window.location.search);
-  if (address.page === 'host') await app.host(address.name);
-  else if (address.page === 'join') await app.join(address.room, address.name, address.key);
-  else if (address.page === 'watch') await app.watch(address.room, address.key);
+  if (address.page === 'host') await connection.host(address.name);
+  else if (address.page === 'join') await connection.join(address.room, address.name, address.key);
+  else if (address.page === 'watch') await connection.watch(address.room, address.key);
 }
 
 enter().catch((error: unknown) => console.warn(error));

@@ -1,19 +1,43 @@
+import { followGroups } from '../features/groups/group-navigation.js';
+import { PlaygroundContext, type PlaygroundState } from '../features/playground/context.js';
+import { ChallengeContext, type ChallengeControls } from '../lessons/challenges/session/context.js';
+import { createStores, type Stores, StoresProvider } from '../stores/index.js';
 import '../screens/styles/index.css';
 import { render } from 'preact';
-import type { App } from '../screens/app.js';
 import { installKeyboardShortcuts } from '../screens/keyboard-shortcuts.js';
 import { mountPage } from '../ui/mount-page.js';
 import { Root } from './Root.js';
-import { getOrCreateScreen } from './screens.js';
+import { followTraceScope } from './trace-scope.js';
 
-/** Renders an app into an element, restoring its previous UI state. Returns a function that unmounts it. */
-export function mountApp(app: App, element: Element): () => void {
-  const screen = getOrCreateScreen(app);
+/** What a page has besides its cluster. */
+export type PageContexts = { readonly playground?: PlaygroundState; readonly challenge?: ChallengeControls };
+
+/** Renders a cluster's screens into an element. Returns a function that unmounts them. */
+export function mountCluster(stores: Stores, element: Element, contexts: PageContexts = {}): () => void {
+  const { playground = null, challenge = null } = contexts;
   // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
-  const removeShortcuts = installKeyboardShortcuts(screen);
-  mountPage(<Root screen={screen} />, element);
+  const removeShortcuts = installKeyboardShortcuts(stores, challenge);
+  const stopFollowingGroups = followGroups(stores);
+  mountPage(
+    <StoresProvider stores={stores}>
+      <PlaygroundContext.Provider value={playground}>
+        <ChallengeContext.Provider value={challenge}>
+          <Root />
+        </ChallengeContext.Provider>
+      </PlaygroundContext.Provider>
+    </StoresProvider>,
+    element,
+  );
   return () => {
     removeShortcuts();
+    stopFollowingGroups();
     render(null, element);
   };
+}
+
+/** Renders the page of a tab that opens or joins a room. */
+export function mountRoomPage(sources: Stores<'cluster' | 'room' | 'connection'>, element: Element): void {
+  const stores = createStores(sources);
+  followTraceScope(stores);
+  mountCluster(stores, element);
 }

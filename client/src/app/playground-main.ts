@@ -1,27 +1,23 @@
-import { restoreLanguage, runStrings, strings } from '../strings/index.js';
-import {
-  type App,
-  mountApp,
-  mountQuiz,
-  mountRecordingViewer,
-  onFileDropped,
-  type QuizState,
-} from './index.js';
-import { ChallengeApp } from './live/challenge-app.js';
-import { Playground } from './live/playground.js';
+import { createSimulatedRoomWithNamedTab } from '../cluster/simulated-room/named-room.js';
+import { Playground } from '../features/playground/playground.js';
 import {
   defaultTabCount,
   findRemovedFeatureUsedByLink,
-  formatQuizQuery,
   initialPlaygroundState,
   isIncompatibleLink,
   parsePlaygroundHash,
-  parsePlaygroundRoute,
-  parseQuizRoute,
-} from './live/playground-url.js';
-import { createReplayProgressBar } from './live/replay-progress.js';
-import { createSimulatedRoomWithNamedTab } from './live/simulated-app.js';
-import { addVersionParam, findMismatchedVersionParam } from './live/url-version.js';
+} from '../features/playground/playground-url.js';
+import { createReplayProgressBar } from '../features/playground/replay-progress.js';
+import { addVersionParam, findMismatchedVersionParam } from '../features/playground/url-version.js';
+import { mountRecordingViewer } from '../features/recordings/mount.js';
+import { ChallengeSession } from '../lessons/challenges/session/challenge-session.js';
+import { mountQuiz } from '../lessons/quiz/views/mount.js';
+import type { QuizState } from '../lessons/quiz/views/QuizPage.js';
+import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../lessons/routes.js';
+import { createStores, type Stores } from '../stores/index.js';
+import { restoreLanguage, runStrings, strings } from '../strings/index.js';
+import { onFileDropped } from '../ui/file-drop.js';
+import { mountCluster } from './mount.js';
 
 /*
  * Entry point of the standalone page, which needs no server or other tabs. It runs the playground, challenges
@@ -35,12 +31,6 @@ const params = new URLSearchParams(location.search);
 
 async function startChallengeOrPlayground(element: Element): Promise<void> {
   handleDroppedFiles(element);
-  let unmount = (): void => element.replaceChildren();
-  const show = (app: App): void => {
-    unmount();
-    unmount = mountApp(app, element);
-    Object.assign(window, { quorate: app.quorate });
-  };
   // The user has edited the fragment, for example by pasting the complete version of a truncated link.
   addEventListener('hashchange', () => location.reload());
   const removed = findRemovedFeatureUsedByLink(location.hash);
@@ -49,15 +39,15 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
     element.before(notice(runStrings.peek().branches.removed[removed]));
   }
   const address = parsePlaygroundRoute(location.search);
-  if (!('tabs' in address)) {
-    const app = new ChallengeApp(address);
-    show(app);
-    return app.enter();
-  }
-  return startPlayground(address.tabs, show);
+  if ('tabs' in address) return startPlayground(address.tabs, element);
+  const session = new ChallengeSession(address);
+  const stores = createStores({ cluster: session.cluster, room: null, connection: null });
+  mountCluster(stores, element, { challenge: session.controls });
+  Object.assign(window, { quorate: session.api });
+  return session.enter();
 }
 
-async function startPlayground(tabs: number, show: (app: App) => void): Promise<void> {
+async function startPlayground(tabs: number, element: Element): Promise<void> {
   const shown = parsePlaygroundHash(location.hash);
   await restoreLanguage();
   if (shown === null) {
@@ -70,10 +60,19 @@ async function startPlayground(tabs: number, show: (app: App) => void): Promise<
   root?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
   const createRoom = () => createSimulatedRoomWithNamedTab('Kim', 0, tabs, true);
-  await new Playground(tabs, createRoom, show, createReplayProgressBar(document.body)).enter(
-    shown ?? initialPlaygroundState,
-    history.state,
-  );
+  let unmount = (): void => element.replaceChildren();
+  const show = (stores: Stores): void => {
+    unmount();
+    unmount = mountCluster(stores, element, { playground });
+    Object.assign(window, { quorate: stores.room?.api });
+  };
+  const playground = new Playground({
+    tabs,
+    createRoom,
+    show,
+    onProgress: createReplayProgressBar(document.body),
+  });
+  await playground.enter(shown ?? initialPlaygroundState, history.state);
 }
 
 /** Mounts the quiz. The simulator is loaded lazily while the learner reads the introduction. */
@@ -100,7 +99,7 @@ async function showRecorded(element: Element): Promise<void> {
  * does not need it.
  */
 async function recordedRuns() {
-  const { LocalRecordingLoader } = await import('./live/recorded-runs.js');
+  const { LocalRecordingLoader } = await import('../features/recordings/recording-loader.js');
   return new LocalRecordingLoader();
 }
 

@@ -1,6 +1,5 @@
 export { checkDisplayName } from './api/checks.js';
 export { Quorate } from './api/quorate.js';
-export { RecordedRunApi } from './api/recorded-quorate.js';
 export { createRoomDocument, type RoomDocument } from './document/document.js';
 export { getHostFingerprint, isValidHostFingerprint } from './document/host-key.js';
 export {
@@ -26,4 +25,5 @@ export {
 } from './remote-commands/stored-answers.js';
 export { Room } from './room.js';
 export type { PageEnvironment, PersistedRoomState } from './room-options.js';
+export { RoomSignals } from './room-signals.js';
 export { type TabRecord, TabRecordSchema } from './tabs/roster.js';

@@ -1,6 +1,13 @@
+import { canControl, isRunActive } from '../cluster/cluster.js';
+import { showGroup } from '../features/groups/group-navigation.js';
+import type { Stores } from '../stores/index.js';
+import type { ViewName } from '../stores/navigation.js';
+import { getGroups, isSpectator } from '../stores/room.js';
 import { nextLanguage, setLanguage } from '../ui/text/language.js';
 import { setTheme, theme } from '../ui/theme.js';
-import type { Screen, ViewName } from './screen.js';
+
+/** What the digits and `z` do on a challenge's page. */
+type ChallengeKeys = { playMove(move: number): Promise<void>; undo(): Promise<void> };
 
 const viewKeys: { readonly [key: string]: ViewName } = { '1': 'lobby', '2': 'cluster', '3': 'my-node' };
 
@@ -12,7 +19,12 @@ const fields = 'input:not([type="checkbox"], [type="radio"], [type="range"]), te
 const buttons = 'button, summary, [type="checkbox"], [type="radio"], [role="button"]';
 
 /** Installs the keyboard shortcuts that the `?` dialog lists. Returns a function that removes them. */
-export function installKeyboardShortcuts(screen: Screen): () => void {
+export function installKeyboardShortcuts(
+  stores: Stores<
+    'cluster' | 'room' | 'connection' | 'roster' | 'commands' | 'navigation' | 'selection' | 'timeline'
+  >,
+  challenge: ChallengeKeys | null = null,
+): () => void {
   // A click leaves the focus on its button. The next space should pause or resume the run, not press that
   // button again.
   let isClicked = false;
@@ -26,7 +38,7 @@ export function installKeyboardShortcuts(screen: Screen): () => void {
     // Except for the arrows, a held key acts once. Its repeats are suppressed only if the first press was a
     // shortcut.
     const isHeld = event.repeat && !event.key.startsWith('Arrow');
-    if (!isHeld) isHandled = handleShortcut(screen, event, isClicked);
+    if (!isHeld) isHandled = handleShortcut(stores, challenge, event, isClicked);
     // The browser would activate the focused button on each repeat of Enter.
     if (!isHandled && !(isHeld && event.key === 'Enter')) return;
     event.preventDefault();
@@ -48,49 +60,56 @@ function takesKey(focused: Element, key: string, isClicked: boolean): boolean {
  * Performs the shortcut for a key press. Returns false if the key is left to the focused element and the
  * browser.
  */
-function handleShortcut(screen: Screen, event: KeyboardEvent, isClicked: boolean): boolean {
+function handleShortcut(
+  stores: Stores<
+    'cluster' | 'room' | 'connection' | 'roster' | 'commands' | 'navigation' | 'selection' | 'timeline'
+  >,
+  challenge: ChallengeKeys | null,
+  event: KeyboardEvent,
+  isClicked: boolean,
+): boolean {
+  const { cluster, room, connection, commands, navigation, timeline } = stores;
   if (event.ctrlKey || event.metaKey || event.altKey) return false;
   const key = keyOf(event);
   const focused = document.activeElement ?? document.body;
-  const { overlay } = screen;
+  const { overlay } = navigation;
   // Close the dialog here, because the browser's own `close` event can arrive after the next key press.
   if (key === 'Escape' && overlay.value !== null) {
     overlay.value = null;
     return true;
   }
-  if (key === 'Escape' && screen.panel.value !== null && screen.view.value === 'cluster') {
-    screen.showPanel(null);
+  if (key === 'Escape' && navigation.panel.value !== null && navigation.view.value === 'cluster') {
+    navigation.showPanel(null);
     return true;
   }
   if (takesKey(focused, key, isClicked)) return false;
-  const { playground } = screen.app;
-  const isChallenge = playground?.challenge?.value != null;
-  const isRoom = screen.app.page.value === 'room' && !isChallenge;
-  const opens = key === '?' ? 'keys' : key === 'q' && isRoom && playground === null ? 'code' : null;
+  const { rewind } = cluster;
+  const isRoom = (connection?.page.value ?? 'room') === 'room' && challenge === null;
+  const opens = key === '?' ? 'keys' : key === 'q' && isRoom && connection !== null ? 'code' : null;
   // An open dialog blocks every shortcut except the one that toggles it.
   if (overlay.value !== null && overlay.value !== opens) return false;
-  if (key === ' ') return (isRoom && togglePause(screen)) || focused.matches(buttons);
+  if (key === ' ') return (isRoom && togglePause(stores)) || focused.matches(buttons);
   if (opens !== null) overlay.value = overlay.value === null ? opens : null;
   else if (key === 't') setTheme(theme.value === 'dark' ? 'light' : 'dark');
   else if (key === 'l') void setLanguage(nextLanguage.value);
   // In a challenge, the digits select moves and `z` undoes one.
-  else if (isChallenge && playground.challenge !== null && /^[1-9z]$/.test(key))
-    screen.act(() => (key === 'z' ? playground.undo() : playground.playMove(Number(key) - 1)));
+  else if (challenge !== null && /^[1-9z]$/.test(key))
+    commands.act(() => (key === 'z' ? challenge.undo() : challenge.playMove(Number(key) - 1)));
   else if (!isRoom) return false;
-  else if (key === 'z' && playground !== null) screen.act(() => playground.undo());
-  else if (key === 'g') return nextGroup(screen);
-  else if (key === 'n') screen.goToNow();
-  else if (key === 'b') screen.stepBack();
-  else if (key === 'w') screen.isProjectorMode.value = !screen.isProjectorMode.value;
+  else if (key === 'z' && rewind !== null) commands.act(() => rewind.undo());
+  else if (key === 'g') return nextGroup(stores);
+  else if (key === 'n') timeline.goToNow();
+  else if (key === 'b') timeline.stepBack();
+  else if (key === 'w') navigation.isProjectorMode.value = !navigation.isProjectorMode.value;
   else if (key === 'c') {
     // An open panel would cover the command input.
-    if (screen.view.value === 'cluster') screen.showPanel(null);
+    if (navigation.view.value === 'cluster') navigation.showPanel(null);
     goToCommand();
-  } else if (key === 'ArrowLeft' || key === 'ArrowRight') return step(screen, key === 'ArrowLeft' ? -1 : 1);
+  } else if (key === 'ArrowLeft' || key === 'ArrowRight') return step(stores, key === 'ArrowLeft' ? -1 : 1);
   else {
     const view = viewKeys[key];
-    if (view === undefined || (view === 'my-node' && screen.app.watching)) return false;
-    screen.show(view);
+    if (view === undefined || (view === 'my-node' && isSpectator(room))) return false;
+    navigation.show(view);
   }
   return true;
 }
@@ -117,25 +136,37 @@ function goToCommand(): void {
  * Switches the display to the next group's cluster, or from the last group back to the overview. Returns
  * false if the room is not split into groups.
  */
-function nextGroup(screen: Screen): boolean {
-  const { groups } = screen;
+function nextGroup({
+  room,
+  commands,
+  navigation,
+  selection,
+}: Stores<'room' | 'commands' | 'navigation' | 'selection'>): boolean {
+  const groups = getGroups(room);
   if (groups.length === 0) return false;
-  const at = screen.isOverview.value ? -1 : groups.findIndex((group) => group.shown);
-  screen.showGroup(groups[at + 1]?.run ?? null);
+  const at = navigation.isOverview.value ? -1 : groups.findIndex((group) => group.shown);
+  showGroup({ room, commands, navigation, selection }, groups[at + 1]?.run ?? null);
   return true;
 }
 
-function togglePause(screen: Screen): boolean {
-  if (!screen.isRunActive || !screen.canControlCluster || screen.isOverview.value) return false;
-  screen.togglePause();
+function togglePause({
+  cluster,
+  commands,
+  navigation,
+}: Stores<'cluster' | 'commands' | 'navigation'>): boolean {
+  if (!isRunActive(cluster) || !canControl(cluster) || navigation.isOverview.value) return false;
+  commands.togglePause();
   return true;
 }
 
-function step(screen: Screen, by: 1 | -1): boolean {
-  const voters = screen.nodes.value;
+function step(
+  { room, roster, navigation, selection }: Stores<'room' | 'roster' | 'navigation' | 'selection'>,
+  by: 1 | -1,
+): boolean {
+  const voters = roster.nodes.value;
   if (voters.length === 0) return false;
-  const at = voters.indexOf(screen.node.value ?? '');
-  screen.chosenNode.value = voters[(at + by + voters.length) % voters.length] ?? null;
-  if (screen.view.value === 'cluster' && !screen.app.watching) screen.showPanel('node');
+  const at = voters.indexOf(selection.node.value ?? '');
+  selection.chosenNode.value = voters[(at + by + voters.length) % voters.length] ?? null;
+  if (navigation.view.value === 'cluster' && !isSpectator(room)) navigation.showPanel('node');
   return true;
 }

@@ -1,6 +1,7 @@
 import type { Observation, ProtocolKind } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import type { ByzantineStrategy, ClusterStatus, GroupInfo, TabInfo } from '../api/types.js';
+import type { ActiveFault, ByzantineStrategy, ClusterStatus, GroupInfo, NodeInfo } from '../api/types.js';
+import { getProtocolKind } from '../cluster/cluster.js';
 import { findBlockingSequenceNumber } from '../model/blocking-sequence.js';
 import {
   findCurrentLeader,
@@ -13,13 +14,17 @@ import { isTabRunning } from '../model/membership/waiting.js';
 import { getPaxosNodeState } from '../model/narration/index.js';
 import { newNodeView } from '../model/view-state/reduce.js';
 import { emptyViewState, type NodeView, type ViewState } from '../model/view-state/state.js';
+import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../stores/index.js';
 import { type ProtocolText, runStrings } from '../strings/index.js';
 import { redact } from '../ui/redaction/redact.js';
-import type { ActiveFault } from './app.js';
 import { findAgreementViolation } from './cluster/violation.js';
 import { getProtocolTerms } from './parts/protocol-terms.js';
-import { epochColourIndex, getProtocolProfile, type ProtocolDisplayProfile } from './protocol-profiles.js';
-import { type Screen, useScreen } from './screen.js';
+import {
+  epochColourIndex,
+  getProtocolProfile,
+  getRunProfile,
+  type ProtocolDisplayProfile,
+} from './protocol-profiles.js';
 
 /**
  * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets
@@ -32,7 +37,7 @@ export type ClusterMember = {
   readonly id: string;
   readonly name: string;
   readonly node: NodeView | undefined;
-  readonly tab: TabInfo | undefined;
+  readonly tab: NodeInfo | undefined;
   readonly look: NodeAppearance;
   readonly membershipRole: MembershipRole;
   /**
@@ -65,24 +70,37 @@ export type ClusterMember = {
 
 /** Returns the cluster's nodes in ring order, with their current display state. */
 export function useClusterMembers(): readonly ClusterMember[] {
-  return getClusterMembers(useScreen());
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  return getClusterMembers({ cluster, viewStore, roster, navigation });
 }
 
 /**
  * Returns the cluster's nodes in the order in which they are drawn, for use outside a component. It reads
  * signals, so a calling effect runs again on changes.
  */
-export function getClusterMembers(screen: Screen): readonly ClusterMember[] {
-  const view = screen.store.panels.value;
-  const nodes = screen.nodes.value;
-  const status = screen.app.status.value;
-  const known = { view, nodes, faults: screen.faults.value, kind: screen.kind, profile: screen.profile };
+export function getClusterMembers(
+  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'navigation'>,
+): readonly ClusterMember[] {
+  const { cluster, viewStore, roster, navigation } = stores;
+  const view = viewStore.panels.value;
+  const nodes = roster.nodes.value;
+  const status = cluster.status.value;
+  const known = {
+    view,
+    nodes,
+    faults: viewStore.faults.value,
+    kind: getProtocolKind(cluster),
+    profile: getRunProfile(cluster),
+  };
   // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
   // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
   const proven =
-    screen.view.value === 'cluster' ? (findAgreementViolation(screen)?.safety.excluded ?? []) : [];
+    navigation.view.value === 'cluster' ? (findAgreementViolation(stores)?.safety.excluded ?? []) : [];
   return nodes.map((id) => {
-    const member = memberOf(screen, known, id, membershipRoleOf(id, status));
+    const member = memberOf(stores, known, id, membershipRoleOf(id, status));
     const isUnmarked = member.byzantineStrategies === null && member.pastStrategies.length === 0;
     return isUnmarked && proven.includes(id) ? { ...member, byzantineStrategies: [] } : member;
   });
@@ -93,12 +111,12 @@ export function getClusterMembers(screen: Screen): readonly ClusterMember[] {
  * status that every node broadcasts.
  */
 export function getGroupMembers(
-  screen: Screen,
+  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'navigation'>,
   group: Pick<GroupInfo, 'run' | 'voters' | 'faults' | 'protocol' | 'nodes'>,
 ): readonly ClusterMember[] {
   const { run, voters, faults, protocol } = group;
   const nodes = Object.entries(group.nodes).map(([id, { observation }]): [string, NodeView] => {
-    const tab = screen.tab(id);
+    const tab = stores.roster.tab(id);
     const nodeState = tab !== undefined && isTabRunning(tab) ? 'running' : 'crashed';
     return [id, { ...newNodeView(id, 0), nodeState, observation }];
   });
@@ -109,7 +127,7 @@ export function getGroupMembers(
     kind: findManifest(protocol)?.kind ?? 'log',
     profile: getProtocolProfile(protocol),
   };
-  return voters.map((id) => memberOf(screen, known, id, 'voter'));
+  return voters.map((id) => memberOf(stores, known, id, 'voter'));
 }
 
 type Known = {
@@ -120,12 +138,17 @@ type Known = {
   readonly profile: ProtocolDisplayProfile;
 };
 
-function memberOf(screen: Screen, known: Known, id: string, membershipRole: MembershipRole): ClusterMember {
+function memberOf(
+  { cluster, viewStore, roster, navigation }: Stores<'cluster' | 'viewStore' | 'roster' | 'navigation'>,
+  known: Known,
+  id: string,
+  membershipRole: MembershipRole,
+): ClusterMember {
   const { view, nodes, faults, kind, profile } = known;
   const node = view.nodes.get(id);
-  const tab = screen.tab(id);
+  const tab = roster.tab(id);
   // Tab information describes the present, so ignore it when showing an earlier time.
-  const isPast = screen.store.past.shown.value !== null;
+  const isPast = viewStore.past.shown.value !== null;
   const look = getNodeAppearance({
     node,
     tab: isPast ? undefined : tab,
@@ -134,12 +157,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
   });
   const delivered = Number(node?.observation?.detail['delivered'] ?? 0);
   const number = kind === 'broadcast' ? delivered : (node?.observation?.epoch ?? 0);
-  // A challenge has a single user, so Byzantine nodes are never secret there.
-  const isKnown = (screen.app.playground?.challenge ?? null) !== null;
-  const revealed =
-    screen.app.room.value?.byzantineNodes.filter(
-      (byzantineNode) => byzantineNode.node === id && (byzantineNode.revealed || isKnown),
-    ) ?? [];
+  const revealed = cluster.byzantineNodes.value.filter((each) => each.node === id && each.revealed);
   const [clockRate = 1] = faults.flatMap(({ fault }) =>
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
   );
@@ -148,7 +166,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
   const tint = epochColourIndex(profile, node?.observation?.epoch ?? profile.firstEpoch - 1);
   return {
     id,
-    name: screen.nameOf(id),
+    name: roster.nameOf(id),
     node,
     tab,
     look,
@@ -156,7 +174,7 @@ function memberOf(screen: Screen, known: Known, id: string, membershipRole: Memb
     byzantineStrategies: strategies.length === 0 ? null : strategies,
     pastStrategies: revealed.filter(({ ended }) => ended).map(({ strategy }) => strategy),
     clockRate,
-    isSelf: tab?.self === true && !screen.isProjector,
+    isSelf: tab?.self === true && !navigation.isProjector,
     number,
     tint,
     profile,

@@ -1,5 +1,6 @@
 import type { MessageDisplayInfo, Observation } from '@quorate/shared/core';
 import { listProtocolNames } from '@quorate/shared/manifest';
+import type { Cluster } from '../cluster/cluster.js';
 
 /**
  * The shape with which a kind of message is drawn. In Raft, for example, shapes distinguish log entries, vote
@@ -296,3 +297,8 @@ export function messageColourIndex(
 
 /** The protocols that the lobby offers. */
 export const offeredProtocols = listProtocolNames();
+
+/** Returns the display profile of the protocol that the cluster runs. */
+export function getRunProfile({ status }: Cluster): ProtocolDisplayProfile {
+  return getProtocolProfile(status.value.protocol);
+}

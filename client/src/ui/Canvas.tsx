@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { useScreen } from '../screens/screen.js';
-import type { RenderFrame } from './store.js';
+import { useViewStore } from '../stores/index.js';
+import type { RenderFrame } from '../stores/view-store.js';
 import type { Size } from './useSize.js';
 
 type Props = {
@@ -15,12 +15,12 @@ type Props = {
  * and lists.
  */
 export function Canvas(props: Props) {
-  const { store } = useScreen();
+  const viewStore = useViewStore();
   const ref = useRef<HTMLCanvasElement>(null);
   const paint = useRef(props.paint);
   paint.current = props.paint;
   const { width, height } = props.size;
-  useEffect(() => store.requestRedraw());
+  useEffect(() => viewStore.requestRedraw());
   useEffect(() => {
     const canvas = ref.current;
     const context = canvas?.getContext('2d') ?? null;
@@ -28,11 +28,11 @@ export function Canvas(props: Props) {
     const scale = Math.min(2, devicePixelRatio);
     canvas.width = Math.round(width * scale);
     canvas.height = Math.round(height * scale);
-    return store.onFrame((frame) => {
+    return viewStore.onFrame((frame) => {
       context.setTransform(scale, 0, 0, scale, 0, 0);
       context.clearRect(0, 0, width, height);
       paint.current(context, frame);
     });
-  }, [store, width, height]);
+  }, [viewStore, width, height]);
   return <canvas ref={ref} class={props.class} />;
 }

@@ -3,7 +3,8 @@ import { loadRunScreens, RunScreen } from '../app/RunScreen.js';
 import { ActionError } from '../screens/parts/ActionError.js';
 import { HostKey } from '../screens/parts/HostKey.js';
 import { formatRoomCode, useInvite } from '../screens/parts/invite.js';
-import { useScreen } from '../screens/screen.js';
+import { useConnection, useNavigation, useRoom } from '../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../stores/room.js';
 import { strings } from '../strings/index.js';
 import { Button } from './Button.js';
 import { QrCode } from './QrCode.js';
@@ -13,17 +14,19 @@ import { QrCode } from './QrCode.js';
  * is too large for a panel.
  */
 export function Overlay() {
-  const screen = useScreen();
+  const room = useRoom();
+  const connection = useConnection();
+  const navigation = useNavigation();
   const ref = useRef<HTMLDialogElement>(null);
-  const own = screen.overlay.value;
+  const own = navigation.overlay.value;
   // A projector view mirrors the dialog that the host or a co-host has open, without controls.
-  const which = own ?? (screen.isProjector ? (screen.app.room.value?.projectorOverlay ?? null) : null);
+  const which = own ?? (navigation.isProjector ? (getRoomInfo(room)?.projectorOverlay ?? null) : null);
   const sent =
-    screen.canManageRoom && !screen.isProjector && (own === 'code' || own === 'evidence') ? own : null;
-  useEffect(() => screen.app.enlarge(sent), [screen, sent]);
+    canManageRoom(room) && !navigation.isProjector && (own === 'code' || own === 'evidence') ? own : null;
+  useEffect(() => room?.setProjectorOverlay(sent), [room, sent]);
   useEffect(() => {
     // The shortcut list is in the lazy chunk, which the home page has not loaded yet.
-    if (which === 'keys') loadRunScreens(screen.app.room);
+    if (which === 'keys') loadRunScreens(room);
   }, [which]);
   useEffect(() => {
     const dialog = ref.current;
@@ -32,9 +35,9 @@ export function Overlay() {
     else if (!dialog.open) dialog.showModal();
   }, [which]);
   // The error page already shows why joining failed.
-  const isErrorPage = screen.app.page.value === 'error';
+  const isErrorPage = connection?.page.value === 'error';
   const close = (): void => {
-    screen.overlay.value = null;
+    navigation.overlay.value = null;
   };
   return (
     <>

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { commandFieldId } from '../screens/keyboard-shortcuts.js';
-import { useScreen } from '../screens/screen.js';
+import { useCommands } from '../stores/index.js';
 import { runStrings } from '../strings/index.js';
 import { Button } from './Button.js';
 
@@ -17,9 +17,9 @@ type Props = {
 
 /** A one-line input whose text is sent to the cluster without being parsed. */
 export function TextLineInput(props: Props) {
-  const screen = useScreen();
+  const commands = useCommands();
   const [line, setLine] = useState('');
-  const disabledReason = screen.sendDisabledReason();
+  const disabledReason = commands.sendDisabledReason();
   return (
     <form
       class="command"

@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { mountApp } from '../../../client/src/app/index.js';
-import { SimulatedApp } from '../../../client/src/app/live/simulated-app.js';
+import { SimulatedConnection } from '../../../client/src/app/dev/simulated-connection.js';
+import { mountRoomPage } from '../../../client/src/app/mount.js';
 
 /*
  * Benchmark page that replays a simulated gossip trace in the cluster view. The page's clock advances by 1/60
@@ -19,17 +19,13 @@ const frameMs = 1_000 / 60;
 
 type RecordedBatch = { readonly atMs: number; readonly events: readonly TraceEvent[] };
 
-/** A simulated app whose UI is fed prerecorded trace events instead of live ones. */
-class RecordedApp extends SimulatedApp {
-  emit: (events: readonly TraceEvent[]) => void = () => undefined;
-
-  override onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
-    this.emit = listener;
-    return () => undefined;
-  }
-}
-
-const app = new RecordedApp(nodes);
+const connection = new SimulatedConnection(nodes);
+/** Passes prerecorded trace events to the UI, which receives no live ones. */
+let emit: (events: readonly TraceEvent[]) => void = () => undefined;
+connection.cluster.onTrace = (listener) => {
+  emit = listener;
+  return () => undefined;
+};
 const batches: RecordedBatch[] = [];
 /** The page's fake clock during playback. */
 let nowMs = performance.now();
@@ -41,8 +37,8 @@ let drawn: HTMLCanvasElement[] = [];
 
 /** Records `seconds` of trace and returns the number of events per second. */
 async function record(seconds: number): Promise<number> {
-  await app.host('Ada');
-  const { sim } = app;
+  await connection.host('Ada');
+  const { sim } = connection;
   const { clock, host, tabs } = sim;
   await sim.waitFor(host.quorate.start({ protocol: 'gossip' }));
   sim.advance(5_000);
@@ -79,7 +75,7 @@ function show(): void {
     clearRect.apply(this, area);
   };
   location.hash = '#cluster';
-  mountApp(app, place);
+  mountRoomPage({ cluster: connection.cluster, room: connection.room, connection }, place);
 }
 
 /** Plays `frames` frames and returns the number in which anything was drawn. */
@@ -90,9 +86,7 @@ async function play(frames: number): Promise<number> {
     nowMs += frameMs;
     const due = batches.findIndex(({ atMs }) => atMs > nowMs - beganMs);
     for (const { events } of batches.splice(0, due < 0 ? batches.length : due))
-      app.emit(
-        events.map((event) => ({ ...event, wallMs: event.wallMs + performance.timeOrigin + beganMs })),
-      );
+      emit(events.map((event) => ({ ...event, wallMs: event.wallMs + performance.timeOrigin + beganMs })));
     drawn = [];
     for (const callback of callbacks.splice(0)) callback(nowMs);
     if (drawn.length > new Set(drawn).size) throw new Error('A canvas was drawn twice in one frame.');

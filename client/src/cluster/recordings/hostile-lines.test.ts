@@ -1,21 +1,20 @@
 import { seedRandom } from '@quorate/shared/core';
 import { mutateValue } from '@quorate/shared/fuzz';
 import { expect, it } from 'vitest';
-import { runSimulationFromSeed } from '../../app/live/simulated-run.js';
 import { buildFinishedRun } from '../../features/recordings/finished-run.js';
-import { RecordedRunApi } from '../../room/index.js';
+import { RecordedCluster } from '../recorded-cluster.js';
 import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
-import { isTraceEvent, type RecordedRun } from './recorded-run.js';
+import { type RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
+import { runSimulationFromSeed } from './simulated-run.js';
 
 const rounds = 80;
 
 /** Runs all the processing that a page does when it opens a recording. */
 function show(recorded: RecordedRun): void {
-  const events = recorded.events.filter(isTraceEvent);
-  const quorate = new RecordedRunApi({ ...recorded, id: recorded.run, recoveredFrom: null, events });
+  const cluster = new RecordedCluster(recorded);
   buildFinishedRun(recorded);
-  quorate.safety();
+  cluster.safety();
   toShiViz(recorded);
 }
 

@@ -1,6 +1,5 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { describe, expect, it } from 'vitest';
-import { runSimulationFromSeed } from '../../app/live/simulated-run.js';
 import {
   looksLikeRecording,
   parseRecording,
@@ -8,6 +7,7 @@ import {
   UnreadableRecordingError,
 } from './json-lines.js';
 import type { RecordedRun } from './recorded-run.js';
+import { runSimulationFromSeed } from './simulated-run.js';
 
 function recordedOf(protocol: string): RecordedRun {
   return runSimulationFromSeed(new URLSearchParams({ protocol, nodes: '4', seed: '2', steps: '300' }))

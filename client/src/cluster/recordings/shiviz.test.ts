@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { runSimulationFromSeed } from '../../app/live/simulated-run.js';
 import type { RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
+import { runSimulationFromSeed } from './simulated-run.js';
 import { assignVectorClocks, type ClockedEvent } from './vector-clocks.js';
 
 const seeds = ['raft', 'pbft', 'gossip'].map((protocol) => {

@@ -2,9 +2,17 @@ import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { findManifest } from '@quorate/shared/manifest';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { ByzantineNodeInfo, RoomInfo } from '../../api/types.js';
+import {
+  type Cluster,
+  getProtocolKind,
+  getRunId,
+  isRunActive,
+  requireControl,
+} from '../../cluster/cluster.js';
 import { getByzantineStrategyChoices } from '../../model/faults/byzantine-strategies.js';
 import type { ClusterMember } from '../../screens/members.js';
-import { type Screen, useScreen } from '../../screens/screen.js';
+import { type Stores, useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 
@@ -15,7 +23,9 @@ type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
  * They start collapsed, so that a projected screen does not reveal which nodes are secretly Byzantine.
  */
 export function ByzantineControls(props: Props) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
   const { member, isOwn } = props;
   const [isOpen, setOpen] = useState(false);
   const ref = useRef<HTMLDivElement>(null);
@@ -24,18 +34,21 @@ export function ByzantineControls(props: Props) {
     if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
   const text = runStrings.value.byzantine;
-  const room = screen.app.room.value;
-  const canManage = room !== null && (room.host || room.coHost);
-  if (!screen.isRunActive || (!isOwn && !member.isSelf && !canManage)) return null;
+  const info = getRoomInfo(room);
+  const canManage = info !== null && (info.host || info.coHost);
+  if (!isRunActive(cluster) || (!isOwn && !member.isSelf && !canManage)) return null;
   return (
     <div class="byzantine-controls" ref={ref}>
       <div class="buttons">
         <Button pressed={isOpen} onClick={() => setOpen(!isOpen)}>
-          {isOwn ? text.own : screen.app.playground === null ? text.makeByzantineInClass : text.makeByzantine}
+          {isOwn ? text.own : connection !== null ? text.makeByzantineInClass : text.makeByzantine}
         </Button>
       </div>
       {isOpen && (
-        <StrategyChoices member={member} disabledReason={findDisabledReason(screen, member, canManage)} />
+        <StrategyChoices
+          member={member}
+          disabledReason={findDisabledReason({ cluster, room }, member, canManage)}
+        />
       )}
     </div>
   );
@@ -46,12 +59,12 @@ export function ByzantineControls(props: Props) {
  * it changes.
  */
 function StrategyChoices(props: { readonly member: ClusterMember; readonly disabledReason: string | null }) {
-  const screen = useScreen();
+  const cluster = useCluster();
   const text = runStrings.value.byzantine;
   const { member, disabledReason } = props;
-  const behaviours = byzantineBehavioursOf(screen, member).filter(({ ended }) => !ended);
+  const behaviours = byzantineBehavioursOf(cluster, member).filter(({ ended }) => !ended);
   const { featured, others } = getByzantineStrategyChoices(
-    findManifest(screen.app.status.value.protocol ?? '')?.mutator,
+    findManifest(cluster.status.value.protocol ?? '')?.mutator,
   );
   const isOn = (strategy: ByzantineStrategy): boolean =>
     behaviours.some((behaviour) => behaviour.strategy === strategy);
@@ -87,12 +100,12 @@ function StrategyCheckbox(props: {
   readonly isOn: boolean;
   readonly isDisabled: boolean;
 }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
   const text = runStrings.value.byzantine;
   const { member, strategy, isOn, isDisabled } = props;
-  const { byzantine } = screen.app.quorate;
   const node = member.id;
-  const { room } = screen.app;
   /**
    * The state that the checkbox shows optimistically after a click, until the room's state reflects the
    * change.
@@ -103,28 +116,28 @@ function StrategyCheckbox(props: {
     readonly roomAtCompletion: RoomInfo | null;
   } | null>(null);
   const isPending =
-    pending !== null && (pending.roomAtCompletion === null || pending.roomAtCompletion === room.value);
+    pending !== null && (pending.roomAtCompletion === null || pending.roomAtCompletion === getRoomInfo(room));
   const toggle = async (): Promise<void> => {
     setPending({ isOn: !isOn, roomAtCompletion: null });
     try {
-      if (isOn) await byzantine.remove(node, strategy, screen.run);
-      else await byzantine.add(node, strategy, { run: screen.run });
-      setPending({ isOn: !isOn, roomAtCompletion: room.value });
+      if (isOn) await requireControl(cluster).byzantine.remove(node, strategy, getRunId(cluster));
+      else await requireControl(cluster).byzantine.add(node, strategy, { run: getRunId(cluster) });
+      setPending({ isOn: !isOn, roomAtCompletion: getRoomInfo(room) });
     } catch (error) {
       setPending(null);
       throw error;
     }
   };
-  const does = { log: undefined, broadcast: text.broadcasts, decision: text.decisions }[screen.kind]?.[
-    strategy
-  ];
+  const does = { log: undefined, broadcast: text.broadcasts, decision: text.decisions }[
+    getProtocolKind(cluster)
+  ]?.[strategy];
   return (
     <label class="strategy">
       <input
         type="checkbox"
         checked={isPending ? pending.isOn : isOn}
         disabled={isDisabled}
-        onChange={() => screen.act(toggle)}
+        onChange={() => commands.act(toggle)}
       />
       <span>
         <strong>{text.strategies[strategy].name}</strong> {does ?? text.strategies[strategy].text}
@@ -142,30 +155,34 @@ function Outcome(props: {
   readonly disabledReason: string | null;
   readonly behaviours: readonly ByzantineNodeInfo[];
 }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
   const text = runStrings.value.byzantine;
   const { member, disabledReason, behaviours } = props;
-  const { quorate } = screen.app;
-  const isSuspect = behaviours.length === 0 && suspicion(screen, member) !== null;
+  const isSuspect = behaviours.length === 0 && suspicion(cluster, member) !== null;
   const isRevealed = behaviours.length > 0 && behaviours.every(({ revealed }) => revealed);
   const nothing = behaviours.length === 0 && !isSuspect ? text.nothingToReveal : null;
   return (
     <>
       <p class="byzantine-status" role="status">
-        {outcomeText(screen, member, behaviours)}
+        {outcomeText(cluster, member, behaviours)}
       </p>
       <div class="buttons">
         <Button
           kind="main"
           disabledReason={disabledReason ?? nothing}
-          onClick={() => screen.act(() => quorate.byzantine.remove(member.id, undefined, screen.run))}
+          onClick={() =>
+            commands.act(() =>
+              requireControl(cluster).byzantine.remove(member.id, undefined, getRunId(cluster)),
+            )
+          }
         >
           {text.stop}
         </Button>
         <Button
           kind="fault"
           disabledReason={nothing ?? (isRevealed ? text.isRevealed : null)}
-          onClick={() => screen.act(() => quorate.reveal(member.id, screen.run))}
+          onClick={() => commands.act(() => requireControl(cluster).reveal(member.id, getRunId(cluster)))}
         >
           {text.reveal}
         </Button>
@@ -175,7 +192,7 @@ function Outcome(props: {
 }
 
 function outcomeText(
-  screen: Screen,
+  cluster: Cluster,
   member: ClusterMember,
   behaviours: readonly ByzantineNodeInfo[],
 ): string {
@@ -187,31 +204,37 @@ function outcomeText(
     return `${text.now(named(behaviours.map(({ strategy }) => strategy)))} ${isSecret ? text.secret : text.revealed}`;
   }
   if (member.pastStrategies.length > 0) return text.ended(named(member.pastStrategies));
-  return suspicion(screen, member) ?? (member.isSelf ? text.correct : text.correctAsFarAsKnown);
+  return suspicion(cluster, member) ?? (member.isSelf ? text.correct : text.correctAsFarAsKnown);
 }
 
 /**
  * Describes the evidence that a node has equivocated, or returns null if there is none.
  * Also returns null for this tab's own node, and for a node that everyone already knows was Byzantine.
  */
-function suspicion(screen: Screen, { id, isSelf, pastStrategies }: ClusterMember): string | null {
+function suspicion(cluster: Cluster, { id, isSelf, pastStrategies }: ClusterMember): string | null {
   const text = runStrings.value.byzantine;
-  const against = screen.app.evidence.value.filter(({ run, sender }) => run === screen.run && sender === id);
+  const against = cluster.evidence.value.filter(
+    ({ run, sender }) => run === getRunId(cluster) && sender === id,
+  );
   if (isSelf || pastStrategies.length > 0 || against.length === 0) return null;
   return against.some(({ kind }) => kind === 'signed') ? text.proved : text.contradicted;
 }
 
 /** Returns the current and past Byzantine behaviours of a node that this tab knows about. */
-function byzantineBehavioursOf(screen: Screen, { id }: ClusterMember): readonly ByzantineNodeInfo[] {
-  return screen.app.room.value?.byzantineNodes.filter(({ node }) => node === id) ?? [];
+function byzantineBehavioursOf(cluster: Cluster, { id }: ClusterMember): readonly ByzantineNodeInfo[] {
+  return cluster.byzantineNodes.value.filter(({ node }) => node === id);
 }
 
 /** Returns why this tab cannot change the node's Byzantine behaviour now, or null if it can. */
-function findDisabledReason(screen: Screen, member: ClusterMember, canManage: boolean): string | null {
+function findDisabledReason(
+  { cluster, room }: Stores<'cluster' | 'room'>,
+  member: ClusterMember,
+  canManage: boolean,
+): string | null {
   const text = runStrings.value.byzantine;
-  const room = screen.app.room.value;
-  if (!canManage && room?.studentPermissions === 'nothing') return text.notAllowed;
-  if (!canManage && byzantineBehavioursOf(screen, member).some(({ ended, canEnd }) => !ended && !canEnd))
+  const info = getRoomInfo(room);
+  if (!canManage && info?.studentPermissions === 'nothing') return text.notAllowed;
+  if (!canManage && byzantineBehavioursOf(cluster, member).some(({ ended, canEnd }) => !ended && !canEnd))
     return text.setByHost;
   if (member.look === 'left') return runStrings.value.faults.hasLeft;
   return member.tab !== undefined && member.tab.presence !== 'here' ? text.tabClosed : null;

@@ -1,22 +1,24 @@
 import type { EquivocationEvidence as EvidencePiece } from '../../api/types.js';
 import { getAccusedNodes } from '../../model/faults/evidence.js';
 import { eventToLocalTime } from '../../model/view-state/clock.js';
-import { getSimulationLagBehindPageMs } from '../../screens/cluster/displayed-safety.js';
-import { type Screen, useScreen } from '../../screens/screen.js';
+import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 
 /**
  * Returns the nodes that the evidence accuses of equivocation in the displayed run, as of the displayed time.
  */
-export function getAccusedNodesAtDisplayedTime(screen: Screen): ReturnType<typeof getAccusedNodes> {
-  const { run } = screen.app.status.value;
-  const past = screen.store.past.shown.value;
+export function getAccusedNodesAtDisplayedTime({
+  cluster,
+  viewStore,
+}: Stores<'cluster' | 'viewStore'>): ReturnType<typeof getAccusedNodes> {
+  const { run } = cluster.status.value;
+  const past = viewStore.past.shown.value;
   const isThen = (each: EvidencePiece): boolean =>
     past === null ||
-    eventToLocalTime(past.view.clock, finderOf(each), each.atMs + getSimulationLagBehindPageMs(screen)) <=
+    eventToLocalTime(past.view.clock, finderOf(each), each.atMs + (cluster.rewind?.behindMs() ?? 0)) <=
       past.localMs;
-  return getAccusedNodes(screen.app.evidence.value.filter((each) => each.run === run && isThen(each)));
+  return getAccusedNodes(cluster.evidence.value.filter((each) => each.run === run && isThen(each)));
 }
 
 /**
@@ -31,16 +33,17 @@ function finderOf(evidence: EvidencePiece): string {
  * Returns a sentence about the nodes that are accused of equivocation. It omits their names while their
  * identity is secret.
  */
-export function describeAccusedNodes(screen: Screen): {
+export function describeAccusedNodes(stores: Stores<'cluster' | 'viewStore' | 'roster'>): {
   readonly description: string;
   readonly isRevealed: boolean;
 } {
-  const { kind, nodes } = getAccusedNodesAtDisplayedTime(screen);
-  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+  const { cluster, roster } = stores;
+  const { kind, nodes } = getAccusedNodesAtDisplayedTime(stores);
+  const byzantineNodes = cluster.byzantineNodes.value;
   const isRevealed = nodes.every((id) =>
     byzantineNodes.some(({ node, revealed }) => revealed && node === id),
   );
-  const names = isRevealed ? nodes.map((id) => screen.nameOf(id)) : null;
+  const names = isRevealed ? nodes.map((id) => roster.nameOf(id)) : null;
   return { description: runStrings.value.evidence.summaries[kind](names, nodes.length), isRevealed };
 }
 
@@ -49,10 +52,14 @@ export function describeAccusedNodes(screen: Screen): {
  * can work out which node it was.
  */
 export function EvidenceBanner() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const stores = { cluster, viewStore, roster };
   const text = runStrings.value.evidence;
-  if (getAccusedNodesAtDisplayedTime(screen).nodes.length === 0) return null;
-  const { description, isRevealed } = describeAccusedNodes(screen);
+  if (getAccusedNodesAtDisplayedTime(stores).nodes.length === 0) return null;
+  const { description, isRevealed } = describeAccusedNodes(stores);
   return (
     <section class="panel evidence" aria-label={text.title}>
       <h2>{text.title}</h2>
@@ -62,7 +69,7 @@ export function EvidenceBanner() {
       <Button
         kind="quiet"
         onClick={() => {
-          screen.overlay.value = 'evidence';
+          navigation.overlay.value = 'evidence';
         }}
       >
         {isRevealed ? text.show : text.showWho}

@@ -6,7 +6,7 @@ import {
   parseEquivocationPosition,
 } from '../../model/faults/evidence.js';
 import { getProposalCommands } from '../../model/narration/index.js';
-import { useScreen } from '../../screens/screen.js';
+import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -17,12 +17,12 @@ const shownDigits = 12;
 
 /** Pages through the evidence of equivocation, showing a node's two conflicting messages side by side. */
 export function EvidenceList() {
-  const { app } = useScreen();
+  const cluster = useCluster();
   const text = runStrings.value.evidence;
   /** The index of the selected evidence, or null for the newest. */
   const chosen = useSignal<number | null>(null);
-  const { run } = app.status.value;
-  const pieces = app.evidence.value.filter((each) => each.run === run);
+  const { run } = cluster.status.value;
+  const pieces = cluster.evidence.value.filter((each) => each.run === run);
   const last = pieces.length - 1;
   const at = Math.min(chosen.value ?? last, last);
   const piece = pieces[at];
@@ -72,9 +72,9 @@ function Step(props: {
 }
 
 function Contradiction({ piece }: { readonly piece: Piece }) {
-  const screen = useScreen();
+  const roster = useRoster();
   const text = runStrings.value.evidence;
-  const sender = screen.nameOf(piece.sender);
+  const sender = roster.nameOf(piece.sender);
   const { kind, a, b } = parseEquivocationPosition(piece.slot);
   return (
     <>
@@ -85,7 +85,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
       </p>
       <p class="evidence-verdict">
         {piece.kind === 'signed' ? (
-          <strong class="evidence-holds" title={text.foundBy(screen.nameOf(piece.foundBy))}>
+          <strong class="evidence-holds" title={text.foundBy(roster.nameOf(piece.foundBy))}>
             ✓ {text.signed(sender)}
           </strong>
         ) : (
@@ -98,7 +98,7 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
             <th scope="col">
               <span class="visually-hidden">{piece.slot}</span>
             </th>
-            {headsOf(piece, (node) => screen.nameOf(node)).map(({ title, note }) => (
+            {headsOf(piece, (node) => roster.nameOf(node)).map(({ title, note }) => (
               <th scope="col" key={title}>
                 {title}
                 {note !== null && <small>{note}</small>}
@@ -135,7 +135,8 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
  * digests, so the row appears only if this tab has seen both proposals.
  */
 function RequestRow({ piece }: { readonly piece: Piece }) {
-  const { proposals } = useScreen().store.panels.value.narration;
+  const viewStore = useViewStore();
+  const { proposals } = viewStore.panels.value.narration;
   const text = runStrings.value.evidence;
   const { a: view, b: sequence } = parseEquivocationPosition(piece.slot);
   const digests = buildEvidenceRows(piece).find(({ name }) => name === 'digest')?.values ?? [];
@@ -167,7 +168,7 @@ function headsOf(piece: Piece, nameOf: (node: string) => string): { title: strin
 }
 
 function Row({ row }: { readonly row: EvidenceRow }) {
-  const screen = useScreen();
+  const roster = useRoster();
   const { name, values, differs } = row;
   return (
     <tr class={differs ? 'differs' : ''}>
@@ -182,7 +183,7 @@ function Row({ row }: { readonly row: EvidenceRow }) {
       </th>
       {values.map((value, i) => (
         <td key={`${i}`} title={redact(value)}>
-          {screen.nodes.value.includes(value) ? screen.nameOf(value) : shortened(redact(value))}
+          {roster.nodes.value.includes(value) ? roster.nameOf(value) : shortened(redact(value))}
         </td>
       ))}
     </tr>

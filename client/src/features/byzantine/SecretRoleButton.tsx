@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import { useScreen } from '../../screens/screen.js';
+import { useCluster, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 
 /**
@@ -7,12 +7,13 @@ import { runStrings } from '../../strings/index.js';
  * its presence reveals nothing.
  */
 export function SecretRoleButton() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
   const text = runStrings.value.byzantine;
   const [isHeld, setHeld] = useState(false);
   const [hold, release] = [() => setHeld(true), () => setHeld(false)];
-  const strategies = (screen.app.room.value?.byzantineNodes ?? [])
-    .filter(({ node, ended }) => node === screen.self?.id && !ended)
+  const strategies = cluster.byzantineNodes.value
+    .filter(({ node, ended }) => node === roster.self?.id && !ended)
     .map(({ strategy }) => text.strategies[strategy].name);
   const secret = strategies.length === 0 ? text.youAreCorrect : text.youAreByzantine(strategies.join(', '));
   return (

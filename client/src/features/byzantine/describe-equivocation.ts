@@ -1,14 +1,15 @@
 import type { ReceivedProposal } from '../../model/narration/index.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
+import { getPoll } from '../polls/poll-state.js';
 
 /**
  * Returns a headline that describes the conflicting proposals that a leader sent to two nodes. It names the
  * leader only if it is publicly known to be Byzantine.
  */
 export function describeEquivocation(
-  screen: Screen,
+  stores: Stores<'cluster' | 'room' | 'roster'>,
   {
     node,
     proposals,
@@ -16,10 +17,10 @@ export function describeEquivocation(
 ): { readonly text: string; readonly why: string } {
   const text = runStrings.value.narration;
   const [first, second] = proposals;
-  const name = (id: string): string => markUpNodeName(screen.nameOf(id));
+  const name = (id: string): string => markUpNodeName(stores.roster.nameOf(id));
   const quoteCommand = ({ command }: ReceivedProposal): string | null =>
     command === null ? null : quoteUserText(command.text);
-  const byzantineName = isPubliclyKnown(screen, node) ? name(node) : null;
+  const byzantineName = isPubliclyKnown(stores, node) ? name(node) : null;
   return {
     text: text.equivocation(
       byzantineName,
@@ -37,11 +38,11 @@ export function describeEquivocation(
  * Returns whether the room knows that this node is Byzantine, because it was revealed or was the answer to a
  * poll.
  */
-function isPubliclyKnown(screen: Screen, node: string): boolean {
-  const question = screen.poll.value;
+function isPubliclyKnown({ cluster, room }: Stores<'cluster' | 'room'>, node: string): boolean {
+  const question = getPoll(room);
   const isAnswer =
     question?.topic === 'who-is-byzantine' && question.choices[question.correctChoice ?? -1] === node;
-  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+  const byzantineNodes = cluster.byzantineNodes.value;
   return (
     isAnswer || byzantineNodes.some((byzantineNode) => byzantineNode.node === node && byzantineNode.revealed)
   );

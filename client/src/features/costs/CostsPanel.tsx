@@ -1,49 +1,83 @@
-import { useSignal } from '@preact/signals';
+import { signal, useSignal } from '@preact/signals';
 import type { CommandCost } from '../../model/commands/costs.js';
 import { getSimulatedCommandCost } from '../../model/simulated-costs.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
-import { useScreen } from '../../screens/screen.js';
+import { useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { formatNumber } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { type MeasurementFailure, measureCommandCostInRoom, measuredCommandCount } from './measure-cost.js';
+import {
+  type MeasurementFailure,
+  measureCommandCostInCluster,
+  measuredCommandCount,
+} from './measure-cost.js';
 import { costsText } from './text.js';
+
+/**
+ * The measured cost of committing one command, for one protocol and cluster size.
+ * `isViaFollower` is true if the command was submitted at a follower, which takes two more messages than at
+ * the leader.
+ */
+type CommandCostMeasurement = {
+  readonly protocol: string;
+  readonly nodes: number;
+  readonly isViaFollower: boolean;
+  readonly cost: CommandCost;
+};
+
+/** The latest measurement for each configuration since the page was loaded. */
+const measurements = signal<readonly CommandCostMeasurement[]>([]);
+
+/** Stores a measurement, replacing any earlier one for the same configuration. */
+function storeMeasurement(counted: CommandCostMeasurement): void {
+  const isOther = ({ protocol, nodes, isViaFollower }: CommandCostMeasurement): boolean =>
+    protocol !== counted.protocol || nodes !== counted.nodes || isViaFollower !== counted.isViaFollower;
+  measurements.value = [...measurements.value.filter(isOther), counted];
+}
 
 /**
  * A table that compares protocols by the cost of one command, such as its number of messages. It shows this
  * room's measurements together with the simulator's.
  */
 export function CostsPanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const done = useSignal<number | null>(null);
   const error = useSignal<MeasurementFailure | null>(null);
-  const { quorate, status } = screen.app;
+  const { status } = cluster;
   const { protocol, voters } = status.value;
   const text = costsText.value;
-  const rows = screen.costs.value;
+  const rows = measurements.value;
   const count = async (): Promise<void> => {
     if (protocol === null) return;
     done.value = 0;
     error.value = null;
-    const isViaFollower = quorate.status().leader !== screen.self?.id;
+    const isViaFollower = cluster.readStatus().leader !== roster.self?.id;
     try {
-      const cost = await measureCommandCostInRoom(quorate, isViaFollower, (counted) => {
-        done.value = counted;
-      });
+      const cost = await measureCommandCostInCluster(
+        cluster,
+        roster.self?.id ?? '',
+        commands.client(),
+        isViaFollower,
+        (counted) => {
+          done.value = counted;
+        },
+      );
       if (typeof cost === 'string') error.value = cost;
-      else screen.storeCost({ protocol, nodes: voters.length, isViaFollower, cost });
+      else storeMeasurement({ protocol, nodes: voters.length, isViaFollower, cost });
     } finally {
       done.value = null;
     }
   };
   const disabledReason =
-    done.value === null ? screen.sendDisabledReason() : text.counting(done.value, measuredCommandCount);
+    done.value === null ? commands.sendDisabledReason() : text.counting(done.value, measuredCommandCount);
   return (
     <section class="panel logs costs" aria-label={text.title}>
       <header>
         <h2>{text.title}</h2>
       </header>
       <p>
-        <Button kind="quiet" disabledReason={disabledReason} onClick={() => screen.act(count)}>
+        <Button kind="quiet" disabledReason={disabledReason} onClick={() => commands.act(count)}>
           {done.value === null
             ? text.count(measuredCommandCount)
             : text.counting(done.value, measuredCommandCount)}

@@ -1,4 +1,5 @@
-import type { QuorateApi } from '../../api/types.js';
+import type { ClientApi } from '../../api/types.js';
+import type { Cluster } from '../../cluster/cluster.js';
 import { type CommandCost, measureCommandCost } from '../../model/commands/costs.js';
 
 export const measuredCommandCount = 10;
@@ -17,28 +18,30 @@ export type MeasurementFailure = 'incomplete' | 'disturbed';
  * Measures the cost of one command by submitting several in sequence and analysing the nodes' traces. Set
  * `isViaFollower` if this tab's node is not the leader.
  */
-export async function measureCommandCostInRoom(
-  quorate: QuorateApi,
+export async function measureCommandCostInCluster(
+  cluster: Pick<Cluster, 'trace'>,
+  node: string,
+  client: ClientApi,
   isViaFollower: boolean,
   onDone: (count: number) => void,
 ): Promise<CommandCost | MeasurementFailure> {
-  const { run, pace } = quorate.status();
+  const { run, pace } = client.status();
   /** Submits one command and resolves to its log index. */
   const put = async (): Promise<number> => {
-    const result = await quorate.submit({ op: 'put', path: '/cost', value: 'one' });
+    const result = await client.submit({ op: 'put', path: '/cost', value: 'one' });
     await sleep(gapMs / pace);
     return 'index' in result ? result.index : 0;
   };
   // Do not measure the first command, because it may open a session.
   const before = await put();
-  const { traceCursor } = quorate.status();
+  const { traceCursor } = client.status();
   for (let count = 1; count <= measuredCommandCount; count += 1) {
     if ((await put()) !== before + count) return 'disturbed';
     onDone(count);
   }
   await sleep(traceDelayMs);
-  const events = quorate.trace(traceCursor).filter((event) => event.run === run);
-  return measureCommandCost(events, measuredCommandCount, quorate.nodeId(), isViaFollower) ?? 'incomplete';
+  const events = cluster.trace(traceCursor).filter((event) => event.run === run);
+  return measureCommandCost(events, measuredCommandCount, node, isViaFollower) ?? 'incomplete';
 }
 
 function sleep(ms: number): Promise<void> {

@@ -1,28 +1,43 @@
 import type { GroupInfo } from '../../api/types.js';
+import { canControl, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
-import { useScreen } from '../../screens/screen.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useSelection,
+} from '../../stores/index.js';
+import { getGroups } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { showGroup } from './group-navigation.js';
 
 /**
  * The bar above the cluster view while the room is split into groups that each run a cluster. It switches
  * between the overview and a single group, and lets the host pause all groups.
  */
 export function GroupBar() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const selection = useSelection();
   const text = strings.value.groups;
-  const { groups } = screen;
-  const isOverview = screen.isOverview.value;
+  const groups = getGroups(room);
+  const isOverview = navigation.isOverview.value;
   const members = new Set(groups.flatMap((group) => group.voters));
-  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !members.has(tab.id)).length;
+  const watching = getEligibleVoterTabs(roster.tabs).filter((tab) => !members.has(tab.id)).length;
   return (
     <div class="group-bar">
       <nav class="views" aria-label={text.label}>
         <button
           type="button"
           aria-current={isOverview ? 'true' : undefined}
-          onClick={() => screen.showGroup(null)}
+          onClick={() => showGroup({ room, commands, navigation, selection }, null)}
         >
           {text.overview}
         </button>
@@ -31,7 +46,7 @@ export function GroupBar() {
             key={group.run}
             type="button"
             aria-current={!isOverview && group.shown ? 'true' : undefined}
-            onClick={() => screen.showGroup(group.run)}
+            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
           >
             {text.name(group.number)} <GroupBadges group={group} />
           </button>
@@ -39,7 +54,7 @@ export function GroupBar() {
       </nav>
       {isOverview && watching > 0 && <p class="muted">{text.watching(watching)}</p>}
       <span class="space" />
-      {isOverview && screen.canControlCluster && <PauseAll />}
+      {isOverview && canControl(cluster) && <PauseAll />}
     </div>
   );
 }
@@ -66,19 +81,22 @@ function GroupBadges(props: { readonly group: GroupInfo }) {
 }
 
 function PauseAll() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
   const text = strings.value.groups;
-  const { groups } = screen;
-  const { quorate } = screen.app;
+  const groups = getGroups(room);
   const isPaused = groups.every((group) => group.paused);
   const change = (): Promise<unknown> =>
     Promise.all(
       groups
         .filter((group) => group.paused === isPaused)
-        .map(({ run }) => (isPaused ? quorate.resume(run) : quorate.pause(run))),
+        .map(({ run }) =>
+          isPaused ? requireControl(cluster).resume(run) : requireControl(cluster).pause(run),
+        ),
     );
   return (
-    <Button pressed={isPaused} onClick={() => screen.act(change)}>
+    <Button pressed={isPaused} onClick={() => commands.act(change)}>
       {isPaused ? <PlayIcon /> : <PauseIcon />} {isPaused ? text.resumeAll : text.pauseAll}
     </Button>
   );

@@ -1,15 +1,15 @@
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
-import { useScreen } from '../../screens/screen.js';
+import { useCluster, useRoom, useRoster } from '../../stores/index.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { groupChoice, groupSizes } from './group-choice.js';
 
 /** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
 export function GroupSizeSelector() {
-  const screen = useScreen();
+  const roster = useRoster();
   const text = strings.value.groups;
-  const able = getEligibleVoterTabs(screen.tabs).length;
+  const able = getEligibleVoterTabs(roster.tabs).length;
   return (
     <fieldset class="group-choice" aria-label={text.howMany}>
       <span aria-hidden="true">{text.howMany}</span>
@@ -38,8 +38,11 @@ export function GroupSizeSelector() {
 
 /** A preview of the planned groups, which replaces the mesh diagram while the host is choosing groups. */
 export function GroupPreview() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
   const text = strings.value.groups;
-  const { plan } = getVoterChoice(useScreen());
+  const { plan } = getVoterChoice({ cluster, room, roster });
   if (plan === null) return null;
   const { groups, observers } = plan;
   return (
@@ -74,12 +77,12 @@ function GroupLine(props: { readonly title: string; readonly members: readonly s
 
 /** Lists the names of the given tabs. */
 export function GroupMemberNames(props: { readonly members: readonly string[] }) {
-  const screen = useScreen();
+  const roster = useRoster();
   return (
     <span class="group-members">
       {props.members.map((id) => (
-        <span key={id} class={screen.tab(id)?.self === true ? 'member self' : 'member'}>
-          {screen.nameOf(id)}
+        <span key={id} class={roster.tab(id)?.self === true ? 'member self' : 'member'}>
+          {roster.nameOf(id)}
         </span>
       ))}
     </span>

@@ -1,5 +1,6 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
+import { canControl, requireControl } from '../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { getPaxosNodeStates } from '../../model/narration/index.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
@@ -9,20 +10,30 @@ import { protocolName } from '../../screens/parts/protocol-names.js';
 import { getProtocolStrings, getProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { formatSpeed } from '../../screens/parts/SpeedSlider.js';
 import { getProtocolProfile } from '../../screens/protocol-profiles.js';
-import { type Screen, useScreen } from '../../screens/screen.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useSelection,
+  useViewStore,
+} from '../../stores/index.js';
+import { getGroups } from '../../stores/room.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { GroupRing } from './GroupRing.js';
+import { showGroup } from './group-navigation.js';
 
 /** Shows every group as a card that opens the group when clicked. */
 export function GroupOverview() {
-  const screen = useScreen();
+  const room = useRoom();
   return (
     <main class="overview" aria-label={runStrings.value.groups.overview}>
-      {screen.groups.map((group) => (
+      {getGroups(room).map((group) => (
         <GroupCard key={group.run} group={group} />
       ))}
     </main>
@@ -30,15 +41,25 @@ export function GroupOverview() {
 }
 
 function GroupCard(props: { readonly group: GroupInfo }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const selection = useSelection();
   const text = runStrings.value.groups;
   const { group } = props;
-  const members = getGroupMembers(screen, group);
+  const members = getGroupMembers({ cluster, viewStore, roster, navigation }, group);
   return (
     <article class={group.own ? 'panel group-card own' : 'panel group-card'}>
       <header>
         <h2>
-          <button type="button" class="group-open" onClick={() => screen.showGroup(group.run)}>
+          <button
+            type="button"
+            class="group-open"
+            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
+          >
             {text.name(group.number)}
           </button>
           {group.own && <small>{text.yours}</small>}
@@ -58,7 +79,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
           <GroupDivergence group={group} />
           <GroupState group={group} members={members} />
         </div>
-        {screen.canControlCluster && <PauseOne group={group} />}
+        {canControl(cluster) && <PauseOne group={group} />}
       </footer>
     </article>
   );
@@ -71,7 +92,7 @@ type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMemb
  * any faults.
  */
 function GroupState({ group, members }: Props) {
-  const screen = useScreen();
+  const roster = useRoster();
   const text = getProtocolStrings(getProtocolProfile(group.protocol)).groups;
   const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
   const problems = <GroupFaults group={group} members={members} />;
@@ -107,7 +128,7 @@ function GroupState({ group, members }: Props) {
         ) : (
           <>
             <CrownIcon epoch={epoch} />{' '}
-            <Sentence text={text.leads(markUpNodeName(screen.nameOf(leader)), labels.epoch(epoch))} />
+            <Sentence text={text.leads(markUpNodeName(roster.nameOf(leader)), labels.epoch(epoch))} />
           </>
         )}
       </p>
@@ -132,13 +153,13 @@ function RecentCommits({ group }: Pick<Props, 'group'>) {
  * nothing if they agree.
  */
 function GroupDivergence({ group }: Pick<Props, 'group'>) {
-  const screen = useScreen();
+  const roster = useRoster();
   const stores = Object.entries(group.nodes).map(
     ([id, { applied }]) => [id, new Map(applied === null ? [] : [applied])] as const,
   );
   const first = findFirstDivergence(new Map(stores), group.voters);
   if (first === null) return null;
-  const who = first.nodes.map((id) => markUpNodeName(screen.nameOf(id)));
+  const who = first.nodes.map((id) => markUpNodeName(roster.nameOf(id)));
   return (
     <p class="divergent">
       ≠ <Sentence text={runStrings.value.divergence.entry(first.position, who)} />
@@ -183,17 +204,21 @@ function GroupFaults({ group, members }: Props) {
 }
 
 function PauseOne(props: { readonly group: GroupInfo }) {
-  const screen: Screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
   const text = runStrings.value;
   const { run, paused, number } = props.group;
-  const { quorate } = screen.app;
   const labels = paused ? text.bar.resume : text.bar.pause;
   return (
     <Button
       pressed={paused}
       label={`${labels}: ${text.groups.name(number)}`}
       title={labels}
-      onClick={() => screen.act(() => (paused ? quorate.resume(run) : quorate.pause(run)))}
+      onClick={() =>
+        commands.act(() =>
+          paused ? requireControl(cluster).resume(run) : requireControl(cluster).pause(run),
+        )
+      }
     >
       {paused ? <PlayIcon /> : <PauseIcon />}
     </Button>

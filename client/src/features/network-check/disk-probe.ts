@@ -1,4 +1,4 @@
-import { reloadIfOutdated } from '../../app/outdated.js';
+import { reloadIfOutdated } from '../../app/connection/outdated.js';
 import { withTimeout } from '../../browser/index.js';
 
 /**

@@ -1,5 +1,5 @@
-import type { FreePlaygroundControls, PlaygroundAction } from '../../screens/app.js';
-import { useScreen } from '../../screens/screen.js';
+import type { ClusterAction, ClusterRewind } from '../../cluster/cluster.js';
+import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { describeAction } from './describe-action.js';
@@ -13,32 +13,35 @@ const maxListedActions = 12;
  *
  * Unavailable buttons are disabled rather than hidden, so that the others do not move between two clicks.
  */
-export function BranchButtons({ playground }: { readonly playground: FreePlaygroundControls }) {
-  const screen = useScreen();
+export function BranchButtons({ rewind }: { readonly rewind: ClusterRewind }) {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.branches;
-  const past = screen.store.past.shown.value;
+  const past = viewStore.past.shown.value;
   // Subscribe to `branches`, which changes with every action.
-  void playground.branches.value;
-  const actions = playground.actions();
+  void rewind.branches.value;
+  const actions = rewind.actions();
   const last = actions.at(-1);
   const hasActions = last !== undefined;
   return (
     <div class="buttons">
       <Button
         disabledReason={hasActions ? null : text.nothingDone}
-        title={hasActions ? `${describeAction(screen, last)} (Z)` : ''}
-        onClick={() => screen.act(() => playground.undo())}
+        title={hasActions ? `${describeAction({ cluster, roster }, last)} (Z)` : ''}
+        onClick={() => commands.act(() => rewind.undo())}
       >
         {text.undo}
       </Button>
       <OmitActionSelect
-        playground={playground}
+        rewind={rewind}
         actions={actions.filter(({ action }) => action !== 'start' && action !== 'stop')}
       />
       <Button
         disabledReason={past === null ? text.goBackFirst : null}
         title={text.branchHereTitle}
-        onClick={() => past !== null && screen.act(() => playground.branchAt(past.localMs))}
+        onClick={() => past !== null && commands.act(() => rewind.branchAt(past.localMs))}
       >
         {text.branchHere}
       </Button>
@@ -47,13 +50,15 @@ export function BranchButtons({ playground }: { readonly playground: FreePlaygro
 }
 
 function OmitActionSelect({
-  playground,
+  rewind,
   actions,
 }: {
-  readonly playground: FreePlaygroundControls;
-  readonly actions: readonly PlaygroundAction[];
+  readonly rewind: ClusterRewind;
+  readonly actions: readonly ClusterAction[];
 }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.branches;
   return (
     <select
@@ -64,14 +69,14 @@ function OmitActionSelect({
       title={actions.length === 0 ? text.nothingDone : text.withoutTitle}
       onChange={({ currentTarget }) => {
         const left = actions[Number(currentTarget.value)];
-        if (left !== undefined) screen.act(() => playground.branchWithout(left));
+        if (left !== undefined) commands.act(() => rewind.branchWithout(left));
       }}
     >
       <option value="">{text.without}</option>
       {actions
         .map((each, i) => (
           <option key={i} value={i}>
-            {describeAction(screen, each)}
+            {describeAction({ cluster, roster }, each)}
           </option>
         ))
         .slice(-maxListedActions)}

@@ -1,10 +1,18 @@
 import { convertTimelinePositionToTime } from '../../model/narration/index.js';
-import { useScreen } from '../../screens/screen.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoster,
+  useTimeline,
+  useViewStore,
+} from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { BranchButtons } from './BranchButtons.js';
 import type { BranchComparison } from './branch-comparison.js';
+import { usePlayground } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 
 /**
@@ -12,20 +20,24 @@ import { getBranchLabel } from './describe-action.js';
  * one, a tab for each, and a warning if they no longer fit in the URL.
  */
 export function BranchControls({ comparison }: { readonly comparison: BranchComparison | null }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const text = runStrings.value.branches;
-  const { playground } = screen.app;
-  if (playground === null || playground.challenge !== null) return null;
-  const branches = playground.branches.value;
+  const playground = usePlayground();
+  const { rewind } = cluster;
+  if (playground === null || rewind === null) return null;
+  const branches = rewind.branches.value;
   return (
     <div class="branch-controls">
-      {!screen.isProjector && <BranchButtons playground={playground} />}
+      {!navigation.isProjector && <BranchButtons rewind={rewind} />}
       {branches.length > 1 && (
         <Tabs
           label={text.title}
-          of={branches.map((branch) => [String(branch.id), getBranchLabel(screen, branch)])}
+          of={branches.map((branch) => [String(branch.id), getBranchLabel({ cluster, roster }, branch)])}
           shown={String(branches.find(({ isShown }) => isShown)?.id)}
-          show={(id) => screen.act(() => playground.show(Number(id)))}
+          show={(id) => commands.act(() => rewind.show(Number(id)))}
         />
       )}
       {comparison !== null && <ComparisonLine {...comparison} />}
@@ -35,8 +47,8 @@ export function BranchControls({ comparison }: { readonly comparison: BranchComp
 }
 
 function ComparisonLine({ description, position }: BranchComparison) {
-  const screen = useScreen();
-  const { store } = screen;
+  const viewStore = useViewStore();
+  const timeline = useTimeline();
   if (position === null) return <p role="status">{description}</p>;
   return (
     <p role="status">
@@ -47,8 +59,8 @@ function ComparisonLine({ description, position }: BranchComparison) {
       <Button
         kind="quiet"
         onClick={() =>
-          screen.showTime(
-            convertTimelinePositionToTime(store.now.value.narration.events, position, store.liveMs()),
+          timeline.showTime(
+            convertTimelinePositionToTime(viewStore.now.value.narration.events, position, viewStore.liveMs()),
           )
         }
       >

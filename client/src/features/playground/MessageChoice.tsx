@@ -2,10 +2,11 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { isNextMessageOnLink } from '../../model/view-state/flights.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
 import { useProtocolTerms } from '../../screens/parts/protocol-terms.js';
-import { useScreen } from '../../screens/screen.js';
+import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import type { Size } from '../../ui/useSize.js';
+import { usePlayground } from './context.js';
 import { dropOrDeliverMessage, findMessageAtPoint } from './pressed-message.js';
 
 type DiagramMouseEvent = MouseEvent & { readonly currentTarget: HTMLElement };
@@ -15,14 +16,15 @@ type DiagramMouseEvent = MouseEvent & { readonly currentTarget: HTMLElement };
  * users find the same messages in the receiver's inspector panel.
  */
 export function useMessagePicker(isPaused: boolean, size: Size) {
-  const { app, store } = useScreen();
-  const { flights } = store.panels.value;
-  const mayPress = isPaused && app.playground?.challenge === null;
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const { flights } = viewStore.panels.value;
+  const mayPress = isPaused && cluster.rewind !== null;
   const drawn = useRef<readonly DrawnMessage[]>([]);
   const [pressed, setPressed] = useState<DrawnMessage | null>(null);
   const close = (): void => setPressed(null);
   // Close the menu when the time or size changes, because the message's marker moves.
-  useEffect(close, [mayPress, store.past.shown.value?.clusterMs, size.width, size.height]);
+  useEffect(close, [mayPress, viewStore.past.shown.value?.clusterMs, size.width, size.height]);
   const under = ({ target, currentTarget, clientX, clientY }: DiagramMouseEvent): DrawnMessage | null => {
     if (!mayPress) return null;
     const { left, top } = currentTarget.getBoundingClientRect();
@@ -58,18 +60,23 @@ type Props = {
 
 /** A menu that offers to drop or deliver the clicked message. */
 function MessageChoice({ message, height, close }: Props) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const playground = usePlayground();
   const text = runStrings.value.branches.message;
   const { flight, at } = message;
   const kind = useProtocolTerms().kinds?.[flight.info.kind] ?? flight.info.kind;
-  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   const description = text.between(kind, name(flight.from), name(flight.to));
-  const disabledReason = isNextMessageOnLink(screen.store.panels.value, flight)
+  const disabledReason = isNextMessageOnLink(viewStore.panels.value, flight)
     ? null
     : runStrings.value.errors['not-first'];
   const choose = (how: 'lose' | 'deliver') => (): void => {
     close();
-    screen.act(() => dropOrDeliverMessage(screen, message, how));
+    if (playground !== null)
+      commands.act(() => dropOrDeliverMessage({ cluster, viewStore }, playground, message, how));
   };
   return (
     <>

@@ -1,22 +1,22 @@
 import { useState } from 'preact/hooks';
-import { useScreen } from '../../screens/screen.js';
+import { useCommands } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-
-const maxTabs = 40;
+import { usePlayground } from './context.js';
+import { maxTabCount, playgroundNavigation } from './playground-url.js';
 
 /**
  * The setup panel of the simulated cluster. It sets the number of simulated tabs, and has links to the
  * challenges and the quiz.
  */
 export function PlaygroundSetup() {
-  const screen = useScreen();
-  const { playground } = screen.app;
+  const commands = useCommands();
+  const playground = usePlayground();
   const text = runStrings.value.challenges;
-  const [typed, setTyped] = useState(String(playground?.challenge === null ? playground.tabs : 1));
+  const [typed, setTyped] = useState(String(playground?.tabs ?? 1));
   const tabs = Number(typed);
   const disabledReason =
-    Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= maxTabs ? null : text.tabsRange(maxTabs);
+    Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= maxTabCount ? null : text.tabsRange(maxTabCount);
   if (playground === null) return null;
   return (
     <section class="invite" aria-label={text.simulatedRoom}>
@@ -26,7 +26,7 @@ export function PlaygroundSetup() {
         class="buttons"
         onSubmit={(event) => {
           event.preventDefault();
-          if (disabledReason === null) screen.act(() => playground.openPlayground(tabs));
+          if (disabledReason === null) commands.act(() => playgroundNavigation.openPlayground(tabs));
         }}
       >
         <label>
@@ -34,7 +34,7 @@ export function PlaygroundSetup() {
           <input
             type="number"
             min={1}
-            max={maxTabs}
+            max={maxTabCount}
             value={typed}
             onInput={({ currentTarget }) => setTyped(currentTarget.value)}
           />
@@ -43,14 +43,17 @@ export function PlaygroundSetup() {
       </form>
       {disabledReason !== null && <p class="hint">{disabledReason}</p>}
       <div class="buttons">
-        <Button onClick={() => screen.act(() => playground.open(''))}>{text.toChallenges}</Button>
+        <Button onClick={() => commands.act(() => playgroundNavigation.open(''))}>{text.toChallenges}</Button>
         <Button
           title={runStrings.value.quiz.buttonTitle}
-          onClick={() => screen.act(() => playground.openQuiz())}
+          onClick={() => commands.act(() => playgroundNavigation.openQuiz())}
         >
           {runStrings.value.quiz.title}
         </Button>
-        <Button title={text.answersTitle} onClick={() => screen.act(() => playground.openAnswers())}>
+        <Button
+          title={text.answersTitle}
+          onClick={() => commands.act(() => playgroundNavigation.openAnswers())}
+        >
           {text.answers}
         </Button>
         <a class="button" href="?recording">

@@ -1,11 +1,11 @@
-import { getOrCreateScreen } from '../../app/screens.js';
 import type { Narration, TimelineEvent } from '../../model/narration/index.js';
-import type { PlaygroundBranchApp } from '../../screens/app.js';
 import { getTimelineEventLabel } from '../../screens/cluster/Timeline.js';
 import { getProtocolStrings } from '../../screens/parts/protocol-terms.js';
-import type { Screen } from '../../screens/screen.js';
+import { getRunProfile } from '../../screens/protocol-profiles.js';
+import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
+import type { PlaygroundState } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 import {
   type BranchDifference,
@@ -24,21 +24,27 @@ export type BranchComparison = { readonly description: string; readonly position
  * Compares the displayed branch of the simulation with the branch that it was copied from. Returns null if
  * the user has changed nothing yet.
  */
-export function compareWithParentBranch(screen: Screen): BranchComparison | null {
-  const { playground } = screen.app;
-  const branches = playground?.challenge === null ? playground.branches.value : [];
+export function compareWithParentBranch(
+  stores: Stores<'cluster' | 'roster'>,
+  playground: PlaygroundState | null,
+): BranchComparison | null {
+  const branches = stores.cluster.rewind?.branches.value ?? [];
   const shown = branches.find(({ isShown }) => isShown);
   const parent = branches.find(({ id }) => id === shown?.from);
-  if (shown?.app == null || shown.change === null || parent === undefined) return null;
+  if (playground === null || shown?.cluster == null || shown.change === null || parent === undefined)
+    return null;
   const text = runStrings.value.branches.comparison;
-  const name = markUpNodeName(getBranchLabel(screen, parent));
-  if (parent.app === null) return { description: text.notPlayed(name), position: null };
-  const [here, there] = [shown.app.status.value, parent.app.status.value];
+  const name = markUpNodeName(getBranchLabel(stores, parent));
+  if (parent.cluster === null) return { description: text.notPlayed(name), position: null };
+  const [here, there] = [shown.cluster.status.value, parent.cluster.status.value];
   if (here.run !== there.run || here.protocol !== there.protocol)
     return { description: text.otherRun(name), position: null };
   // The parent's view state needs one frame to catch up with its trace.
-  if (getOrCreateScreen(parent.app).store.now.value.run !== there.run) return null;
-  const difference = findFirstBranchDifference(historyOfBranch(shown.app), historyOfBranch(parent.app));
+  if (playground.storesOf(parent.cluster).viewStore.now.value.run !== there.run) return null;
+  const difference = findFirstBranchDifference(
+    historyOfBranch(playground.storesOf(shown.cluster)),
+    historyOfBranch(playground.storesOf(parent.cluster)),
+  );
   if (difference === null) return { description: text.same(name), position: null };
   return {
     description: `${text.first(name)} ${describeDifference(difference)}`,
@@ -61,14 +67,19 @@ function describeDifference(difference: BranchDifference): string {
   }
 }
 
-function historyOfBranch(app: PlaygroundBranchApp): BranchHistory {
-  const screen = getOrCreateScreen(app);
-  const { narration, clock } = screen.store.now.value;
+function historyOfBranch(stores: Stores<'cluster' | 'viewStore' | 'roster'>): BranchHistory {
+  const { cluster, viewStore } = stores;
+  const { rewind } = cluster;
+  if (rewind === null) throw new Error('A branch must be a cluster that can be rewound.');
+  const { narration, clock } = viewStore.now.value;
   // Compare branches in simulation time, because the page's clock keeps running while a slow machine or
   // hidden tab delays the simulation.
-  const speeds = clock.segments.map(({ localMs, rate }) => ({ fromMs: app.simulationTimeAt(localMs), rate }));
+  const speeds = clock.segments.map(({ localMs, rate }) => ({
+    fromMs: rewind.simulationTimeAt(localMs),
+    rate,
+  }));
   const clusterMsAt = (wallMs: number): number => {
-    const untilMs = app.simulationTimeAt(wallMs);
+    const untilMs = rewind.simulationTimeAt(wallMs);
     const spans = speeds.map(
       ({ fromMs, rate }, i) =>
         rate * Math.max(0, Math.min(untilMs, speeds[i + 1]?.fromMs ?? untilMs) - fromMs),
@@ -77,7 +88,7 @@ function historyOfBranch(app: PlaygroundBranchApp): BranchHistory {
   };
   const steps = narration.events.flatMap((timelineEvent, position) => {
     const clusterMs = clusterMsAt(timelineEvent.seenMs);
-    return descriptionsOf(screen, narration, timelineEvent).map((description) => ({
+    return descriptionsOf(stores, narration, timelineEvent).map((description) => ({
       description,
       position,
       clusterMs,
@@ -91,18 +102,18 @@ function historyOfBranch(app: PlaygroundBranchApp): BranchHistory {
  * because two branches may first differ at any of them.
  */
 function descriptionsOf(
-  screen: Screen,
+  stores: Stores<'cluster' | 'roster'>,
   narration: Narration,
   timelineEvent: TimelineEvent,
 ): readonly (string | null)[] {
-  const text = getProtocolStrings(screen.profile).branches.comparison;
+  const text = getProtocolStrings(getRunProfile(stores.cluster)).branches.comparison;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),
     ...last,
   ];
   if (timelineEvent.kind === 'broadcast')
     return row(timelineEvent.count, [text.broadcast(redact(timelineEvent.text))]);
-  if (timelineEvent.kind !== 'committed') return [getTimelineEventLabel(screen, timelineEvent)];
+  if (timelineEvent.kind !== 'committed') return [getTimelineEventLabel(stores, timelineEvent)];
   const entries = [...narration.committed.values()];
   const known = entries.slice(0, entries.indexOf(timelineEvent.entry) + 1).slice(-timelineEvent.count);
   return row(

@@ -1,7 +1,9 @@
-import type { PlaygroundAction, PlaygroundBranch } from '../../screens/app.js';
+import type { ClusterAction, ClusterBranch } from '../../cluster/cluster.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
 import { getProtocolTerms } from '../../screens/parts/protocol-terms.js';
-import type { Screen } from '../../screens/screen.js';
+import { getRunProfile } from '../../screens/protocol-profiles.js';
+import type { Stores } from '../../stores/index.js';
+import type { Roster } from '../../stores/roster.js';
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 
@@ -11,18 +13,25 @@ const maxLabelLength = 24;
  * Returns the label of a playground branch: the user action that it added to, or omitted from, its parent's
  * history.
  */
-export function getBranchLabel(screen: Screen, { change, from }: PlaygroundBranch): string {
+export function getBranchLabel(
+  stores: Stores<'cluster' | 'roster'>,
+  { change, from }: ClusterBranch,
+): string {
   const text = runStrings.value.branches;
   if (from === null) return text.first;
   if (change === null) return text.another;
-  const description = describeAction(screen, change);
+  const description = describeAction(stores, change);
   return change.isLeftOut ? text.leftOut(description) : description;
 }
 
 /** Returns a short description of a user's action in the playground. */
-export function describeAction(screen: Screen, { action, args: [first, second] }: PlaygroundAction): string {
+export function describeAction(
+  stores: Stores<'cluster' | 'roster'>,
+  { action, args: [first, second] }: ClusterAction,
+): string {
+  const { roster } = stores;
   const text = runStrings.value.branches.actions;
-  const name = (id: unknown): string => screen.nameOf(typeof id === 'string' ? id : (screen.self?.id ?? ''));
+  const name = (id: unknown): string => roster.nameOf(typeof id === 'string' ? id : (roster.self?.id ?? ''));
   switch (action) {
     case 'crash':
     case 'restart':
@@ -40,10 +49,10 @@ export function describeAction(screen: Screen, { action, args: [first, second] }
     case 'start':
       return text.starts(protocolName(String(fieldOf(first, 'protocol'))));
     case 'step':
-      return describeStep(screen, first) ?? text.other;
+      return describeStep(stores, first) ?? text.other;
     case 'faults.add':
     case 'faults.set':
-      return describeFault(screen, Array.isArray(first) ? first[0] : first) ?? text.other;
+      return describeFault(roster, Array.isArray(first) ? first[0] : first) ?? text.other;
     case 'broadcast':
     case 'propose':
     case 'submit':
@@ -54,9 +63,9 @@ export function describeAction(screen: Screen, { action, args: [first, second] }
   }
 }
 
-function describeStep(screen: Screen, step: unknown): string | null {
+function describeStep({ cluster, roster }: Stores<'cluster' | 'roster'>, step: unknown): string | null {
   const text = runStrings.value.branches.actions;
-  const node = screen.nameOf(String(fieldOf(step, 'node')));
+  const node = roster.nameOf(String(fieldOf(step, 'node')));
   if (fieldOf(step, 'fire') !== undefined) return text.fire(node);
   const how = (['deliver', 'lose'] as const).find((each) => fieldOf(step, each) !== undefined);
   if (how === undefined) return null;
@@ -65,17 +74,17 @@ function describeStep(screen: Screen, step: unknown): string | null {
   const kind = fieldOf(step, 'kind');
   const message =
     typeof kind === 'string'
-      ? (getProtocolTerms(screen.profile).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
+      ? (getProtocolTerms(getRunProfile(cluster)).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
       : text.message;
-  return text[how](message, screen.nameOf(from), node);
+  return text[how](message, roster.nameOf(from), node);
 }
 
-function describeFault(screen: Screen, fault: unknown): string | null {
+function describeFault(roster: Roster, fault: unknown): string | null {
   const kind = fieldOf(fault, 'kind');
   const { marks } = runStrings.value.faults;
   if (kind !== 'cut' && kind !== 'delay' && kind !== 'drop') return null;
   const ends = [fieldOf(fault, 'from'), fieldOf(fault, 'to')];
-  const names = screen.tabs.filter(({ id }) => ends.includes(id)).map(({ id }) => screen.nameOf(id));
+  const names = roster.tabs.filter(({ id }) => ends.includes(id)).map(({ id }) => roster.nameOf(id));
   return names.length === 0 ? marks[kind] : `${marks[kind]}: ${names.join(', ')}`;
 }
 

@@ -1,7 +1,8 @@
-import { getOrCreateScreen } from '../../app/screens.js';
+import { requireControl } from '../../cluster/cluster.js';
 import type { Point } from '../../model/layout/geometry.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
+import type { PlaygroundState } from './context.js';
 
 /** The hit radius around a message, about half a fingertip. */
 const hitRadiusPx = 24;
@@ -25,16 +26,17 @@ export function findMessageAtPoint(
  * branches the simulation at that time.
  */
 export async function dropOrDeliverMessage(
-  screen: Screen,
+  { cluster, viewStore }: Stores<'cluster' | 'viewStore'>,
+  playground: PlaygroundState,
   { flight }: DrawnMessage,
   how: 'lose' | 'deliver',
 ): Promise<void> {
-  const { playground } = screen.app;
-  if (playground?.challenge !== null) return;
-  const past = screen.store.past.shown.peek();
-  if (past !== null) await playground.branchAt(past.localMs);
-  const app = playground.branches.peek().find(({ isShown }) => isShown)?.app ?? screen.app;
+  const { rewind } = cluster;
+  if (rewind === null) return;
+  const past = viewStore.past.shown.peek();
+  if (past !== null) await rewind.branchAt(past.localMs);
+  const shown = rewind.branches.peek().find(({ isShown }) => isShown)?.cluster ?? cluster;
   const { id, to: node, info } = flight;
   const next = how === 'lose' ? { node, lose: id } : { node, deliver: id };
-  getOrCreateScreen(app).act(() => app.quorate.step({ ...next, kind: info.kind }));
+  playground.storesOf(shown).commands.act(() => requireControl(shown).step({ ...next, kind: info.kind }));
 }

@@ -1,17 +1,16 @@
 import { effect } from '@preact/signals';
-import { getOrCreateScreen } from '../../app/screens.js';
 import { convertTimelinePositionToTime, convertTimeToTimelinePosition } from '../../model/narration/index.js';
-import type { App } from '../../screens/app.js';
+import type { Stores } from '../../stores/index.js';
+import type { ViewStore } from '../../stores/view-store.js';
 
 /**
  * Returns the displayed time as a fractional index into the timeline's events, or null while the view is
  * live. Unlike a clock time, this index stays valid when the run is replayed.
  */
-export function getViewedTimelinePosition(app: App): number | null {
-  const { store } = getOrCreateScreen(app);
-  const past = store.past.shown.peek();
+export function getViewedTimelinePosition(viewStore: ViewStore): number | null {
+  const past = viewStore.past.shown.peek();
   if (past === null) return null;
-  const { events: timelineEvents } = store.timelineView.peek().narration;
+  const { events: timelineEvents } = viewStore.timelineView.peek().narration;
   // This must be the exact inverse of `convertTimelinePositionToTime`, including its tolerance. Otherwise each reload would
   // shift the time.
   const at = Math.floor(
@@ -19,7 +18,7 @@ export function getViewedTimelinePosition(app: App): number | null {
   );
   const [fromMs, toMs] = [
     convertTimelinePositionToTime(timelineEvents, at, 0),
-    timelineEvents[at + 1]?.atMs ?? store.liveMs(),
+    timelineEvents[at + 1]?.atMs ?? viewStore.liveMs(),
   ];
   return at + Math.max(0, past.clusterMs - fromMs) / Math.max(1, toMs - fromMs);
 }
@@ -28,19 +27,20 @@ export function getViewedTimelinePosition(app: App): number | null {
  * Shows the run at `position`, a fractional index into the timeline's events, as soon as the run's view state
  * is available.
  */
-export function showTimelinePosition(app: App, position: number): void {
-  const screen = getOrCreateScreen(app);
-  const { store } = screen;
+export function showTimelinePosition(
+  { viewStore, timeline }: Stores<'viewStore' | 'timeline'>,
+  position: number,
+): void {
   const end = effect(() => {
-    if (store.now.value.run === null) return;
+    if (viewStore.now.value.run === null) return;
     queueMicrotask(() => {
       end();
-      const { events: timelineEvents } = store.timelineView.value.narration;
-      screen.showTime(
+      const { events: timelineEvents } = viewStore.timelineView.value.narration;
+      timeline.showTime(
         convertTimelinePositionToTime(
           timelineEvents,
           Math.min(position, timelineEvents.length),
-          store.liveMs(),
+          viewStore.liveMs(),
         ),
       );
     });

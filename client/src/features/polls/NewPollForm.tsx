@@ -1,6 +1,15 @@
 import { useState } from 'preact/hooks';
-import type { PollInput } from '../../api/types.js';
-import { useScreen } from '../../screens/screen.js';
+import type { PollInput, PollsApi } from '../../api/types.js';
+import { isRunActive } from '../../cluster/cluster.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
+import { getPresets, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -22,15 +31,21 @@ function warmUp(choices: readonly string[]): PollInput {
 
 /** A form that lists the applicable built-in polls and lets the host write a custom one. */
 export function NewPollForm() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const stores = { cluster, viewStore, roster, commands };
   const text = runStrings.value.polls;
   const [about, setAbout] = useState('');
   const [choices, setChoices] = useState<readonly string[]>(['', '']);
   const given = choices.map((choice) => choice.trim()).filter((choice) => choice !== '');
   const isComplete = about.trim() !== '' && given.length >= 2;
-  const ask = (question: Parameters<typeof screen.app.quorate.polls.open>[0]): void => {
-    screen.overlay.value = null;
-    screen.act(() => screen.app.quorate.polls.open(question));
+  const ask = (question: Parameters<PollsApi['open']>[0]): void => {
+    navigation.overlay.value = null;
+    commands.act(() => requireRoom(room).api.polls.open(question));
   };
   return (
     <form
@@ -42,17 +57,17 @@ export function NewPollForm() {
     >
       <h2>{text.startPoll}</h2>
       <ul class="suggested-polls">
-        {!screen.isRunActive && (
+        {!isRunActive(cluster) && (
           <li>
-            <Button onClick={() => ask(warmUp(screen.presets.values))}>
-              {getPollText(screen, warmUp(screen.presets.values)).ask}
+            <Button onClick={() => ask(warmUp(getPresets(room).values))}>
+              {getPollText(stores, warmUp(getPresets(room).values)).ask}
             </Button>
           </li>
         )}
-        {suggestPolls(getPollContext(screen)).map((question) => (
+        {suggestPolls(getPollContext(stores)).map((question) => (
           <li key={question.topic}>
             <Button onClick={() => ask(question)}>
-              <Sentence text={getPollText(screen, question).ask} />
+              <Sentence text={getPollText(stores, question).ask} />
             </Button>
           </li>
         ))}

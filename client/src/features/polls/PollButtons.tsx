@@ -1,29 +1,46 @@
-import { useScreen } from '../../screens/screen.js';
+import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import {
+  useCluster,
+  useCommands,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
+import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
+import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { suggestPolls } from './templates/index.js';
 
 /** A button that starts the built-in poll that best fits the current state of the run. */
 export function SuggestedPollButton() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const stores = { cluster, viewStore, roster, commands };
   const text = runStrings.value.polls;
   usePeriodicRerender(500);
-  if (!screen.canManageRoom || screen.poll.value !== null) return null;
+  if (!canManageRoom(room) || getPoll(room) !== null) return null;
   // The playground has no class to poll.
-  const [best] = screen.app.playground === null ? suggestPolls(getPollContext(screen)) : [];
+  const [best] = connection !== null ? suggestPolls(getPollContext(stores)) : [];
   if (best === undefined) return <ResumeButton />;
-  const ask = parseSentenceMarkup(getPollText(screen, best).ask)
+  const ask = parseSentenceMarkup(getPollText(stores, best).ask)
     .map((piece) => piece.text)
     .join('');
   return (
     <Button
       kind="main"
-      disabledReason={screen.historyDisabledReason()}
+      disabledReason={commands.historyDisabledReason()}
       title={ask}
-      onClick={() => screen.act(() => screen.app.quorate.polls.open(best))}
+      onClick={() => commands.act(() => requireRoom(room).api.polls.open(best))}
     >
       {text.askClass(ask)}
     </Button>
@@ -32,11 +49,12 @@ export function SuggestedPollButton() {
 
 /** A Resume button, shown when the run is paused and no poll applies. */
 function ResumeButton() {
-  const screen = useScreen();
-  if (!screen.isRunActive || !screen.app.status.value.paused || screen.historyDisabledReason() !== null)
+  const cluster = useCluster();
+  const commands = useCommands();
+  if (!isRunActive(cluster) || !cluster.status.value.paused || commands.historyDisabledReason() !== null)
     return null;
   return (
-    <Button kind="main" onClick={() => screen.act(() => screen.app.quorate.resume(screen.run))}>
+    <Button kind="main" onClick={() => commands.act(() => requireControl(cluster).resume(getRunId(cluster)))}>
       {runStrings.value.narration.resume}
     </Button>
   );
@@ -44,13 +62,16 @@ function ResumeButton() {
 
 /** A button that opens the dialog for choosing or writing a poll. */
 export function NewPollButton() {
-  const screen = useScreen();
-  if (!screen.canManageRoom || screen.poll.value !== null || screen.app.playground !== null) return null;
+  const room = useRoom();
+  const connection = useConnection();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  if (!canManageRoom(room) || getPoll(room) !== null || connection === null) return null;
   return (
     <Button
-      disabledReason={screen.historyDisabledReason()}
+      disabledReason={commands.historyDisabledReason()}
       onClick={() => {
-        screen.overlay.value = 'new-poll';
+        navigation.overlay.value = 'new-poll';
       }}
     >
       {runStrings.value.lobby.ask}

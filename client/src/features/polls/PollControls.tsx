@@ -1,6 +1,15 @@
 import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
-import { useScreen } from '../../screens/screen.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useSelection,
+  useViewStore,
+} from '../../stores/index.js';
+import { getTabs, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { closePollAndResume } from './close-poll.js';
@@ -13,9 +22,14 @@ import { findUnresponsiveNodes } from './poll-validity.js';
  */
 export function PollControls(props: { readonly question: PollInfo }) {
   const { question } = props;
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const selection = useSelection();
   const text = runStrings.value.polls;
-  const { polls } = screen.app.quorate;
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   /**
@@ -23,17 +37,21 @@ export function PollControls(props: { readonly question: PollInfo }) {
    * custom poll only publishes the response counts.
    */
   const close = async (): Promise<void> => {
-    if (question.topic === 'own') return polls.reveal(null);
-    if (question.topic === 'warm-up') return polls.reveal(question.choices.indexOf(question.about[0] ?? ''));
-    return closePollAndResume(screen, question);
+    if (question.topic === 'own') return requireRoom(room).api.polls.reveal(null);
+    if (question.topic === 'warm-up')
+      return requireRoom(room).api.polls.reveal(question.choices.indexOf(question.about[0] ?? ''));
+    return closePollAndResume(
+      { cluster, room, viewStore, roster, commands, navigation, selection },
+      question,
+    );
   };
   const isOver = question.phase === 'revealed';
-  const asleep = takesAnswers ? findUnresponsiveNodes(question, screen.tabs) : [];
+  const asleep = takesAnswers ? findUnresponsiveNodes(question, getTabs(room)) : [];
   return (
     <div class="buttons time-controls">
       {asleep.length > 0 && (
         <p class="unresponsive" role="status">
-          {text.asleep(asleep.map((node) => screen.nameOf(node)))}
+          {text.asleep(asleep.map((node) => roster.nameOf(node)))}
         </p>
       )}
       {question.counts !== null && (
@@ -42,17 +60,23 @@ export function PollControls(props: { readonly question: PollInfo }) {
         </Button>
       )}
       {question.phase === 'open' && (
-        <Button title={text.discussTitle} onClick={() => screen.act(() => polls.discuss())}>
+        <Button
+          title={text.discussTitle}
+          onClick={() => commands.act(() => requireRoom(room).api.polls.discuss())}
+        >
           {text.discuss}
         </Button>
       )}
       {takesAnswers && (
-        <Button kind="main" onClick={() => screen.act(close)}>
+        <Button kind="main" onClick={() => commands.act(close)}>
           {question.topic === 'own' || question.topic === 'warm-up' ? text.close : text.resumeAndReveal}
         </Button>
       )}
       {!takesAnswers && (
-        <Button kind={isOver ? 'main' : 'plain'} onClick={() => screen.act(() => polls.withdraw())}>
+        <Button
+          kind={isOver ? 'main' : 'plain'}
+          onClick={() => commands.act(() => requireRoom(room).api.polls.withdraw())}
+        >
           {isOver ? text.done : text.closePoll}
         </Button>
       )}
@@ -63,8 +87,9 @@ export function PollControls(props: { readonly question: PollInfo }) {
 
 /** Shows how many students picked each choice, before and after the discussion. */
 function Counts({ question }: { readonly question: PollInfo }) {
-  const screen = useScreen();
-  const { choices } = getPollText(screen, question);
+  const cluster = useCluster();
+  const roster = useRoster();
+  const { choices } = getPollText({ cluster, roster }, question);
   const { first, last } = question.counts ?? { first: null, last: [] };
   const most = Math.max(1, ...last, ...(first ?? []));
   return (

@@ -1,6 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/layout/geometry.js';
-import { useScreen } from '../../screens/screen.js';
+import { useNavigation, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { fitTextParts } from '../../ui/fit-text.js';
 import { rootFontPx } from '../../ui/font.js';
@@ -15,10 +15,11 @@ type Props = { readonly question: PollInfo; readonly texts: PollText };
  * timeouts and their missing entries. Every tab shows the same diagram.
  */
 export function PollDiagram({ question, texts }: Props) {
-  const screen = useScreen();
+  const roster = useRoster();
+  const navigation = useNavigation();
   const text = runStrings.value.polls;
   const { ref, size } = useSize<HTMLDivElement>();
-  const fontPx = rootFontPx() * (screen.isProjector ? 1.3 : 1);
+  const fontPx = rootFontPx() * (navigation.isProjector ? 1.3 : 1);
   const { nodeStates } = question;
   if (nodeStates.length === 0) return null;
   const ring = layOutRing(nodeStates.length, size.width, size.height, fontPx);
@@ -71,7 +72,7 @@ export function PollDiagram({ question, texts }: Props) {
                 )}
                 <g text-anchor={labelAnchors[at.label]} style={{ fontSize: `${fontPx}px` }}>
                   <text class="name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
-                    {fitTextParts([screen.nameOf(fact.node)], at.labelWidth, fontPx, 600)}
+                    {fitTextParts([roster.nameOf(fact.node)], at.labelWidth, fontPx, 600)}
                   </text>
                   <text class="poll-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
                     {fitTextParts([more], at.labelWidth, fontPx * 0.9, 400)}

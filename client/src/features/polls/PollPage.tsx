@@ -1,11 +1,13 @@
 import type { PollInfo } from '../../api/types.js';
-import { useScreen } from '../../screens/screen.js';
+import { useCluster, useCommands, useNavigation, useRoom, useRoster } from '../../stores/index.js';
+import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { useSustainedCondition } from '../../ui/useSustained.js';
 import { PollDiagram } from './PollDiagram.js';
 import { ProjectorPoll } from './ProjectorPoll.js';
+import { dismissedPoll, getPoll } from './poll-state.js';
 import { explainPollResult, getPollText, type PollText } from './poll-text.js';
 
 /** How long a student's poll answer may stay unconfirmed before the page says that it is delayed, in ms. */
@@ -13,17 +15,21 @@ const delayNoticeMs = 1_000;
 
 /** The full-screen page that students and projector views see during a poll. */
 export function PollPage() {
-  const screen = useScreen();
-  const question = screen.poll.value;
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const question = getPoll(room);
   if (question === null) return null;
-  const texts = getPollText(screen, question);
-  if (screen.isProjector) return <ProjectorPoll question={question} texts={texts} />;
+  const texts = getPollText({ cluster, roster }, question);
+  if (navigation.isProjector) return <ProjectorPoll question={question} texts={texts} />;
   return (
     <>
       <Step question={question} texts={texts} />
       {/* A co-host can withdraw the poll, because its owner may have left. */}
-      {screen.canManageRoom && (
-        <Button kind="quiet" onClick={() => screen.act(() => screen.app.quorate.polls.withdraw())}>
+      {canManageRoom(room) && (
+        <Button kind="quiet" onClick={() => commands.act(() => requireRoom(room).api.polls.withdraw())}>
           {runStrings.value.polls.closePoll}
         </Button>
       )}
@@ -46,12 +52,14 @@ function Step({ question, texts }: Props) {
 type Props = { readonly question: PollInfo; readonly texts: PollText };
 
 function OpenPoll({ question, texts }: Props) {
-  const screen = useScreen();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.polls;
   const { pending } = question;
   const chosen = pending ?? question.ownAnswer;
   const isDelayed = useSustainedCondition(pending !== null, delayNoticeMs);
-  const answer = (choice: number): void => screen.act(() => screen.app.quorate.polls.answer(choice));
+  const answer = (choice: number): void => commands.act(() => requireRoom(room).api.polls.answer(choice));
   return (
     <main class="my-node poll-page">
       <p class="poll-before">
@@ -67,7 +75,7 @@ function OpenPoll({ question, texts }: Props) {
           <li key={letter}>
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
-              <span>{node !== null && screen.tab(node)?.self === true ? text.you(choice) : choice}</span>
+              <span>{node !== null && roster.tab(node)?.self === true ? text.you(choice) : choice}</span>
               <span class="tick">{chosen === i ? (pending === null ? '✓' : '…') : ''}</span>
             </button>
           </li>
@@ -97,12 +105,13 @@ function ClosedPoll({ question, texts }: Props) {
 }
 
 function PollResult({ question, texts }: Props) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
   const text = runStrings.value.polls;
   const { ownAnswer, correctChoice } = question;
   const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
-  const why = explainPollResult(screen, question);
+  const why = explainPollResult({ cluster, roster }, question);
   return (
     <main class="my-node poll-page poll-waiting">
       <p class="poll-before">
@@ -142,7 +151,7 @@ function PollResult({ question, texts }: Props) {
       <Button
         kind="main"
         onClick={() => {
-          screen.dismissedPoll.value = question.serial;
+          dismissedPoll.value = question.serial;
         }}
       >
         {text.back}

@@ -1,7 +1,10 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { type Screen, useScreen } from '../../screens/screen.js';
+import { type Cluster, getRunId, requireControl } from '../../cluster/cluster.js';
+import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { getTabs, requireRoom } from '../../stores/room.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
+import { getPoll } from './poll-state.js';
 import { isPollVoid } from './poll-validity.js';
 import { secretByzantinePollTopics } from './scenario-pauses.js';
 import { findCorrectPollChoice } from './templates/index.js';
@@ -12,7 +15,11 @@ import { findCorrectPollChoice } from './templates/index.js';
  * started the poll, and renders nothing.
  */
 export function PollResolver() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
   const closed = useRef<{
     readonly serial: number;
     watchedMs: number;
@@ -20,31 +27,31 @@ export function PollResolver() {
     isPublished: boolean;
   } | null>(null);
   usePeriodicRerender(500);
-  const question = screen.poll.value;
-  const context = getPollContext(screen);
+  const question = getPoll(room);
+  const context = getPollContext({ cluster, viewStore, roster, commands });
   useEffect(() => {
     // Events in another group's run cannot resolve the poll.
-    if (question?.phase !== 'closed' || question.run !== (screen.run ?? null)) return;
+    if (question?.phase !== 'closed' || question.run !== (getRunId(cluster) ?? null)) return;
     const atMs = performance.now();
     if (closed.current?.serial !== question.serial)
       closed.current = { serial: question.serial, watchedMs: 0, atMs, isPublished: false };
     const { current } = closed;
     // Time spent paused does not count as watching.
-    if (!screen.app.status.value.paused) current.watchedMs += atMs - current.atMs;
+    if (!cluster.status.value.paused) current.watchedMs += atMs - current.atMs;
     current.atMs = atMs;
     const right = findCorrectPollChoice(question, { ...context, watchedMs: current.watchedMs });
     if (right === null || current.isPublished) return;
     current.isPublished = true;
-    screen.act(async () => {
+    commands.act(async () => {
       try {
-        const isNone = right === 'none' || isPollVoid(question, right, context.narration, screen.tabs);
-        await screen.app.quorate.polls.reveal(isNone ? null : right);
-        if (secretByzantinePollTopics.has(question.topic)) screen.setScenario(null);
+        const isNone = right === 'none' || isPollVoid(question, right, context.narration, getTabs(room));
+        await requireRoom(room).api.polls.reveal(isNone ? null : right);
+        if (secretByzantinePollTopics.has(question.topic)) commands.setScenario(null);
         // Reveal the Byzantine node, so that it stays marked after the poll is dismissed.
         const byzantineNode =
           question.topic === 'who-is-byzantine' && right !== 'none' ? question.choices[right] : undefined;
-        if (byzantineNode !== undefined && isSecret(screen, byzantineNode))
-          await screen.app.quorate.reveal(byzantineNode);
+        if (byzantineNode !== undefined && isSecret(cluster, byzantineNode))
+          await requireControl(cluster).reveal(byzantineNode);
       } catch (error) {
         current.isPublished = false;
         throw error;
@@ -55,8 +62,8 @@ export function PollResolver() {
 }
 
 /** Returns whether this tab knows that the node is Byzantine and the room does not. */
-function isSecret(screen: Screen, node: string): boolean {
-  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+function isSecret(cluster: Cluster, node: string): boolean {
+  const byzantineNodes = cluster.byzantineNodes.value;
   return byzantineNodes.some(
     (byzantineNode) => byzantineNode.node === node && !byzantineNode.revealed && !byzantineNode.ended,
   );

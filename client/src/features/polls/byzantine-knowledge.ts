@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { findAgreementViolation } from '../../screens/cluster/violation.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
 import type { KnownByzantineNodes } from './templates/index.js';
 
 /**
@@ -15,14 +15,17 @@ const secretByzantineScenarios: ReadonlySet<string | null> = new Set(['silent', 
  * Returns what this tab knows about the Byzantine nodes in the displayed run. It reads signals, so a calling
  * component renders again on changes.
  */
-export function getByzantineKnowledge(screen: Screen): KnownByzantineNodes {
-  const { run } = screen.app.status.value;
-  const byzantineNodes = screen.app.room.value?.byzantineNodes ?? [];
+export function getByzantineKnowledge(
+  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'commands'>,
+): KnownByzantineNodes {
+  const { cluster, viewStore, roster, commands } = stores;
+  const { run } = cluster.status.value;
+  const byzantineNodes = cluster.byzantineNodes.value;
   const secret = new Map<NodeId, readonly string[]>();
   for (const { node, strategy, revealed, ended } of byzantineNodes)
-    if (!revealed && !ended && secretByzantineScenarios.has(screen.scenarioName.value))
+    if (!revealed && !ended && secretByzantineScenarios.has(commands.scenarioName.value))
       secret.set(node, [...(secret.get(node) ?? []), strategy]);
-  const evidence = screen.app.evidence.value.filter((each) => each.run === run);
+  const evidence = cluster.evidence.value.filter((each) => each.run === run);
   return {
     secret,
     revealed: new Set(byzantineNodes.flatMap(({ node, revealed }) => (revealed ? [node] : []))),
@@ -33,7 +36,7 @@ export function getByzantineKnowledge(screen: Screen): KnownByzantineNodes {
       return [[each.sender, first.reportedBy, second.reportedBy] as const];
     }),
     hasDiverged:
-      findFirstDivergence(screen.store.now.value.stores, screen.nodes.value) !== null ||
-      findAgreementViolation(screen) !== null,
+      findFirstDivergence(viewStore.now.value.stores, roster.nodes.value) !== null ||
+      findAgreementViolation(stores) !== null,
   };
 }

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import { emptyNarration } from '../../model/narration/index.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
 import { submitPresetMessages } from './close-poll.js';
 
 /**
@@ -20,18 +20,22 @@ function submittedPresets(own: { readonly running: boolean }): readonly string[]
   const submitAt = (node: string, { value }: { readonly value: string }): void => {
     submitted.push(`${node}: ${value}`);
   };
-  const screen: unknown = {
-    app: {
-      quorate: { status: () => ({ ...own, isMember: true, voters }), submitAt },
-      room: signal({ byzantineNodes: [{ node: 'ada' }] }),
+  const stores: unknown = {
+    cluster: {
+      status: signal({ run: 'run' }),
+      readStatus: () => ({ ...own, isMember: true, voters }),
+      byzantineNodes: signal([{ node: 'ada' }]),
+      control: { submit: submitAt },
     },
-    self: { id: 'host' },
-    presets: { values: ['kimbap', 'tea', 'pizza'] },
-    store: { now: signal({ narration: { ...emptyNarration, members } }) },
-    sendMessage: (message: string) => submitted.push(`host: ${message}`),
-    act: (action: () => unknown) => action(),
+    room: { info: signal({ presets: { values: ['kimbap', 'tea', 'pizza'] } }) },
+    roster: { self: { id: 'host' } },
+    viewStore: { now: signal({ narration: { ...emptyNarration, members } }) },
+    commands: {
+      sendMessage: (message: string) => submitted.push(`host: ${message}`),
+      act: (action: () => unknown) => action(),
+    },
   };
-  submitPresetMessages(screen as Screen, 2);
+  submitPresetMessages(stores as Stores, 2);
   return submitted;
 }
 

@@ -1,8 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findPartitions } from '../../model/narration/index.js';
+import { getRunProfile } from '../../screens/protocol-profiles.js';
 import { getQuorumConfig } from '../../screens/quorum.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
 import { getByzantineKnowledge } from './byzantine-knowledge.js';
 import { type PollSuggestionInput } from './templates/index.js';
 
@@ -10,30 +12,34 @@ import { type PollSuggestionInput } from './templates/index.js';
  * Collects the live state of the displayed run that classroom polls depend on. It reads signals, so a calling
  * component renders again on changes.
  */
-export function getPollContext(screen: Screen): PollSuggestionInput {
-  const view = screen.store.now.value;
-  const nowMs = screen.store.displayedClusterMs();
+export function getPollContext(
+  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'commands'>,
+): PollSuggestionInput {
+  const { cluster, viewStore, roster } = stores;
+  const view = viewStore.now.value;
+  const nowMs = viewStore.displayedClusterMs();
   const electionTimeouts = new Map<NodeId, number>();
   for (const [id, node] of view.nodes) {
-    const timer = findNextTimer(node, screen.profile.arcTimer);
+    const timer = findNextTimer(node, getRunProfile(cluster).arcTimer);
     // Only in log-based protocols do the timers predict the next leader.
-    if (timer !== null && screen.kind === 'log') electionTimeouts.set(id, Math.max(0, timer.dueMs - nowMs));
+    if (timer !== null && getProtocolKind(cluster) === 'log')
+      electionTimeouts.set(id, Math.max(0, timer.dueMs - nowMs));
   }
   const sendersInFlight = new Set([...view.flights.values()].map(({ from }) => from));
   const { narration } = view;
-  const quorum = getQuorumConfig(screen);
+  const quorum = getQuorumConfig(stores);
   const topology = {
-    nodes: screen.nodes.value,
+    nodes: roster.nodes.value,
     clients: [],
     isUp: (node: NodeId) => narration.members.get(node)?.isUp === true,
-    faults: screen.faults.value.map(({ fault }) => fault),
+    faults: viewStore.faults.value.map(({ fault }) => fault),
   };
   const slow = new Set(
     topology.faults.flatMap((fault) => (fault.kind === 'clock' && fault.rate < 1 ? fault.node : [])),
   );
   const partitions = findPartitions(topology, quorum);
   const isStuck = partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum);
-  const { protocol } = screen.app.status.value;
+  const { protocol } = cluster.status.value;
   return {
     narration,
     protocol,
@@ -42,6 +48,6 @@ export function getPollContext(screen: Screen): PollSuggestionInput {
     sendersInFlight,
     slow,
     isStuck,
-    byzantine: getByzantineKnowledge(screen),
+    byzantine: getByzantineKnowledge(stores),
   };
 }

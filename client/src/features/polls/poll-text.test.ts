@@ -1,28 +1,28 @@
 import { expect, test } from 'vitest';
 import type { PollInfo } from '../../api/types.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
 import { parseSentenceMarkup } from '../../strings/index.js';
 import { explainPollResult, getPollText } from './poll-text.js';
 
+function storesFor(protocol: string, tabs: readonly string[]): Stores {
+  const roster = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };
+  return { cluster: { status: { value: { protocol } } }, roster } as unknown as Stores;
+}
+
 test('shows a custom poll’s own text even if its topic is named `constructor`', () => {
-  const screen = {
-    profile: { terminology: 'raft' },
-    tab: () => undefined,
-    nameOf: (id: string) => id,
-  } as unknown as Screen;
+  const stores = storesFor('raft', []);
   for (const topic of ['own', 'constructor', 'toString']) {
-    const pollText = getPollText(screen, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
+    const pollText = getPollText(stores, { topic, about: ['Why?'], choices: ['constructor', 'tea'] });
     expect(pollText).toMatchObject({ ask: 'Why?', before: '', hint: '' });
     expect(pollText.choices.map(({ text }) => text)).toEqual(['constructor', 'tea']);
   }
-  const ready = getPollText(screen, { topic: 'next-leader', about: ['a'], choices: ['constructor', 'b'] });
+  const ready = getPollText(stores, { topic: 'next-leader', about: ['a'], choices: ['constructor', 'b'] });
   expect(ready.choices.map(({ text }) => text)).toEqual(['constructor', 'b']);
 });
 
 test('explains the outcome of an election with a reason specific to each protocol', () => {
   const tabs = ['lea', 'jun', 'ada'];
-  const why = (terminology: string, ownAnswer: number | null): string => {
-    const screen = { tab: (id: string) => tabs.find((tab) => tab === id), nameOf: (id: string) => id };
+  const why = (protocol: string, ownAnswer: number | null): string => {
     const fact = { isUp: true, missingCommand: null };
     const poll: Partial<PollInfo> = {
       topic: 'next-leader',
@@ -35,10 +35,7 @@ test('explains the outcome of an election with a reason specific to each protoco
       correctChoice: 1,
       ownAnswer,
     };
-    const description = explainPollResult(
-      { ...screen, profile: { terminology } } as unknown as Screen,
-      poll as PollInfo,
-    );
+    const description = explainPollResult(storesFor(protocol, tabs), poll as PollInfo);
     return parseSentenceMarkup(description)
       .map(({ text }) => text)
       .join('');

@@ -1,5 +1,8 @@
 import type { PollInfo, PollInput } from '../../api/types.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Cluster } from '../../cluster/cluster.js';
+import { getRunProfile } from '../../screens/protocol-profiles.js';
+import type { Stores } from '../../stores/index.js';
+import type { Roster } from '../../stores/roster.js';
 import { markUpNodeName, type PollTopicText, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 
@@ -18,44 +21,44 @@ export type PollText = {
 
 /** Returns the localised text of a poll. It may contain markup, which the `Sentence` component renders. */
 export function getPollText(
-  screen: Screen,
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
   { topic, about, choices }: Pick<PollInput, 'topic' | 'about' | 'choices'>,
 ): PollText {
-  const words = topicOf(screen, topic);
+  const words = topicOf(cluster, topic);
   const named = about.map((each) =>
-    markUpNodeName(screen.tab(each) === undefined ? redact(each) : screen.nameOf(each)),
+    markUpNodeName(roster.tab(each) === undefined ? redact(each) : roster.nameOf(each)),
   );
   const textOf = (choice: string): string =>
-    screen.tab(choice) !== undefined
-      ? screen.nameOf(choice)
+    roster.tab(choice) !== undefined
+      ? roster.nameOf(choice)
       : words !== undefined && Object.hasOwn(words.choices, choice)
         ? (words.choices[choice] ?? choice)
         : redact(choice);
   return {
     before: words?.before(named) ?? '',
     ask: words?.ask(named) ?? redact(about[0] ?? ''),
-    hint: words?.hint?.(screen.profile.terminology) ?? '',
+    hint: words?.hint?.(getRunProfile(cluster).terminology) ?? '',
     choices: choices.map((choice, i) => ({
       letter: getChoiceLetter(i),
       text: textOf(choice),
-      node: screen.tab(choice) === undefined ? null : choice,
+      node: roster.tab(choice) === undefined ? null : choice,
     })),
   };
 }
 
 /** Returns the explanation of a poll's correct answer, or an empty string if there is none. */
-export function explainPollResult(screen: Screen, poll: PollInfo): string {
+export function explainPollResult({ cluster, roster }: Stores<'cluster' | 'roster'>, poll: PollInfo): string {
   const { topic, choices, correctChoice } = poll;
   const choice = choices[correctChoice ?? -1];
   if (choice === undefined) return '';
-  const text = markUpNodeName(screen.tab(choice) === undefined ? redact(choice) : screen.nameOf(choice));
-  const { terminology } = screen.profile;
+  const text = markUpNodeName(roster.tab(choice) === undefined ? redact(choice) : roster.nameOf(choice));
+  const { terminology } = getRunProfile(cluster);
   return (
-    topicOf(screen, topic)?.why({
+    topicOf(cluster, topic)?.why({
       choice,
       text,
       protocol: terminology,
-      lacking: findOutdatedElectionLoser(screen, poll, choice),
+      lacking: findOutdatedElectionLoser(roster, poll, choice),
     }) ?? ''
   );
 }
@@ -66,7 +69,7 @@ export function explainPollResult(screen: Screen, poll: PollInfo): string {
  * It prefers the node that this user predicted would win, and then the one closest to its election timeout.
  */
 function findOutdatedElectionLoser(
-  screen: Screen,
+  roster: Roster,
   { nodeStates, ownAnswer, choices }: PollInfo,
   correct: string,
 ): { readonly node: string; readonly word: string } | null {
@@ -76,7 +79,7 @@ function findOutdatedElectionLoser(
   const found = [...chosen, ...byTimeout].find(({ isUp, missingCommand }) => isUp && missingCommand !== null);
   if (found === undefined) return null;
   return {
-    node: markUpNodeName(screen.nameOf(found.node)),
+    node: markUpNodeName(roster.nameOf(found.node)),
     word: markUpNodeName(redact(found.missingCommand ?? '')),
   };
 }
@@ -85,7 +88,8 @@ function findOutdatedElectionLoser(
  * Looks up a topic's texts. The topic comes from another tab, so inherited keys such as `constructor` must
  * not match.
  */
-function topicOf({ profile }: Screen, topic: string): PollTopicText | undefined {
+function topicOf(cluster: Cluster, topic: string): PollTopicText | undefined {
+  const profile = getRunProfile(cluster);
   const { polls, variants } = runStrings.value;
   const shared = Object.hasOwn(polls.topics, topic) ? polls.topics[topic] : undefined;
   return shared && { ...shared, ...variants[profile.terminology]?.pollTopics?.[topic] };

@@ -1,6 +1,9 @@
 import { effect, untracked } from '@preact/signals';
-import type { Screen } from '../../screens/screen.js';
+import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import type { Stores } from '../../stores/index.js';
+import { getGroups, requireRoom } from '../../stores/room.js';
 import { getPollContext } from './poll-context.js';
+import { getPoll } from './poll-state.js';
 import { type PollSuggestionInput, type PollTopic, suggestPolls } from './templates/index.js';
 
 /** For each scripted scenario, the kinds of classroom poll for which it pauses the run. */
@@ -25,63 +28,71 @@ const maxSeenPolls = 64;
 export const secretByzantinePollTopics: ReadonlySet<string> = new Set(['next-commits', 'agreement-holds']);
 
 /** Returns whether a run is still in progress, whether or not it is displayed. */
-function isRunActive(screen: Screen, run: string | undefined): boolean {
-  return screen.groups.some((group) => group.run === run) || (screen.isRunActive && screen.run === run);
+function isRunStillActive({ cluster, room }: Stores<'cluster' | 'room'>, run: string | undefined): boolean {
+  return (
+    getGroups(room).some((group) => group.run === run) || (isRunActive(cluster) && getRunId(cluster) === run)
+  );
 }
 
 /**
  * Activates a scripted scenario. From then on, the cluster pauses whenever it reaches a situation about which
  * the scenario has a classroom poll.
  */
-export function pauseForScenarioPolls(screen: Screen, scenario: keyof typeof topicsByScenario): void {
-  const { run } = screen;
+export function pauseForScenarioPolls(
+  stores: Stores<'cluster' | 'room' | 'connection' | 'viewStore' | 'roster' | 'commands'>,
+  scenario: keyof typeof topicsByScenario,
+): void {
+  const { cluster, room, connection, viewStore, commands } = stores;
+  const run = getRunId(cluster);
   const topics: readonly PollTopic[] = topicsByScenario[scenario];
   // Dismiss the previous poll's result, which would otherwise stay on screen until the host presses "Done".
-  if (screen.poll.peek()?.phase === 'revealed') screen.act(() => screen.app.quorate.polls.withdraw());
+  if (getPoll(room)?.phase === 'revealed') commands.act(() => requireRoom(room).api.polls.withdraw());
   let seen: readonly string[] = [];
   const end = effect(() => {
-    screen.store.now.value;
-    screen.scenarioName.value;
-    const { paused } = screen.app.status.value;
+    viewStore.now.value;
+    commands.scenarioName.value;
+    const { paused } = cluster.status.value;
     // End the scenario with its run, so that it cannot expose secret Byzantine nodes in the next run.
-    if (!isRunActive(screen, run)) {
+    if (!isRunStillActive(stores, run)) {
       queueMicrotask(() => {
-        if (screen.scenarioName.peek() === scenario) screen.setScenario(null);
+        if (commands.scenarioName.peek() === scenario) commands.setScenario(null);
       });
       return;
     }
     // A poll whose result is still displayed does not block the next one.
-    const isOpen = screen.poll.value !== null && screen.poll.value.phase !== 'revealed';
-    if (run !== screen.run || paused || isOpen) return;
-    const found = suggestPolls(untracked(() => getPollContext(screen))).find(({ topic }) =>
+    const poll = getPoll(room);
+    const isOpen = poll !== null && poll.phase !== 'revealed';
+    if (run !== getRunId(cluster) || paused || isOpen) return;
+    const found = suggestPolls(untracked(() => getPollContext(stores))).find(({ topic }) =>
       topics.includes(topic),
     );
     // The playground has no class to poll.
-    if (found === undefined || screen.app.playground !== null) return;
+    if (found === undefined || connection === null) return;
     // Key these polls by topic alone, because each new command would otherwise trigger them again.
     const key = secretByzantinePollTopics.has(found.topic)
       ? found.topic
       : [found.topic, ...found.about].join(' ');
     if (seen.includes(key)) return;
     seen = [...seen, key].slice(-maxSeenPolls);
-    untracked(() => screen.act(() => screen.app.quorate.pause(run, 'poll')));
+    untracked(() => commands.act(() => requireControl(cluster).pause(run, 'poll')));
   });
-  screen.setScenario(end, scenario);
+  commands.setScenario(end, scenario);
 }
 
 /**
  * Resolves once the condition holds in the displayed run. Never resolves if another scenario starts first.
  */
 export function waitForCondition(
-  screen: Screen,
+  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'commands'>,
   condition: (context: PollSuggestionInput) => boolean,
 ): Promise<void> {
-  const { run } = screen;
+  const { cluster, viewStore, commands } = stores;
+  const run = getRunId(cluster);
   return new Promise((resolve) => {
     const end = effect(() => {
-      screen.store.now.value;
-      if (run === screen.run && condition(untracked(() => getPollContext(screen)))) resolve();
+      viewStore.now.value;
+      if (run === getRunId(cluster) && condition(untracked(() => getPollContext(stores)))) resolve();
     });
-    screen.setScenario(end);
+    commands.setScenario(end);
   });
 }

@@ -4,16 +4,16 @@ import type { RecordedFailure } from '../../cluster/recordings/index.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
 import { PreferenceButtons } from '../../screens/parts/TopBar.js';
-import { ScreenProvider } from '../../screens/screen.js';
+import { type Stores, StoresProvider, useNavigation, useTimeline, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/file-drop.js';
 import { Overlay } from '../../ui/Overlay.js';
-import type { RecordedScreen } from './recorded-screen.js';
+import { replayFailure, showFailure } from './failure.js';
 
 /** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
 export interface RecordingLoader {
-  readonly screen: ReadonlySignal<RecordedScreen>;
+  readonly stores: ReadonlySignal<Stores>;
   /** True while a scenario is being simulated to reproduce its run. */
   readonly isPlaying: ReadonlySignal<boolean>;
   /** Why the requested run could not be opened or differs from what was requested, or null. */
@@ -29,16 +29,16 @@ type Props = { readonly runs: RecordingLoader };
 
 /** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
 export function RecordedPage({ runs }: Props) {
-  const screen = runs.screen.value;
+  const stores = runs.stores.value;
   const text = runStrings.value.recordings;
-  const { recorded = null } = screen.app;
+  const recorded = stores.viewStore.past.finished.value?.source ?? null;
   const error = runs.error.value;
   useEffect(() => {
     document.documentElement.dataset['screen'] = recorded === null ? 'home' : 'cluster';
   }, [recorded]);
   useEffect(() => onFileDropped((file) => runs.open(file)), [runs]);
   return (
-    <ScreenProvider value={screen}>
+    <StoresProvider stores={stores}>
       <header class="bar">
         <span class="brand">Quorate</span>
         {recorded !== null && (
@@ -77,29 +77,26 @@ export function RecordedPage({ runs }: Props) {
         </main>
       ) : (
         <>
-          {recorded.failure !== null && <FailureBanner {...{ screen }} failure={recorded.failure} />}
+          {recorded.failure !== null && <FailureBanner failure={recorded.failure} />}
           <RunLayout key={recorded.run} />
         </>
       )}
       <Overlay />
-    </ScreenProvider>
+    </StoresProvider>
   );
 }
 
 /** Describes the failure that the simulator found: the violated invariant and its cause. */
-function FailureBanner({
-  screen,
-  failure,
-}: {
-  readonly screen: RecordedScreen;
-  readonly failure: RecordedFailure;
-}) {
+function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
+  const viewStore = useViewStore();
+  const navigation = useNavigation();
+  const timeline = useTimeline();
   const text = runStrings.value.recordings;
   const { safety } = runStrings.value;
   const { invariant, description, reason, atMs } = failure;
   const isUnreported =
     invariant !== null &&
-    screen.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
+    viewStore.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
   return (
     <section class="failure-banner" role="alert">
       <div>
@@ -111,8 +108,10 @@ function FailureBanner({
       </div>
       {atMs !== null && (
         <div class="buttons">
-          <Button onClick={() => screen.showFailure()}>{text.showViolation}</Button>
-          <Button onClick={() => screen.replayFailure()}>{text.replayViolation}</Button>
+          <Button onClick={() => showFailure({ viewStore, navigation, timeline })}>
+            {text.showViolation}
+          </Button>
+          <Button onClick={() => replayFailure(viewStore)}>{text.replayViolation}</Button>
         </div>
       )}
     </section>

@@ -1,7 +1,9 @@
 import { quorateVersion } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
+import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
-import { type Screen, useScreen } from '../../screens/screen.js';
+import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { saveLines } from '../../ui/save.js';
@@ -9,12 +11,15 @@ import { useTransientText } from '../../ui/useTransientText.js';
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
   const text = runStrings.value.recordings;
   const [feedback, setFeedback] = useTransientText();
-  if (!screen.isRunActive) return null;
+  if (!isRunActive(cluster)) return null;
   const save = (ending: string, linesOf: (run: RecordedRun) => readonly string[]): void => {
-    const run = buildRecording(screen);
+    const run = buildRecording({ cluster, room, viewStore, roster });
     saveLines(`quorate-${run.protocol}.${ending}`, linesOf(run));
     // Messages are not recorded at real-time speed, because there are too many.
     const hasMessages = run.events.some(({ type }) => type === 'delivered');
@@ -39,9 +44,17 @@ export function SaveRunButtons() {
 }
 
 /** Builds a recording of the displayed run from its events and the metadata needed to view it elsewhere. */
-function buildRecording({ app, store, tabs, safety }: Screen): RecordedRun {
-  if (app.recorded) return app.recorded;
-  const { run, protocol, options, voters } = app.status.peek();
+function buildRecording({
+  cluster,
+  room,
+  viewStore,
+  roster,
+}: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): RecordedRun {
+  const { tabs } = roster;
+  const { safety } = viewStore;
+  const finished = viewStore.past.finished.peek();
+  if (finished !== null) return finished.source;
+  const { run, protocol, options, voters } = cluster.status.peek();
   const manifest = findManifest(protocol ?? '');
   return {
     version: quorateVersion,
@@ -50,10 +63,10 @@ function buildRecording({ app, store, tabs, safety }: Screen): RecordedRun {
     options: options ?? manifest?.parseOptions({}),
     voters,
     names: Object.fromEntries(tabs.map(({ id, name }) => [id, name])),
-    hiddenWords: app.room.peek()?.hiddenWords ?? [],
+    hiddenWords: getRoomInfo(room)?.hiddenWords ?? [],
     byzantineNodes: safety.peek()?.excluded ?? [],
     failure: null,
-    events: store.past.receivedEvents.map(({ localMs: wallMs, what }) =>
+    events: viewStore.past.receivedEvents.map(({ localMs: wallMs, what }) =>
       'event' in what
         ? { ...what.event, wallMs }
         : { type: what.isGone ? 'gone' : 'back', node: what.node, wallMs },

@@ -4,10 +4,11 @@ import { TraceRecording } from '../../model/view-state/recording.js';
 import { applyEventsToViewState } from '../../model/view-state/reduce.js';
 import { emptyViewState } from '../../model/view-state/state.js';
 import { getProtocolView } from '../../protocols/registry.js';
-import type { FinishedRun } from '../../screens/time-travel.js';
+import type { FinishedRun } from '../../stores/time-travel.js';
 
 /** Reduces a recording's events to the view state that the screens draw. */
-export function buildFinishedRun({ run, protocol, events }: RecordedRun): FinishedRun {
+export function buildFinishedRun(source: RecordedRun): FinishedRun {
+  const { run, protocol, events } = source;
   const rules = getProtocolView(protocol).trace;
   const localMs = events.at(-1)?.wallMs ?? 0;
   // Reconstructing the clock needs only the first event and the changes of speed.
@@ -28,5 +29,10 @@ export function buildFinishedRun({ run, protocol, events }: RecordedRun): Finish
       what: isTraceEvent(each) ? { event: each } : { node: each.node, isGone: each.type === 'gone' },
     })),
   );
-  return { view: recording.viewAt(clock, localMs), endMs: localToClusterTime(clock, localMs), recording };
+  return {
+    source,
+    view: recording.viewAt(clock, localMs),
+    endMs: localToClusterTime(clock, localMs),
+    recording,
+  };
 }

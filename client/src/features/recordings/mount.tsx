@@ -11,10 +11,10 @@ import { RecordedPage, type RecordingLoader } from './RecordedPage.js';
 export function mountRecordingViewer(runs: RecordingLoader, element: Element): void {
   loadFonts();
   effect(() => {
-    const screen = runs.screen.value;
-    enableRedaction(screen.app.room);
-    loadRunScreens(screen.app.room);
-    return installKeyboardShortcuts(screen);
+    const stores = runs.stores.value;
+    enableRedaction(() => stores.viewStore.past.finished.value?.source.hiddenWords);
+    loadRunScreens(null);
+    return installKeyboardShortcuts(stores);
   });
   mountPage(<RecordedPage runs={runs} />, element);
 }

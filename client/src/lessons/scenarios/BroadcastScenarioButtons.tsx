@@ -1,8 +1,17 @@
+import { requireControl } from '../../cluster/cluster.js';
 import { NewPollButton, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
 import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect.js';
 import type { ClusterMember } from '../../screens/members.js';
-import { useScreen } from '../../screens/screen.js';
+import {
+  useCluster,
+  useCommands,
+  useConnection,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
+import { requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { crashMidBroadcast } from './mid-send-crashes.js';
@@ -12,25 +21,34 @@ import { crashMidBroadcast } from './mid-send-crashes.js';
  * running.
  */
 export function BroadcastScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.cluster;
-  const { quorate } = screen.app;
-  const self = screen.self?.id;
+  const self = roster.self?.id;
   const others = props.members.map((member) => member.id).filter((id) => id !== self);
-  const hostOnly = screen.controlsDisabledReason();
-  const elsewhere = screen.app.status.value.isMember ? null : screen.sendDisabledReason();
+  const hostOnly = commands.controlsDisabledReason();
+  const elsewhere = cluster.status.value.isMember ? null : commands.sendDisabledReason();
   const disabledReason = hostOnly ?? elsewhere ?? (others.length < 2 ? text.tooFew : null);
   return (
     <fieldset class="scenario-buttons" aria-label={text.scenarios}>
-      {screen.self?.nodeState === 'crashed' ? (
-        <Button onClick={() => screen.act(() => quorate.restart())}>{text.restart}</Button>
+      {roster.self?.nodeState === 'crashed' ? (
+        <Button onClick={() => commands.act(() => requireControl(cluster).restart())}>{text.restart}</Button>
       ) : (
         <Button
           disabledReason={disabledReason}
           title={text.crashMidBroadcastTitle}
           onClick={() => {
-            pauseForScenarioPolls(screen, 'mid-broadcast-crash');
-            screen.act(() => crashMidBroadcast(quorate, others, text.crashMidBroadcastMessage));
+            pauseForScenarioPolls(
+              { cluster, room, connection, viewStore, roster, commands },
+              'mid-broadcast-crash',
+            );
+            commands.act(() =>
+              crashMidBroadcast(requireRoom(room).api, others, text.crashMidBroadcastMessage),
+            );
           }}
         >
           {text.crashMidBroadcast}

@@ -1,7 +1,15 @@
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
 import { getPaxosNodeStates } from '../../model/narration/index.js';
 import { useClusterMembers } from '../../screens/members.js';
-import { useScreen } from '../../screens/screen.js';
+import {
+  useCluster,
+  useCommands,
+  useConnection,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
+import { requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { crashMidProposal } from './mid-send-crashes.js';
@@ -11,22 +19,30 @@ import { crashMidProposal } from './mid-send-crashes.js';
  * its value.
  */
 export function InterruptedProposalButton() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.ballots;
-  const { voters } = screen.app.status.value;
-  const self = screen.self?.id ?? '';
+  const { voters } = cluster.status.value;
+  const self = roster.self?.id ?? '';
   const isBegun = getPaxosNodeStates(useClusterMembers()).some(({ promised }) => promised > 0);
   const isFit = voters.length >= 5 && voters.length % 2 === 1 && voters.includes(self);
   const disabledReason =
-    screen.controlsDisabledReason() ?? screen.sendDisabledReason() ?? (isFit ? null : text.needsFive);
+    commands.controlsDisabledReason() ?? commands.sendDisabledReason() ?? (isFit ? null : text.needsFive);
   return (
     <Button
       disabledReason={disabledReason ?? (isBegun ? text.alreadyProposed : null)}
       title={text.crashMidProposalTitle}
       onClick={() => {
         const others = voters.filter((id) => id !== self);
-        pauseForScenarioPolls(screen, 'interrupted-proposal');
-        screen.act(() => crashMidProposal(screen.app.quorate, others, text.crashMidProposalValue));
+        pauseForScenarioPolls(
+          { cluster, room, connection, viewStore, roster, commands },
+          'interrupted-proposal',
+        );
+        commands.act(() => crashMidProposal(requireRoom(room).api, others, text.crashMidProposalValue));
       }}
     >
       {text.crashMidProposal}

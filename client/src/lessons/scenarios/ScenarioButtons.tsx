@@ -1,3 +1,4 @@
+import { getProtocolKind, getRunId, requireControl, toleratesByzantine } from '../../cluster/cluster.js';
 import { submitPresetMessages } from '../../features/polls/close-poll.js';
 import { NewPollButton, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
@@ -7,7 +8,15 @@ import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect
 import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
 import { getProtocolStrings, useProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { SignalingButton } from '../../screens/parts/SignalingButton.js';
-import { useScreen } from '../../screens/screen.js';
+import { getRunProfile } from '../../screens/protocol-profiles.js';
+import {
+  useCluster,
+  useCommands,
+  useConnection,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
@@ -19,8 +28,9 @@ import { startStaleReadScenario } from './stale-read-scenario.js';
 
 /** The buttons that start preset scenarios, such as crashing the leader or partitioning the network. */
 export function ScenarioButtons() {
+  const cluster = useCluster();
   const members = useClusterMembers();
-  return useScreen().kind === 'broadcast' ? (
+  return getProtocolKind(cluster) === 'broadcast' ? (
     <BroadcastScenarioButtons members={members} />
   ) : (
     <LeaderScenarioButtons members={members} />
@@ -28,35 +38,40 @@ export function ScenarioButtons() {
 }
 
 function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember[] }) {
-  const screen = useScreen();
-  const text = getProtocolStrings(screen.profile).cluster;
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const stores = { cluster, room, connection, viewStore, roster, commands };
+  const text = getProtocolStrings(getRunProfile(cluster)).cluster;
   const terms = useProtocolTerms();
-  const leader = findCurrentLeader(screen.store.panels.value);
+  const leader = findCurrentLeader(viewStore.panels.value);
   const voters = props.members.map((member) => member.id);
-  const hostOnly = screen.controlsDisabledReason();
+  const hostOnly = commands.controlsDisabledReason();
   const noLeader = hostOnly ?? (leader === null ? terms.noLeader : null);
   const noCut = noLeader ?? (voters.length < 3 ? text.tooFew : null);
-  const { quorate } = screen.app;
   /**
    * Starts a scripted fault scenario. The run then pauses whenever the class can be polled about what happens
    * next.
    */
   const startScenario = (scenario: 'crash' | 'minority', begin: () => Promise<unknown>): void => {
-    pauseForScenarioPolls(screen, scenario);
-    screen.act(begin);
+    pauseForScenarioPolls(stores, scenario);
+    commands.act(begin);
   };
   const crash = async (node: string): Promise<void> => {
-    await quorate.crash(node);
+    await requireControl(cluster).crash(node);
     // PBFT backups suspect the primary only while a request is pending, so submit one.
-    if (screen.toleratesByzantine) submitPresetMessages(screen, 1);
+    if (toleratesByzantine(cluster)) submitPresetMessages(stores, 1);
   };
   const cut = (minority: readonly string[]): void => {
     const rest = voters.filter((id) => !minority.includes(id));
-    const { run } = screen;
+    const run = getRunId(cluster);
     startScenario('minority', async () => {
-      await quorate.faults.set(createPartitionFaults(minority, rest, screen.clients), run);
+      await requireControl(cluster).faults.set(createPartitionFaults(minority, rest, roster.clients), run);
       // Pause, so that both sides can submit a command before the leader in the minority steps down.
-      await quorate.pause(run, 'commands');
+      await requireControl(cluster).pause(run, 'commands');
     });
   };
   const areAllDown = props.members.every(({ look }) => !isNodeShownAsRunning(look));
@@ -71,7 +86,7 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
         <Button
           kind="main"
           disabledReason={hostOnly}
-          onClick={() => screen.act(() => quorate.clearFaults(screen.run))}
+          onClick={() => commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)))}
         >
           {runStrings.value.narration.restartAll}
         </Button>
@@ -86,15 +101,15 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
       <PauseConditionSelect />
       <Menu title={text.more}>
         <NewPollButton />
-        {screen.kind === 'decision' && <InterruptedProposalButton />}
+        {getProtocolKind(cluster) === 'decision' && <InterruptedProposalButton />}
         <Button disabledReason={noCut} onClick={() => cut(withLeader)}>
           {text.partitionMinority}
         </Button>
         <Button disabledReason={noCut} onClick={() => leader !== null && cut([leader])}>
           {terms.isolateLeader}
         </Button>
-        {screen.profile.terminology === 'raft' && (
-          <Button disabledReason={noCut} onClick={() => screen.act(() => startSplitVoteScenario(screen))}>
+        {getRunProfile(cluster).terminology === 'raft' && (
+          <Button disabledReason={noCut} onClick={() => commands.act(() => startSplitVoteScenario(stores))}>
             {text.splitVote}
           </Button>
         )}
@@ -103,22 +118,22 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
             disabledReason={noCut}
             title={leases.driftTitle}
             onClick={() =>
-              leader !== null && screen.act(() => startStaleReadScenario(screen, leader, others))
+              leader !== null && commands.act(() => startStaleReadScenario(stores, leader, others))
             }
           >
             {leases.drift}
           </Button>
         )}
-        {screen.toleratesByzantine &&
+        {toleratesByzantine(cluster) &&
           byzantineScenarios.map((scenario) => (
             <Button
               key={scenario}
               disabledReason={noLeader}
               onClick={() =>
                 leader !== null &&
-                screen.act(async () => {
-                  await startByzantineScenario(screen, scenario, leader);
-                  pauseForScenarioPolls(screen, scenario);
+                commands.act(async () => {
+                  await startByzantineScenario(stores, scenario, leader);
+                  pauseForScenarioPolls(stores, scenario);
                 })
               }
             >

@@ -1,8 +1,9 @@
+import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { pickSubmittingNode } from '../../features/polls/close-poll.js';
 import { pauseForScenarioPolls, waitForCondition } from '../../features/polls/scenario-pauses.js';
 import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
 import { createPartitionFaults, findLeaders } from '../../model/narration/index.js';
-import type { Screen } from '../../screens/screen.js';
+import type { Stores } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 
 /**
@@ -10,23 +11,26 @@ import { runStrings } from '../../strings/index.js';
  * election of a new leader. A voter in the majority then overwrites a value that the old leader holds.
  */
 export async function startStaleReadScenario(
-  screen: Screen,
+  stores: Stores<'cluster' | 'room' | 'connection' | 'viewStore' | 'roster' | 'commands'>,
   leader: string,
   others: readonly string[],
 ): Promise<void> {
-  const { quorate } = screen.app;
-  const { run } = screen;
+  const { cluster, roster } = stores;
+  const run = getRunId(cluster);
   const { lunch, before, after } = runStrings.value.leases;
-  const writer = pickSubmittingNode(screen, others);
+  const writer = pickSubmittingNode(stores, others);
   if (writer === undefined) return;
   const write = (value: string): Promise<void> =>
-    quorate.submitAt(writer, { op: 'put', path: `/${lunch}`, value }, run);
+    requireControl(cluster).submit(writer, { op: 'put', path: `/${lunch}`, value }, run);
   // Resume first, because no write commits while the run is paused.
-  await quorate.resume(run);
+  await requireControl(cluster).resume(run);
   await write(before);
-  const slow = createLeaseBreakingClockFault(leader, screen.app.status.value.pace);
-  await quorate.faults.set([slow, ...createPartitionFaults([leader], others, screen.clients)], run);
-  await waitForCondition(screen, ({ narration }) => findLeaders(narration).some((node) => node !== leader));
-  pauseForScenarioPolls(screen, 'stale-read');
+  const slow = createLeaseBreakingClockFault(leader, cluster.status.value.pace);
+  await requireControl(cluster).faults.set(
+    [slow, ...createPartitionFaults([leader], others, roster.clients)],
+    run,
+  );
+  await waitForCondition(stores, ({ narration }) => findLeaders(narration).some((node) => node !== leader));
+  pauseForScenarioPolls(stores, 'stale-read');
   await write(after);
 }

@@ -1,6 +1,6 @@
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getQueueEntryPrefix } from '@quorate/shared/store';
-import type { QuorateApi, TabInfo, WatchEvent } from '../../api/types.js';
+import type { ClientApi, NodeInfo, WatchEvent } from '../../api/types.js';
 
 /**
  * One user's entry in a queue in the replicated store. `number` is its sequence number, which is never
@@ -34,7 +34,7 @@ export class DistributedQueue {
   readonly #entries: Signal<readonly QueueEntry[] | null> = signal(null);
   readonly #own: Signal<QueueEntry | null> = signal(null);
   readonly #lost: Signal<ExpiredQueueEntry | null> = signal(null);
-  readonly #quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>;
+  readonly #client: ClientApi;
   readonly #parent: string;
   /** The owner of each entry, by path. */
   readonly #owners = new Map<string, string>();
@@ -48,8 +48,8 @@ export class DistributedQueue {
   /** The serial number of the current watch, so that events from earlier watches are ignored. */
   #watch = 0;
 
-  constructor(quorate: Pick<QuorateApi, 'submit' | 'watch' | 'status'>, parent: string) {
-    this.#quorate = quorate;
+  constructor(client: ClientApi, parent: string) {
+    this.#client = client;
     this.#parent = parent;
     this.entries = this.#entries;
     this.own = this.#own;
@@ -60,13 +60,13 @@ export class DistributedQueue {
    * Joins the queue. Does nothing if this tab has an entry or a join is in progress, which can take a while
    * in slow motion.
    */
-  async join(self: Pick<TabInfo, 'id' | 'name'>): Promise<void> {
+  async join(self: Pick<NodeInfo, 'id' | 'name'>): Promise<void> {
     if (this.#isJoining || this.#own.value !== null) return;
     this.#isJoining = true;
-    this.#run = this.#quorate.status().run;
+    this.#run = this.#client.status().run;
     try {
       const given = { value: self.name, sequential: true, ephemeral: true, sessionMs: this.#sessionMs() };
-      const joined = await this.#quorate.submit({
+      const joined = await this.#client.submit({
         op: 'create',
         path: getQueueEntryPrefix(this.#parent),
         ...given,
@@ -100,7 +100,7 @@ export class DistributedQueue {
     const own = this.#own.value;
     if (own === null) return;
     this.#released = own.path;
-    await this.#quorate.submit({ op: 'delete', path: own.path });
+    await this.#client.submit({ op: 'delete', path: own.path });
   }
 
   /**
@@ -124,7 +124,7 @@ export class DistributedQueue {
     // A tab without an entry blocks no one, so use the default session timeout, which needs fewer renewals in
     // the log.
     const session = this.#own.value === null ? {} : { sessionMs: this.#sessionMs() };
-    const found = await this.#quorate.watch(this.#parent, onWatchEvent, { of: 'children', ...session });
+    const found = await this.#client.watch(this.#parent, onWatchEvent, { of: 'children', ...session });
     if (!found.ok || !('paths' in found)) return;
     const { paths } = found;
     for (const path of paths) if (!this.#owners.has(path)) this.#owners.set(path, await this.#ownerOf(path));
@@ -146,11 +146,11 @@ export class DistributedQueue {
   }
 
   #sessionMs(): number {
-    return Math.max(minSessionMs, Math.round(sessionTimeoutMs * this.#quorate.status().pace));
+    return Math.max(minSessionMs, Math.round(sessionTimeoutMs * this.#client.status().pace));
   }
 
   async #ownerOf(path: string): Promise<string> {
-    const found = await this.#quorate.submit({ op: 'get', path });
+    const found = await this.#client.submit({ op: 'get', path });
     return found.ok && found.op === 'get' ? (found.owner?.client ?? '') : '';
   }
 

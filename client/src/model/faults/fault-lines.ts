@@ -1,5 +1,5 @@
 import type { ClockFault, LinkFault } from '@quorate/shared/faults';
-import type { ActiveFault } from '../../screens/app.js';
+import type { ActiveFault } from '../../api/types.js';
 
 /**
  * A set of identical link faults from every node in `from` to every node in `to`, and in reverse if

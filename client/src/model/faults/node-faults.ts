@@ -1,5 +1,4 @@
-import type { Fault } from '../../api/types.js';
-import type { ActiveFault } from '../../screens/app.js';
+import type { ActiveFault, Fault } from '../../api/types.js';
 
 /** The delay that the "Slow" button adds to each message, in ms of cluster time. */
 export const presetDelayMs = 120;

@@ -1,7 +1,6 @@
 import { findLeader, isLeader, type NodeId } from '@quorate/shared/core';
 import { affectsLink } from '@quorate/shared/faults';
-import type { TabInfo } from '../../api/types.js';
-import type { ActiveFault } from '../../screens/app.js';
+import type { ActiveFault, NodeInfo } from '../../api/types.js';
 import type { NodeView, ViewState } from '../view-state/state.js';
 
 /**
@@ -21,7 +20,7 @@ export type NodeAppearance =
 
 export type NodeAppearanceInput = {
   readonly node: NodeView | undefined;
-  readonly tab: TabInfo | undefined;
+  readonly tab: NodeInfo | undefined;
   readonly isCut: boolean;
   /** The current leader of the node's run, or null. */
   readonly leader: NodeId | null;

@@ -1,6 +1,6 @@
 import { maxToleratedCrashes } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import type { TabInfo } from '../../api/types.js';
+import type { NodeInfo } from '../../api/types.js';
 
 export const minVoters = 3;
 export const maxVoters = 9;
@@ -30,17 +30,17 @@ export function getMinVoterCount(protocol: string): number {
 }
 
 /** Returns the tabs that can become voters: those that are present and are not spectators. */
-export function getEligibleVoterTabs(tabs: readonly TabInfo[]): readonly TabInfo[] {
+export function getEligibleVoterTabs<Tab extends NodeInfo>(tabs: readonly Tab[]): readonly Tab[] {
   return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
 }
 
-const hardToReach: ReadonlySet<TabInfo['link']> = new Set(['backoff', 'silent'] as const);
+const hardToReach: ReadonlySet<NodeInfo['link']> = new Set(['backoff', 'silent'] as const);
 
 /**
  * Suggests up to five voters, preferring well-connected tabs that joined early. It leaves out voters that
  * would add no fault tolerance, and suggests only one if there are too few tabs for the protocol.
  */
-export function suggestVoters(tabs: readonly TabInfo[], protocol: string): readonly string[] {
+export function suggestVoters(tabs: readonly NodeInfo[], protocol: string): readonly string[] {
   const all = getEligibleVoterTabs(tabs);
   const good = all.filter((tab) => !hardToReach.has(tab.link));
   const fewest = getMinVoterCount(protocol);
@@ -57,7 +57,7 @@ export function suggestVoters(tabs: readonly TabInfo[], protocol: string): reado
  * Returns an equally large set of voters for the next run, rotating through the tabs in order of joining so
  * that every tab gets a turn. Returns null if every tab already votes.
  */
-export function rotateVoters(tabs: readonly TabInfo[], voters: readonly string[]): readonly string[] | null {
+export function rotateVoters(tabs: readonly NodeInfo[], voters: readonly string[]): readonly string[] | null {
   const ids = getEligibleVoterTabs(tabs).map(({ id }) => id);
   const votes = (at: number): boolean => voters.includes(ids[at % ids.length] ?? '');
   const first = ids.findIndex((_, at) => !votes(at) && votes(at + ids.length - 1));

@@ -1,11 +1,11 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
-import type { ClusterStatus, TabInfo } from '../../api/types.js';
+import type { ClusterStatus, NodeInfo } from '../../api/types.js';
 
 /** The reason why a command has no response yet, as far as this tab knows. */
 export type CommandWaitReason = 'paused' | 'no-majority' | 'no-leader' | 'on-its-way';
 
 /** Returns whether the tab is open and its node is not crashed. */
-export function isTabRunning(tab: TabInfo): boolean {
+export function isTabRunning(tab: NodeInfo): boolean {
   return tab.presence === 'here' && tab.nodeState !== 'crashed';
 }
 
@@ -13,7 +13,7 @@ export function isTabRunning(tab: TabInfo): boolean {
  * Returns the most fundamental reason why a command has no response yet. For example, a missing majority
  * takes priority over a missing leader.
  */
-export function getCommandWaitReason(status: ClusterStatus, tabs: readonly TabInfo[]): CommandWaitReason {
+export function getCommandWaitReason(status: ClusterStatus, tabs: readonly NodeInfo[]): CommandWaitReason {
   if (status.paused) return 'paused';
   const there = new Set(tabs.filter(isTabRunning).map((tab) => tab.id));
   if (findVoterSetWithoutMajority(status, (id) => there.has(id)) !== null) return 'no-majority';

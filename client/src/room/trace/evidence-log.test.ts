@@ -9,8 +9,8 @@ import { pbft } from '@quorate/shared/protocols/pbft';
 import { raft } from '@quorate/shared/protocols/raft';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { verifySignatureWithCallback } from '../../app/live/signatures.js';
 import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
+import { verifySignatureWithCallback } from '../signatures.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';

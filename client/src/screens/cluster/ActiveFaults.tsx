@@ -1,13 +1,15 @@
 import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
+import { requireControl } from '../../cluster/cluster.js';
 import {
   type ClockFaultListItem,
   groupFaultsForDisplay,
   type LinkFaultListItem,
 } from '../../model/faults/fault-lines.js';
 import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
+import { useCluster, useCommands, useRoster } from '../../stores/index.js';
+import type { Roster } from '../../stores/roster.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { type Screen, useScreen } from '../screen.js';
 
 const shown = 6;
 /** Maximum number of node names in the description of one fault. A longer list is shown as a count. */
@@ -18,10 +20,12 @@ const maxNames = 5;
  * fault with no effect is not mistaken for a tolerated one.
  */
 export function ActiveFaults() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.faults;
-  const lines = groupFaultsForDisplay(screen.app.faults.value);
-  const closed = findVotersWithClosedTabs(screen.app.status.value, screen.tabs).map((tab) => tab.name);
+  const lines = groupFaultsForDisplay(cluster.faults.value);
+  const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
   if (lines.length === 0 && closed.length === 0) return null;
   return (
     <div class="part active-faults">
@@ -30,14 +34,16 @@ export function ActiveFaults() {
         {lines.slice(0, shown).map((line) => (
           <li key={line.ids.join()}>
             <span>
-              {lineText(line, screen)}
+              {lineText(line, roster)}
               {'from' in line && <small>{text.affected(line.touched)}</small>}
             </span>
             <Button
               kind="quiet"
-              disabledReason={screen.controlsDisabledReason()}
+              disabledReason={commands.controlsDisabledReason()}
               onClick={() =>
-                screen.act(() => Promise.all(line.ids.map((id) => screen.app.quorate.faults.remove(id))))
+                commands.act(() =>
+                  Promise.all(line.ids.map((id) => requireControl(cluster).faults.remove(id))),
+                )
               }
             >
               {runStrings.value.common.remove}
@@ -51,9 +57,9 @@ export function ActiveFaults() {
   );
 }
 
-function lineText(line: LinkFaultListItem | ClockFaultListItem, screen: Screen): string {
+function lineText(line: LinkFaultListItem | ClockFaultListItem, roster: Roster): string {
   const { titles, clock, tabs } = runStrings.value.faults;
-  if (!('from' in line)) return clockText(line.fault, clock, screen.nameOf(line.fault.node));
+  if (!('from' in line)) return clockText(line.fault, clock, roster.nameOf(line.fault.node));
   const { fault, from, to, isBidirectional } = line;
   const much = fault.kind === 'delay' ? ` ${runStrings.value.common.ms(fault.ms)}` : '';
   const share = fault.kind === 'cut' ? 1 : fault.rate;
@@ -62,7 +68,7 @@ function lineText(line: LinkFaultListItem | ClockFaultListItem, screen: Screen):
     ids.length > maxNames
       ? tabs(ids.length)
       : ids
-          .map((id) => (id === anyNodeWildcard ? runStrings.value.common.all : screen.nameOf(id)))
+          .map((id) => (id === anyNodeWildcard ? runStrings.value.common.all : roster.nameOf(id)))
           .join(', ');
   return `${titles[fault.kind]}${much}${rate}: ${names(from)} ${isBidirectional ? '↔' : '→'} ${names(to)}`;
 }

@@ -8,15 +8,15 @@ import {
   isSamePaxosValue,
   type ReportedPaxosValue,
 } from '../../model/narration/index.js';
+import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { PaxosOutcome } from '../parts/PaxosOutcome.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { epochColourIndex } from '../protocol-profiles.js';
+import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
 import { UserText } from '../redaction/UserText.js';
-import { useScreen } from '../screen.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
 /**
@@ -24,11 +24,12 @@ import { NodeRowHeader } from './NodeRowHeader.js';
  * has promised and accepted.
  */
 export function BallotsPanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const navigation = useNavigation();
   const text = runStrings.value.ballots;
   const title = useProtocolTerms().stateTitle;
   const members = useClusterMembers();
-  const { voters } = screen.app.status.value;
+  const { voters } = cluster.status.value;
   const nodeStates = getPaxosNodeStates(members);
   const progress = computePaxosProgress(nodeStates);
   const values = progress.kind === 'chosen' ? progress.values : [];
@@ -48,7 +49,7 @@ export function BallotsPanel() {
           <PaxosOutcome nodeStates={nodeStates} />
         </p>
       </div>
-      {!screen.isProjector && (
+      {!navigation.isProjector && (
         <Table members={members.filter(({ id }) => voters.includes(id))} first={values[0]} />
       )}
     </section>
@@ -63,9 +64,9 @@ function Table(props: {
   readonly members: readonly ClusterMember[];
   readonly first: ReportedPaxosValue | undefined;
 }) {
-  const screen = useScreen();
+  const viewStore = useViewStore();
   const text = runStrings.value.ballots;
-  const leader = findCurrentLeader(screen.store.panels.value);
+  const leader = findCurrentLeader(viewStore.panels.value);
   return (
     <div class="strips">
       <table class="compact">
@@ -145,7 +146,8 @@ function Row(props: {
  * have the same colour.
  */
 function Ballot(props: { readonly ballot: number; readonly isOpen?: boolean }) {
-  const { profile } = useScreen();
+  const cluster = useCluster();
+  const profile = getRunProfile(cluster);
   const { ballot } = props;
   return (
     <span
@@ -166,10 +168,10 @@ function Accepted(props: { readonly ballot: number; readonly value: ReportedPaxo
 }
 
 function Value(props: { readonly value: ReportedPaxosValue; readonly isDivergent?: boolean }) {
-  const screen = useScreen();
+  const roster = useRoster();
   const { text, by } = props.value;
   return (
-    <span class="clip" title={runStrings.value.ballots.of(redact(text), screen.nameOf(by))}>
+    <span class="clip" title={runStrings.value.ballots.of(redact(text), roster.nameOf(by))}>
       {props.isDivergent === true && <span class="divergence-mark">≠ </span>}
       <UserText text={text} />
     </span>

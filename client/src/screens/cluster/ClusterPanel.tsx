@@ -1,4 +1,5 @@
 import { useMemo } from 'preact/hooks';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { useMessagePicker } from '../../features/playground/MessageChoice.js';
 import { layOutRing } from '../../model/layout/geometry.js';
 import {
@@ -6,6 +7,7 @@ import {
   layOutPartitions,
   type PartitionLayout,
 } from '../../model/layout/partition-layout.js';
+import { useCluster, useNavigation, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { rootFontPx } from '../../ui/font.js';
@@ -15,7 +17,7 @@ import { useSize } from '../../ui/useSize.js';
 import { isTrafficDense, paintRingAnimations } from '../draw/message-markers.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
 import { LoneViewChangeNote } from './LoneViewChangeNote.js';
@@ -29,13 +31,15 @@ import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
 
 /** The panel that draws the ring of nodes, the messages between them and the legend. */
 export function ClusterPanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const navigation = useNavigation();
   const text = runStrings.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const all = useClusterMembers();
   // In single-decree Paxos, show only the voters, because learners would take up their space.
   const isShown = ({ id }: ClusterMember): boolean =>
-    screen.kind !== 'decision' || screen.app.status.value.voters.includes(id);
+    getProtocolKind(cluster) !== 'decision' || cluster.status.value.voters.includes(id);
   const members = all.filter(isShown);
   const fontPx = rootFontPx();
   const crowned = members.flatMap(({ look }, i) => (look === 'leader' || look === 'stale-leader' ? [i] : []));
@@ -54,8 +58,8 @@ export function ClusterPanel() {
       return place === undefined ? [] : [[member.id, place] as const];
     }),
   );
-  const view = screen.store.panels.value;
-  const isFrozen = screen.app.status.value.paused || screen.store.past.shown.value !== null;
+  const view = viewStore.panels.value;
+  const isFrozen = cluster.status.value.paused || viewStore.past.shown.value !== null;
   const messages = useMessagePicker(isFrozen, size);
   return (
     <section class="panel cluster" aria-label={text.cluster.title}>
@@ -84,10 +88,10 @@ export function ClusterPanel() {
                   ring,
                   places,
                   colours: getCurrentPalette(),
-                  profile: screen.profile,
+                  profile: getRunProfile(cluster),
                   isReducedMotion: reducedMotion.value,
                   // Omit the reason in the projector view, where it is too small to read.
-                  lostText: (reason) => (screen.isProjector ? '' : text.cluster.lost[reason]),
+                  lostText: (reason) => (navigation.isProjector ? '' : text.cluster.lost[reason]),
                   fontPx,
                 });
               }}
@@ -105,9 +109,9 @@ export function ClusterPanel() {
           <p>
             {isTrafficDense(view)
               ? `${text.cluster.perSecond(view.traffic.perSecond)}, ${text.cluster.summarised}`
-              : screen.kind === 'broadcast'
+              : getProtocolKind(cluster) === 'broadcast'
                 ? text.cluster.noteBroadcast
-                : getProtocolTerms(screen.profile).note}
+                : getProtocolTerms(getRunProfile(cluster)).note}
           </p>
         )}
       </footer>

@@ -1,12 +1,14 @@
+import { useCluster } from '../../stores/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { type ClusterMember, describeMemberState } from '../members.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 
 /** A visually hidden table of the cluster's nodes, for screen readers. */
 export function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
+  const cluster = useCluster();
   const text = runStrings.value;
-  const { profile } = useScreen();
+  const profile = getRunProfile(cluster);
   const terms = getProtocolTerms(profile);
   return (
     <div class="visually-hidden">

@@ -1,9 +1,11 @@
 import { GroupBar } from '../../features/groups/GroupBar.js';
 import { GroupOverview } from '../../features/groups/GroupOverview.js';
 import { ScenarioButtons } from '../../lessons/scenarios/ScenarioButtons.js';
+import { useCluster, useNavigation, useRoom } from '../../stores/index.js';
+import { clusterViewPanes } from '../../stores/navigation.js';
+import { getGroups } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Tabs } from '../../ui/Tabs.js';
-import { clusterViewPanes, useScreen } from '../screen.js';
 import { ClusterPanel } from './ClusterPanel.js';
 import { HeadlineBar } from './HeadlineBar.js';
 import { ResultsPane } from './ResultsPane.js';
@@ -12,18 +14,21 @@ import { SidePanelButtons } from './SidePanelButtons.js';
 
 /** The main screen, which shows either one run in detail or the overview of all groups. */
 export function ClusterView() {
-  const screen = useScreen();
+  const room = useRoom();
+  const navigation = useNavigation();
   return (
     <>
-      {screen.groups.length > 0 && <GroupBar />}
-      {screen.isOverview.value ? <GroupOverview /> : <RunLayout />}
+      {getGroups(room).length > 0 && <GroupBar />}
+      {navigation.isOverview.value ? <GroupOverview /> : <RunLayout />}
     </>
   );
 }
 
 /** Lays out one run: the headline, the cluster diagram and the results. Everything else is in side panels. */
 export function RunLayout() {
-  const { pane, app } = useScreen();
+  const cluster = useCluster();
+  const navigation = useNavigation();
+  const { pane } = navigation;
   const text = runStrings.value;
   const titles = { cluster: text.cluster.title, results: text.results.title };
   return (
@@ -42,7 +47,7 @@ export function RunLayout() {
             }}
           />
         </div>
-        {app.recorded === undefined && <ScenarioButtons />}
+        {cluster.control !== null && <ScenarioButtons />}
         <SidePanelButtons />
       </div>
       <SidePanel />

@@ -1,19 +1,21 @@
+import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import { elideCommonPrefix } from '../../ui/abbreviate.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
-import { epochColourIndex } from '../protocol-profiles.js';
+import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
 import { UserText } from '../redaction/UserText.js';
-import { useScreen } from '../screen.js';
 
 /** The number of recent commands to display. */
 const maxShown = 12;
 
 /** Lists the most recently committed commands in log order. */
 export function CommittedCommands() {
-  const screen = useScreen();
-  const text = getProtocolStrings(screen.profile).narration;
-  const { committed } = screen.store.panels.value.narration;
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const text = getProtocolStrings(getRunProfile(cluster)).narration;
+  const { committed } = viewStore.panels.value.narration;
   const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
   const texts = inOrder.map((entry) => entry.text);
   return (
@@ -30,13 +32,13 @@ export function CommittedCommands() {
               key={entry.index}
               style={{
                 order: -place,
-                '--epoch': getEpochColourCssVar(epochColourIndex(screen.profile, entry.epoch)),
+                '--epoch': getEpochColourCssVar(epochColourIndex(getRunProfile(cluster), entry.epoch)),
               }}
             >
               <strong title={redact(entry.text)}>
                 <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} isRepeat />
               </strong>{' '}
-              <small>{screen.nameOf(entry.author)}</small>
+              <small>{roster.nameOf(entry.author)}</small>
             </li>
           ))}
         </ul>

@@ -7,6 +7,7 @@ import {
 } from '../../model/view-state/deliveries.js';
 import { relativeMessageRedundancy } from '../../model/view-state/spread-stats.js';
 import { countMissingEvents } from '../../model/view-state/trace-counts.js';
+import { useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
@@ -14,7 +15,6 @@ import { useIsVisible } from '../../ui/useIsVisible.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { BroadcastNumbersButton } from '../parts/BroadcastNumbersButton.js';
 import { UserText } from '../redaction/UserText.js';
-import { useScreen } from '../screen.js';
 
 /**
  * Maximum number of table columns (one per node) to render up front. In a wider table, off-screen columns are
@@ -27,11 +27,12 @@ const maxEagerColumns = 12;
  * different order.
  */
 export function DeliveriesPanel() {
-  const screen = useScreen();
+  const viewStore = useViewStore();
+  const navigation = useNavigation();
   const text = runStrings.value.deliveries;
   const title = text.title;
   const members = useClusterMembers();
-  const all = screen.store.panels.value.deliveries;
+  const all = viewStore.panels.value.deliveries;
   const columns = members.map((member) => ({ member, ...(all.get(member.id) ?? { before: 0, shown: [] }) }));
   const reference = chooseReferenceDeliveryOrder(columns.map(({ shown }) => shown));
   const compared = columns.map(({ shown }) => compareDeliveryOrders(shown, reference));
@@ -41,7 +42,7 @@ export function DeliveriesPanel() {
     (count, { shown }) => count + shown.length - dropRepeatedDeliveries(shown).length,
     0,
   );
-  const { reports } = countMissingEvents(screen.store.panels.value.tallies);
+  const { reports } = countMissingEvents(viewStore.panels.value.tallies);
   return (
     <section class="panel deliveries" aria-label={title}>
       <header>
@@ -70,7 +71,7 @@ export function DeliveriesPanel() {
         </div>
       )}
       <LastBroadcastStats reference={reference} reached={columns.map(({ shown }) => shown)} />
-      {!screen.isProjector && <BroadcastNumbersButton />}
+      {!navigation.isProjector && <BroadcastNumbersButton />}
     </section>
   );
 }
@@ -94,15 +95,15 @@ function LastBroadcastStats(props: {
   readonly reference: readonly DeliveredMessage[];
   readonly reached: readonly (readonly DeliveredMessage[])[];
 }) {
-  const screen = useScreen();
+  const viewStore = useViewStore();
   const last = props.reference.at(-1);
-  const spread = last === undefined ? undefined : screen.store.panels.value.spread.get(last.id);
+  const spread = last === undefined ? undefined : viewStore.panels.value.spread.get(last.id);
   if (last === undefined || spread === undefined) return null;
   const reached = props.reached.filter((shown) => shown.some(({ id }) => id === last.id)).length;
   const more = relativeMessageRedundancy(
     spread,
     reached,
-    countMissingEvents(screen.store.panels.value.tallies).events,
+    countMissingEvents(viewStore.panels.value.tallies).events,
   );
   const text = runStrings.value.deliveries;
   if (more === null) return <p class="spread">{text.spreadInPart(redact(last.preview), reached)}</p>;
@@ -138,7 +139,7 @@ function Column(props: ColumnProps) {
 }
 
 function Order(props: Omit<ColumnProps, 'isAlwaysRendered'>) {
-  const screen = useScreen();
+  const roster = useRoster();
   const text = runStrings.value.deliveries;
   const { member, compared } = props;
   const first = new Set(dropRepeatedDeliveries(props.shown));
@@ -160,7 +161,7 @@ function Order(props: Omit<ColumnProps, 'isAlwaysRendered'>) {
         })}
       </ol>
       {compared.missing.length > 0 && (
-        <ul aria-label={text.missing(screen.nameOf(member.id))}>
+        <ul aria-label={text.missing(roster.nameOf(member.id))}>
           {compared.missing.map((each) => (
             <li key={each.id}>
               <Chip each={each} look="missing" description={text.notHere} isRepeat={!props.isFirst} />
@@ -178,10 +179,10 @@ function Chip(props: {
   readonly description: string;
   readonly isRepeat: boolean;
 }) {
-  const screen = useScreen();
+  const roster = useRoster();
   const { each, look, description } = props;
-  const from = runStrings.value.deliveries.from(screen.nameOf(each.origin));
-  const place = screen.nodes.value.indexOf(each.origin);
+  const from = runStrings.value.deliveries.from(roster.nameOf(each.origin));
+  const place = roster.nodes.value.indexOf(each.origin);
   return (
     <span
       class={`delivery ${look}`}

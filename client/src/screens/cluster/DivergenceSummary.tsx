@@ -5,10 +5,10 @@ import {
   findNodesWithDivergentStore,
   type NodeDigests,
 } from '../../model/view-state/digests.js';
+import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import type { ClusterMember } from '../members.js';
-import { useScreen } from '../screen.js';
 import { findAgreementViolation } from './violation.js';
 
 /**
@@ -74,12 +74,14 @@ export function DivergenceSummary(props: {
   readonly of: 'stores' | 'batches';
   readonly otherwise: preact.JSX.Element;
 }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
   const text = runStrings.value.divergence;
-  const first = findFirstDivergence(screen.store.panels.value[props.of], ids(props.members));
+  const first = findFirstDivergence(viewStore.panels.value[props.of], ids(props.members));
   if (first === null) return props.otherwise;
-  const isViolated = props.of === 'batches' && findAgreementViolation(screen) !== null;
-  const who = first.nodes.map((id) => markUpNodeName(screen.nameOf(id)));
+  const isViolated = props.of === 'batches' && findAgreementViolation({ cluster, viewStore }) !== null;
+  const who = first.nodes.map((id) => markUpNodeName(roster.nameOf(id)));
   return (
     <p class="entry-line divergence-line" role="status">
       <span class="divergence-mark">≠</span>{' '}

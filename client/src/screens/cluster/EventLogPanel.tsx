@@ -1,9 +1,10 @@
 import { SaveRunButtons } from '../../features/recordings/SaveRunButtons.js';
 import type { EventLogItem } from '../../model/view-state/state.js';
+import { useRoster, useTimeline, useViewStore } from '../../stores/index.js';
+import type { TraceJump } from '../../stores/timeline.js';
 import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { type TraceJump, useScreen } from '../screen.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 
@@ -11,12 +12,14 @@ const shown = 14;
 
 /** Lists the latest events of the run as sentences, newest first. */
 export function EventLogPanel() {
-  const screen = useScreen();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const timeline = useTimeline();
   const text = runStrings.value.events;
-  const view = screen.store.panels.value;
-  const jump = screen.jumpedTo.value;
+  const view = viewStore.panels.value;
+  const jump = timeline.jumpedTo.value;
   // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.
-  const digits = screen.app.recorded === undefined ? 2 : 3;
+  const digits = viewStore.isFinished ? 3 : 2;
   const items = view.eventLog.slice(-shown).reverse();
   return (
     <section class="panel event-log" aria-label={text.title}>
@@ -31,7 +34,7 @@ export function EventLogPanel() {
           <li key={item.key} class={isAt(item, jump) ? 'jumped' : ''}>
             <time>{(Math.max(0, item.atMs) / 1000).toFixed(digits)} s</time>
             <span>
-              <Sentence text={describeEventLogItem(item, (id) => screen.nameOf(id))} />
+              <Sentence text={describeEventLogItem(item, (id) => roster.nameOf(id))} />
               {isRepeated(item) && <small> {text.times(item.count)}</small>}
             </span>
           </li>

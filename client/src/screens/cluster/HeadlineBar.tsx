@@ -1,9 +1,12 @@
 import type { PollInfo } from '../../api/types.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { describeEquivocation } from '../../features/byzantine/describe-equivocation.js';
 import { BranchControls } from '../../features/playground/BranchControls.js';
 import { compareWithParentBranch } from '../../features/playground/branch-comparison.js';
+import { usePlayground } from '../../features/playground/context.js';
 import { PollControls } from '../../features/polls/PollControls.js';
 import { isPollPending } from '../../features/polls/pending.js';
+import { getPoll, isPollOwner } from '../../features/polls/poll-state.js';
 import { explainPollResult, getPollText } from '../../features/polls/poll-text.js';
 import {
   type CommandLogEntry,
@@ -15,6 +18,18 @@ import {
   headlineDisplayDurationMs,
   isEntryRetried,
 } from '../../model/narration/index.js';
+import {
+  type Stores,
+  useCluster,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useTimeline,
+  useViewStore,
+} from '../../stores/index.js';
+import type { Roster } from '../../stores/roster.js';
+import type { ViewStore } from '../../stores/view-store.js';
 import { markUpNodeName, parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
@@ -22,9 +37,9 @@ import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { useClusterMembers } from '../members.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { getQuorumConfig } from '../quorum.js';
 import { UserText } from '../redaction/UserText.js';
-import { type Screen, useScreen } from '../screen.js';
 import { describeBroadcast } from './describe-broadcast.js';
 import { describePartition } from './describe-partition.js';
 import { describePaxos } from './describe-paxos.js';
@@ -42,41 +57,39 @@ const readableTimeScale = 1 / 20;
  * under the pointer.
  */
 function TimeControls() {
-  const screen = useScreen();
+  const viewStore = useViewStore();
+  const timeline = useTimeline();
   const text = runStrings.value.narration;
-  const { narration, clock } = screen.store.timelineView.value;
+  const { narration, clock } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
-  const past = screen.store.past.shown.value;
-  const isNow = past === null && screen.jumpedTo.value === null;
+  const past = viewStore.past.shown.value;
+  const isNow = past === null && timeline.jumpedTo.value === null;
   const last = timelineEvents.findLastIndex(
     (timelineEvent) => past === null || timelineEvent.atMs <= past.clusterMs,
   );
   // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
-  const pace =
-    screen.app.recorded === undefined ? clock.timeScale : Math.min(clock.timeScale, readableTimeScale);
+  const pace = viewStore.isFinished ? Math.min(clock.timeScale, readableTimeScale) : clock.timeScale;
   const replay = computeReplayRange(timelineEvents, last, pace);
   return (
     <div class="buttons time-controls">
       <Button
-        disabledReason={screen.previousEventIndex() === null ? text.nothingBefore : null}
-        onClick={() => screen.stepBack()}
+        disabledReason={timeline.previousEventIndex() === null ? text.nothingBefore : null}
+        onClick={() => timeline.stepBack()}
       >
         ◀ {text.before}
       </Button>
       <Button
         disabledReason={replay === null ? text.nothingBefore : null}
-        onClick={() => replay !== null && screen.replay(replay)}
+        onClick={() => replay !== null && timeline.replay(replay)}
       >
         {text.slowly}
       </Button>
       <Button
         kind={isNow ? 'plain' : 'main'}
         disabledReason={isNow ? text.isNow : null}
-        onClick={() => screen.goToNow()}
+        onClick={() => timeline.goToNow()}
       >
-        {screen.app.recorded === undefined
-          ? runStrings.value.safety.toNow
-          : runStrings.value.recordings.toEnd}
+        {viewStore.isFinished ? runStrings.value.recordings.toEnd : runStrings.value.safety.toNow}
       </Button>
     </div>
   );
@@ -89,14 +102,21 @@ type HeadlineText = { readonly text: string; readonly why: string; readonly isVi
  * timeline below.
  */
 export function HeadlineBar() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const stores = { cluster, room, connection, viewStore, roster };
   // Render again every second, because headlines expire with time.
   usePeriodicRerender(1_000);
-  const question = screen.poll.value;
+  const question = getPoll(room);
   const alarm = useAlarmHeadline();
   const partitionHeadline = usePartitionHeadline();
-  const comparison = compareWithParentBranch(screen);
-  const headlineText = chooseHeadline(screen, alarm, partitionHeadline);
+  const playground = usePlayground();
+  const comparison = compareWithParentBranch(stores, playground);
+  const headlineText = chooseHeadline(stores, alarm, partitionHeadline);
   return (
     <section class="headline" aria-label={runStrings.value.narration.title}>
       <div
@@ -115,8 +135,8 @@ export function HeadlineBar() {
           </>
         )}
       </div>
-      {!screen.isProjector &&
-        (question !== null && screen.isPollOwner ? <PollControls question={question} /> : <TimeControls />)}
+      {!navigation.isProjector &&
+        (question !== null && isPollOwner(room) ? <PollControls question={question} /> : <TimeControls />)}
       <Timeline differsAt={comparison?.position ?? null} />
       <BranchControls comparison={comparison} />
     </section>
@@ -127,16 +147,16 @@ export function HeadlineBar() {
  * Chooses the text of the headline. An agreement violation outranks all other events for the rest of the run.
  */
 export function chooseHeadline(
-  screen: Screen,
+  stores: Stores<'cluster' | 'room' | 'connection' | 'viewStore' | 'roster'>,
   alarm: HeadlineText | null,
   partitionHeadline: HeadlineText | null,
 ): HeadlineText | null {
-  const question = screen.poll.value;
-  const violation = describeViolation(screen);
+  const question = getPoll(stores.room);
+  const violation = describeViolation(stores);
   const urgent = violation === null ? alarm : { ...violation, isViolation: true };
-  if (question !== null) return describePoll(screen, question, urgent);
-  const headlineText = urgent ?? partitionHeadline ?? describeCurrentState(screen);
-  return headlineText !== null && violation === null && isPollPending(screen)
+  if (question !== null) return describePoll(stores, question, urgent);
+  const headlineText = urgent ?? partitionHeadline ?? describeCurrentState(stores);
+  return headlineText !== null && violation === null && isPollPending(stores)
     ? { ...headlineText, why: '' }
     : headlineText;
 }
@@ -146,29 +166,34 @@ export function chooseHeadline(
  * otherwise.
  */
 function usePartitionHeadline(): HeadlineText | null {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
   const partitions = usePartitions(useClusterMembers());
-  const text = getProtocolStrings(screen.profile).narration;
+  const text = getProtocolStrings(getRunProfile(cluster)).narration;
   // Broadcast protocols have neither quorums nor a leader.
-  if (screen.kind === 'broadcast') return null;
+  if (getProtocolKind(cluster) === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {
       text: text.noQuorum,
-      why: runStrings.value.partitions.noQuorumWhy(getQuorumConfig(screen).needed, largest),
+      why: runStrings.value.partitions.noQuorumWhy(getQuorumConfig({ cluster, roster }).needed, largest),
     };
   }
-  const [leader, ...others] = findLeaders(screen.store.panels.value.narration);
+  const [leader, ...others] = findLeaders(viewStore.panels.value.narration);
   const partition = partitions.find(({ nodes }) => leader !== undefined && nodes.includes(leader));
   if (leader === undefined || others.length > 0 || partition === undefined || partition.hasQuorum)
     return null;
   return {
     text: text.leaderInMinority(
-      markUpNodeName(screen.nameOf(leader)),
+      markUpNodeName(roster.nameOf(leader)),
       partition.up,
-      getQuorumConfig(screen).voters.length,
+      getQuorumConfig({ cluster, roster }).voters.length,
     ),
-    why: text.leaderInMinorityWhy(getQuorumConfig(screen).needed, getQuorumConfig(screen).voters.length),
+    why: text.leaderInMinorityWhy(
+      getQuorumConfig({ cluster, roster }).needed,
+      getQuorumConfig({ cluster, roster }).voters.length,
+    ),
   };
 }
 
@@ -176,19 +201,23 @@ function usePartitionHeadline(): HeadlineText | null {
  * Returns the headline during a class poll. It shows the question while the poll is open, and the correct
  * answer with an explanation afterwards.
  */
-function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | null): HeadlineText | null {
+function describePoll(
+  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
+  question: PollInfo,
+  alarm: HeadlineText | null,
+): HeadlineText | null {
   const text = runStrings.value.polls;
-  const { ask, before, choices } = getPollText(screen, question);
+  const { ask, before, choices } = getPollText(stores, question);
   if (question.phase !== 'revealed')
     return {
       text: ask,
       why:
         question.phase === 'closed'
-          ? (alarm?.text ?? describeCurrentState(screen)?.text ?? before)
+          ? (alarm?.text ?? describeCurrentState(stores)?.text ?? before)
           : text.answered(question.answered, question.participants),
     };
   const { correctChoice, counts } = question;
-  if (counts === null) return alarm ?? describeCurrentState(screen);
+  if (counts === null) return alarm ?? describeCurrentState(stores);
   const { first, last } = counts;
   if (correctChoice === null && question.topic !== 'own') return { text: ask, why: text.isVoid };
   if (correctChoice === null)
@@ -196,8 +225,8 @@ function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | 
   const all = last.reduce((sum, count) => sum + count, 0);
   const parts = [
     alarm?.isViolation === true ? alarm.text : '',
-    explainPollResult(screen, question),
-    isRetryShown(screen, question) ? runStrings.value.narration.retried : '',
+    explainPollResult(stores, question),
+    isRetryShown(stores.viewStore, question) ? runStrings.value.narration.retried : '',
     all === 0 ? '' : text.correctCount(last[correctChoice] ?? 0, all),
     first === null ? '' : text.correctBeforeDiscussion(first[correctChoice] ?? 0),
   ];
@@ -211,8 +240,8 @@ function describePoll(screen: Screen, question: PollInfo, alarm: HeadlineText | 
  * Returns whether an overwritten command is back in the log because its client retried it. Applies only to a
  * poll that asks whether an entry will be overwritten.
  */
-function isRetryShown(screen: Screen, { topic, about: [, , index, epoch] }: PollInfo): boolean {
-  const { narration } = screen.store.panels.value;
+function isRetryShown(viewStore: ViewStore, { topic, about: [, , index, epoch] }: PollInfo): boolean {
+  const { narration } = viewStore.panels.value;
   const word = narration.uncommitted.get(`${index}/${epoch}`);
   return topic === 'is-overwritten' && word !== undefined && isEntryRetried(narration, word);
 }
@@ -225,76 +254,99 @@ function plain(sentence: string): string {
 }
 
 /** Returns the headline for the current state of the run, ignoring polls. */
-export function describeCurrentState(screen: Screen): HeadlineText | null {
-  const last = screen.store.panels.value.narration.events.at(-1);
+export function describeCurrentState(
+  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
+): HeadlineText | null {
+  const { cluster, viewStore } = stores;
+  const last = viewStore.panels.value.narration.events.at(-1);
   const isRecentCut =
-    last?.kind === 'cut' && screen.store.localNowMs() - last.seenMs < headlineDisplayDurationMs;
-  const cut = isRecentCut ? describePartition(screen, last.links) : null;
+    last?.kind === 'cut' && viewStore.localNowMs() - last.seenMs < headlineDisplayDurationMs;
+  const cut = isRecentCut ? describePartition(stores, last.links) : null;
   if (cut !== null) return cut;
-  return { log: describeLogProtocol, decision: describePaxos, broadcast: describeBroadcast }[screen.kind](
-    screen,
-  );
+  switch (getProtocolKind(cluster)) {
+    case 'log':
+      return describeLogProtocol(stores);
+    case 'decision':
+      return describePaxos(stores);
+    case 'broadcast':
+      return describeBroadcast(stores);
+  }
 }
 
 /**
  * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
  * crashed on purpose.
  */
-function areTabsAbsent({ tabs }: Screen, nodes: readonly string[]): boolean {
+function areTabsAbsent(roster: Roster, nodes: readonly string[]): boolean {
+  const { tabs } = roster;
   return nodes.every((node) => tabs.find(({ id }) => id === node)?.presence === 'crashed');
 }
 
-function describeLogProtocol(screen: Screen): HeadlineText | null {
-  const { narration } = screen.store.panels.value;
-  const nowMs = screen.store.localNowMs();
-  const headline = computeHeadline(narration, getQuorumConfig(screen), nowMs);
+function describeLogProtocol(
+  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
+): HeadlineText | null {
+  const { viewStore, roster } = stores;
+  const { narration } = viewStore.panels.value;
+  const nowMs = viewStore.localNowMs();
+  const headline = computeHeadline(narration, getQuorumConfig(stores), nowMs);
   if (headline === null) return null;
-  const description = describeHeadline(screen, headline);
+  const description = describeHeadline(stores, headline);
   const steppedDown = findRecentlySteppedDownLeader(narration, nowMs);
   // Without this explanation, a leader in a minority would seem to become a follower for no reason.
   return steppedDown !== null && ['elected', 'leaderless', 'succession'].includes(headline.kind)
     ? {
         ...description,
-        why: runStrings.value.narration.steppedDown(markUpNodeName(screen.nameOf(steppedDown))),
+        why: runStrings.value.narration.steppedDown(markUpNodeName(roster.nameOf(steppedDown))),
       }
     : description;
 }
 
-function describeTwoLeaders(screen: Screen, node: string, stale: string): HeadlineText {
-  const text = getProtocolStrings(screen.profile).narration;
-  const [newer, older] = [markUpNodeName(screen.nameOf(node)), markUpNodeName(screen.nameOf(stale))];
+function describeTwoLeaders(
+  { cluster, viewStore, roster }: Stores<'cluster' | 'viewStore' | 'roster'>,
+  node: string,
+  stale: string,
+): HeadlineText {
+  const text = getProtocolStrings(getRunProfile(cluster)).narration;
+  const [newer, older] = [markUpNodeName(roster.nameOf(node)), markUpNodeName(roster.nameOf(stale))];
   // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be reported as
   // down.
-  if (screen.tabs.find(({ id }) => id === stale)?.link === 'silent')
+  if (roster.tabs.find(({ id }) => id === stale)?.link === 'silent')
     return { text: text.elected(newer), why: text.previousLeaderSilent(older) };
-  const { members } = screen.store.panels.value.narration;
+  const { members } = viewStore.panels.value.narration;
   const epochOf = (id: string): string =>
-    `${getProtocolTerms(screen.profile).epoch} ${members.get(id)?.epoch ?? 0}`;
+    `${getProtocolTerms(getRunProfile(cluster)).epoch} ${members.get(id)?.epoch ?? 0}`;
   return {
     text: text.twoLeaders(newer, older),
     why: text.twoLeadersWhy(older, epochOf(stale), epochOf(node)),
   };
 }
 
-function describeLeaderless(screen: Screen, crashed: string | null): HeadlineText {
-  const { narration: text, offline } = getProtocolStrings(screen.profile);
-  const why = text.noLeaderWhy[screen.profile.terminology] ?? '';
+function describeLeaderless(
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+  crashed: string | null,
+): HeadlineText {
+  const { narration: text, offline } = getProtocolStrings(getRunProfile(cluster));
+  const why = text.noLeaderWhy[getRunProfile(cluster).terminology] ?? '';
   if (crashed === null) return { text: text.noLeader, why };
-  const describe = areTabsAbsent(screen, [crashed]) ? offline.leader : text.leaderCrashed;
-  return { text: describe(markUpNodeName(screen.nameOf(crashed))), why };
+  const describe = areTabsAbsent(roster, [crashed]) ? offline.leader : text.leaderCrashed;
+  return { text: describe(markUpNodeName(roster.nameOf(crashed))), why };
 }
 
-function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
-  const { narration: text, offline } = getProtocolStrings(screen.profile);
-  const quorum = getQuorumConfig(screen);
+function describeHeadline(
+  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
+  headline: Headline,
+): HeadlineText {
+  const { cluster, viewStore, roster } = stores;
+  const { narration: text, offline } = getProtocolStrings(getRunProfile(cluster));
+  const quorum = getQuorumConfig(stores);
   const { needed } = quorum;
   const of = quorum.voters.length;
-  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   const authorAndText = ({ author, text: words }: CommandLogEntry): [string, string] => [
     name(author),
     quoteUserText(words),
   ];
-  const { terminology } = screen.profile;
+  const { terminology } = getRunProfile(cluster);
   switch (headline.kind) {
     case 'elected': {
       const leader = name(headline.node);
@@ -302,7 +354,7 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
       return { text: text.elected(leader), why };
     }
     case 'two-leaders':
-      return describeTwoLeaders(screen, headline.node, headline.stale);
+      return describeTwoLeaders(stores, headline.node, headline.stale);
     case 'succession':
       return {
         text: text.succession[headline.step](headline.nodes.map(name)),
@@ -310,7 +362,7 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
       };
     case 'no-quorum':
       return headline.up === 0
-        ? { text: text.allDown, why: text.allDownWhy(screen.store.panels.value.narration.committed.size) }
+        ? { text: text.allDown, why: text.allDownWhy(viewStore.panels.value.narration.committed.size) }
         : { text: text.noQuorum, why: text.noQuorumWhy(headline.up, of, needed) };
     case 'candidate':
       return {
@@ -318,7 +370,7 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
         why: text.candidatesWhy(headline.epoch, needed, of),
       };
     case 'leaderless':
-      return describeLeaderless(screen, headline.crashed);
+      return describeLeaderless(stores, headline.crashed);
     case 'uncommitted':
       return {
         text: text.notCommitted(...authorAndText(headline.entry)),
@@ -332,10 +384,10 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
       };
     }
     case 'equivocation':
-      return describeEquivocation(screen, headline);
+      return describeEquivocation(stores, headline);
     case 'committed': {
       const { entry, count, holders, isRetry } = headline;
-      const why = count === 1 ? explainCommit(screen, holders) : text.committedInARow(count);
+      const why = count === 1 ? explainCommit(stores, holders) : text.committedInARow(count);
       return { text: text.committed(...authorAndText(entry)), why: isRetry ? text.committedOnRetry : why };
     }
     case 'overwritten':
@@ -344,7 +396,7 @@ function describeHeadline(screen: Screen, headline: Headline): HeadlineText {
         why: headline.isRetried ? `${text.overwrittenWhy} ${text.retried}` : text.overwrittenWhy,
       };
     case 'crashed': {
-      const crashed = areTabsAbsent(screen, headline.nodes) ? offline.nodes : text.crashed;
+      const crashed = areTabsAbsent(roster, headline.nodes) ? offline.nodes : text.crashed;
       return { text: crashed(headline.nodes.map(name)), why: text.upWhy(headline.up, of, needed) };
     }
     case 'restarted':

@@ -1,15 +1,25 @@
 import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
+import type { Cluster } from '../../cluster/cluster.js';
 import { EvidenceBanner, getAccusedNodesAtDisplayedTime } from '../../features/byzantine/EvidenceBanner.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
+import {
+  type Stores,
+  useCluster,
+  useNavigation,
+  useRoster,
+  useSelection,
+  useTimeline,
+  useViewStore,
+} from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { type Screen, useScreen } from '../screen.js';
-import { getDisplayedSafetyReport, getSimulationLagBehindPageMs } from './displayed-safety.js';
+import { getRunProfile } from '../protocol-profiles.js';
+import { getDisplayedSafetyReport } from './displayed-safety.js';
 
 const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
 
@@ -18,7 +28,7 @@ const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
  * evidence against a node.
  */
 export function summariseInvariants(
-  screen: Screen,
+  stores: Stores<'cluster' | 'viewStore'>,
   { invariants, missing }: SafetyReport,
 ): { readonly text: string; readonly isAlarm: boolean } {
   const text = runStrings.value.safety;
@@ -27,7 +37,7 @@ export function summariseInvariants(
   );
   if (violated !== undefined && violated > 0)
     return { text: `✗ ${text.violatedInShort(violated)}`, isAlarm: true };
-  if (getAccusedNodesAtDisplayedTime(screen).nodes.length > 0)
+  if (getAccusedNodesAtDisplayedTime(stores).nodes.length > 0)
     return { text: `✗ ${text.byzantineInShort}`, isAlarm: true };
   const isWhole = holding === invariants.length && missing === 0;
   return { text: isWhole ? `✓ ${text.holdInShort(invariants.length)}` : text.title, isAlarm: false };
@@ -38,19 +48,20 @@ export function summariseInvariants(
  * links to the trace events that show it.
  */
 export function InvariantsPanel() {
-  const screen = useScreen();
-  const safety = getDisplayedSafetyReport(screen);
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const safety = getDisplayedSafetyReport({ cluster, viewStore });
   const text = runStrings.value.safety;
   if (safety === null) return null;
   const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
     safety.invariants.filter(({ verdict }) => verdict === wanted);
   return (
     <section class="panel safety" aria-label={text.title}>
-      <Head {...{ safety, screen }} />
+      <Head safety={safety} />
       <EvidenceBanner />
       <ul class="invariant-list">
         {invariantsWith('violated').map((result) => (
-          <ViolatedInvariant key={result.invariant} invariant={result} {...{ safety, screen }} />
+          <ViolatedInvariant key={result.invariant} invariant={result} safety={safety} />
         ))}
         {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
           <li key={result.invariant}>
@@ -67,7 +78,7 @@ export function InvariantsPanel() {
   );
 }
 
-function Head(props: { readonly safety: SafetyReport; readonly screen: Screen }) {
+function Head(props: { readonly safety: SafetyReport }) {
   return (
     <header>
       <h2>{runStrings.value.safety.title}</h2>
@@ -78,10 +89,11 @@ function Head(props: { readonly safety: SafetyReport; readonly screen: Screen })
   );
 }
 
-function Summary({ safety, screen }: { readonly safety: SafetyReport; readonly screen: Screen }) {
+function Summary({ safety }: { readonly safety: SafetyReport }) {
+  const cluster = useCluster();
   const text = runStrings.value.safety;
   const { invariants, missing, reporters, excluded } = safety;
-  const toleranceWarning = describeExceededTolerance(safety, screen);
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
   const isAlone = excluded.length > 0 && reporters < 2;
   const violated = invariants.filter(({ verdict }) => verdict === 'violated').length;
   const unreported = invariants.filter(({ verdict }) => verdict === 'unchecked').length;
@@ -108,9 +120,9 @@ function Summary({ safety, screen }: { readonly safety: SafetyReport; readonly s
 /** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
 function describeExceededTolerance(
   { excluded, byzantineTolerated: tolerated }: SafetyReport,
-  screen: Screen,
+  cluster: Cluster,
 ): string | null {
-  const { voters, protocol } = screen.app.status.value;
+  const { voters, protocol } = cluster.status.value;
   if (excluded.length <= tolerated) return null;
   return runStrings.value.safety.tooMany(
     excluded.length,
@@ -123,7 +135,6 @@ function describeExceededTolerance(
 type InvariantProps = {
   readonly invariant: InvariantVerdict;
   readonly safety: SafetyReport;
-  readonly screen: Screen;
 };
 
 function ViolatedInvariant(props: InvariantProps) {
@@ -132,7 +143,7 @@ function ViolatedInvariant(props: InvariantProps) {
       <Verdict invariant={props.invariant}>
         <LikelyCause {...props} />
       </Verdict>
-      <Reasons invariant={props.invariant} screen={props.screen} />
+      <Reasons invariant={props.invariant} />
     </li>
   );
 }
@@ -150,25 +161,34 @@ function Verdict(props: { readonly invariant: InvariantVerdict; readonly childre
 }
 
 /** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
-function LikelyCause({ invariant, safety, screen }: InvariantProps) {
+function LikelyCause({ invariant, safety }: InvariantProps) {
+  const cluster = useCluster();
+  const roster = useRoster();
   const text = runStrings.value.safety;
-  const toleranceWarning = describeExceededTolerance(safety, screen);
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
   if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
-  const suspects = invariant.unless.map((id) => markUpNodeName(screen.nameOf(id)));
+  const suspects = invariant.unless.map((id) => markUpNodeName(roster.nameOf(id)));
   // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
   // cause.
   const { byzantineTolerated: tolerated } = safety;
-  const { voters } = screen.app.status.value;
+  const { voters } = cluster.status.value;
   const why = tolerated === 0 ? text.eitherWay(suspects) : text.unless(suspects, tolerated, voters.length);
   return <Sentence text={`: ${why}`} />;
 }
 
-function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; readonly screen: Screen }) {
+function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const selection = useSelection();
+  const timeline = useTimeline();
+  const stores = { cluster, viewStore, roster, navigation, selection, timeline };
   const text = runStrings.value.safety;
   const [found] = invariant.violations;
   if (found === undefined) return null;
-  const description = reasonOf(invariant, found, screen);
+  const description = reasonOf(invariant, found, stores);
   return (
     <div class="reason">
       <p>
@@ -177,8 +197,8 @@ function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; 
       </p>
       <div class="buttons">
         {found.sides.map(({ event }) => (
-          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(screen, event, description)}>
-            {text.show(screen.nameOf(event.node))}
+          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(stores, event, description)}>
+            {text.show(roster.nameOf(event.node))}
           </Button>
         ))}
       </div>
@@ -190,31 +210,42 @@ function Reasons({ invariant, screen }: { readonly invariant: InvariantVerdict; 
  * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
  * explain.
  */
-export function explainViolation(invariant: InvariantVerdict, safety: SafetyReport, screen: Screen): string {
-  const toleranceWarning = describeExceededTolerance(safety, screen);
-  return toleranceWarning === null ? describeFirstConflict(invariant, screen) : `${toleranceWarning}.`;
+export function explainViolation(
+  invariant: InvariantVerdict,
+  safety: SafetyReport,
+  stores: Stores<'cluster' | 'roster'>,
+): string {
+  const toleranceWarning = describeExceededTolerance(safety, stores.cluster);
+  return toleranceWarning === null ? describeFirstConflict(invariant, stores) : `${toleranceWarning}.`;
 }
 
 /**
  * Describes the first set of conflicting trace events that violates an invariant. Returns an empty string if
  * there is none.
  */
-export function describeFirstConflict(invariant: InvariantVerdict, screen: Screen): string {
+export function describeFirstConflict(
+  invariant: InvariantVerdict,
+  stores: Stores<'cluster' | 'roster'>,
+): string {
   const [found] = invariant.violations;
-  return found === undefined ? '' : reasonOf(invariant, found, screen);
+  return found === undefined ? '' : reasonOf(invariant, found, stores);
 }
 
 /** Describes one violation of an invariant, with the node names and numbers involved. */
-function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation, screen: Screen): string {
+function reasonOf(
+  { kind }: InvariantVerdict,
+  { subject, sides }: TraceViolation,
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+): string {
   const { reasons } = runStrings.value.safety;
-  const name = (id: string): string => markUpNodeName(screen.nameOf(id));
+  const name = (id: string): string => markUpNodeName(roster.nameOf(id));
   const [one, other] = sides;
   if (one === undefined || other === undefined) return '';
   const last = subject.split(' ').at(-1) ?? '';
   const speakers = sides.map(({ nodes }) => nodes.map(name));
   const [first = [], second = []] = speakers;
   const me = name(one.event.node);
-  const { epoch } = getProtocolTerms(screen.profile);
+  const { epoch } = getProtocolTerms(getRunProfile(cluster));
   switch (kind) {
     case 'leads':
       return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
@@ -246,15 +277,25 @@ function reasonOf({ kind }: InvariantVerdict, { subject, sides }: TraceViolation
  * Jumps to a reported event: highlights it in the event log, centres the space-time diagram on it and selects
  * its node.
  */
-function jump(screen: Screen, event: TraceViolation['sides'][number]['event'], description: string): void {
-  const { clock, run } = screen.store.panels.peek();
+function jump(
+  {
+    cluster,
+    viewStore,
+    navigation,
+    selection,
+    timeline,
+  }: Stores<'cluster' | 'viewStore' | 'navigation' | 'selection' | 'timeline'>,
+  event: TraceViolation['sides'][number]['event'],
+  description: string,
+): void {
+  const { clock, run } = viewStore.panels.peek();
   if (run === null) return;
   const atMs = localToClusterTime(
     clock,
-    eventToLocalTime(clock, event.node, event.wallMs + getSimulationLagBehindPageMs(screen)),
+    eventToLocalTime(clock, event.node, event.wallMs + (cluster.rewind?.behindMs() ?? 0)),
   );
-  screen.jumpedTo.value = { run, node: event.node, atMs, description };
-  screen.chosenNode.value = event.node;
-  screen.showPanel('messages');
-  screen.store.requestRedraw();
+  timeline.jumpedTo.value = { run, node: event.node, atMs, description };
+  selection.chosenNode.value = event.node;
+  navigation.showPanel('messages');
+  viewStore.requestRedraw();
 }

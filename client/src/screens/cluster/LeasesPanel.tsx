@@ -1,10 +1,10 @@
 import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-state/lease-spans.js';
+import { useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { useClusterMembers } from '../members.js';
-import { useScreen } from '../screen.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
@@ -16,14 +16,14 @@ const passedShare = 0.6;
  * possibly skewed clocks.
  */
 export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
-  const screen = useScreen();
+  const viewStore = useViewStore();
   const text = runStrings.value.leases;
   const members = useClusterMembers();
-  const leader = findCurrentLeader(screen.store.panels.value);
+  const leader = findCurrentLeader(viewStore.panels.value);
   usePeriodicRerender(100);
   const spansOf = members.map(({ node }) => node?.leases ?? noLeases);
   const both = findLeaseOverlaps(spansOf.map(({ held }) => held));
-  const nowMs = screen.store.displayedClusterMs();
+  const nowMs = viewStore.displayedClusterMs();
   const aheadMs = Math.max(0, ...spansOf.map(({ held }) => (held.at(-1)?.untilMs ?? 0) - nowMs));
   // Scale in powers of two. Otherwise all bars would continually resize with the longest one.
   const doublings = Math.max(0, Math.ceil(Math.log2(aheadMs / (minSpanMs * (1 - passedShare)))));

@@ -1,19 +1,25 @@
 import { getLinkPathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
 import type { OverlayLink } from '../../model/overlay.js';
+import { useCluster, useNavigation } from '../../stores/index.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { useClusterMembers } from '../members.js';
 import { ByzantineIcon } from '../parts/byzantine-marks.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { usePassiveView } from './passive-view.js';
 
 const base = { epoch: 0, entries: 0, summary: {} };
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {
-  const { kind, profile, isProjector } = useScreen();
+  const cluster = useCluster();
+  const navigation = useNavigation();
+  const kind = getProtocolKind(cluster);
+  const profile = getRunProfile(cluster);
+  const { isProjector } = navigation;
   const terms = useProtocolTerms();
   if (kind === 'broadcast') return <BroadcastLegend />;
   return (
@@ -34,6 +40,7 @@ export function Legend() {
 }
 
 function BroadcastLegend() {
+  const cluster = useCluster();
   const { legend } = runStrings.value.cluster;
   return (
     <ul class="legend">
@@ -45,7 +52,7 @@ function BroadcastLegend() {
         <MessageMarker info={{ ...base, kind: 'entries' }} isExample />
         {legend.control}
       </li>
-      {useScreen().app.status.value.protocol === 'gossip' && (
+      {cluster.status.value.protocol === 'gossip' && (
         <>
           <li>
             <LinkMark look="eager" />
@@ -99,7 +106,8 @@ function Lost() {
 
 /** The legend item for Byzantine nodes, shown only while a node is publicly known to be Byzantine. */
 function ByzantineItem() {
-  const byzantineNodes = useScreen().app.room.value?.byzantineNodes ?? [];
+  const cluster = useCluster();
+  const byzantineNodes = cluster.byzantineNodes.value;
   if (!byzantineNodes.some(({ revealed, ended }) => revealed && !ended)) return null;
   return (
     <li>

@@ -6,6 +6,7 @@ import {
   type LogColumn,
 } from '../../model/layout/log-strip.js';
 import { findCurrentLeader } from '../../model/layout/node-appearance.js';
+import { useCluster, useCommands, useSelection, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -13,7 +14,7 @@ import { getEpochColourCssVar } from '../../ui/theme.js';
 import { useSize } from '../../ui/useSize.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { type DivergenceByColumn, findDivergentStoresByIndex } from './DivergenceSummary.js';
 import { NodeRowHeader } from './NodeRowHeader.js';
 import { LogIndexButton, SelectedEntryLine } from './SelectedEntryLine.js';
@@ -26,12 +27,12 @@ const compactRowEm = 3.1;
 
 /** Shows every node's log in its own row, aligned by index. */
 export function LogsPanel() {
-  const screen = useScreen();
+  const viewStore = useViewStore();
   const title = useProtocolTerms().stateTitle;
   const text = runStrings.value.logs;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useClusterMembers();
-  const leader = findCurrentLeader(screen.store.panels.value);
+  const leader = findCurrentLeader(viewStore.panels.value);
   const last = Math.max(
     0,
     ...members.map(({ node }) => (node?.observation ? getLastReportedIndex(node.observation) : 0)),
@@ -39,7 +40,7 @@ export function LogsPanel() {
   const columns = useColumns(size.width, last + (leader === null ? 0 : 1));
   const leading = members.find((member) => member.id === leader)?.node?.observation;
   const progress = leading?.progress;
-  const divergence = findDivergentStoresByIndex(columns, screen.store.panels.value.stores, members);
+  const divergence = findDivergentStoresByIndex(columns, viewStore.panels.value.stores, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
     3.6 * fontPx,
@@ -90,7 +91,8 @@ function useColumns(width: number, last: number): readonly LogColumn[] {
  * node's promised ballot instead.
  */
 function LogLegend(props: { readonly isMultiPaxos: boolean }) {
-  const text = getProtocolStrings(useScreen().profile).logs;
+  const cluster = useCluster();
+  const text = getProtocolStrings(getRunProfile(cluster)).logs;
   return (
     <ul class="legend">
       <li>{text.solid}</li>
@@ -197,8 +199,10 @@ type CellProps = {
 };
 
 function CellView(props: CellProps) {
-  const screen = useScreen();
-  const text = getProtocolStrings(screen.profile).logs;
+  const cluster = useCluster();
+  const commands = useCommands();
+  const selection = useSelection();
+  const text = getProtocolStrings(getRunProfile(cluster)).logs;
   const terms = useProtocolTerms();
   const { column, observation, progress } = props;
   if (column.kind === 'fold') {
@@ -212,7 +216,7 @@ function CellView(props: CellProps) {
     );
   }
   const cell = getLogCell(observation, column.index);
-  const own = screen.ownCommands.value.get(column.index);
+  const own = commands.ownCommands.value.get(column.index);
   const markers = (
     <>
       {progress?.match === column.index && (
@@ -235,7 +239,7 @@ function CellView(props: CellProps) {
     );
   }
   const state = cell.committed ? text.committed : text.uncommitted;
-  const isFollowed = screen.chosenEntry.value === column.index;
+  const isFollowed = selection.chosenEntry.value === column.index;
   const isDivergent = props.isDivergent === true;
   const about = text.cell(column.index, terms.myNode.epoch(cell.epoch), state);
   const description = isDivergent ? `${about}; ${runStrings.value.divergence.entryHere}` : about;

@@ -1,23 +1,27 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
-import type { TabInfo } from '../../api/types.js';
+import type { NodeInfo } from '../../api/types.js';
+import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../../model/membership/voters.js';
+import { useCluster, useCommands, useRoom, useRoster } from '../../stores/index.js';
+import { getGroups } from '../../stores/room.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { useScreen } from '../screen.js';
 
 /** The host's controls for adding and removing voters and transferring leadership during a run. */
 export function MembershipPanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.membership;
   const members = useClusterMembers();
-  const { voters, incoming, learners } = screen.app.status.value;
-  const taken = new Set([...voters, ...screen.groups.flatMap((group) => group.voters)]);
-  const others = getEligibleVoterTabs(screen.tabs).filter((tab) => !taken.has(tab.id));
+  const { voters, incoming, learners } = cluster.status.value;
+  const taken = new Set([...voters, ...getGroups(room).flatMap((group) => group.voters)]);
+  const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !taken.has(tab.id));
   const isChanging = incoming.length > 0 || learners.length > 0;
   const changing = isChanging ? text.changing : null;
-  const { quorate } = screen.app;
-  const next = screen.groups.length > 0 ? null : rotateVoters(screen.tabs, voters);
+  const next = getGroups(room).length > 0 ? null : rotateVoters(roster.tabs, voters);
   return (
     <section class="panel membership-panel" aria-label={text.title}>
       <header>
@@ -33,7 +37,7 @@ export function MembershipPanel() {
         {next !== null && (
           <Button
             disabledReason={changing}
-            onClick={() => screen.act(() => quorate.reconfigure(next, screen.run))}
+            onClick={() => commands.act(() => requireControl(cluster).reconfigure(next, getRunId(cluster)))}
           >
             {strings.value.lobby.rotateVoters}
           </Button>
@@ -43,7 +47,9 @@ export function MembershipPanel() {
             key={tab.id}
             kind="quiet"
             disabledReason={changing ?? (voters.length >= maxVoters ? text.tooMany(maxVoters) : null)}
-            onClick={() => screen.act(() => quorate.reconfigure([...voters, tab.id], screen.run))}
+            onClick={() =>
+              commands.act(() => requireControl(cluster).reconfigure([...voters, tab.id], getRunId(cluster)))
+            }
           >
             {text.addVoter(tab.name)}
           </Button>
@@ -59,15 +65,19 @@ export function MembershipPanel() {
  * Shows the progress of a membership change. It can be cancelled while the new nodes are still catching up.
  */
 function Changing() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.membership;
-  const { voters, incoming, learners } = screen.app.status.value;
+  const { voters, incoming, learners } = cluster.status.value;
   if (incoming.length > 0) return <p class="hint">{text.jointConsensus}</p>;
   if (learners.length === 0) return null;
   return (
     <div class="buttons">
-      <p class="hint">{text.catchingUp(learners.map((id) => screen.nameOf(id)).join(', '))}</p>
-      <Button onClick={() => screen.act(() => screen.app.quorate.reconfigure(voters, screen.run))}>
+      <p class="hint">{text.catchingUp(learners.map((id) => roster.nameOf(id)).join(', '))}</p>
+      <Button
+        onClick={() => commands.act(() => requireControl(cluster).reconfigure(voters, getRunId(cluster)))}
+      >
         {text.cancel}
       </Button>
     </div>
@@ -79,15 +89,20 @@ function Changing() {
  * that committed entries may be lost.
  */
 function UnsafeRecoveryOffer() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.membership;
-  const here = new Set(screen.tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id));
-  const voters = findVoterSetWithoutMajority(screen.app.status.value, (id) => here.has(id));
+  const here = new Set(roster.tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id));
+  const voters = findVoterSetWithoutMajority(cluster.status.value, (id) => here.has(id));
   if (voters === null) return null;
   return (
     <>
       <p class="hint">{text.majorityGone(voters.filter((id) => here.has(id)).length, voters.length)}</p>
-      <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.unsafeRecovery(screen.run))}>
+      <Button
+        kind="fault"
+        onClick={() => commands.act(() => requireControl(cluster).unsafeRecovery(getRunId(cluster)))}
+      >
         {text.unsafeRecovery}
       </Button>
     </>
@@ -99,13 +114,14 @@ function UnsafeRecoveryOffer() {
  * committed entries may have been lost.
  */
 export function UnsafeRecoveryWarning() {
-  const screen = useScreen();
-  const { recoveredFrom } = screen.app.status.value;
+  const cluster = useCluster();
+  const roster = useRoster();
+  const { recoveredFrom } = cluster.status.value;
   if (recoveredFrom === null) return null;
   const { node, lastIndex, committedIndex } = recoveredFrom;
   return (
     <p class="unsafe" role="status">
-      {runStrings.value.membership.recovered(screen.nameOf(node), lastIndex, committedIndex)}
+      {runStrings.value.membership.recovered(roster.nameOf(node), lastIndex, committedIndex)}
     </p>
   );
 }
@@ -114,26 +130,29 @@ export function UnsafeRecoveryWarning() {
 function OneVoter(props: {
   readonly member: ClusterMember;
   readonly changing: string | null;
-  readonly next: TabInfo | undefined;
+  readonly next: NodeInfo | undefined;
 }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.membership;
   const { member, changing, next } = props;
-  const { voters } = screen.app.status.value;
-  const { quorate } = screen.app;
-  const isHere = screen.tabs.some(({ id, presence }) => id === member.id && presence === 'here');
+  const { voters } = cluster.status.value;
+  const isHere = roster.tabs.some(({ id, presence }) => id === member.id && presence === 'here');
   const leads = member.look === 'leader';
   const tooFew = voters.length <= minVoters ? text.tooFew(minVoters) : null;
   const change = (...newcomers: readonly string[]): void => {
     const rest = voters.filter((id) => id !== member.id);
-    screen.act(() => quorate.reconfigure([...rest, ...newcomers], screen.run));
+    commands.act(() => requireControl(cluster).reconfigure([...rest, ...newcomers], getRunId(cluster)));
   };
   return (
     <div class="buttons">
       {isHere && (
         <Button
           disabledReason={changing ?? (leads ? text.alreadyLeader(member.name) : null)}
-          onClick={() => screen.act(() => quorate.transferLeadership(member.id, screen.run))}
+          onClick={() =>
+            commands.act(() => requireControl(cluster).transferLeadership(member.id, getRunId(cluster)))
+          }
         >
           {text.transferLeadership(member.name)}
         </Button>

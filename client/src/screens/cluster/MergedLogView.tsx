@@ -5,15 +5,15 @@ import {
   type LogSegment,
   mergeLogs,
 } from '../../model/narration/index.js';
+import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { elideCommonPrefix } from '../../ui/abbreviate.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
-import { epochColourIndex } from '../protocol-profiles.js';
+import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
 import { UserText } from '../redaction/UserText.js';
-import { useScreen } from '../screen.js';
 import { PrepareProgressList } from './PrepareProgressList.js';
 
 /** The number of recent log segments to display. */
@@ -26,10 +26,11 @@ const maxSlices = 3;
 
 /** Draws all nodes' logs as a single log that forks where they diverge. */
 export function MergedLogView() {
-  const screen = useScreen();
+  const viewStore = useViewStore();
+  const roster = useRoster();
   const text = runStrings.value.narration;
-  const { narration } = screen.store.panels.value;
-  const nodes = screen.nodes.value;
+  const { narration } = viewStore.panels.value;
+  const nodes = roster.nodes.value;
   const { commonPrefix, branches } = useMemo(() => mergeLogs(narration, nodes), [narration, nodes.join()]);
   const preparing = computePbftPrepareProgress(narration);
   const all = [commonPrefix, ...branches.map(({ segments }) => segments)];
@@ -68,7 +69,9 @@ function isCommandSegment({ kind }: LogSegment): boolean {
  * bars.
  */
 function Segments(props: { readonly segments: readonly LogSegment[] }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const navigation = useNavigation();
   const text = runStrings.value.narration;
   const texts = props.segments.flatMap((segment) => (segment.kind === 'command' ? segment.entry.text : []));
   return (
@@ -92,18 +95,21 @@ function Segments(props: { readonly segments: readonly LogSegment[] }) {
           );
         }
         const { entry, isCommitted } = segment;
-        const isOwn = !screen.isProjector && entry.author === screen.self?.id;
+        const isOwn = !navigation.isProjector && entry.author === roster.self?.id;
         return (
           <li
             key={entry.index}
             class={`command-entry ${isCommitted ? 'solid' : 'open'} ${isOwn ? 'own' : ''}`}
-            style={{ order, '--epoch': getEpochColourCssVar(epochColourIndex(screen.profile, entry.epoch)) }}
+            style={{
+              order,
+              '--epoch': getEpochColourCssVar(epochColourIndex(getRunProfile(cluster), entry.epoch)),
+            }}
             title={redact(entry.text)}
           >
             <strong class="clip">
               <UserText text={entry.text} short={elideCommonPrefix(entry.text, texts)} />
             </strong>
-            <small class="clip author">{screen.nameOf(entry.author)}</small>
+            <small class="clip author">{roster.nameOf(entry.author)}</small>
             {isCommitted && <CheckIcon />}
           </li>
         );
@@ -129,11 +135,13 @@ function Fork({ branchCount }: { readonly branchCount: number }) {
 
 /** Shows whether a diverging suffix of the log is committed and which nodes store it. */
 function BranchStatus({ branch }: { readonly branch: LogBranch }) {
-  const screen = useScreen();
-  const text = getProtocolStrings(screen.profile).narration;
-  const { narration } = screen.store.panels.value;
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const text = getProtocolStrings(getRunProfile(cluster)).narration;
+  const { narration } = viewStore.panels.value;
   const isUp = (node: string): boolean => narration.members.get(node)?.isUp === true;
-  const names = (nodes: readonly string[]): readonly string[] => nodes.map((node) => screen.nameOf(node));
+  const names = (nodes: readonly string[]): readonly string[] => nodes.map((node) => roster.nameOf(node));
   const last = branch.segments.findLast((segment) => segment.kind === 'command');
   const state =
     last?.kind !== 'command' ? text.continues : last.isCommitted ? text.committedLabel : text.uncommitted;

@@ -1,9 +1,9 @@
+import { useCluster, useSelection } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { type ClusterMember, describeMemberState, useClusterMembers } from '../members.js';
 import { NodeFaultControls } from '../parts/NodeFaultControls.js';
 import { formatBrowserName } from '../parts/tab-text.js';
-import { useScreen } from '../screen.js';
 import { ActiveFaults } from './ActiveFaults.js';
 import { NodeStateFields } from './NodeStateFields.js';
 import { PendingEventsSection } from './PendingEvents.js';
@@ -14,10 +14,11 @@ import { SingleStepHint } from './SingleStepHint.js';
  * Frequently changing content comes last and has a fixed height, so that the buttons do not move.
  */
 export function NodeInspector() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const selection = useSelection();
   const text = runStrings.value;
   const members = useClusterMembers();
-  const member = members.find((each) => each.id === screen.node.value);
+  const member = members.find((each) => each.id === selection.node.value);
   return (
     <aside class="panel inspector" aria-label={text.inspector.title}>
       {member !== undefined && <NodeHead member={member} />}
@@ -26,7 +27,7 @@ export function NodeInspector() {
           <p class="empty">{text.inspector.choose}</p>
         ) : (
           <>
-            {screen.app.recorded === undefined && (
+            {cluster.control !== null && (
               <>
                 <SingleStepHint />
                 <NodeFaultControls member={member} />

@@ -1,8 +1,9 @@
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { useCluster, useRoster } from '../../stores/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import type { ClusterMember } from '../members.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 /** The state field to omit from the list, because the term is already displayed separately. */
@@ -10,7 +11,8 @@ const redundantField = 'currentTerm';
 
 /** Lists every field of the state that a node's protocol reports. */
 export function NodeStateFields(props: { readonly member: ClusterMember }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
   const text = runStrings.value.inspector;
   const terms = useProtocolTerms();
   const observation = props.member.node?.observation ?? null;
@@ -20,15 +22,15 @@ export function NodeStateFields(props: { readonly member: ClusterMember }) {
     if (typeof value !== 'string') return value === null ? '–' : String(value);
     // The value may be a node id or a space-separated list of ids.
     const tokens = value.split(' ');
-    return tokens.every((token) => screen.tab(token) !== undefined)
-      ? tokens.map((id) => screen.nameOf(id)).join(', ')
+    return tokens.every((token) => roster.tab(token) !== undefined)
+      ? tokens.map((id) => roster.nameOf(id)).join(', ')
       : redact(value);
   };
   const names = {
     ...runStrings.value.sequences.detail,
     ...runStrings.value.broadcastDetail,
     ...text.detail,
-    ...(screen.kind === 'decision' ? runStrings.value.ballots.detail : {}),
+    ...(getProtocolKind(cluster) === 'decision' ? runStrings.value.ballots.detail : {}),
   };
   const known = (name: string, value: string | number | boolean | null): string | undefined =>
     runStrings.value.sequences.values[name]?.[String(value)];
@@ -36,7 +38,7 @@ export function NodeStateFields(props: { readonly member: ClusterMember }) {
   // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
   const named = (name: string): string => {
     const origin = /^delivered of (\S+)$/.exec(name)?.[1];
-    return origin === undefined ? name : runStrings.value.deliveries.deliveredFrom(screen.nameOf(origin));
+    return origin === undefined ? name : runStrings.value.deliveries.deliveredFrom(roster.nameOf(origin));
   };
   const detailRows = details.map(
     ([name, value]) => [names[name] ?? named(name), known(name, value) ?? nameIfNode(value)] as const,
@@ -51,7 +53,7 @@ export function NodeStateFields(props: { readonly member: ClusterMember }) {
     ...detailRows,
     [text.digest, props.member.node?.digest?.slice(0, 8) ?? '–'],
   ];
-  const rows = screen.kind === 'log' ? ofLog : detailRows;
+  const rows = getProtocolKind(cluster) === 'log' ? ofLog : detailRows;
   return (
     <div class="part">
       <h3>{text.details}</h3>

@@ -1,9 +1,10 @@
+import { getProtocolKind } from '../../cluster/cluster.js';
 import type { Box } from '../../model/layout/geometry.js';
 import { hasTwoLineTitle, titleLineHeightEm } from '../../model/layout/partition-layout.js';
 import type { NetworkPartition } from '../../model/narration/index.js';
+import { useCluster, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';
-import { useScreen } from '../screen.js';
 
 type Props = {
   readonly partitions: readonly NetworkPartition[];
@@ -16,9 +17,10 @@ type Props = {
  * of clients.
  */
 export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
-  const screen = useScreen();
-  const { kind } = screen;
-  const { voters } = getQuorumConfig(screen);
+  const cluster = useCluster();
+  const roster = useRoster();
+  const kind = getProtocolKind(cluster);
+  const { voters } = getQuorumConfig({ cluster, roster });
   const text = runStrings.value.partitions;
   return (
     <g class="partitions">

@@ -1,8 +1,10 @@
 import type { ProtocolKind } from '@quorate/shared/core';
 import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
+import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
+import { useCluster, useCommands } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
-import { type Screen, useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 
 const violationOption = 'break';
 /** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */
@@ -14,15 +16,15 @@ const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseTrigger[] }
 
 /** A drop-down that resumes the run until a chosen milestone, such as a vote or a commit. */
 export function PauseConditionSelect() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
   const text = runStrings.value.step;
-  const { until } = screen.app.status.value;
-  const { quorate } = screen.app;
-  const disabledReason = screen.controlsDisabledReason();
-  const playground = screen.app.playground?.challenge === null ? screen.app.playground : null;
-  const pausesOnViolation = playground?.pausesOnViolation.value === true;
-  const shown = milestonesOf[screen.kind];
-  if (shown.length === 0 && playground === null) return null;
+  const { until } = cluster.status.value;
+  const disabledReason = commands.controlsDisabledReason();
+  const { rewind } = cluster;
+  const pausesOnViolation = rewind?.pausesOnViolation.value === true;
+  const shown = milestonesOf[getProtocolKind(cluster)];
+  if (shown.length === 0 && rewind === null) return null;
   const awaited = until ?? (pausesOnViolation ? violationOption : '');
   return (
     <select
@@ -32,10 +34,12 @@ export function PauseConditionSelect() {
       title={disabledReason ?? text.pauseWhen}
       aria-label={text.pauseWhen}
       onChange={({ currentTarget }) => {
-        playground?.setPauseOnViolation(currentTarget.value === violationOption);
+        rewind?.setPauseOnViolation(currentTarget.value === violationOption);
         const chosen = pauseTriggers.find((each) => each === currentTarget.value);
-        screen.act(() =>
-          chosen === undefined ? quorate.resume(screen.run) : quorate.step({ until: chosen }, screen.run),
+        commands.act(() =>
+          chosen === undefined
+            ? requireControl(cluster).resume(getRunId(cluster))
+            : requireControl(cluster).step({ until: chosen }, getRunId(cluster)),
         );
       }}
     >
@@ -43,11 +47,11 @@ export function PauseConditionSelect() {
       {shown.map((milestone) => (
         <option key={milestone} value={milestone}>
           {until === milestone
-            ? text.stops(describePauseCondition(screen, milestone))
-            : describePauseCondition(screen, milestone)}
+            ? text.stops(describePauseCondition(cluster, milestone))
+            : describePauseCondition(cluster, milestone)}
         </option>
       ))}
-      {playground !== null && (
+      {rewind !== null && (
         <option value={violationOption}>
           {pausesOnViolation ? text.stops(text.invariantViolated) : text.invariantViolated}
         </option>
@@ -60,10 +64,10 @@ export function PauseConditionSelect() {
  * Describes an event at which the run can pause, in the protocol's own terms, such as `a candidate gets a
  * vote`.
  */
-export function describePauseCondition(screen: Screen, milestone: PauseTrigger): string {
-  const text = getProtocolStrings(screen.profile).step;
-  if (milestone === 'vote') return getProtocolTerms(screen.profile).voteBreakpoint;
-  return milestone === 'commit' && screen.kind === 'decision'
+export function describePauseCondition(cluster: Cluster, milestone: PauseTrigger): string {
+  const text = getProtocolStrings(getRunProfile(cluster)).step;
+  if (milestone === 'vote') return getProtocolTerms(getRunProfile(cluster)).voteBreakpoint;
+  return milestone === 'commit' && getProtocolKind(cluster) === 'decision'
     ? text.valueLearned
     : text.milestones[milestone];
 }

@@ -1,14 +1,16 @@
 import type { MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
 import type { ManualStepRequest } from '../../api/types.js';
+import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getInboxMessages, isNextMessageOnLink } from '../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
+import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { isSpectator } from '../../stores/room.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
 
 /** The number of digits of a digest to show, the same as in the table of PBFT sequence numbers. */
 const digitsShown = 4;
@@ -25,9 +27,9 @@ const messagesShownPaused = 40;
 
 /** A titled section with a node's timers and queued messages. */
 export function PendingEventsSection(props: { readonly node: string; readonly name: string }) {
-  const screen = useScreen();
+  const viewStore = useViewStore();
   const text = runStrings.value.inspector;
-  const inbox = getInboxMessages(screen.store.panels.value, props.node);
+  const inbox = getInboxMessages(viewStore.panels.value, props.node);
   return (
     <div class="part pending-events">
       <div class="pending-header">
@@ -41,10 +43,11 @@ export function PendingEventsSection(props: { readonly node: string; readonly na
 
 /** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
 export function PendingEventsList(props: { readonly node: string }) {
-  const screen = useScreen();
-  const view = screen.store.panels.value;
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const view = viewStore.panels.value;
   const inbox = getInboxMessages(view, props.node);
-  const { paused } = screen.app.status.value;
+  const { paused } = cluster.status.value;
   const shown = inbox.slice(0, paused ? messagesShownPaused : messagesShown);
   const isEmpty = inbox.length === 0 && Object.keys(view.nodes.get(props.node)?.timers ?? {}).length === 0;
   return (
@@ -59,9 +62,10 @@ export function PendingEventsList(props: { readonly node: string }) {
 }
 
 function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirst: boolean }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
   const { id, info, from, to } = props.flight;
-  const sender = screen.nameOf(from);
+  const sender = roster.nameOf(from);
   const { kinds, myNode } = useProtocolTerms();
   const kind = kinds?.[info.kind] ?? info.kind;
   const { ballot } = info.summary;
@@ -75,7 +79,7 @@ function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirs
       next={{ node: to, deliver: id, kind: info.kind }}
       // Dropping a single message is offered only in the playground, because a class would hardly notice it.
       otherwise={
-        screen.app.playground?.challenge === null
+        cluster.rewind !== null
           ? { does: runStrings.value.step.drop(kind), next: { node: to, lose: id, kind: info.kind } }
           : undefined
       }
@@ -99,17 +103,19 @@ function StepItem(props: {
   readonly class?: string;
   readonly children: ComponentChildren;
 }) {
-  const screen = useScreen();
-  const { paused } = screen.app.status.value;
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  const { paused } = cluster.status.value;
   const look = `pending-item ${props.class ?? ''}`;
-  if (!paused || screen.app.watching || screen.app.recorded !== undefined) {
+  if (!paused || isSpectator(room) || cluster.control === null) {
     return (
       <li class={look} title={props.title}>
         {props.children}
       </li>
     );
   }
-  const disabledReason = screen.controlsDisabledReason() ?? props.disabledReason;
+  const disabledReason = commands.controlsDisabledReason() ?? props.disabledReason;
   const { otherwise } = props;
   return (
     <li class={otherwise === undefined ? '' : 'pending-choice'}>
@@ -119,7 +125,8 @@ function StepItem(props: {
         title={disabledReason ?? props.does}
         aria-disabled={disabledReason !== null}
         onClick={() => {
-          if (disabledReason === null) screen.act(() => screen.app.quorate.step(props.next, screen.run));
+          if (disabledReason === null)
+            commands.act(() => requireControl(cluster).step(props.next, getRunId(cluster)));
         }}
       >
         {props.children}
@@ -130,7 +137,7 @@ function StepItem(props: {
           disabledReason={disabledReason}
           title={otherwise.does}
           label={otherwise.does}
-          onClick={() => screen.act(() => screen.app.quorate.step(otherwise.next, screen.run))}
+          onClick={() => commands.act(() => requireControl(cluster).step(otherwise.next, getRunId(cluster)))}
         >
           ×
         </Button>
@@ -152,13 +159,13 @@ function describePayload(info: MessageDisplayInfo): string {
 
 /** Lists a node's timers with their remaining time. */
 function Timers(props: { readonly node: string }) {
-  const screen = useScreen();
+  const viewStore = useViewStore();
   usePeriodicRerender(200);
   const text = runStrings.value;
-  const timers = Object.entries(screen.store.panels.value.nodes.get(props.node)?.timers ?? {});
-  const nowMs = screen.store.displayedClusterMs();
+  const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
+  const nowMs = viewStore.displayedClusterMs();
   // Show durations in real time, as the user experiences them.
-  const { timeScale } = screen.store.panels.value.clock;
+  const { timeScale } = viewStore.panels.value.clock;
   return (
     <>
       {timers.map(([name, timer]) => {

@@ -1,8 +1,17 @@
 import type { ClusterStatus } from '../../api/types.js';
+import { getRunId, isRunActive } from '../../cluster/cluster.js';
+import {
+  type Stores,
+  useCluster,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useViewStore,
+} from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { PauseIcon } from '../../ui/icons.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
-import { type Screen, useScreen } from '../screen.js';
 import { describePauseCondition } from './PauseConditionSelect.js';
 
 /**
@@ -10,18 +19,22 @@ import { describePauseCondition } from './PauseConditionSelect.js';
  * simulation speed.
  */
 export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
-  const screen = useScreen();
-  const { paused, pace, stoppedAt } = screen.app.status.value;
-  if (!screen.isRunActive) return null;
-  if (screen.store.past.shown.value !== null)
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const navigation = useNavigation();
+  const { paused, pace, stoppedAt } = cluster.status.value;
+  if (!isRunActive(cluster)) return null;
+  if (viewStore.past.shown.value !== null)
     return (
       <p class="playback-indicator paused" role="status">
         ◀ {runStrings.value.narration.past}
         {hint}
       </p>
     );
-  const replayed = screen.app.room.value?.projectorReplay ?? null;
-  if (replayed !== null && replayed.run === screen.run && !screen.isProjector)
+  const replayed = getRoomInfo(room)?.projectorReplay ?? null;
+  if (replayed !== null && replayed.run === getRunId(cluster) && !navigation.isProjector)
     return (
       <p class="playback-indicator paused" role="status">
         ◀ {runStrings.value.narration.projectorShowsPast}
@@ -30,25 +43,28 @@ export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
   if (paused)
     return (
       <p class="playback-indicator paused" role="status">
-        <PauseIcon /> {describePauseReason(screen, stoppedAt)}
+        <PauseIcon /> {describePauseReason({ cluster, connection }, stoppedAt)}
         {hint}
       </p>
     );
-  return screen.isProjector ? <p class="playback-indicator">{formatSpeed(pace)}</p> : null;
+  return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(pace)}</p> : null;
 }
 
 /** Describes why the run is paused, if a reason was given. */
-export function describePauseReason(screen: Screen, stoppedAt: ClusterStatus['stoppedAt']): string {
+export function describePauseReason(
+  { cluster, connection }: Stores<'cluster' | 'connection'>,
+  stoppedAt: ClusterStatus['stoppedAt'],
+): string {
   const text = runStrings.value.step;
   switch (stoppedAt) {
     case null:
       return strings.value.bar.paused;
     case 'poll':
       // The playground has no polls.
-      return screen.app.playground === null ? text.reasons.poll : strings.value.bar.paused;
+      return connection !== null ? text.reasons.poll : strings.value.bar.paused;
     case 'commands':
       return text.reasons.commands;
     default:
-      return text.stopped(describePauseCondition(screen, stoppedAt));
+      return text.stopped(describePauseCondition(cluster, stoppedAt));
   }
 }

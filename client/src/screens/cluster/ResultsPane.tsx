@@ -1,11 +1,15 @@
+import { getProtocolKind } from '../../cluster/cluster.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
+import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { type ResultsView, resultsViews } from '../../stores/navigation.js';
+import { canTypeFreely } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../parts/MessageControls.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
-import { type ResultsView, resultsViews, useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { BallotsPanel } from './BallotsPanel.js';
 import { CommittedCommands } from './CommittedCommands.js';
 import { DeliveriesPanel } from './DeliveriesPanel.js';
@@ -16,11 +20,13 @@ import { findAgreementViolation } from './violation.js';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
 export function ResultsPane() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const navigation = useNavigation();
   const text = runStrings.value;
   const views = useViews();
-  const ask = text.command.title(screen.self?.name ?? text.common.you);
-  const title = screen.kind === 'log' ? text.results.title : null;
+  const ask = text.command.title(roster.self?.name ?? text.common.you);
+  const title = getProtocolKind(cluster) === 'log' ? text.results.title : null;
   return (
     <div class="panel results-pane">
       {title !== null && (
@@ -30,24 +36,26 @@ export function ResultsPane() {
             <Tabs
               label={title}
               of={views.map((view) => [view, text.results[view]])}
-              shown={shownOf(views, screen.resultsView.value)}
-              show={(view) => screen.showResults(view)}
+              shown={shownOf(views, navigation.resultsView.value)}
+              show={(view) => navigation.showResults(view)}
             />
           )}
         </header>
       )}
       <ClusterPhaseIndicator />
       <ProtocolResults />
-      {screen.kind === 'log' && <CommittedCommands />}
-      {screen.app.recorded === undefined && <CommandInput title={ask} />}
+      {getProtocolKind(cluster) === 'log' && <CommittedCommands />}
+      {cluster.control !== null && <CommandInput title={ask} />}
     </div>
   );
 }
 
 /** Renders the input that suits the protocol and this tab's permissions. */
 function CommandInput(props: { readonly title: string }) {
-  const { kind, canTypeFreely } = useScreen();
-  return kind === 'log' || !canTypeFreely ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
+  const cluster = useCluster();
+  const room = useRoom();
+  const kind = getProtocolKind(cluster);
+  return kind === 'log' || !canTypeFreely(room) ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
 }
 
 /**
@@ -55,12 +63,12 @@ function CommandInput(props: { readonly title: string }) {
  * which is collapsed by default.
  */
 function MessageInput(props: { readonly title: string }) {
-  const screen = useScreen();
+  const room = useRoom();
   return (
     <div class="results-input">
-      {screen.canTypeFreely ? <CustomMessageInput /> : <PresetButtons />}
+      {canTypeFreely(room) ? <CustomMessageInput /> : <PresetButtons />}
       <MessageStatusLine />
-      {screen.canTypeFreely && (
+      {canTypeFreely(room) && (
         <details>
           <summary>{runStrings.value.submit.typed}</summary>
           <ProtocolInput {...props} />
@@ -72,12 +80,13 @@ function MessageInput(props: { readonly title: string }) {
 
 /** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
 export function ProtocolResults() {
-  const screen = useScreen();
-  const view = shownOf(useViews(), screen.resultsView.value);
-  if (screen.kind === 'broadcast' || view === 'deliveries') return <DeliveriesPanel />;
+  const cluster = useCluster();
+  const navigation = useNavigation();
+  const view = shownOf(useViews(), navigation.resultsView.value);
+  if (getProtocolKind(cluster) === 'broadcast' || view === 'deliveries') return <DeliveriesPanel />;
   if (view === 'coordination') return <CoordinationPanel />;
   if (view === 'history') return <MergedLogView />;
-  switch (screen.profile.stateKind) {
+  switch (getRunProfile(cluster).stateKind) {
     case 'log':
       return <LogsPanel />;
     case 'slots':
@@ -92,21 +101,24 @@ export function ProtocolResults() {
  * log.
  */
 function useViews(): readonly ResultsView[] {
-  const screen = useScreen();
-  const { kind, store, app, nodes } = screen;
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const kind = getProtocolKind(cluster);
+  const { nodes } = roster;
   if (kind !== 'log') return ['nodes'];
   // There is no single merged log once Byzantine nodes have made the stores diverge.
   const isOne =
-    findFirstDivergence(store.panels.value.stores, nodes.value) === null &&
-    findAgreementViolation(screen) === null;
+    findFirstDivergence(viewStore.panels.value.stores, nodes.value) === null &&
+    findAgreementViolation({ cluster, viewStore }) === null;
   return resultsViews.filter(
     (view) =>
       ({
         history: isOne,
         nodes: true,
-        deliveries: store.panels.value.deliveries.size > 0,
+        deliveries: viewStore.panels.value.deliveries.size > 0,
         // This tab shows the live store, so it is unavailable for an earlier time.
-        coordination: app.status.value.isMember && store.past.shown.value === null,
+        coordination: cluster.status.value.isMember && viewStore.past.shown.value === null,
       })[view],
   );
 }

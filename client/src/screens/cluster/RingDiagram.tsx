@@ -15,13 +15,13 @@ import {
 } from '../../model/layout/geometry.js';
 import type { NetworkPartition } from '../../model/narration/index.js';
 import { getOverlayLinks, linkKey, type OverlayLink } from '../../model/overlay.js';
+import { useNavigation, useRoom, useSelection, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { fitTextLines, fitTextParts } from '../../ui/fit-text.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { type ClusterMember, describeMemberState } from '../members.js';
 import { isMemberDown, NodeCircleSymbols } from '../parts/NodeCircleSymbols.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
 import { usePassiveView } from './passive-view.js';
 
@@ -62,7 +62,8 @@ export function RingDiagram(props: Props) {
 }
 
 function Links(props: Props) {
-  const faults = useScreen().faults.value;
+  const viewStore = useViewStore();
+  const faults = viewStore.faults.value;
   const { members, ring, partitions = [] } = props;
   const overlay = getOverlayLinks(members);
   const partitionOf = (id: string): number => partitions.findIndex(({ nodes }) => nodes.includes(id));
@@ -155,7 +156,8 @@ function Link(props: {
  * to). The dot faces the selected node.
  */
 function PassiveView({ members, ring }: Props) {
-  const chosen = useScreen().inspectedNode.value;
+  const selection = useSelection();
+  const chosen = selection.inspectedNode.value;
   const passive = usePassiveView(members);
   const from = ring.places[members.findIndex(({ id }) => id === chosen)];
   if (passive === null || from === undefined) return null;
@@ -181,11 +183,12 @@ const maxLabelledNodes = 48;
 type DiscProps = Props & { readonly member: ClusterMember; readonly at: NodePlacement };
 
 function Disc(props: DiscProps) {
-  const screen = useScreen();
+  const room = useRoom();
+  const selection = useSelection();
   const { member, at, ring } = props;
   const { disc } = ring;
-  const flashed = screen.app.flashed.value;
-  const isChosen = screen.inspectedNode.value === member.id;
+  const flashed = room?.flashed.value ?? null;
+  const isChosen = selection.inspectedNode.value === member.id;
   const [does = '', ...more] = describeMemberState(member).split(' · ');
   // Only the leader's label explains the epoch number that every disc shows.
   const epoch =
@@ -201,11 +204,11 @@ function Disc(props: DiscProps) {
       aria-pressed={isChosen}
       aria-label={`${member.name}, ${state}, ${member.number}`}
       data-node={member.id}
-      onClick={() => screen.toggleInspector(member.id)}
+      onClick={() => selection.toggleInspector(member.id)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
         event.preventDefault();
-        screen.toggleInspector(member.id);
+        selection.toggleInspector(member.id);
       }}
     >
       {flashed?.node === member.id && <circle key={flashed.serial} class="flash" r={disc * 1.3} />}
@@ -276,9 +279,10 @@ const textEm = { near: { name: 0.95, state: 0.87 }, projector: { name: 1.08, sta
 
 /** Draws a node's label, with as much of its name and state as fits. */
 function Label(props: LabelProps) {
+  const navigation = useNavigation();
   const { member, ring, at, state } = props;
   const { disc, isCrowded, fontPx } = ring;
-  const em = useScreen().isProjector ? textEm.projector : textEm.near;
+  const em = navigation.isProjector ? textEm.projector : textEm.near;
   const [namePx, statePx] = [fontPx * em.name, fontPx * em.state];
   const isBeside = at.label === 'left' || at.label === 'right';
   const offset = computeLabelOffset(disc);

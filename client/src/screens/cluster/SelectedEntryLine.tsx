@@ -1,14 +1,17 @@
 import { getLogCell } from '../../model/layout/log-strip.js';
+import { useCluster, useCommands, useRoom, useSelection } from '../../stores/index.js';
+import { isSpectator } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import type { ClusterMember } from '../members.js';
 import { getProtocolStrings, useProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { DivergenceSummary } from './DivergenceSummary.js';
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */
 export function LogIndexButton(props: { readonly index: number }) {
-  const { chosenEntry } = useScreen();
+  const selection = useSelection();
+  const { chosenEntry } = selection;
   const { index } = props;
   const isChosen = chosenEntry.value === index;
   return (
@@ -28,10 +31,13 @@ export function LogIndexButton(props: { readonly index: number }) {
 
 /** Describes the selected log entry. The line is always rendered, so that the layout does not shift. */
 export function SelectedEntryLine(props: { readonly members: readonly ClusterMember[] }) {
-  const screen = useScreen();
-  const text = getProtocolStrings(screen.profile).logs;
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  const selection = useSelection();
+  const text = getProtocolStrings(getRunProfile(cluster)).logs;
   const terms = useProtocolTerms();
-  const index = screen.chosenEntry.value;
+  const index = selection.chosenEntry.value;
   if (index === null) return <DivergenceSummary members={props.members} of="stores" otherwise={<Idle />} />;
   const cells = props.members.flatMap(({ node }) => {
     const observation = node?.observation ?? null;
@@ -42,13 +48,13 @@ export function SelectedEntryLine(props: { readonly members: readonly ClusterMem
   const cell = cells.find((each) => each.committed) ?? cells.toSorted((a, b) => b.epoch - a.epoch)[0];
   if (cell === undefined) return <Idle />;
   const held = cells.filter((each) => each.epoch === cell.epoch).length;
-  const own = screen.ownCommands.value.get(index);
+  const own = commands.ownCommands.value.get(index);
   const parts = [
     text.entry(index, terms.myNode.epoch(cell.epoch)),
     text.held(held, props.members.length),
     cell.committed ? text.committed : text.uncommitted,
     // A spectator submits no commands, so it cannot know an entry's text.
-    ...(screen.app.watching ? [] : [own === undefined ? text.unknown : text.command(redact(own))]),
+    ...(isSpectator(room) ? [] : [own === undefined ? text.unknown : text.command(redact(own))]),
   ];
   return (
     <p class="entry-line clip" role="status">
@@ -58,8 +64,9 @@ export function SelectedEntryLine(props: { readonly members: readonly ClusterMem
 }
 
 function Idle() {
+  const room = useRoom();
   const text = runStrings.value.logs;
-  if (useScreen().app.watching) return <p class="hint entry-line">{text.choose}</p>;
+  if (isSpectator(room)) return <p class="hint entry-line">{text.choose}</p>;
   return (
     <p class="hint entry-line">
       <span class="own-mark" /> {text.own} · {text.choose}

@@ -7,6 +7,7 @@ import {
   getPbftSequenceTableCell,
   type PbftSequenceTableCell,
 } from '../../model/slots.js';
+import { useCluster, useViewStore } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { Sentence } from '../../ui/Sentence.js';
@@ -15,8 +16,7 @@ import { useSize } from '../../ui/useSize.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
 import { QuorumBar } from '../parts/QuorumBar.js';
-import { epochColourIndex, type ProtocolDisplayProfile } from '../protocol-profiles.js';
-import { useScreen } from '../screen.js';
+import { epochColourIndex, getRunProfile, type ProtocolDisplayProfile } from '../protocol-profiles.js';
 import {
   type DivergenceByColumn,
   DivergenceSummary,
@@ -35,18 +35,19 @@ const compactRowEm = 2.55;
  * counts.
  */
 export function PbftSequencesPanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
   const text = runStrings.value.sequences;
   const title = useProtocolTerms().stateTitle;
   const { ref, size } = useSize<HTMLDivElement>();
   const members = useClusterMembers();
-  const leader = findCurrentLeader(screen.store.panels.value);
+  const leader = findCurrentLeader(viewStore.panels.value);
   // Ignore stopped nodes, so that their old watermarks do not hold back the displayed range.
   const slots = members.flatMap(({ node }) =>
     node?.nodeState === 'running' ? slotsOf(node.observation) : [],
   );
   const columns = useColumns(size.width, slots, namesEm);
-  const divergence = findDivergentBatchesBySequence(columns, screen.store.panels.value.batches, members);
+  const divergence = findDivergentBatchesBySequence(columns, viewStore.panels.value.batches, members);
   const fontPx = rootFontPx();
   const rowPx = Math.min(
     4 * fontPx,
@@ -77,7 +78,7 @@ export function PbftSequencesPanel() {
                   columns={columns}
                   divergence={divergence}
                   isLeader={member.id === leader}
-                  profile={screen.profile}
+                  profile={getRunProfile(cluster)}
                 />
               ))}
             </tbody>
@@ -91,7 +92,8 @@ export function PbftSequencesPanel() {
 
 /** Shows one replica's sequence numbers, for the phone screen. */
 export function OwnPbftSequences(props: { readonly slots: SequenceWindowProgress }) {
-  const { profile } = useScreen();
+  const cluster = useCluster();
+  const profile = getRunProfile(cluster);
   const { ref, size } = useSize<HTMLDivElement>();
   const columns = useColumns(size.width, [props.slots], 0);
   const lacked = findSkippedSequenceNumber(props.slots);

@@ -1,8 +1,9 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { CostsPanel } from '../../features/costs/CostsPanel.js';
+import { useNavigation } from '../../stores/index.js';
+import type { SidePanelName } from '../../stores/navigation.js';
 import { strings } from '../../strings/index.js';
-import { type SidePanelName, useScreen } from '../screen.js';
 import { EventLogPanel } from './EventLogPanel.js';
 import { InvariantsPanel } from './InvariantsPanel.js';
 import { LeasesPanel } from './LeasesPanel.js';
@@ -23,8 +24,8 @@ const contents: { readonly [P in SidePanelName]: () => JSX.Element | null } = {
 
 /** Renders the open side panel. It slides in above the other content, so that the layout does not shift. */
 export function SidePanel() {
-  const screen = useScreen();
-  const panel = screen.panel.value;
+  const navigation = useNavigation();
+  const panel = navigation.panel.value;
   const panels = useAvailablePanels();
   if (panel === null || !(panel === 'node' || panels.includes(panel))) return null;
   const Content = contents[panel];
@@ -36,7 +37,7 @@ export function SidePanel() {
 }
 
 function Drawer(props: { readonly panel: SidePanelName; readonly children: JSX.Element }) {
-  const screen = useScreen();
+  const navigation = useNavigation();
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const edge = ref.current;
@@ -54,7 +55,7 @@ function Drawer(props: { readonly panel: SidePanelName; readonly children: JSX.E
         class="side-panel-close"
         aria-label={strings.value.common.close}
         title={strings.value.common.close}
-        onClick={() => screen.showPanel(null)}
+        onClick={() => navigation.showPanel(null)}
       >
         ×
       </button>

@@ -1,34 +1,38 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { TrackedMessage } from '../../model/view-state/state.js';
+import { useCluster, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
+import type { RenderFrame } from '../../stores/view-store.js';
 import { type ProtocolText, runStrings } from '../../strings/index.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { rootFontPx } from '../../ui/font.js';
-import type { RenderFrame } from '../../ui/store.js';
 import { getCurrentPalette } from '../../ui/theme.js';
 import { useSize } from '../../ui/useSize.js';
 import { computeMessageLineSampling, MessageLineCache } from '../draw/lines.js';
 import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../draw/space-time-diagram.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 
 /** The panel with the space-time diagram, which has one column per node and time running downwards. */
 export function SpaceTimePanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const timeline = useTimeline();
   const text = runStrings.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const pointer = useRef<{ x: number; y: number } | null>(null);
   const completedLines = useMemo(() => new MessageLineCache(), []);
   const [lines, setLines] = useState(0);
-  const { clock } = screen.store.panels.value;
-  const nodes = screen.nodes.value;
-  const terms = getProtocolTerms(screen.profile);
+  const { clock } = viewStore.panels.value;
+  const nodes = roster.nodes.value;
+  const terms = getProtocolTerms(getRunProfile(cluster));
   const { step } = computeMessageLineSampling(lines);
-  const nameOf = (id: string): string => screen.nameOf(id);
+  const nameOf = (id: string): string => roster.nameOf(id);
   const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {
-    const jump = screen.jumpedTo.peek();
+    const jump = timeline.jumpedTo.peek();
     const spanMs = computeVisibleWindowMs(frame.view.clock.timeScale, size.height / rootFontPx());
     // After a jump, centre the diagram on the event, so that its consequences appear below it.
     const clusterMs = jump === null ? frame.clusterMs : Math.min(frame.clusterMs, jump.atMs + spanMs / 2);
@@ -47,7 +51,7 @@ export function SpaceTimePanel() {
         pointer: pointer.current,
         describeMessage: (flight) => flightText(flight, nameOf, terms.kinds),
         crashText: text.look.crashed,
-        profile: screen.profile,
+        profile: getRunProfile(cluster),
         phaseText: (kind) => terms.legend[kind] ?? kind,
       },
     );

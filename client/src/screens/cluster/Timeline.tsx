@@ -1,3 +1,4 @@
+import type { Cluster } from '../../cluster/cluster.js';
 import {
   computeLeadershipSpans,
   convertTimelinePositionToTime,
@@ -5,12 +6,19 @@ import {
   type LeadershipSpan,
   type TimelineEvent,
 } from '../../model/narration/index.js';
+import {
+  type Stores,
+  useCluster,
+  useNavigation,
+  useRoster,
+  useTimeline,
+  useViewStore,
+} from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
-import { epochColourIndex } from '../protocol-profiles.js';
-import { type Screen, useScreen } from '../screen.js';
+import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
 import { getPartitionLabel } from './describe-partition.js';
 
 /** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
@@ -22,15 +30,20 @@ const narrowPx = 720;
  * simulated branch first differs from the run that it was copied from.
  */
 export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const timeline = useTimeline();
   const text = runStrings.value.narration;
-  const { narration } = screen.store.timelineView.value;
+  const { narration } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
-  const past = screen.store.past.shown.value;
+  const past = viewStore.past.shown.value;
   if (timelineEvents.length === 0) return <div class="timeline" />;
-  const maxShown = maxLabels[innerWidth < narrowPx ? 'narrow' : screen.isProjector ? 'projector' : 'wide'];
-  const nowMs = screen.store.liveMs();
-  const now = screen.app.recorded === undefined ? text.now : runStrings.value.recordings.end;
+  const maxShown =
+    maxLabels[innerWidth < narrowPx ? 'narrow' : navigation.isProjector ? 'projector' : 'wide'];
+  const nowMs = viewStore.liveMs();
+  const now = viewStore.isFinished ? runStrings.value.recordings.end : text.now;
   const position =
     past === null
       ? timelineEvents.length
@@ -42,16 +55,16 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
   const end = first + shown.length;
   const go = (to: number, isSearching = false): void =>
     to >= timelineEvents.length
-      ? screen.goToNow()
-      : screen.showTime(convertTimelinePositionToTime(timelineEvents, to, nowMs), isSearching);
+      ? timeline.goToNow()
+      : timeline.showTime(convertTimelinePositionToTime(timelineEvents, to, nowMs), isSearching);
   const rest = timelineEvents.length - end;
   return (
     <div
       class="timeline"
-      inert={screen.isProjector}
+      inert={navigation.isProjector}
       style={{
         '--steps': shown.length,
-        ...lanesOf(screen, computeLeadershipSpans(timelineEvents, nowMs, first, end)),
+        ...lanesOf(cluster, computeLeadershipSpans(timelineEvents, nowMs, first, end)),
       }}
     >
       {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
@@ -62,7 +75,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
         step="any"
         value={position}
         aria-label={text.time}
-        aria-valuetext={past === null ? now : getTimelineEventLabel(screen, timelineEvents[at])}
+        aria-valuetext={past === null ? now : getTimelineEventLabel({ cluster, roster }, timelineEvents[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
       {differsAt !== null && differsAt >= first && differsAt <= end && (
@@ -78,12 +91,12 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
         {shown.map((timelineEvent, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>
             <button type="button" onClick={() => go(first + i)}>
-              {getTimelineEventLabel(screen, timelineEvent)}
+              {getTimelineEventLabel({ cluster, roster }, timelineEvent)}
             </button>
           </li>
         ))}
         <li class={past === null ? 'shown' : ''}>
-          <button type="button" onClick={() => screen.goToNow()}>
+          <button type="button" onClick={() => timeline.goToNow()}>
             {rest > 0 ? text.later(rest) : now}
           </button>
         </li>
@@ -93,8 +106,12 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
 }
 
 /** Returns a label of two or three words for a timeline event. */
-export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEvent | undefined): string {
-  const text = getProtocolStrings(screen.profile).narration.timeline;
+export function getTimelineEventLabel(
+  stores: Stores<'cluster' | 'roster'>,
+  timelineEvent: TimelineEvent | undefined,
+): string {
+  const { cluster, roster } = stores;
+  const text = getProtocolStrings(getRunProfile(cluster)).narration.timeline;
   const ofDecision = runStrings.value.paxosNarration.timeline;
   if (timelineEvent === undefined) return '';
   switch (timelineEvent.kind) {
@@ -105,7 +122,7 @@ export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEve
     case 'overwritten':
       return text.overwritten(redact(timelineEvent.entry.text));
     case 'prepare':
-      return ofDecision.prepares(screen.nameOf(timelineEvent.node));
+      return ofDecision.prepares(roster.nameOf(timelineEvent.node));
     case 'proposes':
       return timelineEvent.isBound
         ? ofDecision.bound(redact(timelineEvent.value))
@@ -115,15 +132,15 @@ export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEve
     case 'equivocation':
       return text.equivocation;
     case 'crashed':
-      return text.crashed(timelineEvent.nodes.map((node) => screen.nameOf(node)));
+      return text.crashed(timelineEvent.nodes.map((node) => roster.nameOf(node)));
     case 'cut':
-      return getPartitionLabel(screen, timelineEvent.links);
+      return getPartitionLabel(stores, timelineEvent.links);
     case 'broadcast':
       return timelineEvent.count === 1 ? redact(timelineEvent.text) : text.commands(timelineEvent.count);
     case 'delivered-by-all':
       return runStrings.value.broadcastNarration.allDeliveredShort(redact(timelineEvent.text));
     default:
-      return text[timelineEvent.kind](screen.nameOf(timelineEvent.node));
+      return text[timelineEvent.kind](roster.nameOf(timelineEvent.node));
   }
 }
 
@@ -132,7 +149,7 @@ export function getTimelineEventLabel(screen: Screen, timelineEvent: TimelineEve
  * each time. They look the same unless two nodes act as leader at once.
  */
 function lanesOf(
-  screen: Screen,
+  cluster: Cluster,
   spans: readonly LeadershipSpan[],
 ): { '--newest': string; '--oldest': string } {
   const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
@@ -141,7 +158,9 @@ function lanesOf(
     const stops = spans.map(({ from, to, epochs }) => {
       const epoch = epochOf(epochs);
       const colour =
-        epoch === undefined ? 'var(--line)' : getEpochColourCssVar(epochColourIndex(screen.profile, epoch));
+        epoch === undefined
+          ? 'var(--line)'
+          : getEpochColourCssVar(epochColourIndex(getRunProfile(cluster), epoch));
       return `${colour} ${percent(from)} ${percent(to)}`;
     });
     return `linear-gradient(to right, ${stops.join(', ')})`;

@@ -1,7 +1,7 @@
 import { computeBroadcastHeadline } from '../../model/narration/index.js';
+import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import type { Screen } from '../screen.js';
 
 /**
  * Delay in ms between a broadcaster's crash and the headline that explains the consequences. It leaves time
@@ -10,14 +10,17 @@ import type { Screen } from '../screen.js';
 const explanationDelayMs = 3_000;
 
 /** Returns the current headline of a broadcast run and its explanation. */
-export function describeBroadcast(screen: Screen): { readonly text: string; readonly why: string } {
-  const { store } = screen;
+export function describeBroadcast({
+  cluster,
+  viewStore,
+  roster,
+}: Stores<'cluster' | 'viewStore' | 'roster'>): { readonly text: string; readonly why: string } {
   const { broadcastNarration: text, narration } = runStrings.value;
-  const { protocol } = screen.app.status.value;
-  const view = store.panels.value;
+  const { protocol } = cluster.status.value;
+  const view = viewStore.panels.value;
   const context = { protocol, inFlight: view.flights };
-  const headline = computeBroadcastHeadline(view.narration, context, store.localNowMs());
-  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const headline = computeBroadcastHeadline(view.narration, context, viewStore.localNowMs());
+  const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };
@@ -28,7 +31,7 @@ export function describeBroadcast(screen: Screen): { readonly text: string; read
   const { has, of } = headline;
   const [by, message] = [name(headline.origin), quoteUserText(headline.text)];
   const crash = view.narration.events.findLast(({ kind }) => kind === 'crashed');
-  const mayExplain = store.localNowMs() - (crash?.seenMs ?? 0) >= explanationDelayMs;
+  const mayExplain = viewStore.localNowMs() - (crash?.seenMs ?? 0) >= explanationDelayMs;
   const leftBehindWhy = mayExplain ? (text.senderCrashedWhy[protocol ?? ''] ?? '') : '';
   switch (headline.kind) {
     case 'spreading':

@@ -1,19 +1,19 @@
 import { type CutLinks, classifyPartition } from '../../model/narration/index.js';
+import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';
-import type { Screen } from '../screen.js';
 
 /**
  * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
  * if no link is cut.
  */
 export function describePartition(
-  screen: Screen,
+  stores: Stores<'cluster' | 'roster'>,
   links: CutLinks,
 ): { readonly text: string; readonly why: string } | null {
   const text = runStrings.value.narration.cut;
-  const { voters } = getQuorumConfig(screen);
-  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const { voters } = getQuorumConfig(stores);
+  const name = (node: string): string => markUpNodeName(stores.roster.nameOf(node));
   const shape = classifyPartition(links, voters);
   switch (shape.kind) {
     case 'none':
@@ -40,18 +40,19 @@ export function describePartition(
 }
 
 /** Returns a label of two or three words for a set of cut links. */
-export function getPartitionLabel(screen: Screen, links: CutLinks): string {
+export function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks): string {
+  const { roster } = stores;
   const text = runStrings.value.narration.timeline;
-  const shape = classifyPartition(links, getQuorumConfig(screen).voters);
+  const shape = classifyPartition(links, getQuorumConfig(stores).voters);
   switch (shape.kind) {
     case 'none':
       return text.connected;
     case 'minority':
-      return text.partitioned(shape.nodes.map((node) => screen.nameOf(node)));
+      return text.partitioned(shape.nodes.map((node) => roster.nameOf(node)));
     case 'split':
       return text.parts(shape.count);
     case 'link':
-      return text.link(screen.nameOf(shape.from), screen.nameOf(shape.to), shape.isBidirectional);
+      return text.link(roster.nameOf(shape.from), roster.nameOf(shape.to), shape.isBidirectional);
     case 'links':
       return text.links;
   }

@@ -1,20 +1,23 @@
 import { computePaxosHeadline } from '../../model/narration/index.js';
+import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { getQuorumConfig } from '../quorum.js';
-import type { Screen } from '../screen.js';
 
 /** Returns the current headline of a single-decree Paxos run and its explanation. */
-export function describePaxos(screen: Screen): { readonly text: string; readonly why: string } {
-  const { store } = screen;
+export function describePaxos(stores: Stores<'cluster' | 'viewStore' | 'roster'>): {
+  readonly text: string;
+  readonly why: string;
+} {
+  const { viewStore, roster } = stores;
   const { paxosNarration: text, narration } = runStrings.value;
   const headline = computePaxosHeadline(
-    store.panels.value.narration,
-    getQuorumConfig(screen),
-    store.localNowMs(),
+    viewStore.panels.value.narration,
+    getQuorumConfig(stores),
+    viewStore.localNowMs(),
   );
   const { of, needed } = headline;
-  const name = (node: string): string => markUpNodeName(screen.nameOf(node));
+  const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   switch (headline.kind) {
     case 'idle':
       return { text: text.nothing, why: text.nothingWhy };

@@ -1,19 +1,14 @@
 import type { SafetyReport } from '../../api/types.js';
 import { getSafetyReportAtTime } from '../../model/view-state/safety-at-time.js';
-import type { Screen } from '../screen.js';
+import type { Stores } from '../../stores/index.js';
 
 /** Returns the status of the invariants as of the displayed time. */
-export function getDisplayedSafetyReport(screen: Screen): SafetyReport | null {
-  const safety = screen.safety.value;
-  const past = screen.store.past.shown.value;
+export function getDisplayedSafetyReport({
+  cluster,
+  viewStore,
+}: Stores<'cluster' | 'viewStore'>): SafetyReport | null {
+  const safety = viewStore.safety.value;
+  const past = viewStore.past.shown.value;
   if (safety === null || past === null) return safety;
-  return getSafetyReportAtTime(safety, past.view.clock, past.localMs - getSimulationLagBehindPageMs(screen));
-}
-
-/**
- * Returns how many ms the playground's simulated clock is behind the page's clock. Returns 0 outside the
- * playground.
- */
-export function getSimulationLagBehindPageMs({ app: { playground } }: Screen): number {
-  return playground?.challenge === null ? playground.behindMs() : 0;
+  return getSafetyReportAtTime(safety, past.view.clock, past.localMs - (cluster.rewind?.behindMs() ?? 0));
 }

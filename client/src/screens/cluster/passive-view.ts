@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { getPassiveView } from '../../model/overlay.js';
+import { useSelection } from '../../stores/index.js';
 import type { ClusterMember } from '../members.js';
-import { useScreen } from '../screen.js';
 
 /**
  * Returns the selected node's name and passive view (its backup gossip peers). Returns null if no node is
@@ -10,8 +10,8 @@ import { useScreen } from '../screen.js';
 export function usePassiveView(
   members: readonly ClusterMember[],
 ): { readonly name: string; readonly nodes: ReadonlySet<NodeId> } | null {
-  const screen = useScreen();
-  const chosen = members.find(({ id }) => id === screen.inspectedNode.value);
+  const selection = useSelection();
+  const chosen = members.find(({ id }) => id === selection.inspectedNode.value);
   if (chosen === undefined) return null;
   const nodes = getPassiveView(chosen);
   return nodes.size === 0 ? null : { name: chosen.name, nodes };

@@ -4,8 +4,8 @@ import {
   describeAccusedNodes,
   getAccusedNodesAtDisplayedTime,
 } from '../../features/byzantine/EvidenceBanner.js';
+import { useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
-import { useScreen } from '../screen.js';
 import { explainViolation } from './InvariantsPanel.js';
 
 /** How long the headline reports a new invariant violation or new evidence of equivocation, in ms. */
@@ -16,27 +16,31 @@ const alarmMs = 20_000;
  * is neither.
  */
 export function useAlarmHeadline(): { readonly text: string; readonly why: string } | null {
-  const screen = useScreen();
-  const safety = screen.safety.value;
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const stores = { cluster, room, viewStore, roster };
+  const safety = viewStore.safety.value;
   const last = useRef({ what: '', sinceMs: 0 });
   const violated = safety?.invariants.filter(({ verdict }) => verdict === 'violated') ?? [];
-  const accused = getAccusedNodesAtDisplayedTime(screen).nodes;
+  const accused = getAccusedNodesAtDisplayedTime(stores).nodes;
   const what = [...violated.map(({ invariant }) => invariant), ...accused].join();
   if (last.current.what !== what) last.current = { what, sinceMs: performance.now() };
   const isRecent = what !== '' && performance.now() - last.current.sinceMs < alarmMs;
-  if (!isRecent || screen.store.past.shown.value !== null) return null;
+  if (!isRecent || viewStore.past.shown.value !== null) return null;
   const text = runStrings.value.safety;
   const [first] = violated;
-  const { events: timelineEvents } = screen.store.panels.value.narration;
+  const { events: timelineEvents } = viewStore.panels.value.narration;
   const equivocation = timelineEvents.findLast(
     (timelineEvent) => timelineEvent.kind === 'equivocation' && accused.includes(timelineEvent.node),
   );
   if (first === undefined && equivocation?.kind === 'equivocation')
-    return describeEquivocation(screen, equivocation);
+    return describeEquivocation(stores, equivocation);
   if (first === undefined || safety === null)
-    return { text: `${describeAccusedNodes(screen).description}.`, why: text.byzantineWhy };
+    return { text: `${describeAccusedNodes(stores).description}.`, why: text.byzantineWhy };
   return {
     text: text.isViolated(text.nameOf(first.invariant)),
-    why: explainViolation(first, safety, screen),
+    why: explainViolation(first, safety, stores),
   };
 }

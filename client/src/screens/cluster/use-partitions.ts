@@ -1,16 +1,18 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { findPartitions, type NetworkPartition } from '../../model/narration/index.js';
+import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import type { ClusterMember } from '../members.js';
 import { getQuorumConfig } from '../quorum.js';
-import { useScreen } from '../screen.js';
 
 /** Returns the network partitions among the given nodes, or an empty list if they are all connected. */
 export function usePartitions(members: readonly ClusterMember[]): readonly NetworkPartition[] {
-  const screen = useScreen();
-  const faults = screen.faults.value;
-  const { clients } = screen;
-  const quorum = getQuorumConfig(screen);
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const faults = viewStore.faults.value;
+  const { clients } = roster;
+  const quorum = getQuorumConfig({ cluster, roster });
   const nodes = members.map(({ id }) => id);
   const up = new Set(members.filter(({ look }) => isNodeShownAsRunning(look)).map(({ id }) => id));
   return useMemo(() => {

@@ -1,6 +1,6 @@
 import type { InvariantVerdict } from '@quorate/shared/check';
 import type { SafetyReport } from '../../api/types.js';
-import type { Screen } from '../screen.js';
+import type { Stores } from '../../stores/index.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 
 /**
@@ -9,8 +9,8 @@ import { getDisplayedSafetyReport } from './displayed-safety.js';
 export type AgreementViolation = { readonly invariant: InvariantVerdict; readonly safety: SafetyReport };
 
 /** Returns the agreement violation that had occurred by the displayed time, or null. */
-export function findAgreementViolation(screen: Screen): AgreementViolation | null {
-  const safety = getDisplayedSafetyReport(screen);
+export function findAgreementViolation(stores: Stores<'cluster' | 'viewStore'>): AgreementViolation | null {
+  const safety = getDisplayedSafetyReport(stores);
   const violated =
     safety?.invariants.filter((invariant) => invariant.verdict === 'violated' && isAgreement(invariant)) ??
     [];

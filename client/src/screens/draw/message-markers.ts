@@ -4,7 +4,7 @@ import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { didMessageContributeToEvent } from '../../model/message-relevance.js';
 import { isBackgroundProcess } from '../../model/view-state/auxiliary.js';
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
-import type { RenderFrame } from '../../ui/store.js';
+import type { RenderFrame } from '../../stores/view-store.js';
 import { epochColour, type Palette } from '../../ui/theme.js';
 import {
   getMessageShape,

@@ -1,7 +1,7 @@
 import { findPhasesInRange, type ProtocolPhase } from '../../model/layout/phases.js';
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
+import type { RenderFrame } from '../../stores/view-store.js';
 import { fontFamily } from '../../ui/font.js';
-import type { RenderFrame } from '../../ui/store.js';
 import { epochColour, type Palette } from '../../ui/theme.js';
 import { epochColourIndex, messageColourIndex, type ProtocolDisplayProfile } from '../protocol-profiles.js';
 import {

@@ -1,8 +1,8 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { requireConnection, type StoredIdentity } from '../../stores/connection.js';
+import { useCommands, useConnection } from '../../stores/index.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import type { StoredIdentity } from '../app.js';
-import { useScreen } from '../screen.js';
 import { enterRoom } from './enter.js';
 import { parseInvitation } from './invitation.js';
 
@@ -34,11 +34,12 @@ export function HomePage() {
 }
 
 function HostForm() {
-  const screen = useScreen();
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.home;
   const [name, setName] = useState('');
   const disabledReason = name.trim() === '' ? text.needName : null;
-  const open = (): void => enterRoom(screen, { host: name.trim() });
+  const open = (): void => enterRoom({ connection, commands }, { host: name.trim() });
   return (
     <form
       class="panel entry-form"
@@ -59,9 +60,10 @@ function HostForm() {
 }
 
 function JoinForm() {
-  const screen = useScreen();
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.home;
-  const { invitedTo } = screen.app;
+  const invitedTo = requireConnection(connection).invitedTo;
   const [code, setCode] = useState(invitedTo?.room ?? '');
   const [name, setName] = useState('');
   const typed = parseInvitation(code);
@@ -70,7 +72,7 @@ function JoinForm() {
   const key = typed.key ?? (invitedTo?.room === room ? invitedTo.key : null);
   const noCode = room === '' ? text.needCode : null;
   const disabledReason = noCode ?? (name.trim() === '' ? text.needName : null);
-  const join = (): void => enterRoom(screen, { room, key, name: name.trim() });
+  const join = (): void => enterRoom({ connection, commands }, { room, key, name: name.trim() });
   return (
     <form
       class="panel entry-form"
@@ -90,7 +92,7 @@ function JoinForm() {
         <Button
           kind="quiet"
           disabledReason={noCode}
-          onClick={() => enterRoom(screen, { room, key, watch: true })}
+          onClick={() => enterRoom({ connection, commands }, { room, key, watch: true })}
         >
           {text.watchButton}
         </Button>
@@ -136,22 +138,25 @@ function Field(props: FieldProps) {
 }
 
 function StoredIdentities() {
-  const screen = useScreen();
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.home;
   const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
   useEffect(() => {
     const refresh = (): void => {
-      screen.app.storedIdentities().then(setIdentities, (cause: unknown) => {
-        // Only log the failure here. The user sees a storage warning on joining.
-        console.warn('Could not read the names stored in this browser:', cause);
-        clearInterval(timer);
-      });
+      requireConnection(connection)
+        .storedIdentities()
+        .then(setIdentities, (cause: unknown) => {
+          // Only log the failure here. The user sees a storage warning on joining.
+          console.warn('Could not read the names stored in this browser:', cause);
+          clearInterval(timer);
+        });
     };
     // Poll, because a name becomes available when the tab that uses it closes.
     const timer = setInterval(refresh, identityPollIntervalMs);
     refresh();
     return () => clearInterval(timer);
-  }, [screen]);
+  }, [connection]);
   if (identities.length === 0) return null;
   return (
     <section class="stored-identities" aria-label={text.rejoinTitle}>
@@ -165,7 +170,7 @@ function StoredIdentities() {
             <Button
               key={`${room} ${name}`}
               disabledReason={held === true ? text.inUse(name) : null}
-              onClick={() => enterRoom(screen, { room, key: null, name })}
+              onClick={() => enterRoom({ connection, commands }, { room, key: null, name })}
             >
               {text.rejoinButton(name, room)}
             </Button>

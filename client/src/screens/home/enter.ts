@@ -1,4 +1,5 @@
-import type { Screen } from '../screen.js';
+import { requireConnection } from '../../stores/connection.js';
+import type { Stores } from '../../stores/index.js';
 
 /** How a user enters a room: as its host, as a named participant or as a spectator. */
 export type RoomEntryRequest =
@@ -10,13 +11,16 @@ export type RoomEntryRequest =
  * Enters a room from the home page. It first pushes the room's URL to the browser history, so that Back
  * returns to the home page and a reload continues with the same code and name.
  */
-export function enterRoom(screen: Screen, entry: RoomEntryRequest): void {
+export function enterRoom(
+  { connection, commands }: Stores<'connection' | 'commands'>,
+  entry: RoomEntryRequest,
+): void {
   history.pushState(null, '', searchOf(entry));
-  screen.act(() => {
-    if ('host' in entry) return screen.app.host(entry.host);
+  commands.act(() => {
+    if ('host' in entry) return requireConnection(connection).host(entry.host);
     return 'watch' in entry
-      ? screen.app.watch(entry.room, entry.key)
-      : screen.app.join(entry.room, entry.name, entry.key);
+      ? requireConnection(connection).watch(entry.room, entry.key)
+      : requireConnection(connection).join(entry.room, entry.name, entry.key);
   });
 }
 

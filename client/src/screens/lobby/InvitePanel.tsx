@@ -1,4 +1,8 @@
 import { useState } from 'preact/hooks';
+import { getPoll } from '../../features/polls/poll-state.js';
+import { requireConnection } from '../../stores/connection.js';
+import { useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { canManageRoom, isSpectator } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CopyField } from '../../ui/CopyField.js';
@@ -8,20 +12,21 @@ import { useTransientText } from '../../ui/useTransientText.js';
 import { HostKey } from '../parts/HostKey.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from '../parts/invite.js';
 import { SignalingButton } from '../parts/SignalingButton.js';
-import { useScreen } from '../screen.js';
 import { ServerStatusLine } from './ServerStatusLine.js';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
 /** Shows the room's QR code, address and room code, large enough to read from ten metres. */
 export function InvitePanel() {
-  const screen = useScreen();
+  const room = useRoom();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const text = strings.value.lobby;
   const invite = useInvite();
   const [feedback, setFeedback] = useTransientText();
   const [hasCopyFailed, setCopyFailed] = useState(false);
   const copy = (): void =>
-    screen.act(async () => {
+    commands.act(async () => {
       const isCopied = await copyText(invite.link);
       setCopyFailed(!isCopied);
       setFeedback(isCopied ? strings.peek().common.copied : null);
@@ -48,10 +53,10 @@ export function InvitePanel() {
       <QrCode text={invite.link} label={invite.link} />
       <div class="buttons">
         <Button onClick={copy}>{text.copy}</Button>
-        {screen.canManageRoom && screen.poll.value === null && (
+        {canManageRoom(room) && getPoll(room) === null && (
           <Button
             onClick={() => {
-              screen.overlay.value = 'new-poll';
+              navigation.overlay.value = 'new-poll';
             }}
           >
             {text.ask}
@@ -59,8 +64,8 @@ export function InvitePanel() {
         )}
         <Button
           onClick={() => {
-            screen.overlay.value = 'code';
-            screen.act(() => document.documentElement.requestFullscreen());
+            navigation.overlay.value = 'code';
+            commands.act(() => document.documentElement.requestFullscreen());
           }}
         >
           {text.enlargeCode}
@@ -68,7 +73,7 @@ export function InvitePanel() {
         <Button title={text.openTabsTitle} onClick={openTabs}>
           {text.openTabs}
         </Button>
-        {!screen.app.watching && <SignalingButton />}
+        {!isSpectator(room) && <SignalingButton />}
         <AddressChoice />
       </div>
       {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
@@ -88,8 +93,8 @@ export function InvitePanel() {
  * networks.
  */
 function AddressChoice() {
-  const { app } = useScreen();
-  const addresses = app.addresses.value;
+  const connection = useConnection();
+  const addresses = requireConnection(connection).addresses.value;
   const text = strings.value.lobby;
   if (addresses.length < 2) return null;
   return (
@@ -98,7 +103,7 @@ function AddressChoice() {
       aria-label={text.changeAddress}
       title={text.changeAddressTitle}
       value=""
-      onChange={({ currentTarget }) => app.chooseAddress?.(currentTarget.value)}
+      onChange={({ currentTarget }) => requireConnection(connection).chooseAddress?.(currentTarget.value)}
     >
       <option value="" disabled>
         {text.changeAddress}

@@ -1,5 +1,7 @@
 import { RunScreen } from '../../app/RunScreen.js';
-import { useScreen } from '../screen.js';
+import { canControl, isRunActive } from '../../cluster/cluster.js';
+import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
+import { isSpectator } from '../../stores/room.js';
 import { InvitePanel } from './InvitePanel.js';
 import { PermissionsPanel } from './PermissionsPanel.js';
 import { TabList } from './TabList.js';
@@ -11,12 +13,15 @@ import { WaitingPanel } from './WaitingPanel.js';
  * run.
  */
 export function Lobby() {
-  const screen = useScreen();
-  const { voters, plan } = getVoterChoice(screen);
-  const waits = !screen.isRunActive && !screen.canControlCluster && !screen.app.watching;
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const roster = useRoster();
+  const { voters, plan } = getVoterChoice({ cluster, room, roster });
+  const waits = !isRunActive(cluster) && !canControl(cluster) && !isSpectator(room);
   return (
     <main class={plan === null ? 'lobby' : 'lobby planning'}>
-      {screen.app.playground === null ? <InvitePanel /> : <RunScreen view="playground-setup" />}
+      {connection !== null ? <InvitePanel /> : <RunScreen view="playground-setup" />}
       <RunScreen view={plan === null ? 'mesh' : 'groups'} />
       {waits ? <WaitingPanel /> : <RunScreen view="start" />}
       <TabList
@@ -26,7 +31,7 @@ export function Lobby() {
           chooseVoters(voters.includes(id) ? voters.filter((each) => each !== id) : [...voters, id])
         }
       />
-      {screen.app.playground === null && <PermissionsPanel />}
+      {connection !== null && <PermissionsPanel />}
     </main>
   );
 }

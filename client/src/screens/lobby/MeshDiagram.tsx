@@ -3,11 +3,12 @@ import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../ap
 import type { TabInfo } from '../../api/types.js';
 import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/layout/geometry.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getNameInitial } from '../../ui/initial.js';
 import { useSize } from '../../ui/useSize.js';
-import { useScreen } from '../screen.js';
 import { getLobbyText } from './protocol-choice.js';
 import { getVoterChoice } from './voter-choice.js';
 
@@ -32,12 +33,15 @@ function linkBetween(a: TabInfo, b: TabInfo, isFull: boolean): LinkLook {
 
 /** Draws the room's tabs in a ring, with the state of the link between each pair. */
 export function MeshDiagram() {
-  const screen = useScreen();
-  const { voters } = getVoterChoice(screen);
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const stores = { cluster, room, roster };
+  const { voters } = getVoterChoice(stores);
   const text = strings.value.lobby;
   const { ref, size } = useSize<HTMLDivElement>();
-  const tabs = getEligibleVoterTabs(screen.tabs);
-  const unreached = screen.app.room.value?.unreachable ?? [];
+  const tabs = getEligibleVoterTabs(getTabs(room));
+  const unreached = getRoomInfo(room)?.unreachable ?? [];
   const there = tabs.filter(isTabReachable);
   const isFull = tabs.every((tab) => tab.link !== 'indirect');
   const fontPx = rootFontPx();
@@ -90,7 +94,7 @@ export function MeshDiagram() {
           </svg>
         )}
       </div>
-      <p class="hint legend-line">{getLobbyText(screen).meshLegend.join('  ·  ')}</p>
+      <p class="hint legend-line">{getLobbyText(stores).meshLegend.join('  ·  ')}</p>
     </section>
   );
 }
@@ -108,8 +112,9 @@ function MeshLink(props: {
 
 /** A link that opens the network check in a new tab, so that the room keeps running. */
 function CheckLink() {
-  const { app, canManageRoom } = useScreen();
-  if (!canManageRoom || app.playground !== null) return null;
+  const room = useRoom();
+  const connection = useConnection();
+  if (!canManageRoom(room) || connection === null) return null;
   return (
     <a href="check/?host=1" target="_blank" rel="noopener">
       {strings.value.lobby.check} ↗

@@ -1,30 +1,32 @@
 import { useState } from 'preact/hooks';
 import type { StudentPermissions } from '../../api/types.js';
+import { useCommands, useRoom } from '../../stores/index.js';
+import { getRoomInfo, isHost, requireRoom } from '../../stores/room.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 import { PresetsForm } from './PresetsForm.js';
 
 const choices: readonly StudentPermissions[] = ['nothing', 'own-node', 'everything'];
 
 /** The room settings that the host and co-hosts can change. Only the host can end the room. */
 export function PermissionsEditor() {
-  const screen = useScreen();
+  const room = useRoom();
   const { own } = strings.value.control;
   return (
     <>
       <StudentsChoice />
       <PresetsForm />
-      <p class="muted">{screen.isHost ? own.host : own.coHost}</p>
-      {screen.isHost && <EndRoom />}
+      <p class="muted">{isHost(room) ? own.host : own.coHost}</p>
+      {isHost(room) && <EndRoom />}
     </>
   );
 }
 
 function StudentsChoice() {
-  const screen = useScreen();
+  const room = useRoom();
+  const commands = useCommands();
   const text = runStrings.value.roomSettings;
-  const students = screen.app.room.value?.studentPermissions;
+  const students = getRoomInfo(room)?.studentPermissions;
   return (
     <fieldset class="student-permissions">
       <legend>{text.studentsMay}</legend>
@@ -34,7 +36,7 @@ function StudentsChoice() {
             type="radio"
             name="student-permissions"
             checked={students === choice}
-            onChange={() => screen.act(() => screen.app.quorate.setStudentPermissions(choice))}
+            onChange={() => commands.act(() => requireRoom(room).api.setStudentPermissions(choice))}
           />
           <span>{text.students[choice]}</span>
         </label>
@@ -45,7 +47,8 @@ function StudentsChoice() {
 
 /** The button that ends the room. It asks for confirmation, because this cannot be undone. */
 function EndRoom() {
-  const screen = useScreen();
+  const room = useRoom();
+  const commands = useCommands();
   const text = runStrings.value.roomSettings;
   const [isAsking, setAsking] = useState(false);
   if (!isAsking) {
@@ -61,7 +64,7 @@ function EndRoom() {
     <div class="end-room" role="alertdialog" aria-label={text.end}>
       <p>{text.endWarning}</p>
       <div class="buttons">
-        <Button kind="fault" onClick={() => screen.act(() => screen.app.quorate.endRoom())}>
+        <Button kind="fault" onClick={() => commands.act(() => requireRoom(room).api.endRoom())}>
           {text.endYes}
         </Button>
         <Button onClick={() => setAsking(false)}>{text.endNo}</Button>

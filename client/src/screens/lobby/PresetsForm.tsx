@@ -1,14 +1,16 @@
 import { useState } from 'preact/hooks';
+import { useCommands, useRoom } from '../../stores/index.js';
+import { getPresets, getRoomInfo, requireRoom } from '../../stores/room.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 
 /** A form in which the host or a co-host edits the preset messages that users submit with one press. */
 export function PresetsForm() {
-  const screen = useScreen();
+  const room = useRoom();
+  const commands = useCommands();
   const text = runStrings.value.roomSettings;
   const [isOpen, setOpen] = useState(false);
-  const { topic, values, allowFreeText } = screen.presets;
+  const { topic, values, allowFreeText } = getPresets(room);
   if (!isOpen)
     return (
       <div class="buttons">
@@ -16,7 +18,7 @@ export function PresetsForm() {
       </div>
     );
   const save = async (form: FormData): Promise<void> => {
-    await screen.app.quorate.setPresets({
+    await requireRoom(room).api.setPresets({
       topic: String(form.get('about')),
       values: String(form.get('ready'))
         .split(',')
@@ -31,7 +33,7 @@ export function PresetsForm() {
       onSubmit={(event) => {
         event.preventDefault();
         const form = new FormData(event.currentTarget);
-        screen.act(() => save(form));
+        commands.act(() => save(form));
       }}
     >
       <label>
@@ -59,8 +61,9 @@ export function PresetsForm() {
  * Lists the words that the host has redacted from all screens, in clear text, so that each can be restored.
  */
 function HiddenWords() {
-  const screen = useScreen();
-  const hidden = screen.app.room.value?.hiddenWords ?? [];
+  const room = useRoom();
+  const commands = useCommands();
+  const hidden = getRoomInfo(room)?.hiddenWords ?? [];
   const text = runStrings.value.submit;
   if (hidden.length === 0) return null;
   return (
@@ -75,7 +78,7 @@ function HiddenWords() {
             <Button
               kind="quiet"
               label={`${text.show}: ${word}`}
-              onClick={() => screen.act(() => screen.app.quorate.showWord(word))}
+              onClick={() => commands.act(() => requireRoom(room).api.showWord(word))}
             >
               {text.show}
             </Button>

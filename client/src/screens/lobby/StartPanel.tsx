@@ -1,20 +1,32 @@
 import { signal } from '@preact/signals';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
+import { canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import { GroupMemberNames, GroupSizeSelector } from '../../features/groups/GroupChoice.js';
 import { findGroupPlanProblem } from '../../features/groups/group-choice.js';
+import { showGroup } from '../../features/groups/group-navigation.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
   getMinVoterCount,
   moveOwnTabToEnd,
 } from '../../model/membership/voters.js';
+import {
+  type Stores,
+  useCluster,
+  useCommands,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useSelection,
+} from '../../stores/index.js';
+import { getGroups, getHostName, isSpectator, requireRoom } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { protocolDescription, protocolName } from '../parts/protocol-names.js';
 import { SpeedSlider } from '../parts/SpeedSlider.js';
 import { getProtocolProfile, offeredProtocols } from '../protocol-profiles.js';
-import { type Screen, useScreen } from '../screen.js';
 import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
 import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
@@ -29,15 +41,19 @@ const chosenTimeScale = signal(1 / 20);
 
 /** The lobby panel that configures the next run's protocol, voters and speed, and lets the host start it. */
 export function StartPanel() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const roster = useRoster();
+  const stores = { cluster, room, roster };
   const text = strings.value;
-  const choice = getVoterChoice(screen);
-  const protocol = screen.app.status.value.protocol ?? getChosenProtocol(screen);
+  const choice = getVoterChoice(stores);
+  const protocol = cluster.status.value.protocol ?? getChosenProtocol(room);
   // Before a run starts, only the tab that controls it knows the selected protocol.
-  const isKnown = screen.isRunActive || screen.canControlCluster;
+  const isKnown = isRunActive(cluster) || canControl(cluster);
   const disabledReason =
     choice.plan === null
-      ? startDisabledReason(screen, choice.voters, protocol)
+      ? startDisabledReason(stores, choice.voters, protocol)
       : splitDisabledReason(choice.plan, protocol);
   return (
     <section class="panel start" aria-label={text.lobby.chooseProtocol}>
@@ -45,11 +61,11 @@ export function StartPanel() {
         <h2>{text.lobby.chooseProtocol}</h2>
       </header>
       <Protocols chosen={isKnown ? protocol : null} />
-      {screen.canControlCluster && !screen.isRunActive && <GroupSizeSelector />}
-      {screen.groups.length > 0 && <RunningGroups />}
-      {screen.groups.length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
+      {canControl(cluster) && !isRunActive(cluster) && <GroupSizeSelector />}
+      {getGroups(room).length > 0 && <RunningGroups />}
+      {getGroups(room).length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
       <div class="buttons">
-        {screen.isRunActive ? (
+        {isRunActive(cluster) ? (
           <RunningButtons />
         ) : (
           <StartButton
@@ -59,16 +75,16 @@ export function StartPanel() {
             disabledReason={disabledReason}
           />
         )}
-        {!screen.app.watching && <LeaveButton />}
+        {connection !== null && !isSpectator(room) && <LeaveButton />}
       </div>
-      <p class="hint">{screen.isRunActive ? runningText(screen) : disabledReason}</p>
+      <p class="hint">{isRunActive(cluster) ? runningText(stores) : disabledReason}</p>
     </section>
   );
 }
 
 /** Buttons that select a protocol, with a description of the selected protocol's guarantees. */
 function Protocols(props: { readonly chosen: string | null }) {
-  const screen = useScreen();
+  const cluster = useCluster();
   return (
     <div class="protocols">
       {offeredProtocols.map((name) => (
@@ -78,9 +94,9 @@ function Protocols(props: { readonly chosen: string | null }) {
           class="protocol"
           title={protocolDescription(name)}
           aria-pressed={name === props.chosen}
-          aria-disabled={screen.isRunActive || !screen.canControlCluster}
+          aria-disabled={isRunActive(cluster) || !canControl(cluster)}
           onClick={() => {
-            if (!screen.isRunActive && screen.canControlCluster) chooseProtocol(name);
+            if (!isRunActive(cluster) && canControl(cluster)) chooseProtocol(name);
           }}
         >
           {protocolName(name)}
@@ -97,10 +113,11 @@ function Protocols(props: { readonly chosen: string | null }) {
 
 /** Shows the number of voters, the faults that they tolerate and the speed control. */
 function Choices(props: VoterChoice & { readonly protocol: string }) {
-  const screen = useScreen();
-  const text = { ...strings.value, lobby: getLobbyText(screen) };
+  const cluster = useCluster();
+  const room = useRoom();
+  const text = { ...strings.value, lobby: getLobbyText({ cluster, room }) };
   const { voters, plan, next } = props;
-  const pace = screen.isRunActive ? screen.app.status.value.pace : chosenTimeScale.value;
+  const pace = isRunActive(cluster) ? cluster.status.value.pace : chosenTimeScale.value;
   const kind = findManifest(props.protocol)?.kind ?? 'log';
   const toleratesNoByzantine =
     voters.length > 1 && computeFaultTolerance(props.protocol, voters.length).byzantineNodes === 0;
@@ -116,17 +133,17 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
           </span>
         )}
       </p>
-      {screen.canControlCluster && !screen.isRunActive && plan === null && !props.isSuggested && (
+      {canControl(cluster) && !isRunActive(cluster) && plan === null && !props.isSuggested && (
         <Button kind="quiet" onClick={() => chooseVoters(null)}>
           {text.lobby.suggest}
         </Button>
       )}
-      {screen.canControlCluster && !screen.isRunActive && plan === null && next !== null && (
+      {canControl(cluster) && !isRunActive(cluster) && plan === null && next !== null && (
         <Button kind="quiet" onClick={() => chooseVoters(next)}>
           {text.lobby.rotateVoters}
         </Button>
       )}
-      {screen.canControlCluster && !screen.isRunActive && (
+      {canControl(cluster) && !isRunActive(cluster) && (
         <SpeedSlider
           pace={pace}
           disabledReason={null}
@@ -164,21 +181,29 @@ function faultToleranceText(
 
 /** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
 function RunningGroups() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const selection = useSelection();
   const text = strings.value.groups;
   return (
     <ul class="group-lines">
-      {screen.groups.map((group) => (
+      {getGroups(room).map((group) => (
         <li key={group.run}>
-          <button type="button" class="group-title" onClick={() => screen.showGroup(group.run)}>
+          <button
+            type="button"
+            class="group-title"
+            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
+          >
             {text.name(group.number)}
           </button>
           <GroupMemberNames members={group.voters} />
-          {screen.canControlCluster && (
+          {canControl(cluster) && (
             <Button
               kind="quiet"
               label={`${text.stop}: ${text.name(group.number)}`}
-              onClick={() => screen.act(() => screen.app.quorate.groups.stop(group.run))}
+              onClick={() => commands.act(() => requireRoom(room).api.groups.stop(group.run))}
             >
               {text.stop}
             </Button>
@@ -190,18 +215,24 @@ function RunningGroups() {
 }
 
 function RunningButtons() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const text = strings.value;
-  const { quorate } = screen.app;
-  const isGrouped = screen.groups.length > 0;
+  const isGrouped = getGroups(room).length > 0;
   return (
     <>
-      <Button kind="main" onClick={() => screen.show('cluster')}>
+      <Button kind="main" onClick={() => navigation.show('cluster')}>
         {text.lobby.viewCluster}
       </Button>
       <Button
-        disabledReason={screen.hostOnlyReason()}
-        onClick={() => screen.act(() => (isGrouped ? quorate.groups.stop() : quorate.stop(screen.run)))}
+        disabledReason={commands.hostOnlyReason()}
+        onClick={() =>
+          commands.act(() =>
+            isGrouped ? requireRoom(room).api.groups.stop() : requireControl(cluster).stop(getRunId(cluster)),
+          )
+        }
       >
         {isGrouped ? text.groups.stopAll : text.lobby.stop}
       </Button>
@@ -217,16 +248,23 @@ type StartProps = {
 };
 
 function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const text = strings.value;
-  const { quorate } = screen.app;
   const name = protocolName(protocol);
   const begin = (): Promise<unknown> =>
     plan === null
-      ? quorate.start({ protocol, voters: moveOwnTabToEnd(voters, screen.self?.id) })
-      : quorate.groups.split(plan.groups, { protocol });
+      ? requireControl(cluster).start({ protocol, voters: moveOwnTabToEnd(voters, roster.self?.id) })
+      : requireRoom(room).api.groups.split(plan.groups, { protocol });
   return (
-    <Button kind="main" disabledReason={disabledReason} onClick={() => start(screen, begin)}>
+    <Button
+      kind="main"
+      disabledReason={disabledReason}
+      onClick={() => start({ cluster, commands, navigation }, begin)}
+    >
       {plan === null ? text.lobby.start(name) : text.groups.start(name, plan.groups.length)}
     </Button>
   );
@@ -235,31 +273,39 @@ function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
 /** True while a run is starting, so that a second click on Start is ignored. */
 let isStarting = false;
 
-function start(screen: Screen, begin: () => Promise<unknown>): void {
+function start(
+  { cluster, commands, navigation }: Stores<'cluster' | 'commands' | 'navigation'>,
+  begin: () => Promise<unknown>,
+): void {
   if (isStarting) return;
   isStarting = true;
-  screen.act(async () => {
+  commands.act(async () => {
     try {
-      await screen.app.quorate.pace.set(chosenTimeScale.peek());
+      await requireControl(cluster).pace.set(chosenTimeScale.peek());
       await begin();
-      screen.show('cluster');
+      navigation.show('cluster');
     } finally {
       isStarting = false;
     }
   });
 }
 
-function runningText(screen: Screen): string {
-  const { groups } = screen;
+function runningText({ cluster, room }: Stores<'cluster' | 'room'>): string {
+  const groups = getGroups(room);
   const text = strings.value;
   if (groups.length > 0) return text.groups.running(groups.length);
-  return text.lobby.running(protocolName(screen.app.status.value.protocol ?? ''));
+  return text.lobby.running(protocolName(cluster.status.value.protocol ?? ''));
 }
 
 /** Returns why a run cannot start now, or null if it can. */
-function startDisabledReason(screen: Screen, voters: readonly string[], protocol: string): string | null {
-  const text = getLobbyText(screen);
-  if (!screen.canControlCluster) return text.willStart(screen.hostName);
+function startDisabledReason(
+  stores: Stores<'cluster' | 'room'>,
+  voters: readonly string[],
+  protocol: string,
+): string | null {
+  const { cluster, room } = stores;
+  const text = getLobbyText(stores);
+  if (!canControl(cluster)) return text.willStart(getHostName(room));
   const problem = findVoterSelectionProblem(voters, protocol);
   if (problem === null) return null;
   const few = text.votersFew(protocolName(protocol), getMinVoterCount(protocol));

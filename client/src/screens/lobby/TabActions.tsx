@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks';
 import type { TabInfo } from '../../api/types.js';
+import { useCommands, useRoom } from '../../stores/index.js';
+import { isHost, requireRoom } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 
 const maxNameLength = 32;
 
@@ -10,13 +11,13 @@ const maxNameLength = 32;
  * The buttons with which the host or a co-host renames or removes a tab. The host can also make it a co-host.
  */
 export function TabActions(props: { readonly tab: TabInfo; readonly close: () => void }) {
-  const screen = useScreen();
+  const room = useRoom();
+  const commands = useCommands();
   const text = strings.value.control;
   const { tab, close } = props;
-  const { members } = screen.app.quorate;
   const [name, setName] = useState<string | null>(null);
   const act = (action: () => Promise<void>): void =>
-    screen.act(async () => {
+    commands.act(async () => {
       await action();
       close();
     });
@@ -26,7 +27,7 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
         class="tab-actions"
         onSubmit={(event) => {
           event.preventDefault();
-          act(() => members.rename(tab.id, name));
+          act(() => requireRoom(room).api.members.rename(tab.id, name));
         }}
       >
         <input
@@ -48,10 +49,16 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
   }
   return (
     <div class="tab-actions buttons">
-      {screen.isHost && !tab.host && !tab.watching && (
+      {isHost(room) && !tab.host && !tab.watching && (
         <Button
           title={text.appointTitle}
-          onClick={() => act(() => (tab.coHost ? members.dismiss(tab.id) : members.appoint(tab.id)))}
+          onClick={() =>
+            act(() =>
+              tab.coHost
+                ? requireRoom(room).api.members.dismiss(tab.id)
+                : requireRoom(room).api.members.appoint(tab.id),
+            )
+          }
         >
           {tab.coHost ? text.dismiss : text.appoint}
         </Button>
@@ -62,7 +69,7 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
           kind="fault"
           disabledReason={tab.coHost ? text.dismissFirst : null}
           title={text.removeTitle}
-          onClick={() => act(() => members.remove(tab.id))}
+          onClick={() => act(() => requireRoom(room).api.members.remove(tab.id))}
         >
           {text.remove}
         </Button>

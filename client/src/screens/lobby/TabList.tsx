@@ -2,14 +2,17 @@ import { useState } from 'preact/hooks';
 import { isTabReachable } from '../../api/link-path.js';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
+import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { GroupSelect } from '../../features/groups/GroupSelect.js';
 import { countTabs, getTabRole } from '../../model/membership/tab-counts.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { useCluster, useCommands, useRoom } from '../../stores/index.js';
+import { canManageRoom, getGroups, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
+import { tabName } from '../../stores/roster.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { getNameInitial } from '../../ui/initial.js';
-import { formatBrowserName, tabName } from '../parts/tab-text.js';
-import { useScreen } from '../screen.js';
+import { formatBrowserName } from '../parts/tab-text.js';
 import { getLobbyText } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
 
@@ -25,13 +28,14 @@ type Props = {
 
 /** Lists every tab with its name, browser and connection. The host selects the voters here. */
 export function TabList(props: Props) {
-  const screen = useScreen();
-  const text = getLobbyText(screen);
-  const { tabs } = screen;
+  const cluster = useCluster();
+  const room = useRoom();
+  const text = getLobbyText({ cluster, room });
+  const tabs = getTabs(room);
   const able = getEligibleVoterTabs(tabs);
   const { here, vote, watch, closed } = countTabs(tabs, props.voters);
-  const isGrouped = props.plan !== null || screen.groups.length > 0;
-  const kinds = [screen.canManageRoom ? 'managed' : '', isGrouped ? 'grouped' : ''];
+  const isGrouped = props.plan !== null || getGroups(room).length > 0;
+  const kinds = [canManageRoom(room) ? 'managed' : '', isGrouped ? 'grouped' : ''];
   return (
     <section class={`panel tab-list ${kinds.join(' ')}`} aria-label={text.tabs(here)}>
       <header>
@@ -42,7 +46,7 @@ export function TabList(props: Props) {
         {tabs.map((tab) => (
           <Row key={tab.id} tab={tab} canVote={able.includes(tab)} {...props} />
         ))}
-        {screen.canManageRoom && <Removed />}
+        {canManageRoom(room) && <Removed />}
       </ul>
     </section>
   );
@@ -50,8 +54,9 @@ export function TabList(props: Props) {
 
 /** Buttons that readmit tabs that were removed from the room. */
 function Removed() {
-  const screen = useScreen();
-  const removed = screen.app.room.value?.removed ?? [];
+  const room = useRoom();
+  const commands = useCommands();
+  const removed = getRoomInfo(room)?.removed ?? [];
   if (removed.length === 0) return null;
   return (
     <li>
@@ -60,7 +65,7 @@ function Removed() {
           <Button
             key={id}
             kind="quiet"
-            onClick={() => screen.act(() => screen.app.quorate.members.readmit(id))}
+            onClick={() => commands.act(() => requireRoom(room).api.members.readmit(id))}
           >
             {strings.value.control.readmit(name)}
           </Button>
@@ -71,13 +76,14 @@ function Removed() {
 }
 
 function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }) {
-  const screen = useScreen();
-  const text = { ...strings.value, lobby: getLobbyText(screen) };
+  const cluster = useCluster();
+  const room = useRoom();
+  const text = { ...strings.value, lobby: getLobbyText({ cluster, room }) };
   const { tab } = props;
   const part = getTabRole(tab, props.voters);
   const votes = part === 'votes';
-  const group = screen.groups.find(({ voters }) => voters.includes(tab.id));
-  const mayChoose = screen.canControlCluster && !screen.isRunActive && props.canVote;
+  const group = getGroups(room).find(({ voters }) => voters.includes(tab.id));
+  const mayChoose = canControl(cluster) && !isRunActive(cluster) && props.canVote;
   const connection = connectionOf(tab);
   const [isOpen, setOpen] = useState(false);
   const about = [
@@ -116,7 +122,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
           {part === 'none' ? '' : group === undefined ? text.lobby[part] : text.groups.name(group.number)}
         </span>
       )}
-      {screen.canManageRoom && (
+      {canManageRoom(room) && (
         <button
           type="button"
           class="more"
@@ -128,7 +134,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
           ⋯
         </button>
       )}
-      {screen.canManageRoom && isOpen && <TabActions tab={tab} close={() => setOpen(false)} />}
+      {canManageRoom(room) && isOpen && <TabActions tab={tab} close={() => setOpen(false)} />}
     </li>
   );
 }

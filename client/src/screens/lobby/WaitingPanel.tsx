@@ -1,11 +1,14 @@
+import { requireConnection } from '../../stores/connection.js';
+import { useCommands, useConnection, useRoom } from '../../stores/index.js';
+import { getHostName } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
-import { useScreen } from '../screen.js';
 
 /** The panel that a student sees while waiting for the host to start a run. */
 export function WaitingPanel() {
-  const { hostName } = useScreen();
+  const room = useRoom();
+  const hostName = getHostName(room);
   const text = strings.value.lobby;
   return (
     <section class="panel start" aria-label={text.joined}>
@@ -20,10 +23,15 @@ export function WaitingPanel() {
 }
 
 export function LeaveButton() {
-  const screen = useScreen();
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.bar;
   return (
-    <Button kind="quiet" title={text.leaveTitle} onClick={() => screen.act(() => screen.app.leave())}>
+    <Button
+      kind="quiet"
+      title={text.leaveTitle}
+      onClick={() => commands.act(() => requireConnection(connection).leave())}
+    >
       {text.leave}
     </Button>
   );

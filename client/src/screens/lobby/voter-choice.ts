@@ -1,8 +1,10 @@
 import { signal } from '@preact/signals';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
+import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { groupChoice } from '../../features/groups/group-choice.js';
 import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../../model/membership/voters.js';
-import type { Screen } from '../screen.js';
+import type { Stores } from '../../stores/index.js';
+import { getGroups, getTabs } from '../../stores/room.js';
 import { getChosenProtocol } from './protocol-choice.js';
 
 /** The voters that the host has chosen, or null to use the suggested ones. */
@@ -21,14 +23,14 @@ export type VoterChoice = {
 };
 
 /** Returns the voters of the current run, or those selected for the next run. */
-export function getVoterChoice(screen: Screen): VoterChoice {
-  const present = getEligibleVoterTabs(screen.tabs).map((tab) => tab.id);
+export function getVoterChoice(stores: Stores<'cluster' | 'room' | 'roster'>): VoterChoice {
+  const { cluster, room, roster } = stores;
+  const present = getEligibleVoterTabs(roster.tabs).map((tab) => tab.id);
   const picked =
-    chosen.value?.filter((id) => present.includes(id)) ??
-    suggestVoters(screen.tabs, getChosenProtocol(screen));
-  const plan = screen.isRunActive || !screen.canControlCluster ? null : groupChoice.plan(screen.tabs);
-  const voters = screen.isRunActive ? runningVoters(screen) : (plan?.groups.flat() ?? picked);
-  return { voters, plan, isSuggested: chosen.value === null, next: rotateVoters(screen.tabs, voters) };
+    chosen.value?.filter((id) => present.includes(id)) ?? suggestVoters(roster.tabs, getChosenProtocol(room));
+  const plan = isRunActive(cluster) || !canControl(cluster) ? null : groupChoice.plan(getTabs(room));
+  const voters = isRunActive(cluster) ? runningVoters(stores) : (plan?.groups.flat() ?? picked);
+  return { voters, plan, isSuggested: chosen.value === null, next: rotateVoters(roster.tabs, voters) };
 }
 
 /** Sets the voters for the next run. Pass null to use the suggested ones. */
@@ -37,6 +39,7 @@ export function chooseVoters(voters: readonly string[] | null): void {
 }
 
 /** Returns the voters of the current run, or of all running groups. */
-function runningVoters({ groups, app }: Screen): readonly string[] {
-  return groups.length === 0 ? app.status.value.voters : groups.flatMap((group) => group.voters);
+function runningVoters({ cluster, room }: Stores<'cluster' | 'room'>): readonly string[] {
+  const groups = getGroups(room);
+  return groups.length === 0 ? cluster.status.value.voters : groups.flatMap((group) => group.voters);
 }

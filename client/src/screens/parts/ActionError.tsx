@@ -1,17 +1,17 @@
+import { useCommands } from '../../stores/index.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 
 /**
  * Shows why the last action failed, above whichever screen is open, until it is dismissed or another action
  * starts.
  */
 export function ActionError() {
-  const screen = useScreen();
-  const message = screen.actionError.value;
+  const commands = useCommands();
+  const message = commands.actionError.value;
   if (message === null) return null;
   const dismiss = (): void => {
-    screen.actionError.value = null;
+    commands.actionError.value = null;
   };
   return (
     <div class="action-error">

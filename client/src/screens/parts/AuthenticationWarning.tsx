@@ -1,23 +1,25 @@
 import { useSignal } from '@preact/signals';
 import type { AuthFailure } from '../../api/types.js';
+import { useRoom, useRoster } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { useScreen } from '../screen.js';
 
 /**
  * Shows a dismissible security warning when an attacker has impersonated another tab, intercepted a
  * connection or tampered with relayed packets.
  */
 export function AuthenticationWarning() {
-  const screen = useScreen();
+  const room = useRoom();
+  const roster = useRoster();
   const closed = useSignal<readonly string[]>([]);
-  const entries = screen.app.room.value?.authFailures ?? [];
+  const entries = getRoomInfo(room)?.authFailures ?? [];
   const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
   if (entry === undefined) return null;
   const text = runStrings.value.authFailures;
-  const who = markUpNodeName(screen.nameOf(entry.node));
-  const by = entry.via === null ? text.server : markUpNodeName(screen.nameOf(entry.via));
+  const who = markUpNodeName(roster.nameOf(entry.node));
+  const by = entry.via === null ? text.server : markUpNodeName(roster.nameOf(entry.via));
   const { problem } = entry;
   const sentences =
     problem === 'changed' || problem === 'late' || problem === 'misdirected'

@@ -1,6 +1,6 @@
+import { useCommands, useNavigation, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 import { broadcastNumberedMessages, numberedMessageCount } from './broadcast-numbers.js';
 
 /**
@@ -8,16 +8,18 @@ import { broadcastNumberedMessages, numberedMessageCount } from './broadcast-num
  * whether all nodes deliver in the same order.
  */
 export function BroadcastNumbersButton() {
-  const screen = useScreen();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const text = runStrings.value.chat;
   const broadcast = (): void => {
-    screen.showResults('deliveries');
-    screen.act(() => broadcastNumberedMessages(screen.app.quorate, screen.self?.name ?? ''));
+    navigation.showResults('deliveries');
+    commands.act(() => broadcastNumberedMessages(commands.client(), roster.self?.name ?? ''));
   };
   return (
     <Button
       kind="quiet"
-      disabledReason={screen.sendDisabledReason()}
+      disabledReason={commands.sendDisabledReason()}
       title={text.numberedHint}
       onClick={broadcast}
     >

@@ -1,17 +1,19 @@
+import { useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { TextLineInput } from '../../ui/TextLineInput.js';
-import { useScreen } from '../screen.js';
 
 /** A text input that broadcasts a message to all nodes. */
 export function ChatBox() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
   const { chat: text, submit } = runStrings.value;
   return (
     <TextLineInput
-      title={text.title(screen.self?.name ?? runStrings.value.common.you)}
+      title={text.title(roster.self?.name ?? runStrings.value.common.you)}
       placeholder={text.placeholder}
-      help={submit.guarantees[screen.app.status.value.protocol ?? ''] ?? ''}
-      send={(line) => screen.act(() => screen.app.quorate.broadcast(line))}
+      help={submit.guarantees[cluster.status.value.protocol ?? ''] ?? ''}
+      send={(line) => commands.act(() => commands.client().broadcast(line))}
     />
   );
 }

@@ -2,12 +2,14 @@ import { formatValueText } from '@quorate/shared/store';
 import { useState } from 'preact/hooks';
 import { type CommandParseError, parseCommand } from '../../model/commands/parse-command.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import type { SentCommand } from '../../stores/commands.js';
+import { type Stores, useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { commandFieldId } from '../keyboard-shortcuts.js';
-import { type Screen, type SentCommand, useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { getProtocolTerms } from './protocol-terms.js';
 
 /**
@@ -17,22 +19,22 @@ const broadcastPattern = /^\s*say\s+(.*\S)\s*$/is;
 
 /** An input for store commands, followed by the results of the latest ones. */
 export function CommandBox(props: { readonly title: string }) {
-  const screen = useScreen();
+  const commands = useCommands();
   const text = runStrings.value.command;
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState<CommandParseError | null>(null);
-  const disabledReason = screen.sendDisabledReason();
+  const disabledReason = commands.sendDisabledReason();
   const send = (): void => {
     const message = broadcastPattern.exec(line)?.[1];
     if (message !== undefined) {
       setProblem(null);
       setLine('');
-      return screen.act(() => screen.app.quorate.broadcast(message));
+      return commands.act(() => commands.client().broadcast(message));
     }
     const parsed = parseCommand(line);
     setProblem(parsed.ok ? null : parsed.problem);
     if (!parsed.ok) return;
-    screen.submit(parsed.command);
+    commands.submit(parsed.command);
     setLine('');
   };
   return (
@@ -67,31 +69,35 @@ export function CommandBox(props: { readonly title: string }) {
         </p>
       )}
       <ul class="results" aria-live="polite">
-        {screen.historyDisabledReason() === null &&
-          screen.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
+        {commands.historyDisabledReason() === null &&
+          commands.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
       </ul>
     </form>
   );
 }
 
 function Result(props: { readonly sent: SentCommand }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const roster = useRoster();
   const { sent } = props;
   const { outcome } = sent;
   const isDone = outcome.type === 'result' && outcome.result.ok;
   return (
     <li class={outcome.type === 'error' ? 'error' : isDone ? 'done' : ''}>
-      <code>{redact(sent.text)}</code> {isDone && <CheckIcon />} {outcomeText(outcome, screen)}
+      <code>{redact(sent.text)}</code> {isDone && <CheckIcon />} {outcomeText(outcome, { cluster, roster })}
     </li>
   );
 }
 
-function outcomeText(outcome: SentCommand['outcome'], screen: Screen): string {
+function outcomeText(
+  outcome: SentCommand['outcome'],
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+): string {
   const text = runStrings.value.command;
   if (outcome.type === 'waiting') {
-    const waitReason = getCommandWaitReason(screen.app.status.value, screen.tabs);
+    const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
     return waitReason === 'no-leader'
-      ? getProtocolTerms(screen.profile).waitsForLeader
+      ? getProtocolTerms(getRunProfile(cluster)).waitsForLeader
       : text.pending[waitReason];
   }
   if (outcome.type === 'error') return outcome.message;

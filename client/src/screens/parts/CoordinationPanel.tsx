@@ -1,30 +1,40 @@
 import { computed } from '@preact/signals';
 import { reservedQueuePaths } from '@quorate/shared/store';
 import { useEffect } from 'preact/hooks';
+import { type Cluster, getProtocolKind } from '../../cluster/cluster.js';
 import { DistributedQueue, type QueueEntry } from '../../model/commands/queue.js';
+import type { RoomSignals } from '../../room/index.js';
+import {
+  type Stores,
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+} from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { type Screen, useScreen } from '../screen.js';
 
 type Queues = { readonly attendance: DistributedQueue; readonly lock: DistributedQueue };
 
-const queues = new WeakMap<Screen, Queues>();
+const queues = new WeakMap<Cluster, Queues>();
 
 /**
  * Returns the two replicated queues that implement this panel's attendance list and distributed lock.
  * They are cached, so that this tab keeps its place in them when the user switches to another view.
  */
-function queuesOf(screen: Screen): Queues {
-  const known = queues.get(screen);
+function queuesOf({ cluster, commands }: Stores<'cluster' | 'commands'>): Queues {
+  const known = queues.get(cluster);
   if (known !== undefined) return known;
-  const { quorate, status } = screen.app;
+  const { status } = cluster;
   const made = {
-    attendance: new DistributedQueue(quorate, reservedQueuePaths.attendance),
-    lock: new DistributedQueue(quorate, reservedQueuePaths.lock),
+    attendance: new DistributedQueue(commands.client(), reservedQueuePaths.attendance),
+    lock: new DistributedQueue(commands.client(), reservedQueuePaths.lock),
   };
-  queues.set(screen, made);
+  queues.set(cluster, made);
   computed(() => status.value.pace).subscribe(() => {
-    for (const queue of Object.values(made)) screen.actInBackground(() => queue.onSpeedChange());
+    for (const queue of Object.values(made)) commands.actInBackground(() => queue.onSpeedChange());
   });
   return made;
 }
@@ -34,12 +44,17 @@ function queuesOf(screen: Screen): Queues {
  * entries expire automatically.
  */
 export function CoordinationPanel() {
-  const screen = useScreen();
+  return useRoster().self === undefined ? null : <Recipes />;
+}
+
+function Recipes() {
+  const cluster = useCluster();
+  const commands = useCommands();
   const text = runStrings.value.coordination;
-  const { attendance, lock } = queuesOf(screen);
+  const { attendance, lock } = queuesOf({ cluster, commands });
   useFollowed(attendance);
   useFollowed(lock);
-  if (screen.kind !== 'log' || !screen.app.status.value.isMember) return null;
+  if (getProtocolKind(cluster) !== 'log' || !cluster.status.value.isMember) return null;
   return (
     <section class="panel coordination" aria-label={text.title}>
       <header>
@@ -60,28 +75,33 @@ export function CoordinationPanel() {
  * entries.
  */
 function useFollowed(queue: DistributedQueue): void {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const isLoaded = queue.entries.value !== null;
   const follows =
-    screen.view.value === 'cluster' && screen.kind === 'log' && screen.sendDisabledReason() === null;
+    navigation.view.value === 'cluster' &&
+    getProtocolKind(cluster) === 'log' &&
+    commands.sendDisabledReason() === null;
   useEffect(() => {
-    if (follows && !isLoaded) screen.actInBackground(() => queue.follow());
-  }, [screen, queue, follows, isLoaded]);
+    if (follows && !isLoaded) commands.actInBackground(() => queue.follow());
+  }, [cluster, queue, follows, isLoaded]);
 }
 
 /**
  * Returns a queue's entries without those of tabs that were removed from the room. Such entries stay in the
  * store until their sessions expire.
  */
-function visibleEntriesOf(screen: Screen, queue: DistributedQueue): readonly QueueEntry[] | null {
-  const removed = screen.app.room.value?.removed ?? [];
+function visibleEntriesOf(room: RoomSignals | null, queue: DistributedQueue): readonly QueueEntry[] | null {
+  const removed = getRoomInfo(room)?.removed ?? [];
   return queue.entries.value?.filter(({ owner }) => !removed.some(({ id }) => id === owner)) ?? null;
 }
 
 function Attendance({ queue }: { readonly queue: DistributedQueue }) {
-  const screen = useScreen();
+  const room = useRoom();
+  const roster = useRoster();
   const text = runStrings.value.coordination;
-  const entries = visibleEntriesOf(screen, queue);
+  const entries = visibleEntriesOf(room, queue);
   return (
     <div>
       <Join queue={queue} join={text.checkIn} leave={text.checkOut} />
@@ -90,7 +110,7 @@ function Attendance({ queue }: { readonly queue: DistributedQueue }) {
           <p>{text.present(entries.length)}</p>
           <ul class="names">
             {entries.map(({ path, owner }) => (
-              <li key={path}>{screen.nameOf(owner)}</li>
+              <li key={path}>{roster.nameOf(owner)}</li>
             ))}
           </ul>
         </>
@@ -100,9 +120,11 @@ function Attendance({ queue }: { readonly queue: DistributedQueue }) {
 }
 
 function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
   const text = runStrings.value.coordination;
-  const entries = visibleEntriesOf(screen, queue);
+  const entries = visibleEntriesOf(room, queue);
   const own = queue.own.value;
   const lost = queue.lost.value;
   const holdsLock = own !== null && entries?.[0]?.path === own.path;
@@ -114,14 +136,14 @@ function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
           {text.youHold(own.number)}
         </p>
       )}
-      {lost !== null && lost.run === screen.app.status.value.run && (
+      {lost !== null && lost.run === cluster.status.value.run && (
         <p role="status">{text.youLost(lost.number)}</p>
       )}
       {entries !== null && (
         <ol class="queue">
           {entries.map(({ path, owner, number }, i) => (
             <li key={path} class={i === 0 ? 'first' : ''}>
-              <span class="clip">{screen.nameOf(owner)}</span>
+              <span class="clip">{roster.nameOf(owner)}</span>
               <small>{i === 0 ? text.holds(number) : text.waits(number)}</small>
             </li>
           ))}
@@ -132,13 +154,14 @@ function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
 }
 
 function Join(props: { readonly queue: DistributedQueue; readonly join: string; readonly leave: string }) {
-  const screen = useScreen();
+  const roster = useRoster();
+  const commands = useCommands();
   const { queue } = props;
   const own = queue.own.value;
   const act = (): Promise<void> =>
-    own === null ? queue.join(screen.self ?? { id: '', name: '' }) : queue.leave();
+    own === null ? queue.join(roster.self ?? { id: '', name: '' }) : queue.leave();
   return (
-    <Button disabledReason={screen.sendDisabledReason()} onClick={() => screen.act(act)}>
+    <Button disabledReason={commands.sendDisabledReason()} onClick={() => commands.act(act)}>
       {own === null ? props.join : props.leave}
     </Button>
   );

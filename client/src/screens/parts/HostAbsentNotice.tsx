@@ -1,8 +1,11 @@
+import { canControl } from '../../cluster/cluster.js';
+import { requireConnection } from '../../stores/connection.js';
+import { useCluster, useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { getTabs } from '../../stores/room.js';
 import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { useSustainedCondition } from '../../ui/useSustained.js';
-import { useScreen } from '../screen.js';
 
 /** How long to wait before showing the notice, which is enough for the host's page to reload. */
 const reloadGraceMs = 10_000;
@@ -13,18 +16,23 @@ const reloadGraceMs = 10_000;
  * to a co-host or offered a new room.
  */
 export function HostAbsentNotice() {
-  const screen = useScreen();
-  const { tabs, self } = screen;
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const tabs = getTabs(room);
+  const self = tabs.find((tab) => tab.self);
   const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
   const isLong = useSustainedCondition(host !== undefined, reloadGraceMs);
   const text = runStrings.value.offline;
   const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
   const wasHost = host !== undefined && self?.chosenName === host.name;
   if (
-    screen.isProjector ||
+    navigation.isProjector ||
     host === undefined ||
     !isLong ||
-    screen.canControlCluster ||
+    canControl(cluster) ||
     (coHosts.length > 0 && !wasHost)
   )
     return null;
@@ -37,7 +45,7 @@ export function HostAbsentNotice() {
         )}
       </p>
       {wasHost && coHosts.length === 0 && (
-        <Button kind="main" onClick={() => screen.act(() => screen.app.openNew())}>
+        <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).openNew())}>
           {strings.value.control.openNew}
         </Button>
       )}

@@ -1,25 +1,26 @@
+import { useRoom } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
-import { useScreen } from '../screen.js';
 
 /**
  * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
  * A hint explains why this tab trusts the key.
  */
 export function HostKey() {
-  const screen = useScreen();
+  const room = useRoom();
   const text = strings.value.control;
-  const room = screen.app.room.value;
-  if (room === null || room.hostKey === null || room.trust === null) return null;
+  const info = getRoomInfo(room);
+  if (info === null || info.hostKey === null || info.trust === null) return null;
   return (
-    <div class={`host-key ${room.trust}`}>
+    <div class={`host-key ${info.trust}`}>
       <p>
         <span class="muted">
-          {room.trust === 'first-use' && <span aria-hidden="true">△ </span>}
+          {info.trust === 'first-use' && <span aria-hidden="true">△ </span>}
           {text.hostKey}
         </span>{' '}
-        <span class="mono">{inGroups(room.hostKey)}</span>
+        <span class="mono">{inGroups(info.hostKey)}</span>
       </p>
-      <p class="hint">{text.trust[room.trust]}</p>
+      <p class="hint">{text.trust[info.trust]}</p>
     </div>
   );
 }

@@ -1,32 +1,46 @@
 import { useEffect } from 'preact/hooks';
+import { isPollFullScreen } from '../../features/polls/poll-state.js';
 import { createRecapForLateJoiner } from '../../model/narration/index.js';
+import {
+  useCluster,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useTimeline,
+  useViewStore,
+} from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { describeTimelineEvent } from '../cluster/describe-timeline-event.js';
-import { useScreen } from '../screen.js';
 
 /** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
 export function LateJoinRecap() {
-  const screen = useScreen();
-  const { lateJoin } = screen;
-  return lateJoin.value !== null && screen.hasJoinedLate && !screen.isPollFullScreen ? (
+  const room = useRoom();
+  const navigation = useNavigation();
+  const timeline = useTimeline();
+  const { lateJoin } = timeline;
+  return lateJoin.value !== null && timeline.hasJoinedLate && !isPollFullScreen({ room, navigation }) ? (
     <Headlines joinedMs={lateJoin.value.joinedMs} />
   ) : null;
 }
 
 function Headlines(props: { readonly joinedMs: number }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const timeline = useTimeline();
   const text = runStrings.value.narration;
-  const timelineEvents = createRecapForLateJoiner(screen.store.now.value.narration, props.joinedMs);
+  const timelineEvents = createRecapForLateJoiner(viewStore.now.value.narration, props.joinedMs);
   const dismiss = (): void => {
-    screen.lateJoin.value = null;
+    timeline.lateJoin.value = null;
   };
   useEffect(() => {
     // Any click dismisses the recap, even before it has content.
     document.addEventListener('click', dismiss);
     return () => document.removeEventListener('click', dismiss);
-  }, [screen]);
+  }, [cluster]);
   if (timelineEvents.length === 0) return null;
   return (
     <section class="prompt recap" aria-label={text.recap}>
@@ -34,7 +48,7 @@ function Headlines(props: { readonly joinedMs: number }) {
       <ol>
         {timelineEvents.map((timelineEvent) => (
           <li key={timelineEvent.kind}>
-            <Sentence text={describeTimelineEvent(screen, timelineEvent)} />
+            <Sentence text={describeTimelineEvent({ cluster, room, roster }, timelineEvent)} />
           </li>
         ))}
       </ol>

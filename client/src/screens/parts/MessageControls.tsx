@@ -1,18 +1,31 @@
 import { formatValueText } from '@quorate/shared/store';
 import { useEffect, useState } from 'preact/hooks';
 import type { ChosenValue } from '../../api/types.js';
+import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
 import { isPollPending } from '../../features/polls/pending.js';
 import { countVotersWithEntry, getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import type { CommandStore, SentMessage } from '../../stores/commands.js';
+import {
+  type Stores,
+  useCluster,
+  useCommands,
+  useConnection,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
+import { canTypeFreely, getPresets } from '../../stores/room.js';
+import type { Roster } from '../../stores/roster.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { explainCommit } from '../cluster/explain-commit.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { getQuorumConfig } from '../quorum.js';
 import { UserText } from '../redaction/UserText.js';
-import { type Screen, type SentMessage, useScreen } from '../screen.js';
 import { findOwnPartition } from './own-partition.js';
 import { getProtocolStrings } from './protocol-terms.js';
 
@@ -24,10 +37,12 @@ const maxMessageLength = 32;
 
 /** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
 export function PresetButtons() {
-  const screen = useScreen();
-  useSession(screen);
-  const { values } = screen.presets;
-  const sent = screen.visibleLastMessage?.text;
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  useSession({ cluster, commands });
+  const { values } = getPresets(room);
+  const sent = commands.visibleLastMessage?.text;
   return (
     <div class="message-controls">
       <div class="message-presets">
@@ -35,14 +50,14 @@ export function PresetButtons() {
           <Button
             key={message}
             pressed={message === sent}
-            disabledReason={screen.sendDisabledReason()}
-            onClick={() => screen.sendMessage(message)}
+            disabledReason={commands.sendDisabledReason()}
+            onClick={() => commands.sendMessage(message)}
           >
             {redact(message)}
           </Button>
         ))}
       </div>
-      {screen.canTypeFreely && <CustomMessageInput />}
+      {canTypeFreely(room) && <CustomMessageInput />}
     </div>
   );
 }
@@ -52,31 +67,36 @@ export function PresetButtons() {
  * Opening a session needs a quorum. Without one already open, a tab in a minority partition could not submit
  * commands at all.
  */
-function useSession(screen: Screen): void {
-  const run = screen.kind === 'log' && screen.sendDisabledReason() === null ? screen.run : undefined;
+function useSession({ cluster, commands }: Stores<'cluster' | 'commands'>): void {
+  const run =
+    getProtocolKind(cluster) === 'log' && commands.sendDisabledReason() === null
+      ? getRunId(cluster)
+      : undefined;
   useEffect(() => {
     if (run === undefined) return;
-    screen.app.quorate
+    commands
+      .client()
       .openSession()
       .catch((cause: unknown) =>
         console.warn('Could not open a session in advance; the first command will open it:', cause),
       );
-  }, [screen, run]);
+  }, [cluster, run]);
 }
 
 /** A text field that submits a custom message from this tab's node. */
 export function CustomMessageInput() {
-  const screen = useScreen();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.submit;
   const [message, setMessage] = useState('');
-  const disabledReason = screen.sendDisabledReason();
+  const disabledReason = commands.sendDisabledReason();
   return (
     <form
       class="message-custom"
       onSubmit={(event) => {
         event.preventDefault();
         if (disabledReason !== null || message.trim() === '') return;
-        screen.sendMessage(message.trim());
+        commands.sendMessage(message.trim());
         setMessage('');
       }}
     >
@@ -89,7 +109,7 @@ export function CustomMessageInput() {
         onInput={(event) => setMessage(event.currentTarget.value)}
       />
       <Button disabledReason={disabledReason}>
-        {text.submitVia(screen.self?.name ?? runStrings.value.common.you)}
+        {text.submitVia(roster.self?.name ?? runStrings.value.common.you)}
       </Button>
     </form>
   );
@@ -100,9 +120,16 @@ export function CustomMessageInput() {
  * does not shift.
  */
 export function MessageStatusPanel() {
-  const screen = useScreen();
-  const sent = screen.visibleLastMessage;
-  const { title, why, isDone } = sent === null ? emptyStatus(screen) : describeMessageStatus(screen, sent);
+  const cluster = useCluster();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const sent = commands.visibleLastMessage;
+  const { title, why, isDone } =
+    sent === null
+      ? emptyStatus(commands)
+      : describeMessageStatus({ cluster, connection, viewStore, roster }, sent);
   return (
     <div class="panel message-status" role="status">
       <p class="message-status-title">
@@ -120,9 +147,16 @@ export function MessageStatusPanel() {
  * does not shift.
  */
 export function MessageStatusLine() {
-  const screen = useScreen();
-  const sent = screen.visibleLastMessage;
-  const { title, why } = sent === null ? { title: '', why: '' } : describeMessageStatus(screen, sent);
+  const cluster = useCluster();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const sent = commands.visibleLastMessage;
+  const { title, why } =
+    sent === null
+      ? { title: '', why: '' }
+      : describeMessageStatus({ cluster, connection, viewStore, roster }, sent);
   return (
     <p class="message-status-line muted" role="status">
       <Sentence text={`${title} ${why}`} />
@@ -132,68 +166,75 @@ export function MessageStatusLine() {
 
 type MessageStatus = { readonly title: string; readonly why: string; readonly isDone: boolean };
 
-function emptyStatus(screen: Screen): MessageStatus {
-  return { title: '', why: screen.sendDisabledReason() ?? runStrings.value.submit.hint, isDone: false };
+function emptyStatus(commands: CommandStore): MessageStatus {
+  return { title: '', why: commands.sendDisabledReason() ?? runStrings.value.submit.hint, isDone: false };
 }
 
 /** Describes the outcome of a submitted message, or why it is still waiting. */
-export function describeMessageStatus(screen: Screen, { text: sent, outcome }: SentMessage): MessageStatus {
-  const { submit: text, propose } = getProtocolStrings(screen.profile);
-  const status = screen.app.status.value;
+export function describeMessageStatus(
+  stores: Stores<'cluster' | 'connection' | 'viewStore' | 'roster'>,
+  { text: sent, outcome }: SentMessage,
+): MessageStatus {
+  const { cluster, roster } = stores;
+  const { submit: text, propose } = getProtocolStrings(getRunProfile(cluster));
+  const status = cluster.status.value;
   const message = markUpNodeName(redact(sent));
   switch (outcome.type) {
     case 'waiting':
-      return screen.kind === 'log'
-        ? { title: text.pending(message), why: waitsWhy(screen, sent), isDone: false }
+      return getProtocolKind(cluster) === 'log'
+        ? { title: text.pending(message), why: waitsWhy(stores, sent), isDone: false }
         : { title: propose.pending(redact(sent)), why: '', isDone: false };
     case 'error':
       return { title: text.failed(message), why: outcome.message, isDone: false };
     case 'chosen':
-      return { title: choiceText(screen, sent, outcome.choice), why: text.chosenWhy, isDone: true };
+      return { title: choiceText(roster, sent, outcome.choice), why: text.chosenWhy, isDone: true };
     case 'sent': {
-      if (screen.kind === 'broadcast') {
-        const why = isPollPending(screen) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
+      if (getProtocolKind(cluster) === 'broadcast') {
+        const why = isPollPending(stores) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
         return { title: text.broadcast(message), why, isDone: false };
       }
-      const { voters, needed } = getQuorumConfig(screen);
+      const { voters, needed } = getQuorumConfig(stores);
       // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
       const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));
-      return { title: text.committed(message), why: explainCommit(screen, holders), isDone: true };
+      return { title: text.committed(message), why: explainCommit(stores, holders), isDone: true };
     }
   }
 }
 
-function waitsWhy(screen: Screen, sent: string): string {
-  const { pendingWhy, noReply, replyPending } = getProtocolStrings(screen.profile).submit;
-  const last = screen.store.now.value.narration.events.at(-1);
+function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: string): string {
+  const { cluster, viewStore, roster } = stores;
+  const { pendingWhy, noReply, replyPending } = getProtocolStrings(getRunProfile(cluster)).submit;
+  const last = viewStore.now.value.narration.events.at(-1);
   const isCommitted =
-    last?.kind === 'committed' && last.entry.author === screen.self?.id && last.entry.text === sent;
-  if (isCommitted && screen.app.status.value.stoppedAt === 'commit') return replyPending;
-  const { voters, needed } = getQuorumConfig(screen);
-  const waitReason = getCommandWaitReason(screen.app.status.value, screen.tabs);
+    last?.kind === 'committed' && last.entry.author === roster.self?.id && last.entry.text === sent;
+  if (isCommitted && cluster.status.value.stoppedAt === 'commit') return replyPending;
+  const { voters, needed } = getQuorumConfig(stores);
+  const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
   return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
 }
 
 /** Describes the value that Paxos chose and who proposed it. `own` is the value that this user proposed. */
-function choiceText(screen: Screen, own: string, choice: ChosenValue): string {
+function choiceText(roster: Roster, own: string, choice: ChosenValue): string {
   const text = runStrings.value.propose;
   const value = formatValueText(choice.value);
-  if (choice.by === screen.self?.id) return text.own(redact(value));
-  const by = markUpNodeName(screen.nameOf(choice.by));
+  if (choice.by === roster.self?.id) return text.own(redact(value));
+  const by = markUpNodeName(roster.nameOf(choice.by));
   return value === own ? text.same(redact(value), by) : text.another(redact(own), redact(value), by);
 }
 
 /** Shows a tally of the users' messages, in which each user's latest committed message counts once. */
 export function CommittedMessageCounts() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
   const { submit } = runStrings.value;
-  const { nodes, voters } = screen.app.status.value;
+  const { nodes, voters } = cluster.status.value;
   // During a partition, use only the summaries from this tab's side.
-  const own = findOwnPartition(screen)?.nodes ?? Object.keys(nodes);
+  const own = findOwnPartition({ cluster, viewStore, roster })?.nodes ?? Object.keys(nodes);
   // Any tab can be an observer and report any tally, so only voters count.
   const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
   const isRunning = (node: string): boolean =>
-    screen.tabs.some(
+    roster.tabs.some(
       ({ id, presence, nodeState: playground }) =>
         id === node && presence === 'here' && playground !== 'crashed',
     );
@@ -204,7 +245,7 @@ export function CommittedMessageCounts() {
       <h2>{submit.latestChoices}</h2>
       {latest !== null && tally.length > 0 && (
         <p class="muted">
-          <Sentence text={submit.reportedBy(markUpNodeName(screen.nameOf(latest.reporter)))} />
+          <Sentence text={submit.reportedBy(markUpNodeName(roster.nameOf(latest.reporter)))} />
         </p>
       )}
       {tally.length === 0 && <p class="muted">{submit.nothing}</p>}

@@ -1,9 +1,9 @@
 import type { MessageDisplayInfo } from '@quorate/shared/core';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useCluster } from '../../stores/index.js';
 import { epochColour, getCurrentPalette, theme } from '../../ui/theme.js';
 import { paintMessageMarker } from '../draw/message-markers.js';
-import { getMessageShape, messageColourIndex } from '../protocol-profiles.js';
-import { useScreen } from '../screen.js';
+import { getMessageShape, getRunProfile, messageColourIndex } from '../protocol-profiles.js';
 
 const box = { width: 30, height: 20 };
 
@@ -12,7 +12,8 @@ const box = { width: 30, height: 20 };
  * It has the text colour if it is a legend example or the message belongs to no epoch.
  */
 export function MessageMarker(props: { readonly info: MessageDisplayInfo; readonly isExample?: boolean }) {
-  const { profile } = useScreen();
+  const cluster = useCluster();
+  const profile = getRunProfile(cluster);
   const tint = props.isExample === true ? 0 : messageColourIndex(profile, props.info);
   const ref = useRef<HTMLCanvasElement>(null);
   const { kind, epoch, entries, answer } = props.info;

@@ -1,12 +1,17 @@
+import { requireControl } from '../../cluster/cluster.js';
+import { requireConnection } from '../../stores/connection.js';
+import { useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
+import { isHost } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {
-  const screen = useScreen();
-  const { app } = screen;
-  const failure = app.nodeFailure?.value ?? null;
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const commands = useCommands();
+  const failure = connection?.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = strings.value.nodeFailure;
   const { isDiskUnreadable, reason } = failure;
@@ -15,18 +20,20 @@ export function NodeFailureNotice() {
       <div role="alert">
         <p class="error">
           {isDiskUnreadable ? text.diskUnreadable : text.stopped}{' '}
-          {isDiskUnreadable && screen.isHost && text.hostWarning}
+          {isDiskUnreadable && isHost(room) && text.hostWarning}
         </p>
         <p class="muted failure-detail" lang="en">
           {reason}
         </p>
       </div>
       <div class="buttons">
-        <Button kind="main" onClick={() => screen.act(() => app.quorate.restart())}>
+        <Button kind="main" onClick={() => commands.act(() => requireControl(cluster).restart())}>
           {text.restart}
         </Button>
         {isDiskUnreadable && (
-          <Button onClick={() => screen.act(async () => app.joinAsNewNode?.())}>{text.joinAsNew}</Button>
+          <Button onClick={() => commands.act(async () => requireConnection(connection).joinAsNewNode?.())}>
+            {text.joinAsNew}
+          </Button>
         )}
       </div>
     </section>

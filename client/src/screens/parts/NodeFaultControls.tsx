@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { canControl, getRunId, requireControl, toleratesByzantine } from '../../cluster/cluster.js';
 import { ByzantineControls } from '../../features/byzantine/ByzantineControls.js';
 import {
   type ClockFaultPreset,
@@ -10,10 +11,11 @@ import {
   presetDropRate,
 } from '../../model/faults/node-faults.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
+import { type Stores, useCluster, useCommands, useRoom, useRoster } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo, isSpectator } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import type { ClusterMember } from '../members.js';
-import { type Screen, useScreen } from '../screen.js';
 
 type Props = { readonly member: ClusterMember; readonly isOwn?: boolean };
 
@@ -22,23 +24,26 @@ type Props = { readonly member: ClusterMember; readonly isOwn?: boolean };
  * node and can also inject network and clock faults.
  */
 export function NodeFaultControls(props: Props) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.faults;
   const [isChoosing, setChoosing] = useState(false);
   const [isSettingClock, setSettingClock] = useState(false);
   const { member } = props;
-  const hostOnly = screen.controlsDisabledReason();
+  const hostOnly = commands.controlsDisabledReason();
   const gone = goneReason(member);
-  const mayCrash = screen.historyDisabledReason() ?? crashRefusal(screen, member);
-  const isCut = isNodeIsolated(member.id, screen.nodes.value, screen.app.faults.value);
+  const mayCrash = commands.historyDisabledReason() ?? crashRefusal({ cluster, room }, member);
+  const isCut = isNodeIsolated(member.id, roster.nodes.value, cluster.faults.value);
   const cutOff = gone ?? (isCut ? text.alreadyCut : null);
   // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so there only the
   // host can start Byzantine behaviour.
-  const isByzantine = screen.app.room.value?.byzantineNodes.some(({ node }) => node === member.id) === true;
+  const isByzantine = cluster.byzantineNodes.value.some(({ node }) => node === member.id);
   const showsByzantineControls =
-    props.isOwn !== true || screen.toleratesByzantine || screen.canManageRoom || isByzantine;
+    props.isOwn !== true || toleratesByzantine(cluster) || canManageRoom(room) || isByzantine;
   const toAll = { node: member.id, other: '*' };
-  if (screen.app.watching) return null;
+  if (isSpectator(room)) return null;
   return (
     <div class="part faults">
       <h3>
@@ -82,17 +87,17 @@ export function NodeFaultControls(props: Props) {
 
 /** A Crash button while the node is running, and a Restart button otherwise. */
 function CrashRestartButton(props: { readonly member: ClusterMember; readonly mayCrash: string | null }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
   const text = runStrings.value.faults;
   const { member, mayCrash } = props;
-  const { quorate } = screen.app;
   if (isNodeShownAsRunning(member.look) || mayCrash !== null) {
     const disabledReason = mayCrash ?? goneReason(member);
     return (
       <Button
         kind="fault"
         disabledReason={disabledReason}
-        onClick={() => screen.act(() => quorate.crash(member.id))}
+        onClick={() => commands.act(() => requireControl(cluster).crash(member.id))}
       >
         {text.crash}
       </Button>
@@ -102,7 +107,7 @@ function CrashRestartButton(props: { readonly member: ClusterMember; readonly ma
     <Button
       kind="main"
       disabledReason={restartReason(member)}
-      onClick={() => screen.act(() => quorate.restart(member.id))}
+      onClick={() => commands.act(() => requireControl(cluster).restart(member.id))}
     >
       {text.restart}
     </Button>
@@ -110,15 +115,15 @@ function CrashRestartButton(props: { readonly member: ClusterMember; readonly ma
 }
 
 function LinkChoice(props: { readonly member: ClusterMember; readonly disabledReason: string | null }) {
-  const screen = useScreen();
+  const roster = useRoster();
   const { member, disabledReason } = props;
   return (
     <fieldset class="buttons" aria-label={runStrings.value.faults.to}>
-      {screen.nodes.value
+      {roster.nodes.value
         .filter((id) => id !== member.id)
         .map((id) => (
           <FaultToggle key={id} kind="cut" node={member.id} other={id} disabledReason={disabledReason}>
-            {screen.nameOf(id)}
+            {roster.nameOf(id)}
           </FaultToggle>
         ))}
     </fieldset>
@@ -132,15 +137,15 @@ const clockPresets: readonly ClockFaultPreset[] = ['slow', 'fast', 'back', 'ahea
  * clock jump cannot be undone.
  */
 function ClockChoice(props: { readonly node: string; readonly disabledReason: string | null }) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
   const { node, disabledReason } = props;
-  const { faults } = screen.app.quorate;
   const text = runStrings.value.faults.clock;
   return (
     <fieldset class="buttons" aria-label={text.choices}>
       {clockPresets.map((preset) => {
-        const fault = createClockFault(preset, node, screen.app.status.value.pace);
-        const on = screen.app.faults.value.filter(
+        const fault = createClockFault(preset, node, cluster.status.value.pace);
+        const on = cluster.faults.value.filter(
           ({ fault: active }) =>
             active.kind === 'clock' &&
             active.node === node &&
@@ -148,13 +153,15 @@ function ClockChoice(props: { readonly node: string; readonly disabledReason: st
             active.rate === fault.rate,
         );
         const toggle = (): Promise<unknown> =>
-          on.length > 0 ? Promise.all(on.map(({ id }) => faults.remove(id))) : faults.add(fault, screen.run);
+          on.length > 0
+            ? Promise.all(on.map(({ id }) => requireControl(cluster).faults.remove(id)))
+            : requireControl(cluster).faults.add(fault, getRunId(cluster));
         return (
           <Button
             key={preset}
             disabledReason={disabledReason}
             pressed={on.length > 0}
-            onClick={() => screen.act(toggle)}
+            onClick={() => commands.act(toggle)}
           >
             {text[preset]}
           </Button>
@@ -176,23 +183,25 @@ type ToggleProps = {
 
 /** A button that toggles a fault on a link. */
 function FaultToggle(props: ToggleProps) {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const commands = useCommands();
   const { kind, node, other } = props;
-  const { faults } = screen.app.quorate;
-  const on = findActiveFaultsBetween(screen.app.faults.value, kind, node, other);
+  const on = findActiveFaultsBetween(cluster.faults.value, kind, node, other);
   const isOn = on.length > 0;
   const toggle = (): Promise<unknown> =>
     Promise.all(
       isOn
-        ? on.map(({ id }) => faults.remove(id))
-        : createBidirectionalFaults(kind, node, other).map((fault) => faults.add(fault, screen.run)),
+        ? on.map(({ id }) => requireControl(cluster).faults.remove(id))
+        : createBidirectionalFaults(kind, node, other).map((fault) =>
+            requireControl(cluster).faults.add(fault, getRunId(cluster)),
+          ),
     );
   return (
     <Button
-      disabledReason={screen.controlsDisabledReason() ?? (isOn ? null : props.disabledReason)}
+      disabledReason={commands.controlsDisabledReason() ?? (isOn ? null : props.disabledReason)}
       pressed={isOn}
       title={props.title ?? ''}
-      onClick={() => screen.act(toggle)}
+      onClick={() => commands.act(toggle)}
     >
       {props.children}
     </Button>
@@ -205,11 +214,11 @@ function DisabledReasonText(props: { readonly reason: string | null }) {
 }
 
 /** Returns why this tab may not crash the node, or null if it may. */
-function crashRefusal(screen: Screen, member: ClusterMember): string | null {
+function crashRefusal({ cluster, room }: Stores<'cluster' | 'room'>, member: ClusterMember): string | null {
   const text = runStrings.value.faults;
-  if (screen.canControlCluster) return null;
+  if (canControl(cluster)) return null;
   if (!member.isSelf) return text.notYours;
-  return screen.app.room.value?.studentPermissions === 'nothing' ? text.notAllowed : null;
+  return getRoomInfo(room)?.studentPermissions === 'nothing' ? text.notAllowed : null;
 }
 
 function goneReason(member: ClusterMember): string | null {

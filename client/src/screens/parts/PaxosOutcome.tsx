@@ -1,13 +1,13 @@
 import { computePaxosProgress, type PaxosNodeState } from '../../model/narration/index.js';
+import { useRoster } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { useScreen } from '../screen.js';
 
 /** Describes in one sentence how close Paxos is to choosing a value, according to the nodes' reports. */
 export function PaxosOutcome(props: { readonly nodeStates: readonly PaxosNodeState[] }) {
-  const screen = useScreen();
-  return <Sentence text={outcomeOf(props.nodeStates, (id) => markUpNodeName(screen.nameOf(id)))} />;
+  const roster = useRoster();
+  return <Sentence text={outcomeOf(props.nodeStates, (id) => markUpNodeName(roster.nameOf(id)))} />;
 }
 
 function outcomeOf(nodeStates: readonly PaxosNodeState[], name: (id: string) => string): string {

@@ -1,4 +1,5 @@
-import { useScreen } from '../screen.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { useCluster } from '../../stores/index.js';
 import { ChatBox } from './ChatBox.js';
 import { CommandBox } from './CommandBox.js';
 import { ProposeBox } from './ProposeBox.js';
@@ -8,7 +9,8 @@ import { ProposeBox } from './ProposeBox.js';
  * command. `title` labels the command input.
  */
 export function ProtocolInput(props: { readonly title: string }) {
-  switch (useScreen().kind) {
+  const cluster = useCluster();
+  switch (getProtocolKind(cluster)) {
     case 'broadcast':
       return <ChatBox />;
     case 'decision':

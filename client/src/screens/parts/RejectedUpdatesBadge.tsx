@@ -1,23 +1,28 @@
+import { signal } from '@preact/signals';
+import { useNavigation, useRoom } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
-import { useScreen } from '../screen.js';
+
+/** The number of rejected updates to the room's settings that the user has already seen. */
+export const seenRejectionCount = signal(0);
 
 /**
  * A badge that counts the rejected updates to the room's shared settings and opens their list. It is hidden
  * if there are none.
  */
 export function RejectedUpdatesBadge() {
-  const screen = useScreen();
+  const navigation = useNavigation();
   const text = strings.value.control;
   const count = useRejectedRoomUpdates().reduce((sum, entry) => sum + entry.count, 0);
   if (count === 0) return null;
-  const hasUnseen = count > screen.refusedSeen.value;
+  const hasUnseen = count > seenRejectionCount.value;
   return (
     <button
       type="button"
       class={`chip refused ${hasUnseen ? 'has-updates' : ''}`}
       title={text.refusedText}
       onClick={() => {
-        screen.overlay.value = 'refused';
+        navigation.overlay.value = 'refused';
       }}
     >
       {text.refused(count)}
@@ -27,5 +32,6 @@ export function RejectedUpdatesBadge() {
 
 /** Returns the rejected updates to the room's shared settings, oldest first. */
 export function useRejectedRoomUpdates() {
-  return useScreen().app.room.value?.rejectedUpdates ?? [];
+  const room = useRoom();
+  return getRoomInfo(room)?.rejectedUpdates ?? [];
 }

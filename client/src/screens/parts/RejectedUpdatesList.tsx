@@ -1,25 +1,25 @@
 import { useEffect } from 'preact/hooks';
+import { useRoster } from '../../stores/index.js';
 import { formatTimeOfDay, markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { useScreen } from '../screen.js';
-import { useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
+import { seenRejectionCount, useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
 
 /** Lists the rejected updates to the room's shared settings, newest first. */
 export function RejectedUpdatesList() {
-  const screen = useScreen();
+  const roster = useRoster();
   const text = runStrings.value.overlay;
   const entries = useRejectedRoomUpdates();
   const count = entries.reduce((sum, entry) => sum + entry.count, 0);
   useEffect(() => {
-    screen.refusedSeen.value = count;
-  }, [screen, count]);
+    seenRejectionCount.value = count;
+  }, [roster, count]);
   return (
     <>
       <h2>{text.refusedTitle}</h2>
       <p class="muted">{runStrings.value.control.refusedText}</p>
       <ul class="refused-list">
         {[...entries].reverse().map((entry) => {
-          const sentence = text.refusedKinds[entry.kind]?.(markUpNodeName(screen.nameOf(entry.from)));
+          const sentence = text.refusedKinds[entry.kind]?.(markUpNodeName(roster.nameOf(entry.from)));
           return (
             <li key={`${entry.kind} ${entry.from} ${entry.message}`} title={entry.message}>
               <span class="mono muted">{formatTimeOfDay(entry.atMs)}</span>

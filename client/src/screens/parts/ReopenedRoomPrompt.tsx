@@ -1,25 +1,28 @@
+import { requireConnection } from '../../stores/connection.js';
+import { useCommands, useConnection } from '../../stores/index.js';
 import { formatDateTime, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useScreen } from '../screen.js';
 
 /**
  * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
  * was last used.
  */
 export function ReopenedRoomPrompt() {
-  const screen = useScreen();
+  const connection = useConnection();
+  const commands = useCommands();
   const text = strings.value.control;
-  const { app } = screen;
-  const savedAtMs = app.reopened.value;
+  const savedAtMs = connection?.reopened.value ?? null;
   if (savedAtMs === null) return null;
   return (
     <section class="prompt" role="status">
       <p>{text.reopened(formatDateTime(savedAtMs))}</p>
       <div class="buttons">
-        <Button kind="main" onClick={() => app.continueRoom()}>
+        <Button kind="main" onClick={() => requireConnection(connection).continueRoom()}>
           {text.continueRoom}
         </Button>
-        <Button onClick={() => screen.act(() => app.openNew())}>{text.openNew}</Button>
+        <Button onClick={() => commands.act(() => requireConnection(connection).openNew())}>
+          {text.openNew}
+        </Button>
       </div>
     </section>
   );

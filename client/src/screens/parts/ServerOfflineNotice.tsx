@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks';
 import { isTabIsolated } from '../../api/link-path.js';
+import { useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { useSustainedCondition } from '../../ui/useSustained.js';
-import { useScreen } from '../screen.js';
 
 /**
  * How long the signaling server must be unreachable before the notice appears, in ms. This hides short
@@ -13,15 +14,19 @@ const graceMs = 4_000;
 
 /** Reports that the signaling server is unreachable. */
 export function ServerOfflineNotice() {
-  const screen = useScreen();
-  const room = screen.app.room.value;
+  const room = useRoom();
+  const connection = useConnection();
+  const navigation = useNavigation();
+  const info = getRoomInfo(room);
   const isOffline = useSustainedCondition(
-    room?.server !== 'online' && room?.signalingEnabled === true,
+    info?.server !== 'online' && info?.signalingEnabled === true,
     graceMs,
   );
   // An upgraded server that rejects this page is not offline, and has a notice of its own.
-  const isRejected = screen.app.notice.value === 'server-upgraded';
-  return isOffline && !isRejected && !screen.isProjector ? <Banner isIsolated={isTabIsolated(room)} /> : null;
+  const isRejected = connection?.notice.value === 'server-upgraded';
+  return isOffline && !isRejected && !navigation.isProjector ? (
+    <Banner isIsolated={isTabIsolated(info)} />
+  ) : null;
 }
 
 function Banner({ isIsolated }: { readonly isIsolated: boolean }) {

@@ -1,5 +1,17 @@
+import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import { isPollFullScreen } from '../../features/polls/poll-state.js';
 import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import {
+  useCluster,
+  useCommands,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useRoster,
+} from '../../stores/index.js';
+import type { NavigationStore, ViewName } from '../../stores/navigation.js';
+import { canManageRoom, getGroups, getRoomInfo } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
@@ -8,7 +20,6 @@ import { Tabs } from '../../ui/Tabs.js';
 import { languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
 import { setTheme, theme } from '../../ui/theme.js';
 import { useTransientText } from '../../ui/useTransientText.js';
-import { type Screen, useScreen, type ViewName } from '../screen.js';
 import { useInvite } from './invite.js';
 import { protocolName } from './protocol-names.js';
 import { RejectedUpdatesBadge } from './RejectedUpdatesBadge.js';
@@ -19,30 +30,32 @@ import { SpeedSlider } from './SpeedSlider.js';
  * button.
  */
 export function TopBar() {
-  const screen = useScreen();
+  const room = useRoom();
+  const connection = useConnection();
+  const navigation = useNavigation();
   const text = strings.value;
-  const room = screen.app.room.value;
+  const info = getRoomInfo(room);
   return (
     <header class="bar">
       <span class="brand">Quorate</span>
-      {room !== null && screen.app.playground === null && (
+      {info !== null && connection !== null && (
         <button
           type="button"
           class="chip mono"
           title={text.bar.code}
           onClick={() => {
-            screen.overlay.value = 'code';
+            navigation.overlay.value = 'code';
           }}
         >
-          {room.code}
+          {info.code}
         </button>
       )}
       <RunChip />
       <RejectedUpdatesBadge />
-      {!screen.isPollFullScreen && <ViewTabs />}
+      {!isPollFullScreen({ room, navigation }) && <ViewTabs />}
       <span class="space" />
-      {room !== null && <RunControls />}
-      {screen.canManageRoom && screen.app.playground === null && <ProjectorButton />}
+      {info !== null && <RunControls />}
+      {canManageRoom(room) && connection !== null && <ProjectorButton />}
       <Menu title="⋯" label={text.bar.more}>
         <PreferenceButtons />
       </Menu>
@@ -69,17 +82,20 @@ function ProjectorButton() {
 }
 
 function RunChip() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const navigation = useNavigation();
   const text = strings.value;
-  const status = screen.app.status.value;
-  const { groups } = screen;
-  if (!screen.isRunActive || status.protocol === null) return null;
+  const status = cluster.status.value;
+  const groups = getGroups(room);
+  if (!isRunActive(cluster) || status.protocol === null) return null;
   const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
-  const watching = getEligibleVoterTabs(screen.tabs).filter((tab) => !voters.includes(tab.id)).length;
-  const isAll = groups.length > 0 && showsAllGroups(screen);
+  const watching = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const isAll = groups.length > 0 && showsAllGroups(navigation);
   const shown = groups.find((group) => group.shown);
   // Under a broadcast protocol, every tab is a node and none votes.
-  const isBroadcast = screen.kind === 'broadcast';
+  const isBroadcast = getProtocolKind(cluster) === 'broadcast';
   const size = isBroadcast
     ? text.bar.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
     : text.bar.voters(status.voters.length);
@@ -106,44 +122,47 @@ function RunChip() {
  * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
  * own cluster.
  */
-function showsAllGroups(screen: Screen): boolean {
-  const view = screen.view.value;
-  return view === 'lobby' || (view === 'cluster' && screen.isOverview.value);
+function showsAllGroups(navigation: NavigationStore): boolean {
+  const view = navigation.view.value;
+  return view === 'lobby' || (view === 'cluster' && navigation.isOverview.value);
 }
 
 function ViewTabs() {
-  const screen = useScreen();
+  const navigation = useNavigation();
   const text = strings.value.views;
   const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
   return (
     <Tabs
       label={text.label}
       of={views.map((view) => [view, text[view]])}
-      shown={screen.view.value}
-      show={(view) => screen.show(view)}
+      shown={navigation.view.value}
+      show={(view) => navigation.show(view)}
       arePages
     />
   );
 }
 
 function RunControls() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const text = strings.value.bar;
-  const status = screen.app.status.value;
-  const { quorate } = screen.app;
-  const hostOnly = screen.hostOnlyReason();
-  const closed = findVotersWithClosedTabs(status, screen.tabs).map((tab) => tab.name);
+  const status = cluster.status.value;
+  const hostOnly = commands.hostOnlyReason();
+  const closed = findVotersWithClosedTabs(status, roster.tabs).map((tab) => tab.name);
   const openAgain = closed.length === 0 ? null : text.offlineHint(closed.join(', '));
   // These controls apply to one run, so hide them while all groups are shown.
-  if (!screen.isRunActive || (screen.groups.length > 0 && showsAllGroups(screen))) return null;
+  if (!isRunActive(cluster) || (getGroups(room).length > 0 && showsAllGroups(navigation))) return null;
   return (
-    <div class={`controls ${screen.canControlCluster ? '' : 'wide-only'}`}>
+    <div class={`controls ${canControl(cluster) ? '' : 'wide-only'}`}>
       <SpeedSlider
         pace={status.pace}
         disabledReason={hostOnly}
-        set={(pace) => screen.act(() => quorate.pace.set(pace, screen.run))}
+        set={(pace) => commands.act(() => requireControl(cluster).pace.set(pace, getRunId(cluster)))}
       />
-      <Button disabledReason={hostOnly} onClick={() => screen.togglePause()}>
+      <Button disabledReason={hostOnly} onClick={() => commands.togglePause()}>
         {status.paused ? <PlayIcon /> : <PauseIcon />} {status.paused ? text.resume : text.pause}{' '}
         <kbd>{text.space}</kbd>
       </Button>
@@ -153,8 +172,8 @@ function RunControls() {
         disabledReason={hostOnly}
         title={openAgain === null ? text.clearFaultsTitle : `${text.clearFaultsTitle}. ${openAgain}`}
         onClick={() => {
-          screen.setScenario(null);
-          screen.act(() => quorate.clearFaults(screen.run));
+          commands.setScenario(null);
+          commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)));
         }}
       >
         {text.clearFaults}
@@ -185,7 +204,7 @@ export function LanguageAndThemeButtons() {
 
 /** The buttons for the language, the theme and the keyboard shortcuts. */
 export function PreferenceButtons() {
-  const screen = useScreen();
+  const navigation = useNavigation();
   const text = strings.value;
   return (
     <div class="preferences">
@@ -196,7 +215,7 @@ export function PreferenceButtons() {
         aria-label={text.bar.keys}
         title={text.bar.keys}
         onClick={() => {
-          screen.overlay.value = 'keys';
+          navigation.overlay.value = 'keys';
         }}
       >
         <kbd>?</kbd>

@@ -1,5 +1,6 @@
 import { isLoopback } from '../../features/network-check/index.js';
-import { useScreen } from '../screen.js';
+import { useConnection, useRoom } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 
 /**
  * Returns the details for inviting others to the room: the preferred address, the room code and the link for
@@ -14,10 +15,10 @@ export function useInvite(): {
   readonly link: string;
   readonly isLocal: boolean;
 } {
-  const { app } = useScreen();
-  const base = app.addresses.value[0] ?? new URL('.', location.href);
-  const code = app.room.value?.code ?? '';
-  const hostKey = app.room.value?.hostKey ?? null;
+  const room = useRoom();
+  const base = useConnection()?.addresses.value[0] ?? new URL('.', location.href);
+  const code = getRoomInfo(room)?.code ?? '';
+  const hostKey = getRoomInfo(room)?.hostKey ?? null;
   const url = new URL(base);
   const query = new URLSearchParams({ room: code, ...(hostKey === null ? {} : { key: hostKey }) });
   return {

@@ -1,16 +1,19 @@
 import { isTabRunning } from '../../model/membership/waiting.js';
 import { findPartitions, type NetworkPartition } from '../../model/narration/index.js';
+import type { Stores } from '../../stores/index.js';
 import { getQuorumConfig } from '../quorum.js';
-import type { Screen } from '../screen.js';
 
 /** Returns the side of a network partition that this tab is on, or undefined if it is on none. */
-export function findOwnPartition(screen: Screen): NetworkPartition | undefined {
-  const { voters } = screen.app.status.value;
-  const isUp = (id: string): boolean => screen.tabs.some((tab) => tab.id === id && isTabRunning(tab));
-  const faults = screen.faults.value.map(({ fault }) => fault);
-  const topology = { nodes: voters, clients: screen.clients, isUp, faults };
-  const self = screen.self?.id ?? '';
-  return findPartitions(topology, getQuorumConfig(screen)).find(
+export function findOwnPartition(
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
+): NetworkPartition | undefined {
+  const { cluster, viewStore, roster } = stores;
+  const { voters } = cluster.status.value;
+  const isUp = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabRunning(tab));
+  const faults = viewStore.faults.value.map(({ fault }) => fault);
+  const topology = { nodes: voters, clients: roster.clients, isUp, faults };
+  const self = roster.self?.id ?? '';
+  return findPartitions(topology, getQuorumConfig(stores)).find(
     ({ clients, nodes }) => clients.includes(self) || nodes.includes(self),
   );
 }

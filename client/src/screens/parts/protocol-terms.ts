@@ -1,6 +1,7 @@
+import { useCluster } from '../../stores/index.js';
 import { type ProtocolText, runStrings } from '../../strings/index.js';
 import type { ProtocolDisplayProfile } from '../protocol-profiles.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 
 /** Returns the UI strings that are specific to a protocol, in the current language. */
 export function getProtocolTerms(profile: ProtocolDisplayProfile): ProtocolText {
@@ -30,5 +31,6 @@ export function getProtocolStrings({ terminology }: ProtocolDisplayProfile): typ
 
 /** Returns the protocol-specific UI strings for the displayed run. */
 export function useProtocolTerms(): ProtocolText {
-  return getProtocolTerms(useScreen().profile);
+  const cluster = useCluster();
+  return getProtocolTerms(getRunProfile(cluster));
 }

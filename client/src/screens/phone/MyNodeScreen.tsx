@@ -1,6 +1,9 @@
 import type { Observation } from '@quorate/shared/core';
+import { getProtocolKind, isRunActive, toleratesByzantine } from '../../cluster/cluster.js';
 import { SecretRoleButton } from '../../features/byzantine/SecretRoleButton.js';
 import { GroupRing } from '../../features/groups/GroupRing.js';
+import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/useTransientText.js';
@@ -17,18 +20,21 @@ import { NodeFaultControls } from '../parts/NodeFaultControls.js';
 import { OwnPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
 import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { OwnCommands } from './OwnCommands.js';
 import { RoleCard } from './RoleCard.js';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
 export function MyNodeScreen() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const ownGroup = getOwnGroup(room);
   const members = useClusterMembers();
-  const { self } = screen;
+  const { self } = roster;
   if (self === undefined) return null;
   // Ignore the state left over from a run that has stopped.
-  const takesPart = screen.isRunActive && screen.app.status.value.isMember;
+  const takesPart = isRunActive(cluster) && cluster.status.value.isMember;
   const isCrashed = self.nodeState === 'crashed';
   const member = takesPart ? members.find((each) => each.id === self.id) : undefined;
   return (
@@ -36,9 +42,7 @@ export function MyNodeScreen() {
       <div class="my-node-header">
         <h1>
           {self.name}
-          {screen.ownGroup !== undefined && (
-            <small> {runStrings.value.groups.name(screen.ownGroup.number)}</small>
-          )}
+          {ownGroup !== undefined && <small> {runStrings.value.groups.name(ownGroup.number)}</small>}
         </h1>
         {member !== undefined && <WhereAmI />}
       </div>
@@ -49,7 +53,7 @@ export function MyNodeScreen() {
       {takesPart && member === undefined && <Voters />}
       {takesPart && <MessageSection />}
       {takesPart && <KeepScreenOnHint />}
-      {member !== undefined && screen.toleratesByzantine && <SecretRoleButton />}
+      {member !== undefined && toleratesByzantine(cluster) && <SecretRoleButton />}
       {member !== undefined && <OwnNode member={member} />}
       <CoordinationPanel />
       {member !== undefined && !isCrashed && <OwnFaults member={member} />}
@@ -71,14 +75,20 @@ function OwnFaults(props: { readonly member: ClusterMember }) {
  * the phone does not have to download traces.
  */
 function Voters() {
-  const screen = useScreen();
-  const { run, protocol, voters, nodes } = screen.app.status.value;
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const { run, protocol, voters, nodes } = cluster.status.value;
   if (run === null || protocol === null) return null;
-  const faults = screen.faults.value;
+  const faults = viewStore.faults.value;
   return (
     <section class="voter-diagram" aria-label={runStrings.value.myNode.voters}>
       <GroupRing
-        members={getGroupMembers(screen, { run, protocol, voters, nodes, faults })}
+        members={getGroupMembers(
+          { cluster, viewStore, roster, navigation },
+          { run, protocol, voters, nodes, faults },
+        )}
         faults={faults}
       />
     </section>
@@ -87,15 +97,16 @@ function Voters() {
 
 /** Lets the student submit a message, and shows its outcome and the messages committed so far. */
 function MessageSection() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const room = useRoom();
   const text = runStrings.value;
   return (
-    <section class="message-section" aria-label={screen.presets.topic}>
-      <h2>{screen.presets.topic}</h2>
+    <section class="message-section" aria-label={getPresets(room).topic}>
+      <h2>{getPresets(room).topic}</h2>
       <PresetButtons />
       <MessageStatusPanel />
-      {screen.kind === 'log' && <CommittedMessageCounts />}
-      {screen.canTypeFreely && (
+      {getProtocolKind(cluster) === 'log' && <CommittedMessageCounts />}
+      {canTypeFreely(room) && (
         <details>
           <summary>{text.submit.typed}</summary>
           <ProtocolInput title={text.command.ask} />
@@ -107,13 +118,13 @@ function MessageSection() {
 
 /** Shows the state of the user's own node and the messages and timers that it is waiting for. */
 function OwnNode(props: { readonly member: ClusterMember }) {
-  const screen = useScreen();
+  const cluster = useCluster();
   const texts = useProtocolTerms().myNode;
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   return (
     <>
-      {screen.kind === 'broadcast' ? (
+      {getProtocolKind(cluster) === 'broadcast' ? (
         <DeliveriesPanel />
       ) : (
         <section class="panel" aria-label={texts.stateTitle}>
@@ -131,8 +142,9 @@ function OwnNode(props: { readonly member: ClusterMember }) {
 
 /** Shows this node's log, PBFT sequence numbers or Paxos ballots, depending on the protocol. */
 function OwnState(props: { readonly node: string; readonly observation: Observation }) {
+  const cluster = useCluster();
   const text = runStrings.value;
-  const { profile } = useScreen();
+  const profile = getRunProfile(cluster);
   const { slots, lastIndex } = props.observation;
   if (profile.stateKind === 'ballots') return <OwnPaxosState observation={props.observation} />;
   if (slots !== undefined)
@@ -159,13 +171,13 @@ function OwnInbox(props: { readonly member: ClusterMember }) {
 }
 
 function WhereAmI() {
-  const screen = useScreen();
+  const room = useRoom();
   const text = runStrings.value.myNode;
   const [feedback, setFeedback] = useTransientText();
   return (
     <Button
       onClick={() => {
-        screen.app.flash();
+        requireRoom(room).flash();
         setFeedback(text.whereDone);
       }}
     >

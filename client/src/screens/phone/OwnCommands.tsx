@@ -1,8 +1,9 @@
 import type { Observation } from '@quorate/shared/core';
+import { useCluster } from '../../stores/index.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
+import { getRunProfile } from '../protocol-profiles.js';
 import { UserText } from '../redaction/UserText.js';
-import { useScreen } from '../screen.js';
 
 /**
  * A simplified log of the user's own node: its latest committed commands and the number of uncommitted
@@ -15,8 +16,9 @@ export function OwnCommands({
   readonly node: string;
   readonly observation: Observation;
 }) {
-  const { decided = [] } = useScreen().app.status.value.nodes[node] ?? {};
-  const { narration } = getProtocolStrings(useScreen().profile);
+  const cluster = useCluster();
+  const { decided = [] } = cluster.status.value.nodes[node] ?? {};
+  const { narration } = getProtocolStrings(getRunProfile(cluster));
   const open = observation.lastIndex - observation.commitIndex;
   if (decided.length === 0 && open <= 0) return <p class="empty">{narration.noCommands}</p>;
   return (

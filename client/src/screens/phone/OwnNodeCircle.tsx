@@ -1,17 +1,18 @@
 import { layOutRing } from '../../model/layout/geometry.js';
+import { useCluster } from '../../stores/index.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { reducedMotion } from '../../ui/motion.js';
 import { getCurrentPalette } from '../../ui/theme.js';
 import { RingDiagram } from '../cluster/RingDiagram.js';
 import { paintRingAnimations } from '../draw/message-markers.js';
 import type { ClusterMember } from '../members.js';
-import { useScreen } from '../screen.js';
+import { getRunProfile } from '../protocol-profiles.js';
 
 const size = { width: 124, height: 140 };
 
 /** Draws the user's own node as it appears in the cluster view. */
 export function OwnNodeCircle(props: { readonly member: ClusterMember }) {
-  const screen = useScreen();
+  const cluster = useCluster();
   const { member } = props;
   const place = { x: size.width / 2, y: 82 };
   const ring = {
@@ -30,7 +31,7 @@ export function OwnNodeCircle(props: { readonly member: ClusterMember }) {
             ring,
             places: new Map([[member.id, place]]),
             colours: getCurrentPalette(),
-            profile: screen.profile,
+            profile: getRunProfile(cluster),
             isReducedMotion: reducedMotion.value,
             lostText: () => '',
             fontPx: 14,

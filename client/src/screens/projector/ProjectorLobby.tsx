@@ -1,15 +1,17 @@
+import { useRoom, useRoster } from '../../stores/index.js';
+import { getGroups } from '../../stores/room.js';
+import { tabName } from '../../stores/roster.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { QrCode } from '../../ui/QrCode.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
-import { tabName } from '../parts/tab-text.js';
-import { useScreen } from '../screen.js';
 
 /** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
 export function ProjectorLobby() {
-  const screen = useScreen();
+  const room = useRoom();
+  const roster = useRoster();
   const text = strings.value;
   const invite = useInvite();
-  const here = screen.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
+  const here = roster.tabs.filter(({ presence, watching }) => presence === 'here' && !watching);
   return (
     <main class="projector-lobby">
       <section>
@@ -26,7 +28,7 @@ export function ProjectorLobby() {
         <h2>{runStrings.value.narration.joinedCount(here.length)}</h2>
         <ul>
           {here.map((tab) => {
-            const group = screen.groups.find(({ voters }) => voters.includes(tab.id));
+            const group = getGroups(room).find(({ voters }) => voters.includes(tab.id));
             return (
               <li key={tab.id}>
                 {tabName(tab)} {group !== undefined && <small>{text.groups.name(group.number)}</small>}

@@ -1,15 +1,18 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { convertTimelinePositionToTime } from '../../model/narration/index.js';
-import { type Screen, useScreen } from '../screen.js';
+import { type Stores, useRoom, useRoster, useViewStore } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 
 /**
  * While this page is a projector view, makes it show the same earlier time or replay that the host is
  * viewing. Renders nothing.
  */
 export function ProjectorReplaySync() {
-  const screen = useScreen();
-  useEffect(() => mirrorHostReplays(screen), [screen]);
+  const room = useRoom();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  useEffect(() => mirrorHostReplays({ room, viewStore, roster }), [viewStore]);
   return null;
 }
 
@@ -17,12 +20,16 @@ export function ProjectorReplaySync() {
  * Makes this projector view show the earlier time that the host or a co-host is viewing in another tab.
  * Returns a function that stops following.
  */
-export function mirrorHostReplays(screen: Screen): () => void {
-  const { store, app, self } = screen;
+export function mirrorHostReplays({
+  room,
+  viewStore,
+  roster,
+}: Stores<'room' | 'viewStore' | 'roster'>): () => void {
+  const { self } = roster;
   const replayed = computed(() => {
-    const request = app.room.value?.projectorReplay ?? null;
+    const request = getRoomInfo(room)?.projectorReplay ?? null;
     if (request === null || request.by === self?.id) return null;
-    const view = store.now.value;
+    const view = viewStore.now.value;
     // A newly opened projector view must first receive the timeline event that is to be shown.
     const last = view.run === request.run ? view.narration.events[Math.floor(request.to)] : undefined;
     return last === undefined ? null : { ...request, lastAtMs: last.atMs };
@@ -35,11 +42,11 @@ export function mirrorHostReplays(screen: Screen): () => void {
     shows = serial.value !== null;
     untracked(() => {
       const request = replayed.value;
-      if (request === null) return store.past.show(null);
-      const { events: timelineEvents } = store.timelineView.peek().narration;
+      if (request === null) return viewStore.past.show(null);
+      const { events: timelineEvents } = viewStore.timelineView.peek().narration;
       const time = (position: number): number =>
-        convertTimelinePositionToTime(timelineEvents, position, store.liveMs());
-      store.past.replay(time(request.from), time(request.to), request.durationMs);
+        convertTimelinePositionToTime(timelineEvents, position, viewStore.liveMs());
+      viewStore.past.replay(time(request.from), time(request.to), request.durationMs);
     });
   });
 }

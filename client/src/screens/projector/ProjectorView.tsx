@@ -1,4 +1,5 @@
 import { GroupOverview } from '../../features/groups/GroupOverview.js';
+import { useCluster, useNavigation } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
 import { HeadlineBar } from '../cluster/HeadlineBar.js';
@@ -8,7 +9,6 @@ import { ProtocolResults } from '../cluster/ResultsPane.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { protocolName } from '../parts/protocol-names.js';
-import { useScreen } from '../screen.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
 
 /**
@@ -16,13 +16,14 @@ import { ProjectorLobby } from './ProjectorLobby.js';
  * controls.
  */
 export function ProjectorView() {
-  const screen = useScreen();
+  const cluster = useCluster();
+  const navigation = useNavigation();
   const invite = useInvite();
-  const { protocol } = screen.app.status.value;
-  if (screen.view.value === 'lobby') return <ProjectorLobby />;
+  const { protocol } = cluster.status.value;
+  if (navigation.view.value === 'lobby') return <ProjectorLobby />;
   return (
     <main class="projector">
-      {screen.isOverview.value ? (
+      {navigation.isOverview.value ? (
         <GroupOverview />
       ) : (
         <>

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
-import type { Screen } from '../screen.js';
+import type { Stores } from '../../stores/index.js';
 import { mirrorHostReplays } from './ProjectorReplaySync.js';
 
 test('the projector view still replays the event that the host selected after an earlier event arrives late', () => {
@@ -15,7 +15,7 @@ test('the projector view still replays the event that the host selected after an
     projectorReplay: { run: 'r', from: 1, to: 1, durationMs: 0, serial: 1, by: 'host' },
   });
   const store = { now, timelineView: now, past, liveMs: () => 20_000 };
-  const stop = mirrorHostReplays({ app: { room }, store } as unknown as Screen);
+  const stop = mirrorHostReplays({ room: { info: room }, viewStore: store, roster: {} } as unknown as Stores);
   now.value = viewOf(1_000, 5_000, 9_000);
   now.value = viewOf(1_000, 5_000, 9_000, 12_000);
   stop();

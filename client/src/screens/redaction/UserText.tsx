@@ -1,7 +1,8 @@
+import { useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { createRedactor } from '../../ui/redaction/redactor.js';
-import { useScreen } from '../screen.js';
 
 type Props = {
   readonly text: string;
@@ -16,18 +17,20 @@ type Props = {
  * again to restore it.
  */
 export function UserText({ text, short = text, isRepeat = false }: Props) {
-  const screen = useScreen();
+  const room = useRoom();
+  const connection = useConnection();
+  const commands = useCommands();
+  const navigation = useNavigation();
   const redacted = redact(text);
   const isHidden = redacted !== text;
   const shown = isHidden ? redacted : short;
   // The playground's only user wrote all the text, so there is nothing to moderate.
-  if (!screen.canManageRoom || screen.isProjector || screen.app.playground !== null) return <>{shown}</>;
+  if (!canManageRoom(room) || navigation.isProjector || connection === null) return <>{shown}</>;
   const { hide, show } = runStrings.value.submit;
-  const { quorate, room } = screen.app;
   const press = async (): Promise<void> => {
-    if (!isHidden) return quorate.hideWord(text);
-    for (const word of room.peek()?.hiddenWords ?? [])
-      if (createRedactor([word])(text) !== text) await quorate.showWord(word);
+    if (!isHidden) return requireRoom(room).api.hideWord(text);
+    for (const word of getRoomInfo(room)?.hiddenWords ?? [])
+      if (createRedactor([word])(text) !== text) await requireRoom(room).api.showWord(word);
   };
   return (
     <button
@@ -35,7 +38,7 @@ export function UserText({ text, short = text, isRepeat = false }: Props) {
       class="user-text clip"
       title={`${redacted} · ${isHidden ? show : hide}`}
       tabIndex={isRepeat ? -1 : 0}
-      onClick={() => screen.act(press)}
+      onClick={() => commands.act(press)}
       // Keyboard focus can scroll a clipped item into view, so scroll back when the focus leaves.
       onBlur={({ currentTarget }) => currentTarget.closest('ol, ul')?.scrollTo(0, 0)}
     >

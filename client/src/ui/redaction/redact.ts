@@ -1,22 +1,21 @@
-import { computed, type ReadonlySignal, signal } from '@preact/signals';
-import type { RoomInfo } from '../../api/types.js';
+import { computed, signal } from '@preact/signals';
 import { markUpNodeName, markUpUserText } from '../../strings/index.js';
 import { createRedactor, type Redactor } from './redactor.js';
 
 const asIs: Redactor = (text) => text;
-const room = signal<ReadonlySignal<RoomInfo | null> | null>(null);
+const source = signal<() => readonly string[] | undefined>(() => undefined);
 /**
  * The words that the room's host has hidden from all screens. The same array is returned until the room's
  * settings change, which avoids needless rendering.
  */
-const hidden = computed(() => room.value?.value?.hiddenWords);
+const hidden = computed(() => source.value());
 const redactor = computed(() =>
   hidden.value === undefined || hidden.value.length === 0 ? asIs : createRedactor(hidden.value),
 );
 
-/** Makes every screen redact the words that are hidden in the given room. */
-export function enableRedaction(of: ReadonlySignal<RoomInfo | null>): void {
-  room.value = of;
+/** Makes every screen redact the words that `getWords` returns. It is called again when its signals change. */
+export function enableRedaction(getWords: () => readonly string[] | undefined): void {
+  source.value = getWords;
 }
 
 /**

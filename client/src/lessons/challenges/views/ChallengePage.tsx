@@ -1,16 +1,17 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { useEffect, useRef } from 'preact/hooks';
+import { playgroundNavigation } from '../../../features/playground/playground-url.js';
 import { localToClusterTime } from '../../../model/view-state/clock.js';
-import type { ChallengeControls, ChallengeState } from '../../../screens/app.js';
 import { ClusterPanel } from '../../../screens/cluster/ClusterPanel.js';
 import { LeasesPanel } from '../../../screens/cluster/LeasesPanel.js';
 import { ProtocolResults } from '../../../screens/cluster/ResultsPane.js';
 import { PreferenceButtons } from '../../../screens/parts/TopBar.js';
-import { useScreen } from '../../../screens/screen.js';
+import { useCommands, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { Tabs } from '../../../ui/Tabs.js';
+import { type ChallengeControls, type ChallengeState, useChallenge } from '../session/context.js';
 import { ChallengeHint } from './ChallengeHint.js';
 import { DeliveredCommands } from './DeliveredCommands.js';
 import { StudentNameForm } from './StudentNameForm.js';
@@ -28,25 +29,28 @@ const leaseChartSpanMs = 4_800;
  * to four moves.
  */
 export function ChallengePage() {
-  const { playground } = useScreen().app;
-  if (playground === null || playground.challenge === null) return null;
-  const challenge = playground.challenge.value;
-  return challenge === null ? null : <ChallengeLayout playground={playground} challenge={challenge} />;
+  const controls = useChallenge();
+  const challenge = controls?.state.value ?? null;
+  return controls === null || challenge === null ? null : (
+    <ChallengeLayout controls={controls} challenge={challenge} />
+  );
 }
 
-type Props = { readonly playground: ChallengeControls; readonly challenge: ChallengeState };
+type Props = { readonly controls: ChallengeControls; readonly challenge: ChallengeState };
 
-function ChallengeLayout({ playground, challenge }: Props) {
-  const screen = useScreen();
+function ChallengeLayout({ controls, challenge }: Props) {
+  const roster = useRoster();
+  const commands = useCommands();
+  const timeline = useTimeline();
   const text = runStrings.value.challenges;
   const texts = text.all[challenge.name];
-  const actors = challenge.actors.map((id) => markUpNodeName(screen.nameOf(id)));
+  const actors = challenge.actors.map((id) => markUpNodeName(roster.nameOf(id)));
   useEffect(() => {
-    if (challenge.isPlaying) screen.goToNow();
+    if (challenge.isPlaying) timeline.goToNow();
   }, [challenge.isPlaying]);
   if (texts === undefined) return null;
   const disabledReason = challenge.isPlaying ? text.watch : null;
-  const answers = playground.answers?.value ?? null;
+  const answers = controls.answers?.value ?? null;
   return (
     <>
       <header class="bar">
@@ -55,7 +59,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
           label={text.title}
           of={challenge.all.map((name, i) => [name, String(i + 1)])}
           shown={answers === null ? challenge.name : ''}
-          show={(name) => screen.act(() => playground.open(name))}
+          show={(name) => commands.act(() => controls.open(name))}
           arePages
         />
         <span class="space" />
@@ -71,11 +75,14 @@ function ChallengeLayout({ playground, challenge }: Props) {
         )}
         <Button
           title={runStrings.value.quiz.buttonTitle}
-          onClick={() => screen.act(() => playground.openQuiz())}
+          onClick={() => commands.act(() => playgroundNavigation.openQuiz())}
         >
           {runStrings.value.quiz.title}
         </Button>
-        <Button title={text.playgroundTitle} onClick={() => screen.act(() => playground.openPlayground())}>
+        <Button
+          title={text.playgroundTitle}
+          onClick={() => commands.act(() => playgroundNavigation.openPlayground())}
+        >
           {text.playground}
         </Button>
         <PreferenceButtons />
@@ -89,7 +96,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
             <p>
               <Sentence text={texts.now(actors)} />
             </p>
-            <StudentNameForm submissions={playground} />
+            <StudentNameForm submissions={controls} />
           </section>
           <ClusterPanel />
           <section class="panel challenge-moves" aria-label={text.moves}>
@@ -97,7 +104,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
               <Button
                 key={move}
                 disabledReason={disabledReason}
-                onClick={() => screen.act(() => playground.playMove(i))}
+                onClick={() => commands.act(() => controls.playMove(i))}
               >
                 <span>
                   <Sentence text={texts.moves[move]?.(actors) ?? move} />
@@ -105,7 +112,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
                 <kbd>{i + 1}</kbd>
               </Button>
             ))}
-            <Outcome {...{ playground, challenge, actors }} />
+            <Outcome {...{ controls, challenge, actors }} />
             <div class="challenge-results">{challenge.shows !== 'deliveries' && <ProtocolResults />}</div>
             <ol class="challenge-done" aria-label={text.done}>
               {challenge.done.map((move, i) => (
@@ -117,13 +124,13 @@ function ChallengeLayout({ playground, challenge }: Props) {
             <div class="buttons">
               <Button
                 disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
-                onClick={() => screen.act(() => playground.undo())}
+                onClick={() => commands.act(() => controls.undo())}
               >
                 {text.undo} <kbd>Z</kbd>
               </Button>
               <Button
                 disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
-                onClick={() => screen.act(() => playground.restart())}
+                onClick={() => commands.act(() => controls.restart())}
               >
                 {text.again}
               </Button>
@@ -135,7 +142,7 @@ function ChallengeLayout({ playground, challenge }: Props) {
       ) : (
         <SubmissionsTable
           table={answers}
-          onPaste={(pasted) => screen.act(() => playground.readAnswers(pasted))}
+          onPaste={(pasted) => commands.act(() => controls.readAnswers(pasted))}
         />
       )}
     </>
@@ -143,12 +150,13 @@ function ChallengeLayout({ playground, challenge }: Props) {
 }
 
 /** Shows whether the challenge is solved or failed, and why. */
-function Outcome({ playground, challenge, actors }: Props & { readonly actors: readonly string[] }) {
-  const screen = useScreen();
+function Outcome({ controls, challenge, actors }: Props & { readonly actors: readonly string[] }) {
+  const roster = useRoster();
+  const commands = useCommands();
   const text = runStrings.value.challenges;
   const texts = text.all[challenge.name];
   const { state, reason, decisiveEvent } = challenge.verdict;
-  const others = decisiveEvent?.nodes.map((id) => markUpNodeName(screen.nameOf(id))) ?? [];
+  const others = decisiveEvent?.nodes.map((id) => markUpNodeName(roster.nameOf(id))) ?? [];
   const why = reason === null ? '' : (texts?.reasons[reason]?.(actors, others) ?? '');
   const next = challenge.all[challenge.all.indexOf(challenge.name) + 1];
   const failures = challenge.attempts - (state === 'lost' ? 0 : 1);
@@ -170,11 +178,11 @@ function Outcome({ playground, challenge, actors }: Props & { readonly actors: r
           </p>
           {decisiveEvent !== undefined && <ReplayDecisiveEventButton event={decisiveEvent.event} />}
           {state === 'solved' && next !== undefined && (
-            <Button kind="main" onClick={() => screen.act(() => playground.open(next))}>
+            <Button kind="main" onClick={() => commands.act(() => controls.open(next))}>
               {text.next}
             </Button>
           )}
-          {state === 'solved' && <SubmitSolution submissions={playground} />}
+          {state === 'solved' && <SubmitSolution submissions={controls} />}
         </>
       )}
       {state !== 'solved' && (
@@ -196,10 +204,11 @@ const replayDurationMs = 5_000;
  * the live view instead.
  */
 function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
-  const screen = useScreen();
-  const { past, panels } = screen.store;
+  const viewStore = useViewStore();
+  const timeline = useTimeline();
+  const { past, panels } = viewStore;
   if (past.shown.value !== null)
-    return <Button onClick={() => screen.goToNow()}>{runStrings.value.safety.toNow}</Button>;
+    return <Button onClick={() => timeline.goToNow()}>{runStrings.value.safety.toNow}</Button>;
   const goThere = (): void => {
     const numberOf = ({ node, incarnation, seq }: TraceEvent): string => `${node} ${incarnation} ${seq}`;
     const received = past.receivedEvents.find(
@@ -207,7 +216,7 @@ function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
     );
     if (received === undefined) return;
     const toMs = localToClusterTime(panels.peek().clock, received.localMs + stateReportDelayMs);
-    screen.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
+    timeline.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
   };
   return <Button onClick={goThere}>{runStrings.value.challenges.showTurn}</Button>;
 }

@@ -1,6 +1,6 @@
 import { NodeRowHeader } from '../../../screens/cluster/NodeRowHeader.js';
 import { useClusterMembers } from '../../../screens/members.js';
-import { useScreen } from '../../../screens/screen.js';
+import { useViewStore } from '../../../stores/index.js';
 import { runStrings } from '../../../strings/index.js';
 
 /** The number of columns that fit on a phone. */
@@ -11,7 +11,8 @@ const maxColumns = 4;
  * correct nodes disagree.
  */
 export function DeliveredCommands() {
-  const { deliveries } = useScreen().store.panels.value;
+  const viewStore = useViewStore();
+  const { deliveries } = viewStore.panels.value;
   const text = runStrings.value.challenges;
   const rows = useClusterMembers().map((member) => ({
     member,

@@ -1,16 +1,16 @@
 import { useState } from 'preact/hooks';
-import type { ChallengeSubmissions } from '../../../screens/app.js';
-import { useScreen } from '../../../screens/screen.js';
+import { useCommands } from '../../../stores/index.js';
 import { markUpNodeName, runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import type { ChallengeSubmissions } from '../session/context.js';
 
 /**
  * Shows or asks for the student's name. Each name gets a slightly different version of a challenge, so that
  * students cannot share solutions.
  */
 export function StudentNameForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
-  const screen = useScreen();
+  const commands = useCommands();
   const text = runStrings.value.challenges;
   const [name, setName] = useState('');
   if (submissions.name !== '')
@@ -19,13 +19,13 @@ export function StudentNameForm({ submissions }: { readonly submissions: Challen
         <span>
           <Sentence text={text.clusterOf(markUpNodeName(submissions.name))} />
         </span>
-        <Button kind="quiet" onClick={() => screen.act(() => submissions.playAs(''))}>
+        <Button kind="quiet" onClick={() => commands.act(() => submissions.playAs(''))}>
           {text.otherName}
         </Button>
       </p>
     );
   const begin = (): void => {
-    if (name.trim() !== '') screen.act(() => submissions.playAs(name));
+    if (name.trim() !== '') commands.act(() => submissions.playAs(name));
   };
   // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (

@@ -1,5 +1,5 @@
-import type { GradedSubmissions, SubmissionRow } from '../../../screens/app.js';
 import { runStrings } from '../../../strings/index.js';
+import type { GradedSubmissions, SubmissionRow } from '../session/context.js';
 
 type Props = { readonly table: GradedSubmissions; readonly onPaste: (text: string) => void };
 

@@ -1,11 +1,11 @@
 import { useState } from 'preact/hooks';
-import type { ChallengeSubmissions } from '../../../screens/app.js';
-import { useScreen } from '../../../screens/screen.js';
+import { useCommands } from '../../../stores/index.js';
 import { runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { copyText } from '../../../ui/copy-text.js';
 import { useTransientText } from '../../../ui/useTransientText.js';
+import type { ChallengeSubmissions } from '../session/context.js';
 import { StudentNameForm } from './StudentNameForm.js';
 
 /**
@@ -30,7 +30,7 @@ export function SubmitSolution({ submissions }: { readonly submissions: Challeng
 }
 
 function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
-  const screen = useScreen();
+  const commands = useCommands();
   const text = runStrings.value.challenges;
   const [why, setWhy] = useState('');
   const [feedback, setFeedback] = useTransientText();
@@ -53,7 +53,7 @@ function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmi
           onInput={(event) => setWhy(event.currentTarget.value)}
         />
       </label>
-      <Button disabledReason={disabledReason} onClick={() => screen.act(copy)}>
+      <Button disabledReason={disabledReason} onClick={() => commands.act(copy)}>
         {feedback ?? text.copy}
       </Button>
       {disabledReason === null && (

@@ -1,0 +1,499 @@
+import { computed, effect, type Signal, signal } from '@preact/signals';
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import { withTimeout } from '../../browser/index.js';
+import { isNetworkCheckRoom } from '../../features/network-check/index.js';
+import {
+  createBrowserMeshDependencies,
+  createWebRtcMeshWithRelayFallback,
+  SignalingClient,
+  SignalingError,
+  transientErrorCodes,
+} from '../../net/index.js';
+import {
+  claimIdentity,
+  createIdentity,
+  createObserverIdentity,
+  forgetIdentity,
+  type IdentityClaim,
+  listStoredIdentities,
+  type NodeFailure,
+  NodeHandle,
+  type NodeListener,
+  type UnclaimedIdentity,
+} from '../../node/index.js';
+import { browserPageEnvironment } from '../../room/browser-page.js';
+import {
+  checkDisplayName,
+  createRoomDocument,
+  getHostFingerprint,
+  Quorate,
+  Room,
+  type RoomDocumentVersion,
+  signFirstDocumentVersion,
+} from '../../room/index.js';
+import { RoomSignals } from '../../room/room-signals.js';
+import {
+  createMeshIdentityProvider,
+  createNodeIdOwnershipProver,
+  createSigner,
+} from '../../room/signatures.js';
+import type { RoomConnection, RoomError, RoomNotice, StoredIdentity } from '../../stores/connection.js';
+import { strings } from '../../strings/index.js';
+import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
+import { describeBrowser } from './browser-name.js';
+import { reloadIfOutdated } from './outdated.js';
+import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
+import { ServerLocator } from './server/page-server.js';
+import { cacheWorkerScripts, hasWorkerDownloadFailed, startWorker } from './start-worker.js';
+import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
+
+/**
+ * This page's identity in its room. A spectator's page has only a temporary node id, which it needs to
+ * connect to other tabs.
+ */
+type LocalMember = {
+  readonly nodeId: NodeId;
+  /** The key pair that proves ownership of the node id. */
+  readonly identity: UnclaimedIdentity;
+  readonly code: string;
+  readonly name: string;
+  readonly claim: IdentityClaim | null;
+};
+
+/** The member name of a watch-only page, as the server and other tabs see it. */
+const watcherName = 'Watching';
+/** Time after which the page reports that start-up is slow. Start-up continues regardless. */
+const slowStartMs = 5_000;
+/** A save that takes longer than this is reported on the screen. */
+const slowSaveMs = 10_000;
+const serverRetryMs = 1_000;
+
+function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
+  const { nodeId, name } = claim.identity;
+  return { nodeId, identity: claim.identity, code, name, claim };
+}
+
+/** Creates the first version of a new room's shared settings, signed by its host. */
+function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
+  const document = createRoomDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
+  return new Promise((resolve, reject) =>
+    signFirstDocumentVersion(createSigner(identity), document, (version) => {
+      if (version === null)
+        reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
+      else resolve(version);
+    }),
+  );
+}
+
+function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
+  const { nodeId, room, keys, generation } = identity;
+  return new NodeHandle({
+    self: nodeId,
+    room,
+    keys,
+    fence: { generation },
+    isReturning: origin === 'returning',
+    listener,
+    createWorker: startWorker,
+    ...browserPageEnvironment,
+  });
+}
+
+/** Connects this tab to a real room, with WebRTC links and a node running in a Web Worker. */
+export class BrowserConnection implements RoomConnection {
+  readonly room = new RoomSignals(new Quorate());
+  readonly page: Signal<'home' | 'joining' | 'room' | 'error'> = signal('home');
+  readonly problem: Signal<RoomError | null> = signal(null);
+  /** What start-up is waiting for, if that is known. */
+  readonly #waitingFor: Signal<string | null> = signal(null);
+  readonly #isSlow = signal(false);
+  readonly progress = computed(
+    () => this.#waitingFor.value ?? (this.#isSlow.value ? strings.value.joining.slow : null),
+  );
+  readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
+  readonly #isPacketRefused = signal(false);
+  /** Whether the latest room state has not been saved, because the save failed or is slow. */
+  readonly #isUnsaved = signal(false);
+  /** Whether the stored room was unreadable and no new room state has been saved since. */
+  readonly #isRoomDiscarded = signal(false);
+  readonly #isChunkMissing = signal(false);
+  /** Whether the server has rejected this page's version of the signaling protocol. */
+  readonly #isIncompatible = signal(false);
+  readonly notice = computed<RoomNotice | null>(() => {
+    if (this.#isIncompatible.value) return 'server-upgraded';
+    if (this.room.info.value !== null && (this.#isChunkMissing.value || hasWorkerDownloadFailed.value))
+      return 'load-failed';
+    if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
+    if (this.#isUnsaved.value) return 'not-persisted';
+    if (this.#isRoomDiscarded.value) return 'room-discarded';
+    if (this.room.isMixed.value) return 'mixed-versions';
+    return this.#isPacketRefused.value ? 'packet-too-large' : null;
+  });
+  readonly invitedTo = invitation();
+  readonly reopened: Signal<number | null> = signal(null);
+  readonly #storage = new RoomStorage();
+  readonly #signaling = new SignalingClient();
+  readonly #server = new ServerLocator(this.#signaling);
+  readonly addresses = this.#server.pages;
+  /**
+   * Whether to check for a newer build before entering a room. The home page may have been open since before
+   * a server upgrade.
+   */
+  readonly #mayBeOutdated = parseRoute(window.location.search).page === 'home';
+  #claimed: IdentityClaim | null = null;
+  #room: Room | null = null;
+
+  constructor() {
+    window.addEventListener('vite:preloadError', ({ payload }) => {
+      // The system's fonts are a good enough fallback.
+      if (!payload.message.includes('/fonts-')) this.#isChunkMissing.value = true;
+    });
+    effect(() => {
+      // Another member has joined, so stop asking whether to continue the reopened room.
+      if (this.room.info.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
+        this.reopened.value = null;
+    });
+  }
+
+  async storedIdentities(): Promise<readonly StoredIdentity[]> {
+    return listStoredIdentities();
+  }
+
+  host(typed: string): Promise<void> {
+    return this.#enter(async () => {
+      const name = checkDisplayName(typed);
+      const fresh = await createIdentity();
+      this.#signaling.setProver(createNodeIdOwnershipProver(fresh));
+      const { code } = await this.#untilServerResponds(() => this.#signaling.open(name, fresh.nodeId));
+      const claim = await this.#claim(code, name, fresh);
+      const member = memberFromClaim(claim, code);
+      const version = await createFirstVersion(claim, code);
+      // Save immediately. If the host closed the tab before the next save, the room would be left without a
+      // host.
+      await this.#storage.save({ ...emptyStoredRoom, node: member.nodeId, version, byLink: true });
+      await this.#enterRoom(member, { ...emptyStoredRoom, version, byLink: true }, true);
+    });
+  }
+
+  join(code: string, name: string, key: string | null): Promise<void> {
+    return this.#enter(async () => {
+      const room = parseRoomCode(code);
+      const hostKey = validateHostKey(key);
+      const claim = await this.#claim(room, checkDisplayName(name));
+      const member = memberFromClaim(claim, room);
+      const stored = await this.#load(member, hostKey);
+      // A removed tab may have been readmitted. It joins as a newcomer, so that it needs other members to be
+      // present.
+      const isMember = stored.version?.document.removed.includes(member.nodeId) === false;
+      await this.#enterRoom(member, stored, await this.#joinServer(member, isMember), hostKey);
+    });
+  }
+
+  watch(code: string, key: string | null): Promise<void> {
+    return this.#enter(async () => {
+      const room = parseRoomCode(code);
+      const hostKey = validateHostKey(key);
+      const fresh = await createObserverIdentity();
+      const member = { nodeId: fresh.nodeId, identity: fresh, code: room, name: watcherName, claim: null };
+      await this.#enterRoom(member, emptyStoredRoom, await this.#joinServer(member, false), hostKey);
+    });
+  }
+
+  chooseAddress(address: string): void {
+    this.#server.choose(address);
+  }
+
+  continueRoom(): void {
+    this.reopened.value = null;
+  }
+
+  async openNew(): Promise<void> {
+    const name = this.#claimed?.identity.name ?? '';
+    await this.#leaveRoom();
+    window.location.assign(`?${new URLSearchParams({ host: '1', name })}`);
+  }
+
+  async leave(): Promise<void> {
+    await this.#leaveRoom();
+    window.location.assign('./');
+  }
+
+  async joinAsNewNode(): Promise<void> {
+    if (this.#claimed === null) return;
+    const { identity } = this.#claimed;
+    await this.#leaveRoom();
+    identity.release();
+    await forgetIdentity(identity.room, identity.name);
+    // The address names the room and the name.
+    window.location.reload();
+  }
+
+  async #leaveRoom(): Promise<void> {
+    this.#room?.leave();
+    await this.#signaling.leave();
+  }
+
+  /**
+   * Runs `join`, which creates or joins a room. An error is shown on screen and also rethrown to the caller.
+   */
+  async #enter(join: () => Promise<void>): Promise<void> {
+    this.problem.value = null;
+    this.page.value = 'joining';
+    const slowTimer = setTimeout(() => {
+      this.#isSlow.value = true;
+    }, slowStartMs);
+    try {
+      // The address already names the room, so the reloaded page enters it.
+      if (this.#mayBeOutdated) await reloadIfOutdated();
+      await this.#server.found;
+      await join();
+      // The first peer may already have reported that the room has ended.
+      this.page.value = this.problem.value === null ? 'room' : 'error';
+    } catch (cause) {
+      const error = toQuorateError(cause);
+      this.problem.value = { code: error.code, message: error.message };
+      this.page.value = 'error';
+      // The clean-up can fail for the same reason as the join.
+      await this.#releaseClaim().catch((left: unknown) =>
+        console.warn('Could not clean up after a failed join:', left),
+      );
+      throw error;
+    } finally {
+      clearTimeout(slowTimer);
+      this.#isSlow.value = false;
+      this.#waitingFor.value = null;
+    }
+  }
+
+  /**
+   * Repeats a request until the signaling server responds. A timeout is not treated as final, because this
+   * device or the network may just be slow.
+   */
+  async #untilServerResponds<Response>(request: () => Promise<Response>): Promise<Response> {
+    for (;;) {
+      try {
+        const response = await request();
+        this.#waitingFor.value = null;
+        return response;
+      } catch (error) {
+        if (!(error instanceof SignalingError && error.code === 'unreachable')) throw error;
+      }
+      this.#waitingFor.value = strings.value.joining.noServer;
+      await new Promise((resolve) => setTimeout(resolve, serverRetryMs));
+      this.#signaling.extendTimeouts();
+    }
+  }
+
+  async #claim(room: string, name: string, fresh?: UnclaimedIdentity): Promise<IdentityClaim> {
+    this.#claimed = await claimIdentity({
+      room,
+      name,
+      ...(fresh === undefined ? {} : { fresh }),
+      onWaiting: ({ name: waitingFor, remainingMs }) => {
+        this.#waitingFor.value = strings.value.joining.waiting(waitingFor, Math.ceil(remainingMs / 1000));
+      },
+      onSuperseded: () => this.#stopAsSuperseded(strings.value.joining.takenOver),
+    });
+    this.#waitingFor.value = null;
+    return this.#claimed;
+  }
+
+  /**
+   * After a failed join, releases the node identity that this tab had reserved. Deletes it if the node has
+   * never been in the room.
+   */
+  async #releaseClaim(): Promise<void> {
+    const claim = this.#claimed;
+    if (claim === null || this.#room !== null) return;
+    this.#claimed = null;
+    const { room, name } = claim.identity;
+    claim.identity.release();
+    if (claim.origin !== 'returning') await forgetIdentity(room, name);
+  }
+
+  /** Stops this tab because another tab has taken over its node. Two tabs must never act as the same node. */
+  #stopAsSuperseded(message: string): void {
+    this.#room?.halt();
+    this.#signaling.close();
+    this.problem.value = { code: 'superseded', message };
+    this.page.value = 'error';
+  }
+
+  /**
+   * Loads this node's stored room state. It does so even if the room has ended, so that it can tell members
+   * that were offline at the time.
+   */
+  async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
+    const kept = await this.#storage.load(code, nodeId);
+    const { version } = kept;
+    this.#isRoomDiscarded.value = kept.wasDiscarded;
+    // The stored room has a different host than the link names, so it is another room with the same code.
+    if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return emptyStoredRoom;
+    return kept;
+  }
+
+  /**
+   * Handles the end of the room or this tab's removal from it. If the room ended, the tab stays connected to
+   * tell members that return later.
+   */
+  async #onRoomOver(why: 'ended' | 'removed', changedAtMs: number): Promise<void> {
+    // Wait for the save first. Otherwise a user who reloads immediately would find the room still running.
+    await withTimeout(this.#storage.settled()).catch((cause: unknown) =>
+      console.warn('The room has not been saved yet:', cause),
+    );
+    this.problem.value = { code: why, message: '', atMs: why === 'ended' ? changedAtMs : null };
+    this.page.value = 'error';
+    if (why === 'removed') await this.#leaveRoom();
+  }
+
+  /**
+   * Joins the room on the signaling server and resolves to whether that succeeded. A tab that has been in the
+   * room before may continue without the server, and connects to its peers later.
+   */
+  async #joinServer({ nodeId, code, name, claim, identity }: LocalMember, known: boolean): Promise<boolean> {
+    this.#signaling.setProver(createNodeIdOwnershipProver(identity));
+    try {
+      const request = { code, name, nodeId, watch: claim === null, known };
+      const join = () => this.#signaling.join(request);
+      const { members } = await (known ? join() : this.#untilServerResponds(join));
+      if (known || !isNetworkCheckRoom(members, nodeId)) return true;
+      await this.#signaling.leave();
+      throw new QuorateError('network-check-room', strings.value.errors['network-check-room']);
+    } catch (error) {
+      if (known && error instanceof SignalingError && transientErrorCodes.has(error.code)) return false;
+      throw error;
+    }
+  }
+
+  async #enterRoom(
+    member: LocalMember,
+    kept: StoredRoom,
+    hasJoinedServer: boolean,
+    linkKey: string | null = null,
+  ): Promise<void> {
+    const { nodeId: self, identity, code, name, claim } = member;
+    const watching = claim === null;
+    const keptKey =
+      kept.version === null || !kept.byLink ? null : getHostFingerprint(kept.version.document.host);
+    const hostKey = linkKey ?? keptKey;
+    const signer = createSigner(identity);
+    const ports = createBrowserMeshDependencies(() => this.#signaling.iceServers);
+    const mesh = createWebRtcMeshWithRelayFallback(
+      this.#signaling,
+      createMeshIdentityProvider(code, signer),
+      ports,
+    );
+    const maxFullMeshSize = parseFullMeshLimit(window.location.search);
+    const room = new Room({
+      self,
+      name,
+      code,
+      browser: describeBrowser(navigator.userAgent),
+      page: browserPageEnvironment,
+      mesh,
+      maxFullMeshSize,
+      version: kept.version,
+      hostKey,
+      tabs: kept.tabs,
+      signer: watching ? null : signer,
+      byzantine: kept.byzantine,
+      answers: kept.answers,
+      createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
+      setSignalingEnabled: (wanted) => {
+        if (wanted) this.#signaling.resume();
+        else this.#signaling.pause();
+      },
+      save: (toKeep, done) => {
+        if (watching) return done(null);
+        // A slow save shows a notice until it completes. It has not failed, so the caller keeps waiting.
+        const slowTimer = setTimeout(() => {
+          this.#isUnsaved.value = true;
+        }, slowSaveMs);
+        const settle: typeof done = (error) => {
+          clearTimeout(slowTimer);
+          this.#isUnsaved.value = error !== null;
+          this.#isRoomDiscarded.value = false;
+          done(error);
+        };
+        this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
+          () => settle(null),
+          (cause: unknown) => settle(toQuorateError(cause)),
+        );
+      },
+      onOver: (why, changedAtMs) => {
+        this.#onRoomOver(why, changedAtMs).catch((cause: unknown) =>
+          console.error('Could not leave the room on the server:', cause),
+        );
+      },
+    });
+    this.#room = room;
+    await this.#waitForDisk(room, claim?.origin === 'returning');
+    this.room.api.attach(room);
+    this.#connect(room);
+    // Members may have joined or left while the disk was being opened.
+    const { members } = this.#signaling;
+    room.setMembers(members);
+    const isAlone = hasJoinedServer && members.every((member) => member.nodeId === self);
+    if (kept.savedAtMs !== null && kept.version !== null && isAlone) this.reopened.value = kept.savedAtMs;
+    const search = formatRoomQuery(
+      { page: watching ? 'watch' : 'join', room: code, name, key: hostKey },
+      maxFullMeshSize,
+    );
+    history.replaceState(null, '', `${search}${window.location.hash}`);
+  }
+
+  /**
+   * Waits until the node's persistent storage is open. If that fails for a new member, the join is aborted,
+   * because the node could not recover its state after a crash.
+   */
+  async #waitForDisk(room: Room, isReturning: boolean): Promise<void> {
+    const { nodeHandle } = room;
+    if (nodeHandle === null) return;
+    await new Promise<void>((done) => nodeHandle.whenOpened(done));
+    const { failure } = nodeHandle;
+    // A returning tab enters with its node crashed: it can still run the room, restart the node or join as a new one.
+    if (failure === null || isReturning) return;
+    room.halt();
+    this.#room = null;
+    await this.#signaling.leave();
+    if (hasWorkerDownloadFailed.value)
+      throw new QuorateError('load-failed', strings.value.errors['load-failed']);
+    throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.reason);
+  }
+
+  #connect(room: Room): void {
+    this.#signaling.onMembers((members) => room.setMembers(members));
+    this.#signaling.onState((state) => {
+      room.setServer(state);
+      if (state !== 'online') return;
+      this.#isIncompatible.value = false;
+      if (room.nodeHandle !== null) cacheWorkerScripts();
+    });
+    this.#signaling.onError((error) => {
+      if (error.code === 'replaced') return this.#stopAsSuperseded(error.message);
+      if (error.code === 'version-mismatch') this.#isIncompatible.value = true;
+      if (error.code === 'packet-too-large') this.#isPacketRefused.value = true;
+      console.warn(`Signaling server error: ${error.message}`);
+    });
+    room.setServer(this.#signaling.state);
+    const showFailure = (): void => {
+      this.nodeFailure.value = room.nodeHandle?.failure ?? null;
+    };
+    room.onChange(showFailure);
+    showFailure();
+    this.room.follow(room);
+    // Cache the worker's scripts, because the server may become unavailable at any time.
+    if (room.nodeHandle !== null) cacheWorkerScripts();
+  }
+}
+
+/**
+ * Returns the room code and the host's key fingerprint from this page's URL, or null if the URL is not an
+ * invitation link.
+ */
+function invitation(): RoomConnection['invitedTo'] {
+  const address = parseRoute(window.location.search);
+  if (address.page === 'host' || address.room === null) return null;
+  return { room: address.room, key: address.key };
+}

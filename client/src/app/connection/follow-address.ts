@@ -1,0 +1,25 @@
+import type { RoomSignals } from '../../room/index.js';
+import type { RoomConnection } from '../../stores/connection.js';
+import { parseRoute } from './address.js';
+
+/**
+ * Reloads the page when the Back or Forward button moves between the home page and a room, or between two
+ * rooms.
+ */
+export function reloadOnHistoryNavigation(connection: RoomConnection, room: RoomSignals): void {
+  addEventListener('popstate', () => {
+    if (isDifferentPage(connection, room)) window.location.reload();
+  });
+}
+
+/**
+ * Whether the URL refers to a different page or room than this tab shows. The fragment is ignored, because it
+ * only selects a screen.
+ */
+function isDifferentPage(connection: RoomConnection, { info }: RoomSignals): boolean {
+  const address = parseRoute(window.location.search);
+  const isAtFront = connection.page.peek() === 'home';
+  if (isAtFront !== (address.page === 'home')) return true;
+  const room = info.peek();
+  return room !== null && address.page !== 'home' && address.page !== 'host' && address.room !== room.code;
+}

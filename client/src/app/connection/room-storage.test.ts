@@ -1,0 +1,64 @@
+import { encodeValue } from '@quorate/shared/wire';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { createSigner, fakeSignature, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';
+import { computeSha256 } from '../../room/document/signed.js';
+import { emptyStoredRoom, RoomStorage } from './room-storage.js';
+
+/** Replaces IndexedDB with a single record. */
+const stored = vi.hoisted((): { record: unknown } => ({ record: undefined }));
+vi.mock('../../browser/database.js', () => {
+  const store = {
+    get: async () => stored.record,
+    put: async (record: unknown) => {
+      stored.record = record;
+    },
+  };
+  const database = { get: store.get, transaction: () => ({ store, done: Promise.resolve() }) };
+  return {
+    Database: class {
+      use = (work: (opened: typeof database) => Promise<unknown>) => work(database);
+    },
+  };
+});
+vi.mock('../../room/signatures.js', async () => ({
+  verifySignatureWithCallback: (await import('../../../testing/room/fixtures.js')).verifyFakeSignature,
+}));
+
+const host = createSigner();
+const current = openTestRoom(host);
+
+/**
+ * Returns a correctly signed stored room in an outdated format (version 13 of the room's message protocol).
+ */
+function createOldRecord() {
+  const { studentPermissions, poll, presets, signalingEnabled, ...unchanged } = current.document;
+  const document = { ...unchanged, version: 9, students: studentPermissions, question: poll, words: presets };
+  const body = encodeValue({ charter: computeSha256(current.signed.charter), document });
+  const tag = new TextEncoder().encode('quorate room document 1\n');
+  const signature = fakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
+  return {
+    room: testRoomCode,
+    node: host.node,
+    document: { ...current.signed, body, signature },
+    tabs: [{ id: host.node, name: 'Ada', lab: 'running' }],
+    lies: [],
+    answers: { question: 0, of: [] },
+    byLink: true,
+    savedAtMs: 1_000,
+  };
+}
+
+beforeEach(() => {
+  stored.record = createOldRecord();
+});
+
+test('discards a room stored in an older format, so that the tab joins as a newcomer', async () => {
+  const loaded = await new RoomStorage().load(testRoomCode, host.node);
+  expect(loaded).toEqual({ ...emptyStoredRoom, byLink: true, savedAtMs: 1_000, wasDiscarded: true });
+});
+
+test('overwrites a room stored in an older format, even if its version number is higher', async () => {
+  const storage = new RoomStorage();
+  await storage.save({ ...emptyStoredRoom, node: host.node, version: current });
+  expect((await storage.load(testRoomCode, host.node)).version).toEqual(current);
+});

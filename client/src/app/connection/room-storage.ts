@@ -1,0 +1,152 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { DBSchema, IDBPObjectStore } from 'idb';
+import * as v from 'valibot';
+import { Database } from '../../browser/index.js';
+import {
+  ByzantineRecordsSchema,
+  compareDocumentVersions,
+  decodeDocumentVersion,
+  emptyByzantineRecords,
+  emptyStoredAnswers,
+  InvalidDocumentVersionError,
+  type PersistedRoomState,
+  type RoomDocumentVersion,
+  SignedDocumentSchema,
+  StoredPollAnswersSchema,
+  TabRecordSchema,
+  verifyDocumentSignatures,
+} from '../../room/index.js';
+import { verifySignatureWithCallback } from '../../room/signatures.js';
+
+type StoredRecord = {
+  readonly room: string;
+  readonly node: NodeId;
+  readonly document: unknown;
+  readonly tabs: unknown;
+  readonly byzantine: unknown;
+  readonly answers: unknown;
+  /**
+   * Whether this tab learned the host's key from an invitation link, as opposed to trusting it on first use.
+   */
+  readonly byLink: boolean;
+  /** When the record was saved, as a Unix time in milliseconds on this machine's clock. */
+  readonly savedAtMs: number;
+};
+
+interface Schema extends DBSchema {
+  rooms: { key: [string, string]; value: StoredRecord };
+}
+
+export type StoredRoom = Omit<PersistedRoomState, 'version'> & {
+  /** The room's stored settings, or null if there are none or their signature is invalid. */
+  readonly version: RoomDocumentVersion | null;
+  readonly byLink: boolean;
+  readonly savedAtMs: number | null;
+  /** Whether settings were stored but could not be decoded, as when an older version of Quorate wrote them. */
+  readonly wasDiscarded: boolean;
+};
+
+export const emptyStoredRoom: StoredRoom = {
+  version: null,
+  tabs: [],
+  byzantine: emptyByzantineRecords,
+  answers: emptyStoredAnswers,
+  byLink: false,
+  savedAtMs: null,
+  wasDiscarded: false,
+};
+
+export type RoomToStore = PersistedRoomState & Pick<StoredRoom, 'byLink'> & { readonly node: NodeId };
+
+/**
+ * Stores a room's settings and member list in IndexedDB, so that the room survives all of its tabs being
+ * closed.
+ */
+export class RoomStorage {
+  readonly #database = new Database<Schema>('quorate-rooms', (database) => {
+    database.createObjectStore('rooms', { keyPath: ['room', 'node'] });
+  });
+  #saving: Promise<void> | null = null;
+  #waiting: RoomToStore | null = null;
+
+  /**
+   * Loads a node's stored room state. Parts that are unreadable or have an invalid signature are discarded,
+   * and peers send them again.
+   */
+  async load(room: string, node: NodeId): Promise<StoredRoom> {
+    const stored = await this.#database.use((database) => database.get('rooms', [room, node]));
+    if (stored === undefined) return emptyStoredRoom;
+    const version = parseStoredVersion(stored, room);
+    const tabs = v.safeParse(v.array(TabRecordSchema), stored.tabs);
+    const byzantine = v.safeParse(ByzantineRecordsSchema, stored.byzantine);
+    const answers = v.safeParse(StoredPollAnswersSchema, stored.answers);
+    return {
+      version: version !== null && (await isSigned(version)) ? version : null,
+      tabs: tabs.success ? tabs.output : [],
+      // If the Byzantine settings are unreadable, the node starts as a correct node and the host can set them
+      // again.
+      byzantine: byzantine.success ? byzantine.output : emptyByzantineRecords,
+      answers: answers.success ? answers.output : emptyStoredAnswers,
+      byLink: stored.byLink,
+      savedAtMs: stored.savedAtMs,
+      wasDiscarded: version === null,
+    };
+  }
+
+  /**
+   * Saves the room state. If several calls are made during a write, only the latest is written next. Newer
+   * stored settings are never overwritten, because another tab may have taken over this node.
+   */
+  save(room: RoomToStore): Promise<void> {
+    this.#waiting = room;
+    this.#saving ??= this.#saveWaiting().finally(() => {
+      this.#saving = null;
+    });
+    return this.#saving;
+  }
+
+  /** Resolves when no save is in progress, even if the save failed. Errors go to the callers of `save`. */
+  async settled(): Promise<void> {
+    await Promise.allSettled([this.#saving]);
+  }
+
+  async #saveWaiting(): Promise<void> {
+    for (let next = this.#waiting; next !== null; next = this.#waiting) {
+      this.#waiting = null;
+      await this.#database.use(async (database) => {
+        const transaction = database.transaction('rooms', 'readwrite', { durability: 'strict' });
+        await Promise.all([write(transaction.store, next), transaction.done]);
+      });
+    }
+  }
+}
+
+async function write(
+  store: IDBPObjectStore<Schema, ['rooms'], 'rooms', 'readwrite'>,
+  { node, version, ...rest }: RoomToStore,
+): Promise<void> {
+  const room = version.document.code;
+  const stored = await store.get([room, node]);
+  const before = stored === undefined ? null : parseStoredVersion(stored, room);
+  const isOlder =
+    before !== null &&
+    before.document.host === version.document.host &&
+    compareDocumentVersions(before, version) > 0;
+  if (isOlder) return;
+  await store.put({ room, node, document: version.signed, ...rest, savedAtMs: Date.now() });
+}
+
+function isSigned(version: RoomDocumentVersion): Promise<boolean> {
+  return new Promise((resolve) => verifyDocumentSignatures(version, verifySignatureWithCallback, resolve));
+}
+
+function parseStoredVersion(stored: StoredRecord, room: string): RoomDocumentVersion | null {
+  const signed = v.safeParse(SignedDocumentSchema, stored.document);
+  if (!signed.success) return null;
+  try {
+    return decodeDocumentVersion(signed.output, room);
+  } catch (error) {
+    if (error instanceof InvalidDocumentVersionError) return null;
+    throw error;
+  }
+}

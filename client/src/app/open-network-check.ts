@@ -1,0 +1,65 @@
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { normaliseRoomCode } from '@quorate/shared/wire';
+import {
+  HostNetworkCheck,
+  type NetworkCheckAddresses,
+  type NetworkCheckResults,
+  PhoneNetworkCheck,
+  resolveNetworkCheckAddresses,
+} from '../features/network-check/index.js';
+import { type NetworkCheckPage } from '../features/network-check/views/mount.js';
+import { SignalingClient } from '../net/index.js';
+import { createObserverIdentity } from '../node/index.js';
+import { loadPreference, savePreference } from '../preferences.js';
+import { createNodeIdOwnershipProver } from '../room/signatures.js';
+import { canKeepScreenOn, keepScreenAwake } from '../ui/keep-awake.js';
+import { describeBrowser } from './connection/browser-name.js';
+import { ServerLocator } from './connection/server/page-server.js';
+
+const deviceKey = 'quorate.check-device';
+
+/**
+ * Opens the page that tests whether a classroom's devices can connect to each other. `?host=1` starts a test
+ * and `?room=CODE` joins one. Any other URL offers both.
+ */
+export async function openNetworkCheck(search: string): Promise<NetworkCheckPage> {
+  const params = new URLSearchParams(search);
+  const code = params.get('room');
+  if (code === null && params.get('host') !== '1') return { page: 'start' };
+  const visitor = await createObserverIdentity();
+  const signaling = new SignalingClient();
+  signaling.setProver(createNodeIdOwnershipProver(visitor));
+  const screen = keepScreenOn();
+  if (code === null)
+    return { page: 'host', check: new HostNetworkCheck(signaling, visitor.nodeId, findAddresses(signaling)) };
+  const device = loadPreference(deviceKey) ?? (await createObserverIdentity()).nodeId;
+  savePreference(deviceKey, device);
+  const phone = { nodeId: visitor.nodeId, device, browser: describeBrowser(navigator.userAgent), screen };
+  return {
+    page: 'phone',
+    check: new PhoneNetworkCheck(signaling, normaliseRoomCode(code), phone, findAddresses(signaling)),
+  };
+}
+
+/** Requests a wake lock to keep the screen on, and returns a reactive signal with the result. */
+function keepScreenOn() {
+  const isAnswered = signal(false);
+  void keepScreenAwake().then(() => {
+    isAnswered.value = true;
+  });
+  return computed((): NetworkCheckResults['screen'] | undefined => {
+    if (!isSecureContext) return 'needs-https';
+    if (!('wakeLock' in navigator)) return 'missing';
+    if (!isAnswered.value) return undefined;
+    return canKeepScreenOn.value ? 'ok' : 'refused';
+  });
+}
+
+/**
+ * Resolves to the URLs that phones use to join the network check, once the signaling server has been located.
+ */
+async function findAddresses(signaling: SignalingClient): Promise<ReadonlySignal<NetworkCheckAddresses>> {
+  const server = new ServerLocator(signaling, new URL('..', window.location.href));
+  const url = await server.found;
+  return computed(() => resolveNetworkCheckAddresses(window.location.href, url, server.lanAddresses.value));
+}

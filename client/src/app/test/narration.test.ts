@@ -1,0 +1,143 @@
+import { beforeEach, expect, test } from 'vitest';
+import { createTabStores } from '../../../testing/live/stores.js';
+import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { describeEquivocation } from '../../features/byzantine/describe-equivocation.js';
+import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
+import { startByzantineScenario } from '../../lessons/scenarios/byzantine-scenarios.js';
+import { crashMidBroadcast } from '../../lessons/scenarios/mid-send-crashes.js';
+import { createPartitionFaults, findLeaders } from '../../model/narration/index.js';
+import { chooseHeadline } from '../../screens/cluster/HeadlineBar.js';
+import { getClusterMembers } from '../../screens/members.js';
+import type { Stores } from '../../stores/index.js';
+import { parseSentenceMarkup } from '../../strings/index.js';
+import { SimulatedConnection } from '../dev/simulated-connection.js';
+
+beforeEach(() => stubBrowser());
+
+const narrationOf = (stores: Stores) => stores.viewStore.now.value.narration;
+
+/** Returns the headline and its explanation as plain text. */
+function headline(stores: Stores): string {
+  const { text = '', why = '' } = chooseHeadline(stores, null, null) ?? {};
+  return parseSentenceMarkup(`${text} ${why}`.trim())
+    .map((piece) => piece.text)
+    .join('');
+}
+
+async function start(protocol: string, tabs: number) {
+  const app = new SimulatedConnection(tabs);
+  await app.host('Ada');
+  const stores = createTabStores(app);
+  await app.sim.waitFor(app.quorate.start({ protocol }));
+  await advanceTimeUntilFound('all nodes run', () => narrationOf(stores).members.size === tabs);
+  if (getProtocolKind(stores.cluster) === 'log')
+    await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(stores)).length === 1);
+  const [leader = ''] = findLeaders(narrationOf(stores));
+  return { app, stores, leader, others: app.sim.tabs.filter(({ id }) => id !== leader) };
+}
+
+/** Advances time while sampling the on-screen headline `turns` times, and returns the distinct headlines. */
+async function headlinesDuring(stores: Stores, turns: number): Promise<readonly string[]> {
+  const seen: string[] = [];
+  await advanceTimeUntilFound('the turns have passed', () => seen.push(headline(stores)) >= turns);
+  return [...new Set(seen)];
+}
+
+test('the on-screen headline keeps reporting an agreement violation after later commits', async () => {
+  const { app, stores, leader, others } = await start('pbft', 4);
+  const colluders = [leader, others.at(-1)?.id ?? ''];
+  for (const { id, quorate } of app.sim.tabs)
+    if (colluders.includes(id)) await app.sim.waitFor(quorate.byzantine.add(id, 'colluding'));
+  const marked = () =>
+    getClusterMembers(stores).flatMap(({ id, byzantineStrategies }) =>
+      byzantineStrategies === null ? [] : [id],
+    );
+  expect(marked()).toEqual([]);
+  stores.commands.sendMessage('pizza');
+  await advanceTimeUntilFound('both are proven Byzantine', () => headline(stores).includes('(2 of 4).'));
+  const shown = headline(stores);
+  expect(shown).toMatch(
+    /^Agreement violated\. At sequence number \d+, \S.* has “pizza” but .+ has a null request/,
+  );
+  expect(marked().sort()).toEqual(colluders.sort());
+  stores.commands.sendMessage('kimbap');
+  expect(await headlinesDuring(stores, 60)).toEqual([shown]);
+  expect([...narrationOf(stores).committed.values()].map(({ text }) => text)).toContain('kimbap');
+});
+
+test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
+  const { app, stores, leader } = await start('pbft', 4);
+  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  stores.commands.act(() => startByzantineScenario(stores, 'equivocation', leader));
+  const event = await advanceTimeUntilFound('the equivocation is seen', () =>
+    narrationOf(stores).events.find((each) => each.kind === 'equivocation'),
+  );
+  const { text, why } = describeEquivocation(stores, event);
+  expect(text).toMatch(/^A node sent/);
+  expect(why).not.toMatch(/leader|primary/);
+  await advanceTimeUntilFound('it is proven', () => stores.viewStore.safety.value?.excluded.includes(leader));
+  expect(getClusterMembers(stores).filter(({ byzantineStrategies }) => byzantineStrategies !== null)).toEqual(
+    [],
+  );
+});
+
+test('the headline for a PBFT commit states the quorum size and how many Byzantine nodes are tolerated', async () => {
+  const { stores } = await start('pbft', 4);
+  stores.commands.sendMessage('pizza');
+  await advanceTimeUntilFound('it is committed', () => headline(stores).includes('is committed'));
+  expect(headline(stores)).toContain(
+    'A quorum (3 of 4) committed it. 3f + 1 replicas tolerate f Byzantine nodes; here f = 1.',
+  );
+});
+
+test.each(['best-effort', 'reliable'])(
+  '%s broadcast: the on-screen headline does not give away the outcome before students are asked to predict it',
+  async (protocol) => {
+    const { app, stores } = await start(protocol, 5);
+    await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+    pauseForScenarioPolls(stores, 'mid-broadcast-crash');
+    const others = stores.roster.nodes.value.filter((node) => node !== stores.roster.self?.id);
+    stores.commands.act(() => crashMidBroadcast(app.quorate, others, 'hello'));
+    const seen = (await headlinesDuring(stores, 100)).join('\n');
+    expect(seen).toMatch(/Ada (has )?crashed/);
+    expect(seen).not.toMatch(/never|relay|gossips|resume|can still arrive/i);
+  },
+);
+
+test('a command that commits after its first log entry was overwritten is described on screen as a retry', async () => {
+  const { app, stores, leader, others } = await start('raft', 3);
+  const { sim, quorate } = app;
+  const old = sim.tabs.find(({ id }) => id === leader) ?? sim.host;
+  await sim.waitFor(old.quorate.broadcast('tea'));
+  const ids = others.map(({ id }) => id);
+  await sim.waitFor(quorate.faults.set(createPartitionFaults([leader], ids, [])));
+  stores.commands.act(() => old.quorate.broadcast('bulgogi'));
+  await advanceTimeUntilFound('a new leader is elected', () =>
+    ids.includes(findLeaders(narrationOf(stores))[0] ?? ''),
+  );
+  await sim.waitFor(quorate.pace.set(1 / 20));
+  await sim.waitFor(quorate.faults.clear());
+  await advanceTimeUntilFound('the entry is overwritten', () => headline(stores).includes('is overwritten'));
+  expect(headline(stores)).not.toContain('never');
+  await advanceTimeUntilFound('the retry is committed', () =>
+    headline(stores).includes('“bulgogi” is committed'),
+  );
+  expect(headline(stores)).toContain('The client retried');
+});
+
+test("hides the result of the user's last command while the user views an earlier point of the run", async () => {
+  const { stores } = await start('raft', 3);
+  stores.commands.sendMessage('pizza');
+  await advanceTimeUntilFound(
+    'it is committed',
+    () => stores.commands.visibleLastMessage?.outcome.type === 'sent',
+  );
+  await advanceTimeUntilFound('there is an earlier timeline event', () =>
+    stores.timeline.previousEventIndex(),
+  );
+  stores.timeline.stepBack();
+  expect(stores.commands.visibleLastMessage).toBeNull();
+  stores.timeline.goToNow();
+  expect(stores.commands.visibleLastMessage?.text).toBe('pizza');
+});

@@ -1,0 +1,254 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import { createTabStores } from '../../../testing/live/stores.js';
+import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
+import { simulatedRoomCode } from '../../cluster/simulated-room/simulated-room.js';
+import { closePollAndResume } from '../../features/polls/close-poll.js';
+import { getPollContext } from '../../features/polls/poll-context.js';
+import { getPoll } from '../../features/polls/poll-state.js';
+import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
+import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
+import {
+  type ByzantineScenario,
+  getActiveSecretScenario,
+  startByzantineScenario,
+} from '../../lessons/scenarios/byzantine-scenarios.js';
+import { crashMidBroadcast, crashMidProposal } from '../../lessons/scenarios/mid-send-crashes.js';
+import { startSplitVoteScenario } from '../../lessons/scenarios/split-vote.js';
+import { startStaleReadScenario } from '../../lessons/scenarios/stale-read-scenario.js';
+import { createRecapForLateJoiner, findLeaders, type TimelineEvent } from '../../model/narration/index.js';
+import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
+import type { Stores } from '../../stores/index.js';
+import { requireRoom } from '../../stores/room.js';
+import { SimulatedConnection } from '../dev/simulated-connection.js';
+import { uiFixtures } from '../dev/ui-fixtures.js';
+
+/*
+ * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's
+ * screen, in a simulated room.
+ */
+
+beforeEach(() => stubBrowser());
+
+function connectionOf({ connection }: Stores): SimulatedConnection {
+  if (!(connection instanceof SimulatedConnection)) throw new Error('expected a simulated room');
+  return connection;
+}
+
+const narrationOf = (stores: Stores) => stores.viewStore.now.value.narration;
+
+/**
+ * Starts a protocol in slow motion and returns the UI model of the host's tab. Waits until all nodes are
+ * running and any leader has been elected.
+ */
+async function openHostScreen(protocol: string, tabs: number): Promise<Stores> {
+  const app = new SimulatedConnection(tabs);
+  await app.host('Ada');
+  const stores = createTabStores(app);
+  await app.sim.waitFor(app.quorate.start({ protocol }));
+  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  await advanceTimeUntilFound('all nodes are running', () => narrationOf(stores).members.size === tabs);
+  if (getProtocolKind(stores.cluster) === 'log')
+    await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(stores)).length === 1);
+  return stores;
+}
+
+/**
+ * Waits until the scenario pauses for a poll on this topic, opens the poll, resumes the run, and returns the
+ * correct choice.
+ */
+async function runPoll(stores: Stores, topic: PollTopic): Promise<string | undefined> {
+  const question = await advanceTimeUntilFound(`the run pauses for ${topic}`, () => {
+    const isPaused = stores.commands.scenarioName.value !== null && stores.cluster.readStatus().paused;
+    return isPaused && suggestPolls(getPollContext(stores)).find((each) => each.topic === topic);
+  });
+  stores.commands.act(() => requireRoom(stores.room).api.polls.open(question));
+  const open = await advanceTimeUntilFound('the poll is open', () => getPoll(stores.room));
+  stores.commands.act(() => closePollAndResume(stores, open));
+  await advanceTimeUntilFound('the run resumes', () => !stores.cluster.readStatus().paused);
+  const sinceMs = performance.now();
+  const right = await advanceTimeUntilFound(`${topic} is answered`, () => {
+    const answer = findCorrectPollChoice(question, {
+      ...getPollContext(stores),
+      watchedMs: performance.now() - sinceMs,
+    });
+    return answer === null ? null : { answer };
+  });
+  return right.answer === 'none' ? right.answer : question.choices[right.answer];
+}
+
+/** Maximum number of timeline events in a scenario, so that a class can follow it. */
+const maxTimelineEvents = 7;
+
+/**
+ * Waits for as many timeline events as `kinds` lists, and asserts that the timeline has exactly these kinds
+ * in order.
+ */
+async function expectTimeline(stores: Stores, ...kinds: readonly TimelineEvent['kind'][]): Promise<void> {
+  expect(kinds.length).toBeLessThanOrEqual(maxTimelineEvents);
+  await advanceTimeUntilFound(kinds.join(), () => narrationOf(stores).events.length >= kinds.length);
+  expect(narrationOf(stores).events.map(({ kind }) => kind)).toEqual(kinds);
+  expect(stores.commands.actionError.value).toBeNull();
+}
+
+const othersOf = (stores: Stores, than: string | undefined) =>
+  stores.roster.nodes.value.filter((node) => node !== than);
+
+function startScenario(stores: Stores, scenario: ByzantineScenario, leader: string): void {
+  stores.commands.act(async () => {
+    await startByzantineScenario(stores, scenario, leader);
+    pauseForScenarioPolls(stores, scenario);
+  });
+}
+
+test('the timeline of the split-vote scenario shows the leader’s crash followed by exactly one new leader', async () => {
+  const stores = await openHostScreen('raft', 5);
+  stores.commands.act(() => startSplitVoteScenario(stores));
+  await runPoll(stores, 'split-vote-winner');
+  await expectTimeline(stores, 'elected', 'crashed', 'elected');
+});
+
+test('starting another scenario dismisses the previous poll result', async () => {
+  const stores = await openHostScreen('raft', 3);
+  const [leader = ''] = findLeaders(narrationOf(stores));
+  pauseForScenarioPolls(stores, 'crash');
+  stores.commands.act(() => requireControl(stores.cluster).crash(leader));
+  await runPoll(stores, 'next-leader');
+  stores.commands.act(() => requireRoom(stores.room).api.polls.reveal(0));
+  await advanceTimeUntilFound('the result is revealed', () => getPoll(stores.room)?.phase === 'revealed');
+  pauseForScenarioPolls(stores, 'minority');
+  await advanceTimeUntilFound('the poll is dismissed', () => getPoll(stores.room) === null);
+});
+
+test('the on-screen headline reports that the leader is not responding when its tab freezes', async () => {
+  const stores = await openHostScreen('raft', 5);
+  const app = connectionOf(stores);
+  const phone = app.sim.tab(1);
+  if (findLeaders(narrationOf(stores))[0] !== phone.id)
+    await app.sim.waitFor(app.quorate.transferLeadership(phone.id));
+  // A frozen node would not report that it has become the leader.
+  await advanceTimeUntilFound(
+    'the phone is the leader',
+    () => findLeaders(narrationOf(stores)).join() === phone.id,
+  );
+  phone.freeze();
+  await advanceTimeUntilFound('another node is elected', () => findLeaders(narrationOf(stores)).length === 2);
+  await advanceTimeUntilFound('the headline reports the silence', () =>
+    describeCurrentState(stores)?.why.endsWith(' is not responding.'),
+  );
+  phone.kill();
+  await advanceTimeUntilFound('the phone is reported as offline', () =>
+    describeCurrentState(stores)?.text.endsWith(' went offline.'),
+  );
+  phone.open();
+  await advanceTimeUntilFound(
+    'the phone is back',
+    () => narrationOf(stores).events.at(-1)?.kind === 'restarted',
+  );
+});
+
+test('the slow-clock scenario makes the old leader serve a stale read', async () => {
+  const stores = await openHostScreen('multi-paxos', 3);
+  const [leader = ''] = findLeaders(narrationOf(stores));
+  stores.commands.act(() => startStaleReadScenario(stores, leader, othersOf(stores, leader)));
+  expect(await runPoll(stores, 'stale-read')).toBe('pizza');
+  await expectTimeline(stores, 'elected', 'committed', 'cut', 'elected', 'committed');
+});
+
+test('in the Byzantine scenario, the correct answer to the class poll is the equivocating primary', async () => {
+  const stores = await openHostScreen('pbft', 4);
+  const [leader = ''] = findLeaders(narrationOf(stores));
+  startScenario(stores, 'equivocation', leader);
+  expect(await runPoll(stores, 'who-is-byzantine')).toBe(leader);
+  await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
+});
+
+test.each([
+  ['silent', 'next-commits', 'yes', ['committed']],
+  ['collusion', 'agreement-holds', 'no', ['equivocation', 'committed']],
+] as const)(
+  'the %s scenario produces the expected poll answer and timeline once commands are submitted',
+  async (scenario, topic, answer, events) => {
+    const stores = await openHostScreen('pbft', 4);
+    const [leader = ''] = findLeaders(narrationOf(stores));
+    startScenario(stores, scenario, leader);
+    expect(await runPoll(stores, topic)).toBe(answer);
+    await expectTimeline(stores, 'elected', ...events);
+  },
+);
+
+test.each(['silent', 'collusion'] as const)(
+  'reminds the host that the %s scenario, which is hidden from students, is still active',
+  async (scenario) => {
+    const stores = await openHostScreen('pbft', 4);
+    const [leader = ''] = findLeaders(narrationOf(stores));
+    expect(getActiveSecretScenario(stores)).toBeNull();
+    startScenario(stores, scenario, leader);
+    expect(await advanceTimeUntilFound('the note appears', () => getActiveSecretScenario(stores))).toBe(
+      scenario,
+    );
+    stores.commands.act(() => requireControl(stores.cluster).clearFaults(getRunId(stores.cluster)));
+    await advanceTimeUntilFound('the note disappears', () => getActiveSecretScenario(stores) === null);
+  },
+);
+
+test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
+  const stores = await openHostScreen('best-effort', 5);
+  pauseForScenarioPolls(stores, 'mid-broadcast-crash');
+  stores.commands.act(() =>
+    crashMidBroadcast(requireRoom(stores.room).api, othersOf(stores, stores.roster.self?.id), 'hello'),
+  );
+  expect(await runPoll(stores, 'will-deliver')).toBe('no');
+  await expectTimeline(stores, 'cut', 'broadcast', 'crashed', 'restarted');
+});
+
+test('reliable broadcast delivers to all nodes even if the sender crashes part-way', async () => {
+  const stores = await openHostScreen('reliable', 5);
+  pauseForScenarioPolls(stores, 'mid-broadcast-crash');
+  stores.commands.act(() =>
+    crashMidBroadcast(requireRoom(stores.room).api, othersOf(stores, stores.roster.self?.id), 'hello'),
+  );
+  await expectTimeline(stores, 'cut', 'broadcast', 'crashed', 'delivered-by-all');
+});
+
+test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
+  const stores = await openHostScreen('paxos', 5);
+  pauseForScenarioPolls(stores, 'interrupted-proposal');
+  stores.commands.act(() =>
+    crashMidProposal(requireRoom(stores.room).api, othersOf(stores, stores.roster.self?.id), 'red'),
+  );
+  await expectTimeline(stores, 'cut', 'prepare', 'proposes', 'crashed');
+  const { sim, quorate } = connectionOf(stores);
+  await advanceTimeUntilFound('the run is paused', () => quorate.status().paused);
+  sim
+    .tab(4)
+    .quorate.propose('blue')
+    .catch((cause: unknown) => expect.fail(String(cause)));
+  await sim.waitFor(quorate.resume());
+  expect(await runPoll(stores, 'which-value')).toBe('red');
+  await expectTimeline(stores, 'cut', 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
+});
+
+/** Sets up the named test scenario, adds a new tab that does not vote, and returns that tab's UI model. */
+async function lateJoinerScreen(name: string): Promise<Stores> {
+  vi.stubGlobal('innerWidth', 390);
+  const app = new SimulatedConnection(6, 5);
+  await app.join(simulatedRoomCode, 'Jun');
+  await app.rejoinAfter(uiFixtures[name] ?? expect.fail(`there is no fixture named ${name}`));
+  return createTabStores(app);
+}
+
+test.each([
+  ['leader-crashed', ['committed', 'crashed']],
+  ['healed', ['elected', 'committed']],
+  ['two-leaders', ['cut', 'elected', 'committed']],
+])('%s: a device that joins late sees a summary of earlier events', async (name, kinds) => {
+  const stores = await lateJoinerScreen(name);
+  const summary = await advanceTimeUntilFound('the summary is available', () => {
+    const lateJoin = stores.timeline.lateJoin;
+    const events =
+      lateJoin.value === null ? [] : createRecapForLateJoiner(narrationOf(stores), lateJoin.value.joinedMs);
+    return events.length === kinds.length && events;
+  });
+  expect(summary.map(({ kind }) => kind)).toEqual(kinds);
+});

@@ -1,0 +1,102 @@
+import { signal } from '@preact/signals';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { fakeTabInfo } from '../../../testing/api/tab.js';
+import type { ClusterStatus, GroupInfo, TraceScope } from '../../api/types.js';
+import { reducers } from '../../screens/reducers.js';
+import { createStores, type Stores } from '../../stores/index.js';
+import { followTraceScope } from '../trace-scope.js';
+
+beforeEach(() => {
+  vi.stubGlobal('location', { hash: '' });
+  vi.stubGlobal('localStorage', { getItem: () => null });
+  vi.stubGlobal('innerWidth', 1_280);
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  return () => vi.unstubAllGlobals();
+});
+
+/** Creates the stores over a fake cluster, in which the test starts and stops runs and answers commands. */
+function makeStores() {
+  const status = signal({ run: null, voters: [], isMember: true } as unknown as ClusterStatus);
+  const observed: TraceScope[] = [];
+  const groups = signal<readonly GroupInfo[]>([]);
+  const answers: ((index: number) => void)[] = [];
+  const submit = () =>
+    new Promise((resolve) => answers.push((index) => resolve({ ok: true, op: 'put', index })));
+  const cluster = {
+    nodes: signal([fakeTabInfo('a', { self: true })]),
+    faults: signal([]),
+    status,
+    control: { clientOf: () => ({ submit }) },
+    onTrace: () => () => undefined,
+  };
+  const room = {
+    info: signal(null),
+    isSpectator: signal(false),
+    groups,
+    setTraceScope: (scope: TraceScope) => observed.push(scope),
+  };
+  const stores = createStores({ cluster, room, connection: null } as unknown as Stores, signal(reducers));
+  followTraceScope(stores);
+  const selectRun = (run: string | null): void => {
+    status.value = { ...status.value, run };
+  };
+  selectRun('first');
+  const start = (protocol: string): void => {
+    status.value = { ...status.value, protocol };
+  };
+  return { stores, selectRun, answers, start, observed, groups };
+}
+
+const put = { op: 'put', path: '/a', value: 1 } as const;
+
+test('clears the highlighted trace event and the selected log entry when the next run starts', () => {
+  const { stores, selectRun } = makeStores();
+  stores.timeline.jumpedTo.value = { run: 'first', node: 'a', atMs: 7, description: '' };
+  stores.selection.chosenEntry.value = 3;
+  selectRun(null);
+  expect(stores.timeline.jumpedTo.value?.run).toBe('first');
+  selectRun('second');
+  expect(stores.timeline.jumpedTo.value).toBeNull();
+  expect(stores.selection.chosenEntry.value).toBeNull();
+});
+
+test('discards the command results of the previous run, including those that arrive late', async () => {
+  const { stores, selectRun, answers } = makeStores();
+  stores.commands.submit(put);
+  answers[0]?.(11);
+  await vi.waitFor(() => expect(stores.commands.ownCommands.value.has(11)).toBe(true));
+  stores.commands.submit(put);
+  selectRun(null);
+  expect(stores.commands.sent.value).toHaveLength(2);
+  selectRun('second');
+  expect(stores.commands.sent.value).toEqual([]);
+  stores.commands.submit(put);
+  answers[1]?.(12);
+  answers[2]?.(1);
+  await vi.waitFor(() => expect(stores.commands.ownCommands.value.has(1)).toBe(true));
+  expect([...stores.commands.ownCommands.value.keys()]).toEqual([1]);
+});
+
+test('subscribes to other nodes’ trace events only while the current screen needs them', () => {
+  const { stores, start, observed } = makeStores();
+  for (const view of ['lobby', 'cluster', 'my-node'] as const) stores.navigation.chosenView.value = view;
+  start('gossip');
+  start('raft');
+  expect(observed.slice(-4)).toEqual(['run', 'own', 'run', 'own']);
+});
+
+test('subscribes to no traces while the overview of all groups is shown', () => {
+  const { stores, groups, observed } = makeStores();
+  stores.navigation.chosenView.value = 'cluster';
+  expect(observed.at(-1)).toBe('run');
+  groups.value = [{ own: false }, { own: false }] as unknown as readonly GroupInfo[];
+  expect(observed.at(-1)).toBe('nothing');
+});
+
+test('clears the selected node when the next run starts', () => {
+  const { stores, selectRun } = makeStores();
+  stores.selection.chosenNode.value = 'a';
+  selectRun(null);
+  selectRun('second');
+  expect(stores.selection.chosenNode.value).toBeNull();
+});

@@ -1,0 +1,69 @@
+import { beforeEach, expect, test } from 'vitest';
+import { createTabStores } from '../../../testing/live/stores.js';
+import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { getProtocolKind } from '../../cluster/cluster.js';
+import { createPartitionFaults, findLeaders } from '../../model/narration/index.js';
+import { chooseHeadline } from '../../screens/cluster/HeadlineBar.js';
+import { getLobbyText } from '../../screens/lobby/protocol-choice.js';
+import { describeMemberState, getClusterMembers } from '../../screens/members.js';
+import { parseSentenceMarkup } from '../../strings/index.js';
+import { SimulatedConnection } from '../dev/simulated-connection.js';
+
+beforeEach(() => stubBrowser());
+
+async function start(protocol: string, tabs: number) {
+  const app = new SimulatedConnection(tabs);
+  await app.host('Ada');
+  const stores = createTabStores(app);
+  const narration = () => stores.viewStore.now.value.narration;
+  await app.sim.waitFor(app.quorate.start({ protocol }));
+  await advanceTimeUntilFound('all nodes run', () => narration().members.size === tabs);
+  if (getProtocolKind(stores.cluster) === 'log')
+    await advanceTimeUntilFound('there is a leader', () => findLeaders(narration())[0]);
+  const [leader = ''] = findLeaders(narration());
+  const others = app.sim.tabs.flatMap(({ id }) => (id === leader ? [] : id));
+  const waitForHeadline = (pattern: RegExp) =>
+    advanceTimeUntilFound(`the headline matches ${pattern}`, () => {
+      const { text = '', why = '' } = chooseHeadline(stores, null, null) ?? {};
+      const shown = parseSentenceMarkup(`${text} ${why}`).map((piece) => piece.text);
+      return pattern.exec(shown.join(''))?.input;
+    });
+  return { app, stores, leader, others, waitForHeadline };
+}
+
+test('PBFT: the on-screen headline reports a view change without revealing which node is Byzantine', async () => {
+  const { app, stores, leader, others, waitForHeadline } = await start('pbft', 4);
+  await waitForHeadline(/is the primary\. .*3f \+ 1/);
+  await app.sim.waitFor(app.quorate.byzantine.add(leader, 'silent'));
+  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  stores.commands.act(() => app.quorate.submitAt(others[0] ?? '', { op: 'put', path: '/a', value: 1 }));
+  const during = await waitForHeadline(/^View change: .* View 1 needs VIEW-CHANGE from a quorum \(3 of 4\)/);
+  expect(during).not.toContain(stores.roster.nameOf(leader));
+  expect(during).not.toContain('Byzantine');
+  await waitForHeadline(/A view change made .* the primary of view 1/);
+});
+
+test('Multi-Paxos: the UI describes commands as "chosen" rather than "committed"', async () => {
+  const { stores, waitForHeadline } = await start('multi-paxos', 3);
+  stores.commands.sendMessage('pizza');
+  expect(await waitForHeadline(/“pizza” is chosen\./)).not.toContain('commit');
+});
+
+test('Raft: the headline explains why a leader in a minority steps down', async () => {
+  const { app, stores, leader, others, waitForHeadline } = await start('raft', 3);
+  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  await app.sim.waitFor(app.quorate.faults.set(createPartitionFaults([leader], others, [])));
+  expect(await waitForHeadline(/lost contact with a quorum/)).toContain(stores.roster.nameOf(leader));
+});
+
+test('broadcast protocols: the UI labels each node by whether it has delivered the latest message', async () => {
+  const { app, stores, others, waitForHeadline } = await start('best-effort', 4);
+  const [from = '', , ...unreached] = others;
+  await app.sim.waitFor(app.quorate.faults.set(unreached.map((to) => ({ kind: 'cut', from, to }))));
+  await waitForHeadline(/^Ada reaches only 1 of 3 other nodes\./);
+  stores.commands.sendMessage('pizza');
+  await waitForHeadline(/^2 of 4 delivered/);
+  const labels = getClusterMembers(stores).map((member) => describeMemberState(member).split(' · ')[0]);
+  expect(labels.sort()).toEqual(['delivered', 'delivered', 'not yet', 'not yet']);
+  expect(getLobbyText(stores).counts(4, 1, 0)).toBe('4 core nodes, 1 other node');
+});

@@ -1,0 +1,143 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { ProtocolKind } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { QuorateError } from '../api/error.js';
+import type {
+  ActiveFault,
+  ByzantineNodeInfo,
+  ClientApi,
+  ClusterStatus,
+  Command,
+  EquivocationEvidence,
+  NodeInfo,
+  RunControlApi,
+  SafetyReport,
+} from '../api/types.js';
+
+/**
+ * A set of nodes that run a protocol: on real tabs, in a simulation or in a recording. Every cluster can be
+ * observed. Anything else is a capability, which is null if the cluster does not have it.
+ */
+export interface Cluster {
+  /** Every node, whether or not it takes part in the current run. */
+  readonly nodes: ReadonlySignal<readonly NodeInfo[]>;
+  /** The status of the displayed run. Updates are throttled, so it may be 250 ms old. */
+  readonly status: ReadonlySignal<ClusterStatus>;
+  readonly faults: ReadonlySignal<readonly ActiveFault[]>;
+  /** The Byzantine nodes that this page may know about. A node appears once for each of its strategies. */
+  readonly byzantineNodes: ReadonlySignal<readonly ByzantineNodeInfo[]>;
+  /** Evidence of equivocation, collected from all runs. */
+  readonly evidence: ReadonlySignal<readonly EquivocationEvidence[]>;
+  /** True if all nodes read the same clock, so that the time of a crash is known exactly. */
+  readonly hasSharedClock: boolean;
+  /** Returns the current status, without the delay of `status`. */
+  readStatus(): ClusterStatus;
+  /** Returns the result of checking the displayed run's invariants, or null if nothing has been checked. */
+  safety(): SafetyReport | null;
+  /** Returns the trace events so far, skipping the first `since`. See `ClusterStatus.traceCursor`. */
+  trace(since?: number): readonly TraceEvent[];
+  /**
+   * Subscribes to new trace events, in batches. A simulation that was restored from an earlier time first
+   * emits its history. Returns an unsubscribe function.
+   */
+  onTrace(listener: (events: readonly TraceEvent[]) => void): () => void;
+  readonly control: ClusterControl | null;
+  readonly rewind: ClusterRewind | null;
+}
+
+/** The capability to start runs, submit commands and inject faults. */
+export interface ClusterControl extends RunControlApi {
+  /** Whether this page has permission to control the run. Without it, calls reject with `not-host`. */
+  readonly isAllowed: ReadonlySignal<boolean>;
+  /** Makes any node submit a command, and resolves once that node has the result, which is in the trace. */
+  submit(node: string, command: Command, run?: string): Promise<void>;
+  /**
+   * Returns the client API of a node, which returns results to the caller and needs no permission. Returns
+   * null if this page cannot act as that node, for example because the node runs in another tab.
+   */
+  clientOf(node: string): ClientApi | null;
+}
+
+/** A user's action on a simulation, recorded as a call such as `crash` or `faults.add`. */
+export type ClusterAction = {
+  readonly atMs: number;
+  readonly action: string;
+  readonly args: readonly unknown[];
+};
+
+/** One alternative history of a simulated run. Each branch is a cluster of its own. */
+export type ClusterBranch = {
+  readonly id: number;
+  /** Null if the branch's simulation has been unloaded because it was not viewed recently. */
+  readonly cluster: Cluster | null;
+  readonly isShown: boolean;
+  /** The id of the parent branch, or null for the original run. */
+  readonly from: number | null;
+  /**
+   * The first difference from the parent branch: an action that this branch adds or, if `isLeftOut` is true,
+   * omits. Null if there is no difference yet.
+   */
+  readonly change: (ClusterAction & { readonly isLeftOut: boolean }) | null;
+};
+
+/** The capability to go back to an earlier time and continue from there in a new branch. */
+export interface ClusterRewind {
+  /** All branches, in order of creation. */
+  readonly branches: ReadonlySignal<readonly ClusterBranch[]>;
+  /** Returns the user's actions in the displayed branch's current run, oldest first. */
+  actions(): readonly ClusterAction[];
+  /** Creates and shows a paused branch with the state at `wallMs`, an earlier time on this page's clock. */
+  branchAt(wallMs: number): Promise<void>;
+  /** Creates and shows a branch in which the action never happened, and runs it to the current time. */
+  branchWithout(action: ClusterAction): Promise<void>;
+  /** Creates and shows a branch from just before the user's last action. */
+  undo(): Promise<void>;
+  show(branch: number): Promise<void>;
+  /** Returns how many ms this branch's clock is behind this page's clock. */
+  behindMs(): number;
+  /** Converts a time on this page's clock to the simulation time that this branch displayed then. */
+  simulationTimeAt(wallMs: number): number;
+  /** Whether the simulation pauses at the next invariant violation. */
+  readonly pausesOnViolation: ReadonlySignal<boolean>;
+  setPauseOnViolation(isWanted: boolean): void;
+}
+
+/** Returns the cluster's control capability. Throws if it has none. */
+export function requireControl({ control }: Cluster): ClusterControl {
+  if (control === null) throw new QuorateError('unsupported', 'This cluster cannot be controlled.');
+  return control;
+}
+
+/** Whether the cluster can be controlled and this page has permission to do so. */
+export function canControl({ control }: Cluster): boolean {
+  return control?.isAllowed.value === true;
+}
+
+/** Whether a run is in progress, even if this page's node has crashed or takes no part in it. */
+export function isRunActive({ status }: Cluster): boolean {
+  return status.value.run !== null;
+}
+
+/**
+ * Returns the id of the displayed run. Pass it to control methods, so that a late action cannot affect the
+ * next run.
+ */
+export function getRunId({ status }: Cluster): string | undefined {
+  return status.value.run ?? undefined;
+}
+
+/** Returns the kind of the running protocol, or `'log'` if nothing is running. */
+export function getProtocolKind({ status }: Cluster): ProtocolKind {
+  return findManifest(status.value.protocol ?? '')?.kind ?? 'log';
+}
+
+/** Whether the running protocol tolerates Byzantine nodes. */
+export function toleratesByzantine({ status }: Cluster): boolean {
+  return findManifest(status.value.protocol ?? '')?.faultModel.maxByzantineNodes !== undefined;
+}
+
+/** Whether the running protocol supports changing its voters and leader. */
+export function supportsReconfiguration({ status }: Cluster): boolean {
+  return findManifest(status.value.protocol ?? '')?.voters.canChange ?? false;
+}

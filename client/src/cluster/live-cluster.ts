@@ -1,0 +1,70 @@
+import { computed } from '@preact/signals';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { ClusterStatus, SafetyReport } from '../api/types.js';
+import type { RoomSignals } from '../room/index.js';
+import type { Cluster, ClusterControl } from './cluster.js';
+
+const none: readonly never[] = [];
+
+/** The cluster that a room's tabs form, as seen from one of them. It is empty until that tab has joined. */
+export class LiveCluster implements Cluster {
+  readonly nodes: Cluster['nodes'];
+  readonly status: Cluster['status'];
+  readonly faults: Cluster['faults'];
+  readonly byzantineNodes: Cluster['byzantineNodes'];
+  readonly evidence: Cluster['evidence'];
+  readonly hasSharedClock = false;
+  readonly control: ClusterControl;
+  readonly rewind = null;
+  readonly #room: RoomSignals;
+
+  constructor(room: RoomSignals) {
+    this.#room = room;
+    this.nodes = computed(() => room.info.value?.tabs ?? none);
+    this.status = room.status;
+    this.faults = room.faults;
+    this.byzantineNodes = computed(() => room.info.value?.byzantineNodes ?? none);
+    this.evidence = room.evidence;
+    this.control = createControl(room);
+  }
+
+  readStatus(): ClusterStatus {
+    return this.#room.api.status();
+  }
+
+  safety(): SafetyReport | null {
+    const { run } = this.status.peek();
+    return run === null ? null : this.#room.api.safety(run);
+  }
+
+  trace(since?: number): readonly TraceEvent[] {
+    return this.#room.api.trace(since);
+  }
+
+  onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
+    return this.#room.onTrace(listener);
+  }
+}
+
+function createControl({ api, info }: RoomSignals): ClusterControl {
+  return {
+    isAllowed: computed(() => info.value?.canControl === true),
+    submit: api.submitAt.bind(api),
+    clientOf: (node) => (node === api.nodeId() ? api : null),
+    start: api.start.bind(api),
+    stop: api.stop.bind(api),
+    reconfigure: api.reconfigure.bind(api),
+    transferLeadership: api.transferLeadership.bind(api),
+    unsafeRecovery: api.unsafeRecovery.bind(api),
+    crash: api.crash.bind(api),
+    restart: api.restart.bind(api),
+    reveal: api.reveal.bind(api),
+    clearFaults: api.clearFaults.bind(api),
+    pause: api.pause.bind(api),
+    resume: api.resume.bind(api),
+    step: api.step.bind(api),
+    faults: api.faults,
+    byzantine: api.byzantine,
+    pace: api.pace,
+  };
+}

@@ -1,0 +1,105 @@
+import { signal } from '@preact/signals';
+import { findManifest } from '@quorate/shared/manifest';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
+import { emptyObservedStatus } from '../room/trace/observed-run.js';
+import { ObservedRuns } from '../room/trace/observed-runs.js';
+import { type MonitoredRun, SafetyMonitor } from '../room/trace/safety-monitor.js';
+import type { Cluster } from './cluster.js';
+import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
+
+const idleStatus: ClusterStatus = {
+  ...emptyObservedStatus,
+  protocol: null,
+  options: null,
+  run: null,
+  group: null,
+  isMember: false,
+  running: false,
+  voters: [],
+  incoming: [],
+  learners: [],
+  nodes: {},
+  recoveredFrom: null,
+  pace: 1,
+  paused: false,
+  until: null,
+  stoppedAt: null,
+  traceCursor: 0,
+};
+
+/** A cluster in the state in which a recorded run ended. It can only be observed. */
+export class RecordedCluster implements Cluster {
+  readonly nodes: Cluster['nodes'];
+  readonly status: Cluster['status'];
+  // A recording holds the effects of faults on the nodes, but not the faults or the evidence.
+  readonly faults: Cluster['faults'] = signal([]);
+  readonly byzantineNodes: Cluster['byzantineNodes'] = signal([]);
+  readonly evidence: Cluster['evidence'] = signal([]);
+  readonly hasSharedClock = true;
+  readonly control = null;
+  readonly rewind = null;
+  readonly #events: readonly TraceEvent[];
+  readonly #safety: SafetyReport | null;
+
+  /** Pass null for a cluster without nodes, which is displayed until a recording has been opened. */
+  constructor(recorded: RecordedRun | null) {
+    const events = recorded?.events.filter(isTraceEvent) ?? [];
+    this.#events = events;
+    this.#safety = recorded === null ? null : checkSafety(recorded, events);
+    this.nodes = signal(Object.entries(recorded?.names ?? {}).map(([id, name]) => describeNode(id, name)));
+    this.status = signal(recorded === null ? idleStatus : finalStatus(recorded, events));
+  }
+
+  readStatus(): ClusterStatus {
+    return this.status.peek();
+  }
+
+  safety(): SafetyReport | null {
+    return this.#safety;
+  }
+
+  trace(since = 0): readonly TraceEvent[] {
+    return this.#events.slice(since);
+  }
+
+  /** The run has ended, so the listener is never called. */
+  onTrace(): () => void {
+    return () => undefined;
+  }
+}
+
+function finalStatus(
+  { run, protocol, options, voters }: RecordedRun,
+  events: readonly TraceEvent[],
+): ClusterStatus {
+  const runs = new ObservedRuns('', () => true);
+  runs.addEvents(events, [run]);
+  const observed = runs.of(run);
+  return {
+    ...idleStatus,
+    voters,
+    ...observed?.clusterStatus(null),
+    ...observed?.membership(voters),
+    protocol,
+    options,
+    run,
+    running: true,
+    nodes: observed?.nodes() ?? {},
+    paused: true,
+    traceCursor: events.length,
+  };
+}
+
+function checkSafety(recorded: RecordedRun, events: readonly TraceEvent[]): SafetyReport | null {
+  if (findManifest(recorded.protocol) === null) return null;
+  const run: MonitoredRun = { ...recorded, id: recorded.run, recoveredFrom: null };
+  const monitor = new SafetyMonitor();
+  monitor.addEvents([], [run], () => events, 0);
+  return monitor.verdict(run, recorded.byzantineNodes);
+}
+
+/** Every node is listed as present, even one that left before the recording ended. */
+function describeNode(id: string, name: string): NodeInfo {
+  return { id, name, self: false, watching: false, link: 'direct', presence: 'here', nodeState: 'running' };
+}

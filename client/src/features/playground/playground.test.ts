@@ -1,0 +1,288 @@
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { stubBrowser } from '../../../testing/live/virtual-browser.js';
+import { encodeActionLog } from '../../cluster/action-log/action-log.js';
+import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { reducers } from '../../screens/reducers.js';
+import { createStores, type Stores } from '../../stores/index.js';
+import { requireRoom } from '../../stores/room.js';
+import { loadedReducers } from '../../stores/view-store.js';
+import { compareWithParentBranch } from './branch-comparison.js';
+import { describeAction, getBranchLabel } from './describe-action.js';
+import { Playground } from './playground.js';
+import { parsePlaygroundHash } from './playground-url.js';
+import { dropOrDeliverMessage } from './pressed-message.js';
+
+let end: () => void;
+beforeEach(() => {
+  end = stubBrowser();
+  loadedReducers.value = reducers;
+  vi.stubGlobal('history', {
+    state: null,
+    replaceState: (state: unknown, _title: string, address: string) => {
+      Object.assign(history, { state: structuredClone(state) });
+      location.hash = `#${address.split('#')[1]}`;
+    },
+  });
+});
+afterEach(() => end());
+
+/**
+ * Opens a playground with this many tabs at the current URL. Returns helpers to advance time and read the UI.
+ */
+async function openPlayground(tabs: number) {
+  const shown: Stores[] = [];
+  const play = new Playground({
+    tabs,
+    createRoom: () => createSimulatedRoom(tabs, 1),
+    show: (each) => shown.push(each),
+  });
+  const pass = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+  const address = parsePlaygroundHash(location.hash);
+  if (address === null) throw new Error('expected a valid URL');
+  await Promise.all([play.enter(address, history.state), pass(500)]);
+  return {
+    pass,
+    now: () => {
+      const stores = shown.at(-1);
+      const controls = stores?.cluster.rewind;
+      if (stores === undefined || controls == null) throw new Error('expected a playground');
+      const { cluster, room } = stores;
+      return {
+        cluster,
+        controls,
+        stores,
+        play,
+        quorate: requireRoom(room).api,
+        compare: () => compareWithParentBranch(stores, play),
+      };
+    },
+  };
+}
+
+test("stores the user's actions and the elapsed simulation time in the URL", async () => {
+  const { now, pass } = await openPlayground(3);
+  await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(6_000)]);
+  const log = parsePlaygroundHash(location.hash)?.log;
+  expect(log?.actions).toMatchObject([{ action: 'start', args: [{ protocol: 'raft' }] }]);
+  expect(log?.nowMs).toBeGreaterThan(4_000);
+});
+
+test('branching from a past time creates a paused simulation with the state that was displayed at that time', async () => {
+  const { now, pass } = await openPlayground(3);
+  await Promise.all([now().quorate.start({ protocol: 'raft' }), pass(5_000)]);
+  const [first, { leader }] = [now().cluster, now().quorate.status()];
+  const eventTimes: number[] = [];
+  first.onTrace((events) => eventTimes.push(...events.map(({ wallMs }) => wallMs)));
+  await Promise.all([now().quorate.crash(leader ?? ''), pass(5_000)]);
+  await Promise.all([now().controls.branchAt(Math.max(...eventTimes) - 5_500), pass(500)]);
+  expect(now().cluster).not.toBe(first);
+  expect(now().quorate.status()).toMatchObject({ paused: true, leader });
+  const [one, other] = now().controls.branches.value;
+  expect([one?.cluster === first, one?.isShown, other?.isShown, other?.change]).toEqual([
+    true,
+    false,
+    true,
+    null,
+  ]);
+});
+
+test('a new branch of the simulation shows the same timeline as its parent branch, including crashes and restarts', async () => {
+  const { now, pass } = await openPlayground(3);
+  const narrationOf = ({ viewStore }: Stores) => viewStore.now.value.narration.events.map(({ kind }) => kind);
+  const first = createStores(now().stores);
+  const { quorate } = now();
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
+  await Promise.all([quorate.crash(quorate.status().leader ?? ''), pass(2_000)]);
+  await Promise.all([quorate.clearFaults(), pass(2_000)]);
+  await Promise.all([now().controls.branchAt(Infinity), pass(500)]);
+  const second = createStores(now().stores);
+  await pass(500);
+  expect(narrationOf(first)).toEqual(['elected', 'crashed', 'elected', 'restarted']);
+  expect(narrationOf(second)).toEqual(narrationOf(first));
+});
+
+test('pauses the simulation at the first invariant violation if the user has enabled that option', async () => {
+  const { now, pass } = await openPlayground(3);
+  const { controls, quorate } = now();
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(5_000)]);
+  controls.setPauseOnViolation(true);
+  await pass(1_000);
+  expect(quorate.status().paused).toBe(false);
+  await Promise.all([quorate.byzantine.add(quorate.status().leader ?? '', 'equivocating'), pass(500)]);
+  for (let value = 0; value < 10; value += 1) {
+    quorate.submit({ op: 'put', path: '/a', value }).catch(() => undefined);
+    await pass(1_000);
+  }
+  expect(quorate.safety()?.invariants.map(({ verdict }) => verdict)).toContain('violated');
+  expect(quorate.status().paused).toBe(true);
+  expect(controls.pausesOnViolation.value).toBe(false);
+});
+
+/** Opens a three-node playground, commits "tea" and then crashes the leader. */
+async function afterCrash() {
+  const page = await openPlayground(3);
+  const { now, pass } = page;
+  const { quorate } = now();
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
+  await Promise.all([quorate.broadcast('tea'), pass(1_000)]);
+  await Promise.all([quorate.crash(quorate.status().leader ?? ''), pass(2_000)]);
+  const crash = now().controls.actions().at(-1);
+  if (crash === undefined) throw new Error('expected a crash action');
+  expect(now().compare()).toBeNull();
+  return { ...page, crash };
+}
+
+test('a simulation branch describes how it differs from its parent branch, even after a page reload', async () => {
+  const { now, pass, crash } = await afterCrash();
+  await Promise.all([now().controls.branchWithout(crash), pass(1_000)]);
+  const comparison = {
+    description: expect.stringMatching(/The other branch: .* crashed.\. That has not happened here/),
+    position: expect.closeTo(1.4, 0),
+  };
+  expect(now().compare()).toEqual(comparison);
+  const savedBranches = now().controls.branches.value.map(({ id, isShown, change }) => ({
+    id,
+    isShown,
+    change,
+  }));
+  vi.clearAllTimers();
+  const reloaded = (await openPlayground(3)).now();
+  expect(reloaded.compare()).toBeNull();
+  await pass(200);
+  expect(reloaded.controls.branches.value).toMatchObject(savedBranches);
+  expect(reloaded.compare()).toEqual(comparison);
+});
+
+test('shows the same past point of the timeline after a page reload', async () => {
+  const { now, pass } = await afterCrash();
+  const shown = ({ viewStore }: Stores) =>
+    viewStore.past.shown.value?.view.narration.events.map(({ kind }) => kind);
+  for (let back = 0; back < 3; back += 1) now().stores.timeline.stepBack();
+  await pass(500);
+  expect(shown(now().stores)).toEqual(['elected', 'committed']);
+  now().stores.navigation.show('cluster');
+  vi.clearAllTimers();
+  expect(shown((await openPlayground(3)).now().stores)).toEqual(['elected', 'committed']);
+});
+
+test('dropping a message at a past point of the run creates a new branch of the simulation', async () => {
+  const { now, pass } = await openPlayground(3);
+  const { quorate, stores } = now();
+  await Promise.all([quorate.start({ protocol: 'raft' }), pass(2_000)]);
+  await Promise.all([quorate.pace.set(1 / 20), pass(1_000)]);
+  await Promise.all([quorate.broadcast('tea'), pass(8_000)]);
+  const sent = stores.viewStore.now.value.completed.findLast(({ info }) => info.entries > 0);
+  if (sent === undefined) throw new Error('expected a message with an entry');
+  stores.timeline.showTime(sent.sentMs + 2);
+  await Promise.all([
+    dropOrDeliverMessage(stores, now().play, { flight: sent, at: { x: 0, y: 0 } }, 'lose'),
+    pass(1_000),
+  ]);
+  expect(now().stores.commands.actionError.value).toBeNull();
+  expect(now().stores.viewStore.now.value.completed).toContainEqual(
+    expect.objectContaining({ id: sent.id, end: 'lost' }),
+  );
+  expect(now().compare()).toEqual({
+    description: expect.stringMatching(/^No difference from/),
+    position: null,
+  });
+});
+
+test.each(listProtocolNames('log'))(
+  '%s: running until the next commit pauses once per committed command',
+  async (protocol) => {
+    const { now, pass } = await openPlayground(4);
+    const { quorate, stores } = now();
+    const decided = () =>
+      [...stores.viewStore.now.value.narration.committed.values()].map(({ text }) => text);
+    await Promise.all([quorate.start({ protocol }), pass(500)]);
+    await Promise.all([quorate.step({ until: 'commit' }), pass(1_500)]);
+    expect(quorate.status().paused).toBe(false);
+    stores.commands.sendMessage('tea');
+    await pass(1_000);
+    expect([quorate.status().stoppedAt, decided()]).toEqual(['commit', ['tea']]);
+    // Followers and the next leader also commit the entry, which must not pause the run again.
+    const { leader } = quorate.status();
+    await Promise.all([quorate.crash(leader ?? ''), pass(500)]);
+    await Promise.all([quorate.step({ until: 'commit' }), pass(3_000)]);
+    expect(quorate.status().paused).toBe(false);
+  },
+);
+
+test('a new protocol run starts without the history of the previous run', async () => {
+  const { now, pass, crash } = await afterCrash();
+  await Promise.all([now().controls.branchWithout(crash), pass(1_000)]);
+  const { quorate } = now();
+  await Promise.all([quorate.resume(), pass(500)]);
+  await Promise.all([quorate.crash(), pass(1_000)]);
+  // A rejected start does not begin a new run.
+  await Promise.all([expect(quorate.start({ protocol: 'zab' })).rejects.toThrow(), pass(500)]);
+  expect(now().controls.branches.value).toHaveLength(2);
+  await Promise.all([quorate.stop(), pass(1_000)]);
+  await Promise.all([quorate.start({ protocol: 'zab' }), pass(3_000)]);
+  const summary = ({ controls, stores, compare }: ReturnType<typeof now>) => ({
+    timeline: stores.viewStore.now.value.narration.events.map(({ kind }) => kind),
+    branches: controls.branches.value.map((branch) => getBranchLabel(stores, branch)),
+    actions: controls.actions(),
+    comparison: compare(),
+  });
+  const clean = { timeline: ['elected'], branches: ['First branch'], actions: [], comparison: null };
+  expect(summary(now())).toEqual(clean);
+  await Promise.all([now().controls.undo(), pass(500)]);
+  expect(now().quorate.status()).toMatchObject({ protocol: 'zab', paused: false });
+  vi.clearAllTimers();
+  const reloaded = (await openPlayground(3)).now();
+  await pass(500);
+  expect(summary(reloaded)).toEqual(clean);
+});
+
+test('the list of user actions and the branch names do not disclose which node is secretly Byzantine', async () => {
+  const { now, pass } = await openPlayground(4);
+  const { quorate, stores, controls } = now();
+  await Promise.all([quorate.start({ protocol: 'pbft' }), pass(1_000)]);
+  const secret = quorate.status().voters.at(-1) ?? expect.fail();
+  await Promise.all([quorate.byzantine.add(secret, 'silent'), pass(500)]);
+  const action = controls.actions().at(-1) ?? expect.fail();
+  await Promise.all([controls.branchWithout(action), pass(1_000)]);
+  const labels = [
+    describeAction(stores, action),
+    ...controls.branches.value.map((branch) => getBranchLabel(stores, branch)),
+  ];
+  expect(labels).toHaveLength(3);
+  expect(labels.join()).not.toContain(stores.roster.nameOf(secret));
+});
+
+test('continues to replay the actions stored in a URL after one of them throws', async () => {
+  const actions = [
+    { atMs: 1_000, action: 'groups.show', args: ['no such run'] },
+    { atMs: 1_500, action: 'start', args: [{ protocol: 'raft' }] },
+  ];
+  location.hash = `#~${encodeActionLog({ actions, nowMs: 2_000 })}`;
+  expect((await openPlayground(3)).now().quorate.status().protocol).toBe('raft');
+});
+
+test.each([
+  ['this tab’s', true],
+  ['another', false],
+])(
+  '%s node that crashed in the previous run does not appear to crash in the next run',
+  async (_which, isSelf) => {
+    // The race only shows at a real display's frame rate.
+    vi.stubGlobal('requestAnimationFrame', (draw: () => void) => setTimeout(draw, 16));
+    const { now, pass } = await openPlayground(3);
+    const { quorate, stores } = now();
+    stores.viewStore.onFrame(() => undefined);
+    await Promise.all([quorate.start({ protocol: 'raft' }), pass(500)]);
+    await Promise.all([quorate.pace.set(1 / 20), pass(300)]);
+    await Promise.all([
+      quorate.crash(quorate.room().tabs.find(({ self }) => self === isSelf)?.id),
+      pass(1_000),
+    ]);
+    await Promise.all([quorate.stop(), pass(1_210)]);
+    // The Start button makes the same two calls.
+    await Promise.all([quorate.pace.set(1 / 21).then(() => quorate.start({ protocol: 'zab' })), pass(1_000)]);
+    expect(stores.viewStore.now.value.run).toBe(quorate.status().run);
+    expect(stores.viewStore.now.value.narration.events).toEqual([]);
+  },
+);

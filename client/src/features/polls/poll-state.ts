@@ -1,0 +1,34 @@
+import { signal } from '@preact/signals';
+import type { PollInfo } from '../../api/types.js';
+import type { Stores } from '../../stores/index.js';
+import { getRoomInfo, getTabs } from '../../stores/room.js';
+
+/** The serial number of the last poll whose result the user has dismissed. */
+export const dismissedPoll = signal(0);
+
+/** Returns the room's current poll, or null if there is none. */
+export function getPoll(room: Stores['room']): PollInfo | null {
+  return getRoomInfo(room)?.poll ?? null;
+}
+
+/** Whether this tab started the current poll. */
+export function isPollOwner(room: Stores['room']): boolean {
+  const by = getPoll(room)?.by;
+  return getTabs(room).some(({ id, self }) => self && id === by);
+}
+
+/** Whether this tab has to work out the correct answer, because it owns a poll that has closed. */
+export function isResolvingPoll(room: Stores['room']): boolean {
+  return isPollOwner(room) && getPoll(room)?.phase === 'closed';
+}
+
+/**
+ * Whether the poll fills the screen. On the projector it does so until the poll closes. In a student's tab it
+ * does so until the student dismisses the result.
+ */
+export function isPollFullScreen({ room, navigation }: Stores<'room' | 'navigation'>): boolean {
+  const poll = getPoll(room);
+  if (poll === null) return false;
+  if (navigation.isProjector) return poll.phase === 'open' || poll.phase === 'discuss';
+  return !isPollOwner(room) && poll.serial !== dismissedPoll.value;
+}

@@ -1,0 +1,143 @@
+import { signal } from '@preact/signals';
+import type { QuorateApi } from '../../../api/types.js';
+import { runInRealTime } from '../../../cluster/real-time.js';
+import { SimulatedCluster } from '../../../cluster/simulated-cluster.js';
+import { navigateTo } from '../../../features/playground/playground-url.js';
+import { addVersionParam } from '../../../features/playground/url-version.js';
+import { browserPageEnvironment } from '../../../room/browser-page.js';
+import { RoomSignals } from '../../../room/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { type ChallengeRoute, formatChallengeQuery } from '../../routes.js';
+import {
+  ChallengeAttempt,
+  challengeNames,
+  challenges,
+  createChallengeSetup,
+  formatStudentAnswer,
+  maxMovesPerAttempt,
+} from '../index.js';
+import type { ChallengeControls, ChallengeState } from './context.js';
+import { ChallengeGrader } from './grader.js';
+import { loadPlayerName, savePlayerName } from './player.js';
+
+/**
+ * A user's attempt at a challenge in a simulated cluster. The moves made so far are stored in the
+ * URL.
+ */
+export class ChallengeSession {
+  readonly cluster: SimulatedCluster;
+  readonly controls: ChallengeControls;
+  /** The API of the simulated host, for `window.quorate`. */
+  readonly api: QuorateApi;
+  readonly #setup: ReturnType<typeof createChallengeSetup>;
+  readonly #challengeState = signal<ChallengeState | null>(null);
+  readonly #grader = new ChallengeGrader();
+  #attempt: ChallengeAttempt | null = null;
+  #address: ChallengeRoute;
+
+  constructor(address: ChallengeRoute) {
+    const name = address.name === '' ? loadPlayerName() : address.name;
+    this.#address = { ...address, name };
+    this.#setup = createChallengeSetup(challenges[address.challenge], name);
+    const { host } = this.#setup.sim;
+    const room = new RoomSignals(host.quorate);
+    room.setTraceScope('run');
+    room.follow(host.room);
+    this.cluster = new SimulatedCluster(room, { revealsByzantineNodes: true });
+    this.api = host.quorate;
+    this.controls = {
+      open: (challenge) => navigateTo(`?${new URLSearchParams({ challenge, name })}`),
+      name,
+      playAs: (typed) => {
+        const other = savePlayerName(typed);
+        return this.#navigate({ challenge: address.challenge, name: other, moves: [], attempts: 1 });
+      },
+      state: this.#challengeState,
+      playMove: (move) => this.#makeMove(move),
+      undo: async () => {
+        const { moves, attempts } = this.#address;
+        if (moves.length === 0 || this.#challengeState.value?.isPlaying !== false) return;
+        const hasFailed = this.#attempt?.verdict.state === 'lost';
+        await this.#navigate({
+          ...this.#address,
+          moves: moves.slice(0, -1),
+          attempts: hasFailed ? attempts + 1 : attempts,
+        });
+      },
+      restart: () => this.#navigate({ ...this.#address, moves: [], attempts: this.#address.attempts + 1 }),
+      encodeSubmission: (why) => formatStudentAnswer({ ...this.#address, why }),
+      answers: address.isGrading ? this.#grader.table : null,
+      readAnswers: (pasted) => this.#grader.grade(pasted),
+    };
+  }
+
+  /** Sets up the challenge and replays the moves in the URL. */
+  async enter(): Promise<void> {
+    const address = this.#address;
+    await this.cluster.fastForward(async () => {
+      this.#attempt = await ChallengeAttempt.begin(this.#setup);
+      await this.#attempt.replay(address.moves);
+    });
+    // The name may have come from local storage, so write it to the URL.
+    if (!address.isGrading) history.replaceState(null, '', addVersionParam(formatChallengeQuery(address)));
+    this.#publishState(false);
+  }
+
+  async #makeMove(move: number): Promise<void> {
+    const attempt = this.#attempt;
+    if (
+      attempt === null ||
+      this.#challengeState.value?.isPlaying !== false ||
+      !(move in attempt.challenge.moves)
+    )
+      return;
+    if (attempt.moves.length >= maxMovesPerAttempt) throw new Error(runStrings.peek().challenges.tooLong);
+    this.#publishState(true);
+    try {
+      await this.#playUntil(await attempt.makeMove(move));
+      await attempt.finishMove();
+    } finally {
+      // Record the move even after a failure, so that Undo removes this move and not the one before it.
+      this.#address = { ...this.#address, moves: attempt.moves };
+      this.#publishState(false);
+    }
+    history.replaceState(null, '', addVersionParam(formatChallengeQuery(this.#address)));
+  }
+
+  /** Advances the simulation in real time until its clock reaches exactly `untilMs`. */
+  #playUntil(untilMs: number): Promise<void> {
+    const { clock } = this.#setup.sim;
+    return new Promise((resolve) => {
+      if (clock.now() >= untilMs) return resolve();
+      const stop = runInRealTime(browserPageEnvironment.scheduler, (ms) => {
+        if (clock.now() >= untilMs) return;
+        clock.advanceTo(Math.min(clock.now() + ms, untilMs));
+        if (clock.now() < untilMs) return;
+        stop();
+        resolve();
+      });
+    });
+  }
+
+  #publishState(isPlaying: boolean): void {
+    const { challenge: name, attempts } = this.#address;
+    const attempt = this.#attempt;
+    if (attempt === null) return;
+    this.#challengeState.value = {
+      name,
+      all: challengeNames,
+      shows: attempt.challenge.shows ?? null,
+      actors: attempt.actors.map(({ id }) => id),
+      moves: attempt.challenge.moves.map((move) => move.name),
+      done: [...attempt.moves],
+      isPlaying,
+      verdict: attempt.verdict,
+      attempts,
+    };
+  }
+
+  /** Reloads the page with a new route, which replays the challenge from the start. */
+  #navigate(address: ChallengeRoute): Promise<void> {
+    return navigateTo(formatChallengeQuery(address));
+  }
+}

@@ -1,0 +1,79 @@
+import { defaultTabCount, maxTabCount } from '../features/playground/playground-url.js';
+import {
+  type ChallengeName,
+  challengeNames,
+  challenges,
+  maxMovesPerAttempt,
+  normaliseStudentName,
+} from './challenges/index.js';
+import type { QuizState } from './quiz/views/QuizPage.js';
+
+/* The query strings of the standalone page, which select a challenge, a quiz or the playground. */
+
+/**
+ * The state of a challenge page, as in `?challenge=lostEntry&name=Minji&moves=0.2.1&attempts=2`. `?grade`
+ * opens the grading view.
+ */
+export type ChallengeRoute = {
+  readonly challenge: ChallengeName;
+  /** The student's name, which seeds the randomisation of their challenge. It is empty if none was given. */
+  readonly name: string;
+  readonly moves: readonly number[];
+  readonly attempts: number;
+  /** Whether the page shows the teacher's view for grading submitted answers. */
+  readonly isGrading?: boolean;
+};
+
+/** The state of a playground page without a challenge. `?tabs=9` requests nine tabs. */
+export type PlaygroundRoute = { readonly tabs: number };
+
+/** Parses the query string of the playground page. Invalid values are dropped or replaced by defaults. */
+export function parsePlaygroundRoute(search: string): ChallengeRoute | PlaygroundRoute {
+  const params = new URLSearchParams(search);
+  const [first = null] = challengeNames;
+  const challenge = challengeNames.find((name) => name === params.get('challenge')) ?? first;
+  if (challenge === null || params.has('tabs')) {
+    const tabs = Math.trunc(Number(params.get('tabs')));
+    return { tabs: tabs >= 1 && tabs <= maxTabCount ? tabs : defaultTabCount };
+  }
+  const known = challenges[challenge].moves.length;
+  const moves = (params.get('moves') ?? '')
+    .split('.')
+    .filter((each) => /^\d$/.test(each))
+    .map(Number);
+  return {
+    challenge,
+    name: normaliseStudentName(params.get('name') ?? ''),
+    moves: moves.filter((move) => move < known).slice(0, maxMovesPerAttempt),
+    attempts: Math.max(1, Math.trunc(Number(params.get('attempts')) || 1)),
+    ...(params.has('grade') ? { isGrading: true } : {}),
+  };
+}
+
+/**
+ * Parses a quiz URL such as `?quiz=raft&seed=3&answers=yes.no`. Returns null if the URL does not request a
+ * quiz.
+ */
+export function parseQuizRoute(search: string): QuizState | null {
+  const params = new URLSearchParams(search);
+  if (!params.has('quiz')) return null;
+  const seed = Number(params.get('seed'));
+  return {
+    protocol: params.get('quiz') === 'paxos' ? 'paxos' : 'raft',
+    seed: Number.isSafeInteger(seed) && seed > 0 ? seed : 1,
+    answers: /^[a-z]+(?:\.[a-z]+){0,7}$/.exec(params.get('answers') ?? '')?.[0].split('.') ?? [],
+  };
+}
+
+/** Builds the query string of a quiz, the inverse of `parseQuizRoute`. */
+export function formatQuizQuery({ protocol, seed, answers }: QuizState): string {
+  return `?quiz=${protocol}&seed=${seed}${answers.length === 0 ? '' : `&answers=${answers.join('.')}`}`;
+}
+
+export function formatChallengeQuery({ challenge, name, moves, attempts }: ChallengeRoute): string {
+  const params = new URLSearchParams({ challenge });
+  if (name !== '') params.set('name', name);
+  if (moves.length > 0) params.set('moves', moves.join('.'));
+  if (attempts > 1) params.set('attempts', String(attempts));
+  return `?${params}`;
+}

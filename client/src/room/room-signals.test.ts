@@ -1,0 +1,66 @@
+import { expect, test } from 'vitest';
+import { createSimulatedRoom } from '../cluster/simulated-room/simulated-room.js';
+import { RoomSignals } from './room-signals.js';
+
+test('exposes the room’s state as reactive signals and throttles status updates', async () => {
+  const sim = createSimulatedRoom(3, 1);
+  const { room, quorate } = sim.tab(1);
+  const signals = new RoomSignals(quorate);
+  expect(signals.info.value).toBeNull();
+  signals.setTraceScope('run');
+  signals.follow(room);
+  expect(signals.info.value?.tabs).toHaveLength(3);
+
+  const { host } = sim;
+  const run = await sim.waitFor(host.quorate.start({ protocol: 'raft' }));
+  sim.advanceUntil(() => signals.status.value.leader !== null);
+  expect(signals.status.value).toMatchObject({ run, protocol: 'raft', running: true });
+
+  const fault = { kind: 'cut', from: host.id, to: room.self } as const;
+  const id = await sim.waitFor(host.quorate.faults.add(fault));
+  sim.advanceUntil(() => (signals.faults.value[0]?.touched ?? 0) > 0);
+  expect(signals.faults.value).toEqual([expect.objectContaining({ id })]);
+  await sim.waitFor(host.quorate.faults.clear());
+  sim.advanceUntil(() => signals.faults.value.length === 0);
+
+  let traceBatches = 0;
+  let statusUpdates = 0;
+  const endTrace = signals.onTrace(() => {
+    traceBatches += 1;
+  });
+  const endStatus = signals.status.subscribe(() => {
+    statusUpdates += 1;
+  });
+  sim.advance(2_000);
+  endTrace();
+  endStatus();
+  expect(traceBatches).toBeGreaterThan(20);
+  // One update per 250 ms for the trace, one per 200 ms for the room, and one on subscription.
+  expect(statusUpdates).toBeLessThanOrEqual(8 + 10 + 3);
+  const before = traceBatches;
+  sim.advance(1_000);
+  expect(traceBatches).toBe(before);
+
+  host.room.flash(1);
+  sim.advanceUntil(() => signals.flashed.value?.node === host.id);
+  // The highlight expires, so a cluster view opened later does not show it.
+  sim.advanceUntil(() => signals.flashed.value === null);
+});
+
+test('stops updating the reactive signals while the page is hidden, and catches up when it becomes visible', async () => {
+  const sim = createSimulatedRoom(3, 1);
+  const tab = sim.tab(1);
+  const signals = new RoomSignals(tab.quorate);
+  signals.follow(tab.room);
+  signals.setTraceScope('run');
+  const traceBatches: number[] = [];
+  signals.onTrace((events) => traceBatches.push(events.length));
+  tab.setHidden(true);
+  await sim.waitFor(sim.host.quorate.start({ protocol: 'raft' }));
+  sim.advanceUntil(() => tab.quorate.status().leader !== null);
+  expect(signals.status.value.leader).toBeNull();
+  expect(traceBatches).toEqual([]);
+  tab.setHidden(false);
+  sim.advanceUntil(() => traceBatches.length > 0);
+  expect(signals.status.value).toMatchObject({ protocol: 'raft', leader: tab.quorate.status().leader });
+});

@@ -1,0 +1,149 @@
+import { batch, type Signal, signal } from '@preact/signals';
+import { Throttle } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type {
+  ActiveFault,
+  ClusterStatus,
+  EquivocationEvidence,
+  GroupInfo,
+  ProjectorOverlay,
+  ProjectorReplay,
+  RoomInfo,
+  TraceScope,
+} from '../api/types.js';
+import { Listeners } from '../net/index.js';
+import type { Quorate } from './api/quorate.js';
+import type { Room } from './room.js';
+
+/**
+ * Minimum interval between status updates. Each one re-renders many components, and users cannot read faster
+ * than this.
+ */
+const statusEveryMs = (): number => 250;
+/**
+ * Minimum interval, in real ms, between UI updates of the room's state. Without it, forty joining tabs would
+ * cause about a hundred updates per second.
+ */
+const refreshEveryMs = (): number => 200;
+
+/**
+ * How long a node stays highlighted after its user asks to locate it. It is long enough to switch to the
+ * screen that draws the nodes.
+ */
+const flashMs = 5_000;
+
+/** Exposes a room's state as reactive signals for the UI, with updates throttled on the room's scheduler. */
+export class RoomSignals {
+  /** The room's state, or null until this tab has joined. */
+  readonly info: Signal<RoomInfo | null> = signal(null);
+  readonly status: Signal<ClusterStatus>;
+  readonly groups: Signal<readonly GroupInfo[]> = signal([]);
+  readonly faults: Signal<readonly ActiveFault[]> = signal([]);
+  readonly evidence: Signal<readonly EquivocationEvidence[]> = signal([]);
+  /** The node whose user last asked for it to be highlighted. `serial` tells repeated requests apart. */
+  readonly flashed: Signal<{ readonly node: string; readonly serial: number } | null> = signal(null);
+  /** Whether any tab in the room runs a different version of Quorate. */
+  readonly isMixed = signal(false);
+  /** Whether this tab only watches the room and runs no node. */
+  readonly isSpectator = signal(false);
+  readonly api: Quorate;
+  readonly #traced = new Listeners<[events: readonly TraceEvent[]]>();
+  #room: Room | null = null;
+  #shown: TraceScope = 'own';
+  #flashSerial = 0;
+
+  constructor(api: Quorate) {
+    this.api = api;
+    this.status = signal(api.status());
+  }
+
+  onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
+    return this.#traced.add(listener);
+  }
+
+  /** Returns the time on the room's clock, which is virtual in a simulation, or null before joining. */
+  wallMs(): number | null {
+    return this.#room?.page.wallMs() ?? null;
+  }
+
+  /** Declares which nodes' traces the screen needs, so that other traces are not transferred. */
+  setTraceScope(shown: TraceScope): void {
+    this.#shown = shown;
+    this.#room?.trace.setScope(shown);
+  }
+
+  /** Briefly highlights this tab's node in every cluster view ("Where am I?"). */
+  flash(): void {
+    this.#flashSerial += 1;
+    this.#room?.flash(this.#flashSerial);
+  }
+
+  /** Makes every projector view replay part of a run, or return to live if null. Host and co-hosts only. */
+  setProjectorReplay(replayed: ProjectorReplay | null): void {
+    this.#room?.projector.setProjectorReplay(replayed);
+  }
+
+  /** Makes every projector view enlarge an item, or none if null. Host and co-hosts only. */
+  setProjectorOverlay(enlarged: ProjectorOverlay | null): void {
+    this.#room?.projector.setProjectorOverlay(enlarged);
+  }
+
+  /** Starts updating the signals from `room`. `api` must already be attached to the same room. */
+  follow(room: Room): void {
+    const { scheduler } = room.page;
+    const refreshing = new Throttle(() => this.#refresh(room), refreshEveryMs, scheduler);
+    const isNewRun = (): boolean => (room.runInView?.id ?? null) !== this.status.peek().run;
+    // Refresh the tabs together with a new run. Otherwise a node that Start has just restarted appears to
+    // crash in that run.
+    const read = (): void => (isNewRun() ? this.#refresh(room) : this.#readStatus(room));
+    const reading = new Throttle(read, statusEveryMs, scheduler);
+    const { telemetry, summaries } = room.trace;
+    // Skip updates while the page is hidden. It refreshes when it becomes visible again.
+    const ifVisible = (run: () => void) => () => (room.page.isHidden() ? undefined : run());
+    room.onChange(ifVisible(() => refreshing.request()));
+    summaries.on(ifVisible(() => reading.request()));
+    room.page.onVisibility(ifVisible(() => refreshing.request()));
+    // No trace events arrive while the page is hidden.
+    telemetry.on((events) => {
+      // Switch to the new run first, because the views record events only for the current run.
+      if (isNewRun()) this.#refresh(room);
+      else reading.request();
+      this.#traced.emit(events);
+    });
+    room.onFlash((node, serial) => {
+      const flashed = { node, serial };
+      this.flashed.value = flashed;
+      // Clear the highlight, or it would repeat whenever a cluster view is opened.
+      scheduler.after(flashMs, () => {
+        if (this.flashed.value === flashed) this.flashed.value = null;
+      });
+    });
+    this.#room = room;
+    this.isSpectator.value = room.nodeHandle === null;
+    room.trace.setScope(this.#shown);
+    this.#refresh(room);
+  }
+
+  #refresh(room: Room): void {
+    this.info.value = room.info();
+    this.isMixed.value = room.hasMixedVersions;
+    this.#readStatus(room);
+  }
+
+  /** Updates the run's signals in one batch, so that the UI never mixes data from two runs. */
+  #readStatus(room: Room): void {
+    batch(() => {
+      this.status.value = this.api.status();
+      this.evidence.value = this.api.evidence();
+      const groups = this.api.groups.list();
+      if (groups.length > 0 || this.groups.value.length > 0) this.groups.value = groups;
+      const faults = room.runInView?.faults ?? [];
+      if (faults.length > 0 || this.faults.value.length > 0)
+        this.faults.value = faults.map(({ id, fault }) => ({
+          id,
+          fault,
+          touched: room.trace.faultCounts.total(id),
+        }));
+    });
+  }
+}

@@ -1,0 +1,236 @@
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { formatCommandText } from '@quorate/shared/store';
+import { QuorateError } from '../api/error.js';
+import type { ChosenValue, ClientApi, Command, CommandResult, QuorateErrorCode } from '../api/types.js';
+import {
+  type Cluster,
+  canControl,
+  getProtocolKind,
+  getRunId,
+  isRunActive,
+  requireControl,
+} from '../cluster/cluster.js';
+import type { RoomSignals } from '../room/index.js';
+import { language, strings } from '../strings/index.js';
+import { getGroups, getOwnGroup, getTabs, isSpectator } from './room.js';
+import type { Roster } from './roster.js';
+import { onRunChange } from './run-change.js';
+import type { ViewStore } from './view-store.js';
+
+/** A command submitted from this tab, with its outcome. */
+export type SentCommand = {
+  readonly key: number;
+  readonly text: string;
+  readonly outcome:
+    | { readonly type: 'waiting' }
+    | { readonly type: 'result'; readonly result: CommandResult }
+    | { readonly type: 'error'; readonly message: string };
+};
+
+/** The last message that this tab broadcast or proposed, with its outcome. */
+export type SentMessage = {
+  readonly text: string;
+  readonly outcome:
+    | { readonly type: 'waiting' }
+    /** The message was sent and got the number `sequence`, which is its log index if there is a log. */
+    | { readonly type: 'sent'; readonly sequence: number }
+    | { readonly type: 'chosen'; readonly choice: ChosenValue }
+    | { readonly type: 'error'; readonly message: string };
+};
+
+const maxSentCommands = 5;
+const maxOwnCommands = 200;
+const noCommands: ReadonlyMap<number, string> = new Map();
+
+/** Runs the user's actions and commands, keeps their outcomes, and explains why one is unavailable. */
+export class CommandStore {
+  readonly sent: Signal<readonly SentCommand[]> = signal([]);
+  /** The text of the commands submitted from this tab, keyed by log index. */
+  readonly ownCommands: ReadonlySignal<ReadonlyMap<number, string>>;
+  /** The error from the last user action. The next action clears it. */
+  readonly actionError: Signal<string | null> = signal(null);
+  /** The name of the scripted scenario that is running, or null if there is none or it is unnamed. */
+  readonly scenarioName: Signal<string | null> = signal(null);
+  readonly #cluster: Cluster;
+  readonly #room: RoomSignals | null;
+  readonly #viewStore: ViewStore;
+  readonly #roster: Roster;
+  readonly #lastMessage: Signal<SentMessage | null> = signal(null);
+  readonly #ownCommands: Signal<ReadonlyMap<number, string>> = signal(noCommands);
+  #endScenario: (() => void) | null = null;
+  #lastKey = 0;
+
+  constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore, roster: Roster) {
+    this.#cluster = cluster;
+    this.#room = room;
+    this.#viewStore = viewStore;
+    this.#roster = roster;
+    // Another group's log has different commands at the same indexes.
+    this.ownCommands = computed(() => (cluster.status.value.isMember ? this.#ownCommands.value : noCommands));
+    onRunChange(
+      () => this.#ownRun(),
+      () => {
+        this.sent.value = [];
+        this.#lastMessage.value = null;
+        this.actionError.value = null;
+        this.#ownCommands.value = noCommands;
+      },
+    );
+  }
+
+  /** The last message submitted from this tab and its outcome. Null while the user is viewing the past. */
+  get visibleLastMessage(): SentMessage | null {
+    return this.#viewStore.past.shown.value === null ? this.#lastMessage.value : null;
+  }
+
+  /** Returns the client API of the user's own node. Throws if the user has no node. */
+  client(): ClientApi {
+    const { self } = this.#roster;
+    const client = self === undefined ? null : requireControl(this.#cluster).clientOf(self.id);
+    if (client === null) throw new QuorateError('watching', 'This page has no node of its own.');
+    return client;
+  }
+
+  /** Runs a user action and displays any error in the UI's language. */
+  act(action: () => Promise<unknown>): void {
+    this.actionError.value = null;
+    this.actInBackground(action);
+  }
+
+  /**
+   * Runs an action that the user did not start and displays any error. It does not clear an earlier error.
+   */
+  actInBackground(action: () => Promise<unknown>): void {
+    // The async wrapper turns a synchronous throw into a rejection.
+    (async () => action())().catch((error: unknown) => {
+      this.actionError.value = formatErrorMessage(error);
+    });
+  }
+
+  /**
+   * Replaces the active scripted scenario, after calling the previous one's clean-up function. `end` is the
+   * new scenario's clean-up function, or null for no scenario.
+   */
+  setScenario(end: (() => void) | null, scenarioName: string | null = null): void {
+    this.#endScenario?.();
+    this.#endScenario = end;
+    this.scenarioName.value = scenarioName;
+  }
+
+  /** Pauses or resumes the run. */
+  togglePause(): void {
+    const cluster = this.#cluster;
+    this.act(() => {
+      const [control, run] = [requireControl(cluster), getRunId(cluster)];
+      return cluster.readStatus().paused ? control.resume(run) : control.pause(run);
+    });
+  }
+
+  /** Submits a command at the user's own node. */
+  submit(command: Command): void {
+    this.#lastKey += 1;
+    const key = this.#lastKey;
+    const settle = (outcome: SentCommand['outcome']): void => {
+      this.sent.value = this.sent.value.map((sent) => (sent.key === key ? { ...sent, outcome } : sent));
+    };
+    const first: SentCommand = { key, text: formatCommandText(command), outcome: { type: 'waiting' } };
+    this.sent.value = [first, ...this.sent.value].slice(0, maxSentCommands);
+    const run = this.#ownRun();
+    (async () => this.client().submit(command))().then(
+      (result) => {
+        settle({ type: 'result', result });
+        if ('index' in result && run === this.#ownRun()) this.#recordOwnCommand(result.index, first.text);
+      },
+      (error: unknown) => settle({ type: 'error', message: formatErrorMessage(error) }),
+    );
+  }
+
+  /** Broadcasts a message, or proposes it as the value in single-decree Paxos. */
+  sendMessage(text: string): void {
+    const first: SentMessage = { text, outcome: { type: 'waiting' } };
+    const settle = (outcome: SentMessage['outcome']): void => {
+      // Ignore the outcome if another message has been sent or another run has started since.
+      if (this.#lastMessage.value === first) this.#lastMessage.value = { text, outcome };
+    };
+    this.#lastMessage.value = first;
+    this.#broadcastOrPropose(text).then(settle, (error: unknown) =>
+      settle({ type: 'error', message: formatErrorMessage(error) }),
+    );
+  }
+
+  /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
+  hostOnlyReason(): string | null {
+    if (canControl(this.#cluster)) return null;
+    const text = strings.value;
+    const host = getTabs(this.#room).find((tab) => tab.host);
+    return host === undefined ? text.errors['not-host'] : text.common.onlyHost(host.name);
+  }
+
+  /** Returns why the cluster controls are disabled, or null if they are enabled. */
+  controlsDisabledReason(): string | null {
+    return this.historyDisabledReason() ?? this.hostOnlyReason();
+  }
+
+  /** Returns why controls are disabled while an earlier time is displayed, or null if the view is live. */
+  historyDisabledReason(): string | null {
+    return this.#viewStore.past.shown.value === null ? null : strings.value.common.isPast;
+  }
+
+  /** Returns why this tab cannot submit commands, or null if it can. */
+  sendDisabledReason(): string | null {
+    const text = strings.value;
+    const historyDisabledReason = this.historyDisabledReason();
+    if (historyDisabledReason !== null) return historyDisabledReason;
+    if (isSpectator(this.#room)) return text.common.notWatching;
+    if (!isRunActive(this.#cluster)) return text.common.notRunning;
+    const { isMember, running } = this.#cluster.status.value;
+    if (isMember) return running ? null : text.common.crashed;
+    const ownGroup = getOwnGroup(this.#room);
+    return ownGroup === undefined
+      ? text.groups.onlyWatches
+      : text.groups.elsewhere(text.groups.name(ownGroup.number));
+  }
+
+  async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
+    const run = this.#ownRun();
+    const kind = getProtocolKind(this.#cluster);
+    if (kind === 'decision') return { type: 'chosen', choice: await this.client().propose(text) };
+    const { sequence } = await this.client().broadcast(text);
+    if (kind === 'log' && run === this.#ownRun()) this.#recordOwnCommand(sequence, text);
+    return { type: 'sent', sequence };
+  }
+
+  /** Returns the id of the run that receives this tab's commands. */
+  #ownRun(): string | null {
+    if (getGroups(this.#room).length === 0) return this.#cluster.status.value.run;
+    return getOwnGroup(this.#room)?.run ?? null;
+  }
+
+  #recordOwnCommand(index: number, text: string): void {
+    this.#ownCommands.value = new Map(
+      [...this.#ownCommands.value, [index, text] as const].slice(-maxOwnCommands),
+    );
+  }
+}
+
+/**
+ * Matches a suggested API call, such as `: quorate.start()`, at the end of an error message. The UI strips
+ * it, because its users press buttons instead of calling the API.
+ */
+const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
+
+/**
+ * Returns the text of an error in the UI's language. In English it prefers the error's own message, which is
+ * more specific than the text for its code.
+ */
+export function formatErrorMessage(error: unknown): string {
+  const message = error instanceof Error ? error.message : String(error);
+  const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
+  const known: string | undefined = isCode(code) ? strings.peek().errors[code] : undefined;
+  if (known === undefined) return message;
+  return language.peek() === 'en' && message !== '' ? message.replace(apiCallHint, '') : known;
+}
+
+function isCode(code: string): code is QuorateErrorCode {
+  return Object.hasOwn(strings.peek().errors, code);
+}

@@ -1,0 +1,63 @@
+import { QuorateError } from '../api/error.js';
+import type { GroupInfo, RoomInfo, SuggestedCommandValues, TabInfo } from '../api/types.js';
+import type { RoomSignals } from '../room/index.js';
+import { strings } from '../strings/index.js';
+
+/* Queries about the room. Each also accepts null, so that a view works on a page that has no room. */
+
+type OptionalRoom = RoomSignals | null;
+
+const none: readonly never[] = [];
+
+/** Returns the room. Throws if the page has none. */
+export function requireRoom(room: OptionalRoom): RoomSignals {
+  if (room === null) throw new QuorateError('not-in-room', 'This page has no room.');
+  return room;
+}
+
+/** Returns the room's state, or null if there is no room or this tab has not joined it yet. */
+export function getRoomInfo(room: OptionalRoom): RoomInfo | null {
+  return room?.info.value ?? null;
+}
+
+export function getTabs(room: OptionalRoom): readonly TabInfo[] {
+  return getRoomInfo(room)?.tabs ?? none;
+}
+
+/** Returns the groups of tabs that each run their own cluster. Empty if the room forms one cluster. */
+export function getGroups(room: OptionalRoom): readonly GroupInfo[] {
+  return room?.groups.value ?? none;
+}
+
+/** Returns the group that this tab's node belongs to, if any. */
+export function getOwnGroup(room: OptionalRoom): GroupInfo | undefined {
+  return getGroups(room).find((group) => group.own);
+}
+
+export function getHostName(room: OptionalRoom): string {
+  return getTabs(room).find((tab) => tab.host)?.name ?? strings.value.common.theHost;
+}
+
+export function isHost(room: OptionalRoom): boolean {
+  return getRoomInfo(room)?.host === true;
+}
+
+/** Whether this tab only watches the room and runs no node. */
+export function isSpectator(room: OptionalRoom): boolean {
+  return room?.isSpectator.value === true;
+}
+
+/** Whether this tab may rename and remove tabs and change the students' permissions. */
+export function canManageRoom(room: OptionalRoom): boolean {
+  return isHost(room) || getRoomInfo(room)?.coHost === true;
+}
+
+/** Returns the preset messages that users can submit with one press. */
+export function getPresets(room: OptionalRoom): SuggestedCommandValues {
+  return getRoomInfo(room)?.presets ?? strings.value.control.words;
+}
+
+/** Whether the user may type their own messages and commands instead of choosing presets. */
+export function canTypeFreely(room: OptionalRoom): boolean {
+  return room === null || getPresets(room).allowFreeText || canManageRoom(room);
+}

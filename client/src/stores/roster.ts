@@ -1,0 +1,67 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { NodeInfo } from '../api/types.js';
+import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
+import { getEligibleVoterTabs } from '../model/membership/voters.js';
+import type { RoomSignals } from '../room/index.js';
+import { strings } from '../strings/index.js';
+import { abbreviateNames } from '../ui/abbreviate.js';
+import { getGroups } from './room.js';
+import type { ViewStore } from './view-store.js';
+
+/** Lists the cluster's nodes for display: their order, their short names and which one is the user's. */
+export class Roster {
+  /** The ids of the displayed run's nodes in ring order, voters first. */
+  readonly nodes: ReadonlySignal<readonly string[]>;
+  readonly #cluster: Cluster;
+  readonly #room: RoomSignals | null;
+  readonly #names: ReadonlySignal<ReadonlyMap<string, string>>;
+
+  constructor(cluster: Cluster, room: RoomSignals | null, viewStore: ViewStore) {
+    this.#cluster = cluster;
+    this.#room = room;
+    this.#names = computed(() => {
+      const short = abbreviateNames(this.tabs.map(tabName));
+      return new Map(this.tabs.map(({ id }, i) => [id, short[i] ?? '']));
+    });
+    this.nodes = computed(() => {
+      const { voters, incoming, learners } = cluster.status.value;
+      const seen = [...viewStore.panels.value.nodes.keys()].sort();
+      if (voters.length === 0) return seen;
+      // Non-voters also take part in a broadcast and learn a chosen value.
+      if (getProtocolKind(cluster) !== 'log') return [...new Set([...voters, ...seen])];
+      return [...new Set([...voters, ...incoming, ...learners])];
+    });
+  }
+
+  /** Every real or simulated tab, whether or not its node takes part in the run. */
+  get tabs(): readonly NodeInfo[] {
+    return this.#cluster.nodes.value;
+  }
+
+  get self(): NodeInfo | undefined {
+    return this.tabs.find((tab) => tab.self);
+  }
+
+  /**
+   * The ids of the nodes that submit commands to the cluster without being one of its servers. Empty while
+   * the room is split into groups.
+   */
+  get clients(): readonly string[] {
+    if (getGroups(this.#room).length > 0) return [];
+    return getEligibleVoterTabs(this.tabs).flatMap(({ id }) => (this.nodes.value.includes(id) ? [] : [id]));
+  }
+
+  tab(id: string): NodeInfo | undefined {
+    return this.tabs.find((tab) => tab.id === id);
+  }
+
+  /** Returns the shortest form of a node's name that is unique in the cluster. */
+  nameOf(id: string): string {
+    return this.#names.value.get(id) ?? id.slice(0, 6);
+  }
+}
+
+/** Returns a tab's display name. Spectators have no name and get a generic label. */
+export function tabName(tab: NodeInfo): string {
+  return tab.watching ? strings.value.common.watcher : tab.name;
+}

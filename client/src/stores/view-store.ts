@@ -1,0 +1,318 @@
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { RunId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
+import type { Cluster } from '../cluster/cluster.js';
+import { isTabRunning } from '../model/membership/waiting.js';
+import type { TimelineEvent } from '../model/narration/index.js';
+import { localToClusterTime } from '../model/view-state/clock.js';
+import type { TraceRecording } from '../model/view-state/recording.js';
+import type { MultiRunEventBatch, RunViews } from '../model/view-state/reduce-runs.js';
+import { emptyViewState, maxRecordedItems, type ViewState } from '../model/view-state/state.js';
+import type { RoomSignals } from '../room/index.js';
+import { FrameRateLimiter } from '../ui/draw-budget.js';
+import { ErrorGuard } from '../ui/error-guard.js';
+import { TimeTravel } from './time-travel.js';
+
+/**
+ * The input for drawing one animation frame: the view state and the displayed time. During a replay,
+ * `outcome` is the timeline event that it leads up to.
+ */
+export type RenderFrame = {
+  readonly view: ViewState;
+  readonly nowMs: number;
+  readonly clusterMs: number;
+  readonly outcome: TimelineEvent | null;
+};
+
+/** Minimum interval between updates of the DOM panels, in ms. Animations are drawn on every frame. */
+const panelUpdateIntervalMs = 100;
+/**
+ * Number of queued trace events above which they are processed without waiting for an animation frame. A
+ * hidden tab gets no frames, so its queue would otherwise grow forever.
+ */
+const maxPendingEvents = 4000;
+/**
+ * Interval between frames, in ms, while nodes are so overloaded that they drop trace events. Drawing less
+ * often helps such a node if it runs on this machine.
+ */
+const overloadFrameIntervalMs = 250;
+const overloadHoldMs = 1000;
+/** While the run is paused, drawing stops this many ms after the last event, once the markers have faded. */
+const idleAfterMs = 3000;
+/**
+ * How long a reloaded page waits for its peers to reconnect before it shows them as down, in ms.
+ * It must be less than `idleAfterMs`, because a paused page stops drawing after that time.
+ */
+const reconnectGraceMs = 2000;
+
+/** The functions that turn trace events into view state. */
+export type TraceReducers = {
+  /** `protocols` has the protocol name of each announced run. */
+  reduceRuns(protocols: ReadonlyMap<string, string>, views: RunViews, batch: MultiRunEventBatch): RunViews;
+  newRecording(protocol: string, run: string): TraceRecording;
+};
+
+/** The reducers, or null until their lazy chunk has loaded. */
+export const loadedReducers = signal<TraceReducers | null>(null);
+
+/**
+ * Builds the view state from trace events once per animation frame, and calls the drawing callbacks.
+ * - `panels` is the state at the displayed time, which may be in the past.
+ * - `now` is always the live state.
+ * Both signals lag by at most `panelUpdateIntervalMs`.
+ */
+export class ViewStore {
+  readonly panels: ReadonlySignal<ViewState>;
+  readonly now: ReadonlySignal<ViewState>;
+  readonly past = new TimeTravel(() => this.requestRedraw());
+  /** The state from which the timeline is drawn: the live run, or the whole run if a recording is loaded. */
+  readonly timelineView: ReadonlySignal<ViewState>;
+  /** The faults that are active at the displayed time. */
+  readonly faults: ReadonlySignal<readonly ActiveFault[]>;
+  /** The status of each invariant, according to the trace so far. Null if the run has no invariants. */
+  readonly safety: ReadonlySignal<SafetyReport | null>;
+  readonly #now = signal(emptyViewState(null));
+  readonly #cluster: Cluster;
+  readonly #room: RoomSignals | null;
+  readonly #reducers: ReadonlySignal<TraceReducers | null>;
+  readonly #painters = new Set<(frame: RenderFrame) => void>();
+  #views: RunViews = new Map();
+  /** The state of the displayed run, or of the last run after it has stopped. */
+  #view = emptyViewState(null);
+  #shown: RunId | null = null;
+  /** The protocol of each of the room's current runs and of the run displayed last. */
+  #protocols: ReadonlyMap<RunId, string> = new Map();
+  #pending: TraceEvent[] = [];
+  readonly #budget = new FrameRateLimiter(() => this.#drawn());
+  readonly #guard: ErrorGuard;
+  #isFrameScheduled = false;
+  /** Whether another frame was requested while the current one is being drawn. */
+  #isNextDue = false;
+  #panelsAtMs = 0;
+  #overloadedUntilMs = 0;
+  /**
+   * The time of the last trace event. Drawing continues for a while after it, so that animations can finish.
+   */
+  #lastActivityMs = 0;
+  #nodesSeen: readonly NodeInfo[] | null = null;
+  readonly #seenTabs = new Set<string>();
+  /** When this page first received the room's list of tabs. */
+  #joinedAtMs: number | null = null;
+
+  /**
+   * Creates a store for the cluster's trace events. They are queued until the lazily loaded `reducers` are
+   * available.
+   */
+  constructor(
+    cluster: Cluster,
+    room: RoomSignals | null,
+    reducers: ReadonlySignal<TraceReducers | null>,
+    guard = new ErrorGuard(),
+  ) {
+    this.#cluster = cluster;
+    this.#room = room;
+    this.#reducers = reducers;
+    this.#guard = guard;
+    this.now = this.#now;
+    this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
+    this.timelineView = computed(() => this.past.finished.value?.view ?? this.#now.value);
+    this.faults = computed(() => this.past.shown.value?.faults ?? cluster.faults.value);
+    effect(() => this.past.recordFaults(cluster.faults.value, wallNowMs()));
+    this.safety = computed(() => {
+      // Subscribe to everything that changes when a new report can change the verdict.
+      void [this.panels.value, cluster.nodes.value, cluster.status.value];
+      const safety = cluster.safety();
+      return safety === null || safety.invariants.length === 0 ? null : safety;
+    });
+    cluster.onTrace((events) => this.#enqueue(events));
+    const shown = computed(() => cluster.status.value.run);
+    effect(() => {
+      // Redraw when the displayed run changes, because the new run may emit no events.
+      if (reducers.value !== null && shown.value !== this.#shown) this.#scheduleFrame();
+    });
+  }
+
+  /** Whether the displayed run has ended and was loaded as a whole, so that it has no live view. */
+  get isFinished(): boolean {
+    return this.past.finished.value !== null;
+  }
+
+  /**
+   * Registers a drawing callback for animation frames. Frames are skipped when drawing takes too much time.
+   * Returns an unsubscribe function.
+   */
+  onFrame(painter: (frame: RenderFrame) => void): () => void {
+    this.#painters.add(painter);
+    this.#scheduleFrame();
+    return () => {
+      this.#painters.delete(painter);
+      this.#guard.forget(painter);
+    };
+  }
+
+  /** Requests a frame even if the run is paused, because something other than the trace has changed. */
+  requestRedraw(): void {
+    this.#scheduleFrame();
+  }
+
+  /** Returns the time that the screen shows, in ms on the cluster's clock, which can be slowed and paused. */
+  displayedClusterMs(): number {
+    return this.past.shown.peek()?.clusterMs ?? this.liveMs();
+  }
+
+  /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
+  liveMs(): number {
+    return this.past.finished.peek()?.endMs ?? localToClusterTime(this.#view.clock, wallNowMs());
+  }
+
+  /**
+   * Returns the time that the screen shows, in ms on this tab's wall clock.
+   * It stops while the cluster is paused, so that temporary messages stay on screen during a class
+   * discussion.
+   */
+  localNowMs(): number {
+    const { paused, segments } = this.#view.clock;
+    return this.past.shown.peek()?.localMs ?? (paused ? segments.at(-1)?.localMs : undefined) ?? wallNowMs();
+  }
+
+  #enqueue(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      this.#pending.push(event);
+      if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
+    }
+    if (this.#pending.length > maxPendingEvents) this.#reduce(wallNowMs());
+    this.#scheduleFrame();
+  }
+
+  #scheduleFrame(): void {
+    if (this.#isFrameScheduled) return;
+    if (this.#budget.isDrawing) {
+      this.#isNextDue = true;
+      return;
+    }
+    this.#isFrameScheduled = true;
+    const paint = (): number => requestAnimationFrame(() => this.#paint());
+    const { timeScale } = this.#view.clock;
+    // Do not throttle in slow motion, where a user can follow the animation even if some events are dropped.
+    const waitMs =
+      timeScale >= 1 && this.#isOverloaded() ? overloadFrameIntervalMs : this.#budget.waitMs(timeScale);
+    if (waitMs > 0) setTimeout(paint, waitMs);
+    else paint();
+  }
+
+  #drawn(): void {
+    if (!this.#isNextDue) return;
+    this.#isNextDue = false;
+    this.#scheduleFrame();
+  }
+
+  /**
+   * Returns whether nodes have recently dropped trace events, in which case the display is only a summary and
+   * needs fewer frames.
+   */
+  #isOverloaded(): boolean {
+    return wallNowMs() < this.#overloadedUntilMs;
+  }
+
+  #paint(): void {
+    this.#isFrameScheduled = false;
+    this.#budget.beginFrame();
+    const nowMs = wallNowMs();
+    if (this.#pending.length > 0) this.#lastActivityMs = nowMs;
+    // Reduce while paused too: no events arrive then, but stale items must still expire.
+    const { paused } = this.#view.clock;
+    const isOther = this.#hasRunChanged();
+    if (this.#pending.length > 0 || paused || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
+      this.#reduce(nowMs);
+    if (this.#isStale() && (isOther || nowMs - this.#panelsAtMs >= panelUpdateIntervalMs)) {
+      this.#panelsAtMs = nowMs;
+      this.#guard.run('panels', () => {
+        this.#now.value = this.#view;
+      });
+    }
+    const past = this.past.shown.peek();
+    const frame =
+      past === null
+        ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs), outcome: null }
+        : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs, outcome: past.outcome };
+    for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
+    const isIdle = (past !== null || this.#view.clock.paused) && nowMs - this.#lastActivityMs > idleAfterMs;
+    if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
+  }
+
+  /** Returns whether the cluster has switched to a different run than the displayed one. */
+  #hasRunChanged(): boolean {
+    const { run } = this.#cluster.status.peek();
+    return run !== null && run !== this.#shown;
+  }
+
+  #isStale(): boolean {
+    return this.#now.peek() !== this.#view;
+  }
+
+  /**
+   * Returns the tabs that have been in the room but are absent now, including removed tabs, which the room no
+   * longer lists.
+   */
+  #down(): readonly string[] {
+    const tabs = this.#cluster.nodes.peek();
+    this.#nodesSeen = tabs;
+    if (tabs.length > 0) this.#joinedAtMs ??= wallNowMs();
+    const isNew = wallNowMs() - (this.#joinedAtMs ?? 0) < reconnectGraceMs;
+    for (const tab of tabs) if (!isNew || tab.presence === 'here') this.#seenTabs.add(tab.id);
+    const there = new Set(tabs.filter(isTabRunning).map(({ id }) => id));
+    return [...this.#seenTabs].filter((id) => !there.has(id));
+  }
+
+  #reduce(nowMs: number): void {
+    const reducers = this.#reducers.peek();
+    if (reducers === null) {
+      // The reducers may never load, so bound the queue. The next keyframe restores each node's state.
+      if (this.#pending.length > maxRecordedItems) this.#pending = [];
+      return;
+    }
+    const events = this.#pending;
+    this.#pending = [];
+    this.#updateProtocols();
+    // If reducing a batch throws, its events are lost. The next keyframe restores each node's state.
+    this.#guard.run('reduce', () => {
+      const { hasSharedClock } = this.#cluster;
+      this.#views = reducers.reduceRuns(this.#protocols, this.#views, {
+        events,
+        nowMs,
+        down: this.#down(),
+        hasSharedClock,
+      });
+    });
+    this.#shown = this.#cluster.status.peek().run ?? this.#shown;
+    const shown = this.#shown;
+    const before = this.#view;
+    this.#view = (shown === null ? undefined : this.#views.get(shown)?.view) ?? this.#view;
+    this.#guard.run('record', () => {
+      const protocol = shown === null ? undefined : this.#protocols.get(shown);
+      if (protocol !== undefined)
+        this.past.selectRun(this.#view.run, (run) => reducers.newRecording(protocol, run));
+      const correction = this.past.record(before, this.#view, events, nowMs, this.#cluster.hasSharedClock);
+      if (correction !== null && shown !== null) this.#applyCorrection(shown, correction);
+    });
+  }
+
+  #applyCorrection(run: RunId, correction: Pick<ViewState, 'clock' | 'narration'>): void {
+    this.#view = { ...this.#view, ...correction };
+    this.#views = new Map(this.#views).set(run, { view: this.#view, backlog: [] });
+  }
+
+  #updateProtocols(): void {
+    const last = [...this.#protocols].filter(([run]) => run === this.#shown);
+    const current = [...(this.#room?.groups.peek() ?? []), this.#cluster.status.peek()].flatMap(
+      ({ run, protocol }) => (run === null || protocol === null ? [] : [[run, protocol] as const]),
+    );
+    this.#protocols = new Map([...last, ...current]);
+  }
+}
+
+/** Returns this machine's wall-clock time in fractional ms since the Unix epoch. */
+export function wallNowMs(): number {
+  return performance.timeOrigin + performance.now();
+}

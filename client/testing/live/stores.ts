@@ -1,0 +1,13 @@
+import { signal } from '@preact/signals';
+import type { SimulatedConnection } from '../../src/app/dev/simulated-connection.js';
+import { followTraceScope } from '../../src/app/trace-scope.js';
+import { reducers } from '../../src/screens/reducers.js';
+import { createStores, type Stores } from '../../src/stores/index.js';
+
+/** Creates the UI state of a tab in a simulated room, as the page would. */
+export function createTabStores(connection: SimulatedConnection): Stores {
+  const { cluster, room } = connection;
+  const stores = createStores({ cluster, room, connection }, signal(reducers));
+  followTraceScope(stores);
+  return stores;
+}
