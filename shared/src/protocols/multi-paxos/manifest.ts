@@ -4,7 +4,7 @@ import { getLeaseInvariants } from '../common/log/index.js';
 import type { MultiPaxosMessage } from './messages.js';
 import { type MultiPaxosOptions, parseOptions } from './options.js';
 import { extractMultiPaxosEquivocationClaims } from './verification/claims.js';
-import { traceInvariants } from './verification/trace-invariants.js';
+import { traceInvariants } from './verification/invariant-definitions.js';
 
 /** The manifest of Multi-Paxos: the metadata that the UI needs without loading the implementation. */
 export const manifest = {

@@ -3,7 +3,7 @@ import type { PaxosMessage } from './messages.js';
 import { type PaxosOptions, parseOptions } from './options.js';
 import { assignRoles } from './roles.js';
 import { extractPaxosEquivocationClaims } from './verification/claims.js';
-import { traceInvariants } from './verification/trace-invariants.js';
+import { traceInvariants } from './verification/invariant-definitions.js';
 
 /** The manifest of single-decree Paxos: the metadata that the UI needs without loading the implementation. */
 export const manifest = {

@@ -4,7 +4,7 @@ import { getLeaseInvariants } from '../common/log/index.js';
 import type { RaftMessage } from './messages.js';
 import { parseOptions, type RaftOptions } from './options.js';
 import { extractRaftEquivocationClaims } from './verification/claims.js';
-import { traceInvariants } from './verification/trace-invariants.js';
+import { traceInvariants } from './verification/invariant-definitions.js';
 
 /** Raft's manifest: the metadata that pages need without loading the implementation. */
 export const manifest = {

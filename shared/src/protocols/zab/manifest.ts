@@ -3,7 +3,7 @@ import { maxVoters } from '../common/client/index.js';
 import type { ZabMessage } from './messages.js';
 import { parseOptions, type ZabOptions } from './options.js';
 import { extractZabClaims } from './verification/claims.js';
-import { traceInvariants } from './verification/trace-invariants.js';
+import { traceInvariants } from './verification/invariant-definitions.js';
 
 /** ZAB's manifest: the protocol metadata that the UI can use without loading the implementation. */
 export const zabManifest = {

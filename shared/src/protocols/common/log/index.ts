@@ -1,7 +1,9 @@
 /** Building blocks shared by the replicated-log protocols. */
 export * from './apply-state.js';
 export * from './ballots.js';
+export * from './checker.js';
 export * from './durability.js';
+export * from './invariant-definitions.js';
 export * from './lease.js';
 export * from './log.js';
 export * from './reads.js';

@@ -1,4 +1,5 @@
-import { defineInvariants } from '../../../core/index.js';
+import { defineInvariants, type TraceInvariant } from '../../../core/index.js';
+import { type Finding, getLogTraceInvariants, logInvariantDescriptions } from '../../common/log/index.js';
 
 const descriptions = {
   'one-value-per-ballot': 'Each ballot proposes at most one value per slot.',
@@ -10,10 +11,18 @@ const descriptions = {
   'chosen-needs-majority':
     'A value enters a log only after a majority has durably accepted it in one ballot.',
   agreement: 'No two servers deliver different values for a slot, and no server skips a slot.',
-  'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
+  ...logInvariantDescriptions,
 } as const;
-export type InvariantName = keyof typeof descriptions;
+export type InvariantFinding = Finding<keyof typeof descriptions>;
 
 /** The invariants of Multi-Paxos: those of Paxos for each slot, and those of a replicated log. */
 export const multiPaxosInvariants = defineInvariants(descriptions);
+
+/**
+ * The Multi-Paxos invariants that can be checked from the nodes' trace events alone, without access to their
+ * internal state.
+ */
+export const traceInvariants: readonly TraceInvariant[] = getLogTraceInvariants(multiPaxosInvariants, {
+  agreement: 'agreement',
+  epochMonotonic: 'promise-kept',
+});

@@ -1,4 +1,4 @@
-import { defineInvariants } from '../../../core/index.js';
+import { defineInvariants, getInvariant, type TraceInvariant } from '../../../core/index.js';
 
 const descriptions = {
   'new-ballot': 'A proposer never reuses a ballot number.',
@@ -21,3 +21,15 @@ export type InvariantName = keyof typeof descriptions;
  * liveness property that a chosen value is eventually learned.
  */
 export const paxosInvariants = defineInvariants(descriptions);
+
+/** The Paxos invariants that can be checked from the accepted and learned values in traces. */
+export const traceInvariants: readonly TraceInvariant[] = [
+  {
+    ...getInvariant(paxosInvariants, 'one-value-per-ballot'),
+    kind: 'one-value',
+    note: 'accepted',
+    subject: 'ballot',
+  },
+  { ...getInvariant(paxosInvariants, 'one-value-chosen'), kind: 'one-value', note: 'chosen', subject: null },
+  { ...getInvariant(paxosInvariants, 'promise-kept'), kind: 'epoch-monotonic' },
+];

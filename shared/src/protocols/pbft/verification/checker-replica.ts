@@ -19,7 +19,7 @@ import type {
   StableCheckpoint,
 } from '../messages.js';
 import type { PbftState } from '../state.js';
-import type { InvariantName } from './invariant-descriptions.js';
+import type { InvariantName } from './invariant-definitions.js';
 
 export type InvariantFinding = readonly [invariant: InvariantName, reason: string];
 type PersistedView = { readonly view: Epoch; readonly isActive: boolean };

@@ -48,7 +48,7 @@ import {
   resetHistoryAfterRestart,
   resetHistoryToSnapshot,
 } from './checker-replica.js';
-import { pbftInvariants } from './invariant-descriptions.js';
+import { pbftInvariants } from './invariant-definitions.js';
 
 type Send = Extract<Effect<PbftMessage>, { type: 'send' }>;
 

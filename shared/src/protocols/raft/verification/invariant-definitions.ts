@@ -1,4 +1,5 @@
-import { defineInvariants } from '../../../core/index.js';
+import { defineInvariants, getInvariant, type TraceInvariant } from '../../../core/index.js';
+import { type Finding, getLogTraceInvariants, logInvariantDescriptions } from '../../common/log/index.js';
 
 const descriptions = {
   'election-safety': 'At most one leader is elected in a term.',
@@ -22,11 +23,28 @@ const descriptions = {
   'joint-first':
     'Voters change only through a joint configuration, which needs majorities of both the old and the new voters.',
   'durable-before-send': 'A server sends a term, a vote or an acknowledgement only after it is on disk.',
-  'index-order': 'snapshot <= applied <= committed <= last, at every server.',
   'term-monotonic': 'The term of a server never decreases, even across crashes.',
-  'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
+  ...logInvariantDescriptions,
 } as const;
-export type InvariantName = keyof typeof descriptions;
+export type InvariantFinding = Finding<keyof typeof descriptions>;
 
 /** Raft's invariants: the safety properties of Figure 3, and further checks on the implementation. */
 export const raftInvariants = defineInvariants(descriptions);
+
+/**
+ * The Raft invariants that can be checked from the events that nodes record (their traces). A node's votes
+ * and terms are not compared across a restart.
+ */
+export const traceInvariants: readonly TraceInvariant[] = [
+  {
+    ...getInvariant(raftInvariants, 'election-safety'),
+    kind: 'leads',
+    role: 'leader',
+    rivalNote: 'second-leader',
+  },
+  { ...getInvariant(raftInvariants, 'one-vote-per-term'), kind: 'votes', note: 'vote-granted' },
+  ...getLogTraceInvariants(raftInvariants, {
+    agreement: 'state-machine-safety',
+    epochMonotonic: 'term-monotonic',
+  }),
+];

@@ -12,6 +12,10 @@ import {
   type Violation,
 } from '../../../core/index.js';
 import { BroadcastChecker, commonInvariantDescriptions } from '../../common/broadcast/checker.js';
+import type { OriginSequenceNumbers, ReliableMessage } from '../messages.js';
+import type { ReliableBroadcastOptions } from '../options.js';
+import { parsePersistedState } from '../recovery.js';
+import type { ReliableBroadcastState } from '../state.js';
 import {
   applyCompletedWrites,
   createNodeDiskModel,
@@ -19,11 +23,7 @@ import {
   hasMessageOnDisk,
   type NodeDiskModel,
   recordPendingWrites,
-} from '../disk-mirror.js';
-import type { OriginSequenceNumbers, ReliableMessage } from '../messages.js';
-import type { ReliableBroadcastOptions } from '../options.js';
-import { parsePersistedState } from '../recovery.js';
-import type { ReliableBroadcastState } from '../state.js';
+} from './disk-mirror.js';
 
 const descriptions = {
   ...commonInvariantDescriptions,

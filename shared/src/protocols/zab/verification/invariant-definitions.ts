@@ -1,4 +1,5 @@
-import { defineInvariants } from '../../../core/index.js';
+import { defineInvariants, getInvariant, type TraceInvariant } from '../../../core/index.js';
+import { type Finding, getLogTraceInvariants, logInvariantDescriptions } from '../../common/log/index.js';
 
 const descriptions = {
   'one-leader-per-epoch': 'At most one leader is established in an epoch.',
@@ -17,13 +18,19 @@ const descriptions = {
   'commit-needs-quorum':
     'A transaction is committed only when it is durable on a quorum that has adopted the leader’s epoch.',
   'durable-before-send': 'A server sends an epoch or an acknowledgement only after it is on disk.',
-  'index-order': 'snapshot <= applied <= committed <= last, at every server.',
-  'commit-monotonic': 'The commit index and the applied index never decrease within an incarnation.',
+  ...logInvariantDescriptions,
 } as const;
-export type InvariantName = keyof typeof descriptions;
+export type InvariantFinding = Finding<keyof typeof descriptions>;
 
 /**
  * ZAB's invariants: the properties from sections 3 and 5 of the paper, and further checks on the
  * implementation.
  */
 export const invariants = defineInvariants(descriptions);
+
+/** The ZAB invariants that can be checked from the events that nodes record (their traces). */
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...getInvariant(invariants, 'one-leader-per-epoch'), kind: 'leads', role: 'leading' },
+  { ...getInvariant(invariants, 'one-promise-per-epoch'), kind: 'votes', note: 'epoch-promised' },
+  ...getLogTraceInvariants(invariants, { agreement: 'agreement', epochMonotonic: 'epochs-monotonic' }),
+];

@@ -1,5 +1,4 @@
 import {
-  createDiskMirror,
   type DiskMirror,
   type Effect,
   type Epoch,
@@ -8,49 +7,35 @@ import {
   getDurableLastIndexAfterWrite,
   getDurableValueAfterWrite,
   type Index,
-  type InvariantChecker,
   majority,
   type NodeId,
-  type ProcessEvent,
-  recordCompletedWrites,
-  recordStartedWrites,
-  type Violation,
   type WrittenValue,
 } from '../../../core/index.js';
-import { lastIndex } from '../../common/log/index.js';
+import { type CheckedStep, LogChecker, type LogHistory } from '../../common/log/index.js';
 import { getZxidAtIndex, type Transaction } from '../history.js';
 import type { ZabMessage } from '../messages.js';
 import type { PersistedEpochs, ZabState } from '../state.js';
 import { epochsDiskKey } from '../step.js';
 import { compareZxids, formatZxid, initialZxid, nextZxid, type Zxid } from '../zxid.js';
-import { type InvariantName, invariants } from './invariant-definitions.js';
+import { type InvariantFinding, invariants } from './invariant-definitions.js';
 
 const noEpochs: PersistedEpochs = { acceptedEpoch: 0, acceptedFrom: null, currentEpoch: 0 };
 
-type NodeHistory = {
-  readonly mirror: DiskMirror;
+/** A node's epochs and role before the step being checked. */
+type ZabHistory = {
   epochs: PersistedEpochs;
   isLeader: boolean;
   /** The epoch that the node is leading, or 0 if it is not a leader or is still in the discovery phase. */
   leadingEpoch: Epoch;
-  offset: Index;
-  commitIndex: Index;
-  appliedIndex: Index;
-  dispatchedIndex: Index;
 };
-
-type Delivered = { readonly epoch: Epoch; readonly command: Uint8Array | null };
+type NodeHistory = LogHistory & ZabHistory;
 type LoggedTransaction = { readonly transaction: Transaction; readonly before: Zxid };
-type Finding = readonly [invariant: InvariantName, reason: string];
 
 /**
  * Checks ZAB's safety invariants after each step. The cost depends on the transactions that the step appends
  * or commits, not on the history's length.
  */
-export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
-  readonly invariants = invariants;
-  private readonly voters: readonly NodeId[];
-  private readonly nodes = new Map<NodeId, NodeHistory>();
+export class ZabChecker extends LogChecker<ZabState, ZabMessage, ZabHistory> {
   private readonly leaders = new Map<Epoch, NodeId>();
   /** The leader to which each node has promised each recent epoch. */
   private readonly promised = new Map<string, NodeId>();
@@ -61,32 +46,33 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   private readonly logged = new Map<Index, LoggedTransaction[]>();
   /** The last durable index of each node in each recent epoch. */
   private readonly durableIndexes = new Map<Epoch, Map<NodeId, Index>>();
-  private readonly delivered = new Map<Index, Delivered>();
   /** The highest transaction that any leader has committed, and the epoch in which it was committed. */
   private highestCommit: { readonly index: Index; readonly zxid: Zxid; readonly epoch: Epoch } = {
     index: 0,
     zxid: initialZxid,
     epoch: 0,
   };
-  private prunedIndex: Index = 0;
 
   constructor(voters: readonly NodeId[]) {
-    this.voters = voters;
-    for (const node of voters) this.nodes.set(node, createHistory());
+    super(voters, { invariants, agreement: 'agreement', comparesEpochs: true, hasSpareNodes: false });
   }
 
-  afterStep(
-    node: NodeId,
-    state: ZabState,
-    event: ProcessEvent<ZabMessage>,
-    effects: readonly Effect<ZabMessage>[],
-  ): Violation | null {
-    const tracked = this.historyOf(node);
-    const written = recordCompletedWrites(tracked.mirror, event);
+  protected getLog({ history }: ZabState): ZabState['history'] {
+    return history;
+  }
+
+  protected createHistory(): ZabHistory {
+    return { epochs: noEpochs, isLeader: false, leadingEpoch: 0 };
+  }
+
+  protected checkStep(step: CheckedStep<ZabState, ZabMessage, ZabHistory>): InvariantFinding | null {
+    const { node, history: tracked, state, event, effects, written } = step;
     this.recordDurableIndex(node, tracked);
-    if (event.type === 'start') resetAfterRestart(tracked, state);
-    if (event.type === 'snapshotInstalled') tracked.dispatchedIndex = event.index;
-    recordStartedWrites(tracked.mirror, effects);
+    if (event.type === 'start') {
+      // After a restart, the epochs are compared only with what the node had on disk.
+      tracked.epochs = epochsOn(tracked.mirror);
+      tracked.isLeader = false;
+    }
     const found =
       this.checkPromised(node, written) ??
       checkEpochs(tracked, state) ??
@@ -94,36 +80,24 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       this.checkQuorum(node, tracked, state) ??
       this.checkLeader(node, tracked, state) ??
       checkSentEpochs(state, effects) ??
-      checkPromises(tracked.mirror, effects) ??
-      this.checkCommit(node, tracked, state) ??
-      this.checkDelivered(tracked, effects) ??
-      checkIndexes(tracked, state);
-    remember(tracked, state);
-    if (tracked.offset > this.prunedIndex) this.prune();
-    return found === null ? null : { invariant: found[0], node, reason: found[1] };
+      checkDurableBeforeSend(tracked.mirror, effects) ??
+      this.checkCommit(node, tracked, state);
+    const { role } = state;
+    tracked.epochs = state.epochs;
+    tracked.isLeader = role.name === 'leading' && role.phase === 'broadcast';
+    tracked.leadingEpoch = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
+    return found;
   }
 
-  afterCrash(node: NodeId): void {
-    const tracked = this.historyOf(node);
-    // A write in progress may or may not survive. The next `start` event shows which did.
-    tracked.mirror.pending.length = 0;
-    tracked.isLeader = false;
-  }
-
-  private historyOf(node: NodeId): NodeHistory {
-    let tracked = this.nodes.get(node);
-    if (tracked === undefined) {
-      tracked = createHistory();
-      this.nodes.set(node, tracked);
-    }
-    return tracked;
+  protected forget(index: Index): void {
+    this.logged.delete(index);
   }
 
   /**
    * Checks that each epoch is promised to only one leader. A promise counts once it is durable, because it is
    * not sent earlier.
    */
-  private checkPromised(node: NodeId, written: readonly WrittenValue[]): Finding | null {
+  private checkPromised(node: NodeId, written: readonly WrittenValue[]): InvariantFinding | null {
     for (const { key, value } of written) {
       if (key !== epochsDiskKey) continue;
       const { acceptedEpoch, acceptedFrom } = value as PersistedEpochs;
@@ -142,7 +116,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
   }
 
   /** Checks that a leader enters phase 2 only with the promises of a quorum. */
-  private checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): Finding | null {
+  private checkQuorum(node: NodeId, tracked: NodeHistory, { role }: ZabState): InvariantFinding | null {
     if (role.name !== 'leading' || role.phase === 'discovery' || tracked.leadingEpoch === role.epoch)
       return null;
     const { epoch } = role;
@@ -151,7 +125,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return ['epoch-needs-quorum', `only (${promised.join(', ')}) have promised epoch ${epoch} to ${node}`];
   }
 
-  private checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
+  private checkLeader(node: NodeId, tracked: NodeHistory, state: ZabState): InvariantFinding | null {
     const { role, history } = state;
     if (role.name !== 'leading' || role.phase !== 'broadcast' || tracked.isLeader) return null;
     const { epoch, initialIndex } = role;
@@ -202,7 +176,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     node: NodeId,
     state: ZabState,
     effects: readonly Effect<ZabMessage>[],
-  ): Finding | null {
+  ): InvariantFinding | null {
     for (const effect of effects) {
       if (effect.type !== 'persist') continue;
       let before: Zxid | null = null;
@@ -233,7 +207,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     index: Index,
     transaction: Transaction,
     before: Zxid,
-  ): Finding | null {
+  ): InvariantFinding | null {
     const { zxid, command } = transaction;
     const name = formatZxid(zxid);
     if (compareZxids(zxid, nextZxid(before, zxid.epoch)) !== 0 || zxid.epoch < before.epoch)
@@ -256,7 +230,7 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
     return isProposed ? null : ['integrity', `${node} has ${name}, which no leader has proposed`];
   }
 
-  private checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): Finding | null {
+  private checkCommit(node: NodeId, tracked: NodeHistory, state: ZabState): InvariantFinding | null {
     const { commitIndex, history, role } = state;
     if (commitIndex <= tracked.commitIndex) return null;
     if (role.name !== 'leading') {
@@ -276,38 +250,8 @@ export class ZabChecker implements InvariantChecker<ZabState, ZabMessage> {
       this.highestCommit = { index: commitIndex, zxid, epoch: role.epoch };
     return null;
   }
-
-  private checkDelivered(tracked: NodeHistory, effects: readonly Effect<ZabMessage>[]): Finding | null {
-    for (const effect of effects) {
-      if (effect.type !== 'commit') continue;
-      for (const { index, epoch, command } of effect.entries) {
-        if (index !== tracked.dispatchedIndex + 1)
-          return ['agreement', `transaction ${index} is delivered after ${tracked.dispatchedIndex}`];
-        tracked.dispatchedIndex = index;
-        const before = this.delivered.get(index) ?? { epoch, command };
-        this.delivered.set(index, before);
-        if (before.epoch !== epoch || !equalBytes(before.command ?? none, command ?? none))
-          return [
-            'agreement',
-            `transaction ${index} is delivered with both epoch ${before.epoch} and epoch ${epoch}`,
-          ];
-      }
-    }
-    return null;
-  }
-
-  private prune(): void {
-    let lowest = Number.POSITIVE_INFINITY;
-    for (const { offset, mirror } of this.nodes.values()) lowest = Math.min(lowest, offset, mirror.offset);
-    for (let index = this.prunedIndex + 1; index <= lowest; index++) {
-      this.logged.delete(index);
-      this.delivered.delete(index);
-    }
-    this.prunedIndex = Math.max(this.prunedIndex, lowest);
-  }
 }
 
-const none = new Uint8Array();
 /**
  * Number of epochs for which durable indexes are retained. A deposed leader may still commit with
  * acknowledgements from its own epoch.
@@ -320,32 +264,7 @@ function epochsOn({ values }: DiskMirror): PersistedEpochs {
   return (values.get(epochsDiskKey) as PersistedEpochs | undefined) ?? noEpochs;
 }
 
-function createHistory(): NodeHistory {
-  return {
-    mirror: createDiskMirror(),
-    epochs: noEpochs,
-    isLeader: false,
-    leadingEpoch: 0,
-    offset: 0,
-    commitIndex: 0,
-    appliedIndex: 0,
-    dispatchedIndex: 0,
-  };
-}
-
-/**
- * Resets the checker's record of a node after the node restarts. Values that must never decrease are then
- * compared only with what was on its disk.
- */
-function resetAfterRestart(tracked: NodeHistory, state: ZabState): void {
-  tracked.epochs = epochsOn(tracked.mirror);
-  tracked.isLeader = false;
-  tracked.commitIndex = state.commitIndex;
-  tracked.appliedIndex = state.appliedIndex;
-  tracked.dispatchedIndex = state.dispatchedIndex;
-}
-
-function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): Finding | null {
+function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): InvariantFinding | null {
   const { acceptedEpoch, currentEpoch } = epochs;
   const previous = `acceptedEpoch ${before.acceptedEpoch} and currentEpoch ${before.currentEpoch}`;
   if (acceptedEpoch < before.acceptedEpoch || currentEpoch < before.currentEpoch)
@@ -358,7 +277,10 @@ function checkEpochs({ epochs: before }: NodeHistory, { epochs }: ZabState): Fin
  * Checks a server's outgoing messages. None may carry an epoch below the one that it has promised, and a
  * promise may go only to the leader recorded for that epoch.
  */
-function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessage>[]): Finding | null {
+function checkSentEpochs(
+  { epochs }: ZabState,
+  effects: readonly Effect<ZabMessage>[],
+): InvariantFinding | null {
   const { acceptedEpoch, acceptedFrom } = epochs;
   for (const effect of effects) {
     if (effect.type !== 'send' || !('epoch' in effect.message)) continue;
@@ -375,7 +297,10 @@ function checkSentEpochs({ epochs }: ZabState, effects: readonly Effect<ZabMessa
 }
 
 /** Checks that no message is sent before the epoch or transactions that it acknowledges are on disk. */
-function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[]): Finding | null {
+function checkDurableBeforeSend(
+  mirror: DiskMirror,
+  effects: readonly Effect<ZabMessage>[],
+): InvariantFinding | null {
   for (const effect of effects) {
     if (effect.type !== 'send') continue;
     const { message, after = 0 } = effect;
@@ -400,28 +325,4 @@ function checkPromises(mirror: DiskMirror, effects: readonly Effect<ZabMessage>[
       ];
   }
   return null;
-}
-
-function checkIndexes(tracked: NodeHistory, state: ZabState): Finding | null {
-  const { appliedIndex, commitIndex, history } = state;
-  const snapshotIndex = state.snapshot?.index ?? 0;
-  const last = lastIndex(history);
-  if (snapshotIndex > appliedIndex || appliedIndex > commitIndex || commitIndex > last)
-    return [
-      'index-order',
-      `snapshot ${snapshotIndex}, applied ${appliedIndex}, committed ${commitIndex}, last ${last}`,
-    ];
-  if (commitIndex >= tracked.commitIndex && appliedIndex >= tracked.appliedIndex) return null;
-  const before = `committed ${tracked.commitIndex}, applied ${tracked.appliedIndex}`;
-  return ['commit-monotonic', `from ${before} to committed ${commitIndex}, applied ${appliedIndex}`];
-}
-
-function remember(tracked: NodeHistory, state: ZabState): void {
-  const { role } = state;
-  tracked.epochs = state.epochs;
-  tracked.isLeader = role.name === 'leading' && role.phase === 'broadcast';
-  tracked.leadingEpoch = role.name === 'leading' && role.phase !== 'discovery' ? role.epoch : 0;
-  tracked.offset = state.history.offset;
-  tracked.commitIndex = state.commitIndex;
-  tracked.appliedIndex = state.appliedIndex;
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Effect } from '../../../core/index.js';
+import type { Effect } from '../../../../core/index.js';
 import {
   appendEntry,
   createDurabilityTracker,
@@ -10,7 +10,7 @@ import {
   sendWhenDurable,
   truncateAndPersist,
   writeHardState,
-} from './index.js';
+} from '../index.js';
 
 /** Creates a test server whose messages are strings. */
 function createServer() {

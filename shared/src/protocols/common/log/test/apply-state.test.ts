@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Effect } from '../../../core/index.js';
+import type { Effect } from '../../../../core/index.js';
 import {
   appendEntry,
   commitEntries,
@@ -9,7 +9,7 @@ import {
   type Log,
   recordAppliedEntries,
   requestSnapshotIfDue,
-} from './index.js';
+} from '../index.js';
 
 /** Creates a server whose log has `entries` entries of `bytes` bytes each. */
 function createServer(entries: number, bytes = 100) {

@@ -1,9 +1,9 @@
-import type { DiskContents, DiskOp, Effect, NodeId, ProcessEvent, WriteId } from '../../core/index.js';
-import { emptyDisk } from '../../core/index.js';
-import { hasSequenceNumber, type SequenceNumberSet } from '../common/broadcast/sequence-set.js';
-import { parsePersistedState } from './recovery.js';
-import { createOriginState, getOwnProperty, type LogEntry, type OriginState } from './state.js';
-import { applyEntryToSummary, getEntryOrigin } from './store.js';
+import type { DiskContents, DiskOp, Effect, NodeId, ProcessEvent, WriteId } from '../../../core/index.js';
+import { emptyDisk } from '../../../core/index.js';
+import { hasSequenceNumber, type SequenceNumberSet } from '../../common/broadcast/sequence-set.js';
+import { parsePersistedState } from '../recovery.js';
+import { createOriginState, getOwnProperty, type LogEntry, type OriginState } from '../state.js';
+import { applyEntryToSummary, getEntryOrigin } from '../store.js';
 
 /** The checker's model of one node's disk, built from the node's writes and their completion events. */
 export type NodeDiskModel = {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { maxCounter } from '../../../core/index.js';
-import { getBallotOwner, nextBallot } from './ballots.js';
+import { maxCounter } from '../../../../core/index.js';
+import { getBallotOwner, nextBallot } from '../ballots.js';
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 

@@ -13,7 +13,7 @@ import {
   lastIndex,
   sumEntryBytesInRange,
   truncateLogFrom,
-} from './index.js';
+} from '../index.js';
 
 type Position = { readonly epoch: number };
 

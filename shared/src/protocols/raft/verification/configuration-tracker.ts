@@ -1,8 +1,9 @@
 import { type Effect, type Index, majority, type NodeId, type ProcessEvent } from '../../../core/index.js';
 import type { Configuration, ConfigurationEntry } from '../configuration.js';
-import type { LogEntry } from '../log.js';
+import { getTermAtIndex, type LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';
-import type { SnapshotMeta } from '../state.js';
+import type { RaftState, SnapshotMeta } from '../state.js';
+import type { InvariantFinding } from './invariant-definitions.js';
 
 /**
  * The configurations in one node's log, reconstructed from its disk writes. The invariant checker uses it to
@@ -142,4 +143,51 @@ export function isSameConfiguration(a: Configuration, b: Configuration): boolean
 function sameNodes(a: readonly NodeId[], b: readonly NodeId[]): boolean {
   if (a.length !== b.length) return false;
   return a.every((node, i) => node === b[i]) || [...a].sort().join(' ') === [...b].sort().join(' ');
+}
+
+/** Checks the configuration entries that a leader appends. Followers only copy them. */
+export function checkChanges(
+  state: RaftState,
+  entered: readonly ConfigurationTransition[],
+): InvariantFinding | null {
+  const { role, commitIndex, currentTerm, log } = state;
+  if (role.name !== 'leader') return null;
+  for (const { before, now } of entered) {
+    if (before.index > commitIndex) {
+      const reason = `appends a configuration at ${now.index} while the one at ${before.index} is not committed`;
+      return ['one-change-at-a-time', reason];
+    }
+    if (getTermAtIndex(log, commitIndex) !== currentTerm) {
+      const reason = `appends a configuration at ${now.index} while the last committed entry, ${commitIndex}, is from term ${getTermAtIndex(log, commitIndex)}`;
+      return ['change-needs-own-commit', reason];
+    }
+    if (!isValidConfigurationTransition(before.configuration, now.configuration)) {
+      return [
+        'joint-first',
+        `the configuration at ${now.index} is not a valid successor of the one at ${before.index}`,
+      ];
+    }
+  }
+  return null;
+}
+
+export function checkCurrentConfiguration(
+  seen: ConfigurationTracker,
+  state: RaftState,
+  effects: readonly Effect<RaftMessage>[],
+): InvariantFinding | null {
+  const { index, configuration } = getLatestTrackedConfiguration(seen);
+  if (configuration !== state.configuration && !isSameConfiguration(configuration, state.configuration)) {
+    return ['configuration-in-force', `uses a configuration other than the latest one, at entry ${index}`];
+  }
+  for (const effect of effects) {
+    if (effect.type !== 'takeSnapshot') continue;
+    const meta = effect.meta as SnapshotMeta;
+    const held = findTrackedConfiguration(seen, effect.index);
+    const { index: carried, configuration: shown } = meta.configuration;
+    if (held === null || (held.index === carried && isSameConfiguration(held.configuration, shown))) continue;
+    const reason = `the snapshot at ${effect.index} contains the wrong configuration, from entry ${carried}`;
+    return ['configuration-in-force', reason];
+  }
+  return null;
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Effect } from '../../../core/index.js';
-import { completeReadIndexRound, createLeaderPendingRequests, startReadRound } from './index.js';
+import type { Effect } from '../../../../core/index.js';
+import { completeReadIndexRound, createLeaderPendingRequests, startReadRound } from '../index.js';
 
 const read = (request: number) => ({ client: 'z', request, operation: Uint8Array.of(request) });
 

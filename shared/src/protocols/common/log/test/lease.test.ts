@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
-import { type DiskContents, type Effect, emptyDisk } from '../../../core/index.js';
+import { type DiskContents, type Effect, emptyDisk } from '../../../../core/index.js';
 import {
   blockElectionsForLeaseDuration,
   type ClockSpeed,
@@ -25,7 +25,7 @@ import {
   recordHeartbeatRoundStart,
   recordLeaderClockSpeed,
   recoverLeaderClockSpeed,
-} from './index.js';
+} from '../index.js';
 
 test('a leader’s lease starts when the latest heartbeat that a quorum acknowledged was sent', () => {
   const lease = createLease();

@@ -1,4 +1,4 @@
-import { defineInvariants } from '../../../core/index.js';
+import { defineInvariants, getInvariant, type TraceInvariant } from '../../../core/index.js';
 
 const descriptions = {
   'one-prepared': 'In one view at most one batch prepares at a sequence number.',
@@ -39,3 +39,17 @@ export type InvariantName = keyof typeof descriptions;
  * to this implementation.
  */
 export const pbftInvariants = defineInvariants(descriptions);
+
+/** The PBFT invariants that can be checked from the events that nodes record (their traces). */
+export const traceInvariants: readonly TraceInvariant[] = [
+  { ...getInvariant(pbftInvariants, 'agreement'), kind: 'applied' },
+  { ...getInvariant(pbftInvariants, 'one-prepared'), kind: 'prepared' },
+  { ...getInvariant(pbftInvariants, 'executed-in-order'), kind: 'in-order' },
+  {
+    name: 'one-primary-per-view',
+    description: 'At most one replica is the primary of a view.',
+    kind: 'leads',
+    role: 'primary',
+  },
+  { ...getInvariant(pbftInvariants, 'view-monotonic'), kind: 'epoch-monotonic' },
+];
