@@ -1,7 +1,5 @@
 import type { Mutant } from '../mutant.js';
 
-const client = 'protocols/pbft/client/client';
-
 /** Mutants of PBFT's client (section 4.1), sessions and read-only requests (section 5.1.3). */
 export const pbftClientMutants: readonly Mutant[] = [
   {
@@ -9,7 +7,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     description: 'A client retransmits a command under its original number (4.1).',
     edits: [
       {
-        file: client,
+        file: 'protocols/pbft/client/retries',
         find: 'if (sent.request === null) orderRead(step, sent); else transmit(step, shouldReissue(state, sent) ? reissue(state, sent) : sent, state.group.replicas);',
         replace: 'orderRead(step, sent);',
       },
@@ -37,7 +35,7 @@ export const pbftClientMutants: readonly Mutant[] = [
     description: 'A read-only request needs a quorum of matching replies (5.1.3).',
     edits: [
       {
-        file: 'protocols/pbft/votes',
+        file: 'protocols/pbft/client/votes',
         find: 'if (ofView.length >= group.quorum) return result;',
         replace: 'if (ofView.length >= group.maxFaulty) return result;',
       },

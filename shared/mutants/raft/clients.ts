@@ -102,7 +102,7 @@ export const raftClientMutants: readonly Mutant[] = [
     description: 'A client retransmits a command under its original sequence number (8, dissertation 6.3).',
     edits: [
       {
-        file: 'protocols/common/client/client',
+        file: 'protocols/common/client/sending',
         find: "if (request.mode === 'write' && request.sequence === 0) request.sequence",
         replace: "if (request.mode === 'write') request.sequence",
       },

@@ -1,6 +1,5 @@
 export { failureDetector } from './detector.js';
 export { createFailureDetectorLayer } from './instance.js';
-export { DetectorChecker } from './invariants.js';
 export {
   type DetectorMessage,
   describeDetectorMessage,
@@ -8,5 +7,6 @@ export {
   parseDetectorMessage,
 } from './messages.js';
 export { type DetectorOptions, detectorInstanceName, parseDetectorOptions } from './options.js';
-export { sampleDetectorOptions } from './sample-options.js';
 export { type DetectorState, maxDetectionTimeMs } from './state.js';
+export { DetectorChecker } from './verification/invariants.js';
+export { sampleDetectorOptions } from './verification/sample-options.js';

@@ -2,10 +2,10 @@ import { ManualCluster } from '../../../testing/index.js';
 import type { NodeId, SuspicionChange } from '../../core/index.js';
 import { createStore } from '../../store/index.js';
 import { failureDetector } from '../detector.js';
-import { DetectorChecker } from '../invariants.js';
 import type { DetectorMessage } from '../messages.js';
 import { type DetectorOptions, parseDetectorOptions } from '../options.js';
 import type { DetectorState } from '../state.js';
+import { DetectorChecker } from '../verification/invariants.js';
 import { assertPositiveTimers } from './detector.js';
 
 /**

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { detectorOptionRanges, parseDetectorOptions } from '../options.js';
-import { sampleDetectorOptions } from '../sample-options.js';
+import { sampleDetectorOptions } from '../verification/sample-options.js';
 
 const defaults = parseDetectorOptions({}) as { readonly [name: string]: number };
 

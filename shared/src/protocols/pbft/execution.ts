@@ -1,7 +1,12 @@
 import { type ApplyResult, assert } from '../../core/index.js';
 import { mayClientSubmitCommand } from '../../store/index.js';
-import { recordRequestIfNotStale } from './extensions/newest-requests.js';
-import type { Batch, CheckpointStateMetadata } from './messages.js';
+import {
+  type Batch,
+  type CheckpointStateMetadata,
+  type LatestExecutedRequest,
+  maxTrackedClients,
+  type Request,
+} from './messages.js';
 import { completeRequests, sendTentativeReplies } from './requests.js';
 import { isCommitted, isPrepared } from './slots.js';
 import type { PbftState } from './state.js';
@@ -178,4 +183,22 @@ export function takeCheckpointIfDue(step: PbftStepContext): void {
   };
   state.pendingSnapshot = meta;
   step.effects.push({ type: 'takeSnapshot', index: meta.index, meta, ops: [] });
+}
+
+/**
+ * Records a request as its client's latest and returns true. Returns false instead if a newer request from
+ * that client has been executed (section 4.1).
+ *
+ * A stale request must not run. For example, a replayed `openSession` would end the client's current session.
+ */
+export function recordRequestIfNotStale(
+  newest: LatestExecutedRequest[],
+  { signer: client, body }: Request,
+): boolean {
+  const at = newest.findIndex((each) => each.client === client);
+  if (body.number < (newest[at]?.number ?? 0)) return false;
+  if (at >= 0) newest.splice(at, 1);
+  newest.push({ client, number: body.number });
+  if (newest.length > maxTrackedClients) newest.shift();
+  return true;
 }

@@ -1,11 +1,10 @@
 import type { PermittedSenderTable, Protocol } from '../../core/index.js';
 import { pbftClient } from './client/client.js';
 import type { ClientState } from './client/client-state.js';
-import { describePbftMessage } from './describe.js';
+import { describePbftMessage, extractProposalsFromDiskWrites } from './describe.js';
 import { manifest } from './manifest.js';
 import { computeMaxSignaturesPerMessage, getSignedStatements, type PbftMessage } from './messages.js';
 import type { PbftOptions } from './options.js';
-import { extractProposalsFromDiskWrites } from './proposals.js';
 import { pbftReplica } from './replica.js';
 import { parseMessage } from './schemas.js';
 import type { PbftState } from './state.js';

@@ -105,6 +105,7 @@ export function onSynchronize(step: ZabStepContext, role: FollowingRole, message
   const { of, keep, index } = message;
   const last = lastZxid(history);
   if (role.phase !== 'discovery' || state.installing !== null || compareZxids(of, last) !== 0) return;
+  // Only a Byzantine leader or a safety bug can fail these assertions. The follower halts so as not to hide it.
   const held = getZxidAtIndex(history, index);
   assert(held !== null && compareZxids(held, keep) === 0, 'the zxid to keep is in the follower’s history');
   assert(index >= commitIndex, 'a committed transaction is never truncated');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { recordRequestIfNotStale } from '../extensions/newest-requests.js';
+import { recordRequestIfNotStale } from '../execution.js';
 import { type LatestExecutedRequest, maxTrackedClients } from '../messages.js';
 import { makeRequest } from './index.js';
 

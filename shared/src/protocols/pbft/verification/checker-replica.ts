@@ -15,9 +15,11 @@ import type {
   ProposalBody,
   SequenceNumber,
   SignedNewView,
+  SignedPrePrepare,
   SignedViewChange,
   StableCheckpoint,
 } from '../messages.js';
+import type { PbftOptions } from '../options.js';
 import type { PbftState } from '../state.js';
 import type { InvariantName } from './invariant-definitions.js';
 
@@ -162,4 +164,96 @@ export function getAcceptedDigestKey(view: Epoch, sequence: SequenceNumber): str
 
 export function abbreviateDigest(digest: Digest): string {
   return digest.slice(0, 8);
+}
+
+/** Checks that the view and the low watermark never decrease, and that all slots lie between the watermarks. */
+export function checkState(
+  { window, checkpointInterval }: PbftOptions,
+  memory: ReplicaHistory,
+  { view, stable, slots }: PbftState,
+): InvariantFinding | null {
+  if (view < memory.view) return ['view-monotonic', `view decreased from ${memory.view} to ${view}`];
+  const { sequence: low } = stable;
+  if (low < memory.low) return ['watermarks', `the low watermark decreased from ${memory.low} to ${low}`];
+  if (low % checkpointInterval !== 0)
+    return ['watermarks', `the low watermark ${low} is not a multiple of the checkpoint interval`];
+  const places = Object.keys(slots);
+  const [first, last] = [Number(places[0] ?? low + 1), Number(places.at(-1) ?? low + 1)];
+  if (first > low && last <= low + window) return null;
+  return ['watermarks', `holds slots ${first} to ${last}, but the watermarks are ${low} and ${low + window}`];
+}
+
+/** Checks that a replica tentatively executes only the next batch, and only with a durable certificate. */
+export function checkTentative(
+  { window }: PbftOptions,
+  memory: ReplicaHistory,
+  { tentative, view, isActive, lastSubmitted, submittedIndex }: PbftState,
+  entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
+): InvariantFinding | null {
+  const sequence = tentative?.sequence ?? 0;
+  const held = memory.mirror.values.get(slotKey('prepared', sequence, window)) as
+    | PreparedCertificate
+    | undefined;
+  const body = held?.prePrepare.body;
+  const isHeld = body?.view === view && body.sequence === sequence && body.digest === tentative?.digest;
+  const isNext = sequence === lastSubmitted + 1 && entries[0]?.index === submittedIndex + 1;
+  if (isActive && isHeld && isNext) return null;
+  return [
+    'tentative-needs-certificate',
+    `tentatively executes ${sequence} in view ${view} after ${lastSubmitted}, but its persisted certificate is from view ${body?.view}`,
+  ];
+}
+
+/** Checks that a PRE-PREPARE or PREPARE is for the current view, and that the proposal is on disk. */
+export function checkAcceptanceSent(
+  { window }: PbftOptions,
+  memory: ReplicaHistory,
+  state: PbftState,
+  body: ProposalBody,
+  after: WriteId,
+): InvariantFinding | null {
+  const { view, sequence, digest } = body;
+  if (view !== state.view || !state.isActive)
+    return [
+      'no-messages-in-old-view',
+      `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`,
+    ];
+  const held = getDurableValueAfterWrite(memory.mirror, after, slotKey('accepted', sequence, window)) as
+    | SignedPrePrepare
+    | undefined;
+  const persisted = held?.body;
+  if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest) return null;
+  return [
+    'durable-before-send',
+    `announces that it accepted ${sequence} in view ${view} before persisting it`,
+  ];
+}
+
+/** Checks that a COMMIT is for the current view, and that its prepared certificate is on disk. */
+export function checkCommitSent(
+  { window }: PbftOptions,
+  memory: ReplicaHistory,
+  state: PbftState,
+  body: ProposalBody,
+  after: WriteId,
+): InvariantFinding | null {
+  const { view, sequence, digest } = body;
+  if (view !== state.view || !state.isActive)
+    return [
+      'no-messages-in-old-view',
+      `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`,
+    ];
+  const held = getDurableValueAfterWrite(memory.mirror, after, slotKey('prepared', sequence, window)) as
+    | PreparedCertificate
+    | undefined;
+  const persisted = held?.prePrepare.body;
+  if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest) return null;
+  return [
+    'durable-before-send',
+    `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`,
+  ];
+}
+
+function slotKey(what: 'accepted' | 'prepared', sequence: SequenceNumber, window: number): string {
+  return `${what}/${sequence % window}`;
 }

@@ -3,7 +3,6 @@ import {
   byzantineQuorumSize,
   type Effect,
   type Epoch,
-  evictOldest,
   getDurableValueAfterWrite,
   type Invariant,
   type InvariantChecker,
@@ -12,14 +11,12 @@ import {
   recordCompletedWrites,
   recordStartedWrites,
   type Violation,
-  type WriteId,
 } from '../../../core/index.js';
 import type {
   CheckpointStateMetadata,
   Digest,
   PbftMessage,
   PreparedCertificate,
-  ProposalBody,
   SequenceNumber,
   SignedPrePrepare,
   StableCheckpoint,
@@ -34,36 +31,27 @@ import {
 } from './checker-certificates.js';
 import {
   abbreviateDigest,
+  checkAcceptanceSent,
+  checkCommitSent,
   checkLogEntriesAreConsecutive,
   checkNewViewProposals,
   checkNoConflictingAccept,
+  checkState,
+  checkTentative,
   checkViewChangeSent,
   createReplicaHistory,
   getAcceptedDigestKey,
   getSnapshotMetadata,
   type InvariantFinding,
-  maxTrackedSlots,
   type ReplicaHistory,
   recordReplicaProgress,
   resetHistoryAfterRestart,
   resetHistoryToSnapshot,
 } from './checker-replica.js';
+import { SequenceRecords } from './checker-sequences.js';
 import { pbftInvariants } from './invariant-definitions.js';
 
 type Send = Extract<Effect<PbftMessage>, { type: 'send' }>;
-
-/** What the checker has observed at one sequence number, across all correct replicas. */
-type SequenceRecord = {
-  /** For each view, the digest that prepared and the replicas that have persisted its certificate. */
-  readonly prepared: Map<Epoch, { readonly digest: Digest; readonly holders: Set<NodeId> }>;
-  /** The pre-prepare that was accepted in the highest view. */
-  accepted: { readonly view: Epoch; readonly digest: Digest; readonly node: NodeId } | null;
-  /** The digest that prepared at a quorum or was executed, and the earliest view in which that happened. */
-  committed: { readonly view: Epoch; readonly digest: Digest } | null;
-  executed: { readonly digest: Digest; readonly firstIndex: number; readonly entries: number } | null;
-  /** The checkpoint digest that correct replicas have announced. */
-  checkpoint: Digest | null;
-};
 
 /**
  * Checks PBFT's invariants after every step of a correct replica, and ignores Byzantine replicas. The cost of
@@ -72,16 +60,14 @@ type SequenceRecord = {
 export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMessage> {
   readonly invariants: readonly Invariant[] = pbftInvariants;
   private readonly group: InvariantCheckerReplicaGroup;
-  private readonly window: number;
-  private readonly interval: number;
+  private readonly options: PbftOptions;
   private readonly nodes = new Map<NodeId, ReplicaHistory>();
-  private readonly records = new Map<SequenceNumber, SequenceRecord>();
+  private readonly sequences = new SequenceRecords();
   private readonly byzantineNodes = new Set<NodeId>();
 
   constructor(voters: readonly NodeId[], options: PbftOptions) {
     this.group = { replicas: voters, quorum: byzantineQuorumSize(voters.length) };
-    this.window = options.window;
-    this.interval = options.checkpointInterval;
+    this.options = options;
   }
 
   afterStep(
@@ -98,7 +84,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     recordStartedWrites(memory.mirror, effects);
     let found: InvariantFinding | null = null;
     for (const { key, value } of durable) found ??= this.checkDurable(node, memory, key, value);
-    found ??= this.checkState(memory, state);
+    found ??= checkState(this.options, memory, state);
     for (const effect of effects) found ??= this.checkEffect(node, memory, state, effect);
     found ??= this.checkExecuted(node, memory, state);
     recordReplicaProgress(memory, state);
@@ -114,8 +100,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
   markByzantine(node: NodeId): void {
     this.byzantineNodes.add(node);
     this.nodes.delete(node);
-    for (const { prepared } of this.records.values())
-      for (const { holders } of prepared.values()) holders.delete(node);
+    this.sequences.removeHolder(node);
   }
 
   /**
@@ -145,31 +130,6 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     return memory;
   }
 
-  private recordOf(sequence: SequenceNumber): SequenceRecord {
-    let record = this.records.get(sequence);
-    if (record === undefined) {
-      record = { prepared: new Map(), accepted: null, committed: null, executed: null, checkpoint: null };
-      this.records.set(sequence, record);
-      evictOldest(this.records, maxTrackedSlots);
-    }
-    return record;
-  }
-
-  private checkState(memory: ReplicaHistory, { view, stable, slots }: PbftState): InvariantFinding | null {
-    if (view < memory.view) return ['view-monotonic', `view decreased from ${memory.view} to ${view}`];
-    const { sequence: low } = stable;
-    if (low < memory.low) return ['watermarks', `the low watermark decreased from ${memory.low} to ${low}`];
-    if (low % this.interval !== 0)
-      return ['watermarks', `the low watermark ${low} is not a multiple of the checkpoint interval`];
-    const places = Object.keys(slots);
-    const [first, last] = [Number(places[0] ?? low + 1), Number(places.at(-1) ?? low + 1)];
-    if (first > low && last <= low + this.window) return null;
-    return [
-      'watermarks',
-      `holds slots ${first} to ${last}, but the watermarks are ${low} and ${low + this.window}`,
-    ];
-  }
-
   /**
    * Checks a value that has just become durable. From then on the replica may send it and cannot retract it.
    */
@@ -185,30 +145,13 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       return checkNewViewProposals(node, memory, (value as NewViewRecord).newView);
     if (kind !== 'prepared') return null;
     const { view, sequence, digest } = (value as PreparedCertificate).prePrepare.body;
-    const record = this.recordOf(sequence);
+    const record = this.sequences.recordOf(sequence);
     const known = record.prepared.get(view) ?? { digest, holders: new Set() };
     record.prepared.set(view, known);
     if (known.digest !== digest) return conflictingPrepared(view, sequence, known.digest, digest);
     known.holders.add(node);
     if (known.holders.size < this.group.quorum) return null;
-    return this.commit(sequence, view, digest);
-  }
-
-  private commit(sequence: SequenceNumber, view: Epoch, digest: Digest): InvariantFinding | null {
-    const record = this.recordOf(sequence);
-    const { committed, accepted } = record;
-    if (committed !== null && committed.digest !== digest) {
-      return [
-        'committed-survives',
-        `${sequence} committed as ${abbreviateDigest(committed.digest)} in view ${committed.view}, and as ${abbreviateDigest(digest)} in view ${view}`,
-      ];
-    }
-    if (committed === null || view < committed.view) record.committed = { view, digest };
-    if (accepted === null || accepted.view <= view || accepted.digest === digest) return null;
-    return [
-      'committed-survives',
-      `${sequence} committed as ${abbreviateDigest(digest)} in view ${view}, and ${accepted.node} has accepted ${abbreviateDigest(accepted.digest)} in view ${accepted.view}`,
-    ];
+    return this.sequences.commit(sequence, view, digest);
   }
 
   private checkEffect(
@@ -228,7 +171,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         return this.checkSend(node, memory, state, effect);
       case 'commit':
         return effect.isTentative
-          ? this.checkTentative(memory, state, effect.entries)
+          ? checkTentative(this.options, memory, state, effect.entries)
           : checkLogEntriesAreConsecutive(memory, effect.entries);
       case 'installSnapshot':
         return this.checkInstalled(effect.meta as CheckpointStateMetadata, state);
@@ -262,32 +205,13 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     const primary = this.group.replicas[view % this.group.replicas.length];
     if (signer !== primary)
       return ['only-primary-proposes', `accepts ${sequence} in view ${view} from ${signer}`];
-    if (sequence <= stable.sequence || sequence > stable.sequence + this.window) {
+    if (sequence <= stable.sequence || sequence > stable.sequence + this.options.window) {
       return [
         'watermarks',
-        `accepts ${sequence}, but the watermarks are ${stable.sequence} and ${stable.sequence + this.window}`,
+        `accepts ${sequence}, but the watermarks are ${stable.sequence} and ${stable.sequence + this.options.window}`,
       ];
     }
-    return this.checkSurvives(node, body, digest);
-  }
-
-  /**
-   * Checks that a proposal does not conflict with a batch that committed at the same sequence number in an
-   * earlier view.
-   */
-  private checkSurvives(
-    node: NodeId,
-    { view, sequence }: ProposalBody,
-    digest: Digest,
-  ): InvariantFinding | null {
-    const record = this.recordOf(sequence);
-    if (view >= (record.accepted?.view ?? 0)) record.accepted = { view, digest, node };
-    const { committed } = record;
-    if (committed === null || view <= committed.view || committed.digest === digest) return null;
-    return [
-      'committed-survives',
-      `${sequence} committed as ${abbreviateDigest(committed.digest)} in view ${committed.view}, and ${node} accepts ${abbreviateDigest(digest)} in view ${view}`,
-    ];
+    return this.sequences.checkSurvives(node, body, digest);
   }
 
   private checkPrepared(state: PbftState, certificate: PreparedCertificate): InvariantFinding | null {
@@ -306,7 +230,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
           `prepared ${sequence} in view ${view} with a statement that ${signer} never made`,
         ];
     }
-    const known = this.recordOf(sequence).prepared.get(view);
+    const known = this.sequences.recordOf(sequence).prepared.get(view);
     return known === undefined || known.digest === digest
       ? null
       : conflictingPrepared(view, sequence, known.digest, digest);
@@ -317,7 +241,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     const reason = checkNewView(this.group, newViewRecord);
     if (reason !== null) return ['new-view-valid', `view ${view} is ${reason}`];
     for (const { body } of prePrepares) {
-      const found = this.checkSurvives(node, body, body.digest);
+      const found = this.sequences.checkSurvives(node, body, body.digest);
       if (found !== null) return found;
     }
     return null;
@@ -326,28 +250,11 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
   private checkStable(stable: StableCheckpoint): InvariantFinding | null {
     const reason = checkCheckpointProof(this.group, stable);
     if (reason !== null) return ['stable-needs-quorum', `the checkpoint at ${stable.sequence} is ${reason}`];
-    const known = this.recordOf(stable.sequence).checkpoint;
+    const known = this.sequences.recordOf(stable.sequence).checkpoint;
     if (known === null || known === stable.digest) return null;
     return [
       'equal-checkpoints',
       `${abbreviateDigest(stable.digest)} is stable at ${stable.sequence}, but a correct replica announced ${abbreviateDigest(known)}`,
-    ];
-  }
-
-  private checkTentative(
-    memory: ReplicaHistory,
-    { tentative, view, isActive, lastSubmitted, submittedIndex }: PbftState,
-    entries: Extract<Effect<PbftMessage>, { type: 'commit' }>['entries'],
-  ): InvariantFinding | null {
-    const sequence = tentative?.sequence ?? 0;
-    const held = memory.mirror.values.get(this.key('prepared', sequence)) as PreparedCertificate | undefined;
-    const body = held?.prePrepare.body;
-    const isHeld = body?.view === view && body.sequence === sequence && body.digest === tentative?.digest;
-    const isNext = sequence === lastSubmitted + 1 && entries[0]?.index === submittedIndex + 1;
-    if (isActive && isHeld && isNext) return null;
-    return [
-      'tentative-needs-certificate',
-      `tentatively executes ${sequence} in view ${view} after ${lastSubmitted}, but its persisted certificate is from view ${body?.view}`,
     ];
   }
 
@@ -358,7 +265,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       checkpoint === undefined ? 'without a proof' : checkCheckpointProof(this.group, checkpoint, weak);
     if (reason !== null)
       return ['stable-needs-quorum', `installs the state at ${meta.sequence}, which is ${reason}`];
-    const known = this.records.get(meta.sequence)?.checkpoint ?? null;
+    const known = this.sequences.findCheckpointDigest(meta.sequence);
     if (known === null || known === checkpoint?.digest) return null;
     return ['equal-checkpoints', `installs a state at ${meta.sequence} that no correct replica has`];
   }
@@ -373,12 +280,12 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     switch (message.type) {
       case 'prePrepare':
         return message.prePrepare.signer === node
-          ? this.checkAcceptanceSent(memory, state, message.prePrepare.body, after)
+          ? checkAcceptanceSent(this.options, memory, state, message.prePrepare.body, after)
           : null;
       case 'prepare':
-        return this.checkAcceptanceSent(memory, state, message.prepare.body, after);
+        return checkAcceptanceSent(this.options, memory, state, message.prepare.body, after);
       case 'commit':
-        return this.checkCommitSent(memory, state, message, after);
+        return checkCommitSent(this.options, memory, state, message, after);
       case 'viewChange':
         return message.viewChange.signer === node && state.view === message.viewChange.body.view
           ? checkViewChangeSent(memory, message.viewChange, after)
@@ -403,54 +310,6 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     }
   }
 
-  private checkAcceptanceSent(
-    memory: ReplicaHistory,
-    state: PbftState,
-    body: ProposalBody,
-    after: WriteId,
-  ): InvariantFinding | null {
-    const { view, sequence, digest } = body;
-    if (view !== state.view || !state.isActive)
-      return [
-        'no-messages-in-old-view',
-        `sends a message for ${sequence} in view ${view} after moving to view ${state.view}`,
-      ];
-    const held = getDurableValueAfterWrite(memory.mirror, after, this.key('accepted', sequence)) as
-      | SignedPrePrepare
-      | undefined;
-    const persisted = held?.body;
-    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest)
-      return null;
-    return [
-      'durable-before-send',
-      `announces that it accepted ${sequence} in view ${view} before persisting it`,
-    ];
-  }
-
-  private checkCommitSent(
-    memory: ReplicaHistory,
-    state: PbftState,
-    body: ProposalBody,
-    after: WriteId,
-  ): InvariantFinding | null {
-    const { view, sequence, digest } = body;
-    if (view !== state.view || !state.isActive)
-      return [
-        'no-messages-in-old-view',
-        `sends COMMIT for ${sequence} in view ${view} after moving to view ${state.view}`,
-      ];
-    const held = getDurableValueAfterWrite(memory.mirror, after, this.key('prepared', sequence)) as
-      | PreparedCertificate
-      | undefined;
-    const persisted = held?.prePrepare.body;
-    if (persisted?.view === view && persisted.sequence === sequence && persisted.digest === digest)
-      return null;
-    return [
-      'durable-before-send',
-      `sends COMMIT for ${sequence} in view ${view} before persisting the certificate`,
-    ];
-  }
-
   private checkCheckpointSent(
     node: NodeId,
     { mirror }: ReplicaHistory,
@@ -460,7 +319,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
       if ((getSnapshotMetadata(mirror)?.sequence ?? 0) < body.sequence) {
         return ['durable-before-send', `announces a checkpoint at ${body.sequence} before persisting it`];
       }
-      const record = this.recordOf(body.sequence);
+      const record = this.sequences.recordOf(body.sequence);
       record.checkpoint ??= body.digest;
       if (record.checkpoint === body.digest) continue;
       return [
@@ -501,7 +360,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
     entries: number,
   ): InvariantFinding | null {
     const { view, sequence, digest } = prePrepare.body;
-    const record = this.recordOf(sequence);
+    const record = this.sequences.recordOf(sequence);
     const known = record.executed;
     record.executed ??= { digest, firstIndex, entries };
     const isSame =
@@ -525,11 +384,7 @@ export class PbftInvariantChecker implements InvariantChecker<PbftState, PbftMes
         `${node} executes ${sequence} of view ${view} with commits from (${who}) and certificates at (${[...(holders ?? [])].join(', ')})`,
       ];
     }
-    return this.commit(sequence, view, digest);
-  }
-
-  private key(what: 'accepted' | 'prepared', sequence: SequenceNumber): string {
-    return `${what}/${sequence % this.window}`;
+    return this.sequences.commit(sequence, view, digest);
   }
 }
 

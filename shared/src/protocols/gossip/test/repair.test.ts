@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { maxJoinAttempts } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { GossipTestNode, getRecipients, getSentGossipMessages } from '../test/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from './node.js';
 
 const join: GossipMessage = { type: 'join' };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };

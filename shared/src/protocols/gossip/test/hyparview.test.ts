@@ -4,7 +4,7 @@ import { emptyDisk } from '../../../core/index.js';
 import { maxRememberedFailedPeers } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import type { GossipState } from '../state.js';
-import { GossipTestNode, getRecipients, getSentGossipMessages } from '../test/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from './node.js';
 
 const five = ['b', 'c', 'd', 'e', 'f'];
 const join: GossipMessage = { type: 'join' };

@@ -7,12 +7,12 @@ import {
   type ProcessEvent,
   type SuspicionChange,
   type Violation,
-} from '../core/index.js';
-import { incarnationDiskKey } from './incarnation.js';
-import type { DetectorMessage } from './messages.js';
-import { computePhi } from './phi.js';
+} from '../../core/index.js';
+import { incarnationDiskKey } from '../incarnation.js';
+import type { DetectorMessage } from '../messages.js';
+import { computePhi } from '../phi.js';
+import { createMonitoredPeer, type DetectorState, type MemberState, maxMembers } from '../state.js';
 import { ProbeTracker } from './probe-tracker.js';
-import { createMonitoredPeer, type DetectorState, type MemberState, maxMembers } from './state.js';
 
 const descriptions = {
   'incarnation-rises': 'A node’s incarnation number never decreases and is never reused after a restart.',

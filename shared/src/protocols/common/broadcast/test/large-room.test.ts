@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
-import { ManualCluster } from '../../../../testing/index.js';
-import { isDeliveredBroadcast, type NodeId, type Process } from '../../../core/index.js';
-import { createStore } from '../../../store/index.js';
-import { bestEffortServer } from '../../best-effort/best-effort.js';
-import { parseOptions as parseBestEffort } from '../../best-effort/options.js';
-import { parseOptions as parseReliable } from '../../reliable/options.js';
-import { reliableBroadcastServer } from '../../reliable/reliable.js';
+import { ManualCluster } from '../../../../../testing/index.js';
+import { isDeliveredBroadcast, type NodeId, type Process } from '../../../../core/index.js';
+import { createStore } from '../../../../store/index.js';
+import { bestEffortServer } from '../../../best-effort/best-effort.js';
+import { parseOptions as parseBestEffort } from '../../../best-effort/options.js';
+import { parseOptions as parseReliable } from '../../../reliable/options.js';
+import { reliableBroadcastServer } from '../../../reliable/reliable.js';
 
 const linkSetupMs = 50;
 const pairOf = (a: NodeId, b: NodeId): string => [a, b].sort().join(' ');

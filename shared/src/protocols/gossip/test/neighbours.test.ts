@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { maxNeighbourRefusals, maxNeighbourRequests } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
-import { GossipTestNode, getRecipients, getSentGossipMessages } from '../test/node.js';
+import { GossipTestNode, getRecipients, getSentGossipMessages } from './node.js';
 
 const yes: GossipMessage = { type: 'neighborReply', accepted: true };
 const no: GossipMessage = { type: 'neighborReply', accepted: false };

@@ -1,6 +1,6 @@
-import { type Epoch, equalBytes, type NodeId } from '../../core/index.js';
-import type { ReplicaGroup } from './certificates.js';
-import type { InFlightRequest } from './client/client-state.js';
+import { type Epoch, equalBytes, type NodeId } from '../../../core/index.js';
+import type { ReplicaGroup } from '../certificates.js';
+import type { InFlightRequest } from './client-state.js';
 
 type Votes = InFlightRequest['votes'][number];
 

@@ -7,7 +7,7 @@ import {
   findMissingSequenceNumbers,
   getSequenceSetSize,
   hasSequenceNumber,
-} from './sequence-set.js';
+} from '../sequence-set.js';
 
 const last = 30;
 const move = fc.oneof(

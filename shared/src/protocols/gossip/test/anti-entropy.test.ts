@@ -16,7 +16,7 @@ import {
   getSentGossipMessages,
   makeGossipMessage,
   makeTestBroadcastMessage,
-} from '../test/node.js';
+} from './node.js';
 
 const empty: AntiEntropyDigest = { type: 'digest', after: null, upTo: null, streams: [], isReply: false };
 const digestOf = (ranges: readonly (readonly [number, number])[], isReply = false): AntiEntropyDigest => ({

@@ -1,6 +1,6 @@
-import type { Effect, NodeId, ProcessEvent } from '../core/index.js';
-import type { DetectorMessage } from './messages.js';
-import type { DetectorState } from './state.js';
+import type { Effect, NodeId, ProcessEvent } from '../../core/index.js';
+import type { DetectorMessage } from '../messages.js';
+import type { DetectorState } from '../state.js';
 
 type ProbeHistory = {
   /**

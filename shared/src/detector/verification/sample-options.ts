@@ -1,5 +1,5 @@
-import { nextLogUniformInt, type RandomState } from '../core/index.js';
-import { type DetectorOptions, detectorOptionRanges, parseDetectorOptions } from './options.js';
+import { nextLogUniformInt, type RandomState } from '../../core/index.js';
+import { type DetectorOptions, detectorOptionRanges, parseDetectorOptions } from '../options.js';
 
 /**
  * Upper limit on sampled durations, in heartbeats. Longer ones would make a simulation take too many steps.

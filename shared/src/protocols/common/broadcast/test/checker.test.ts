@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { encodeTestPayload } from '../../../../testing/index.js';
+import { encodeTestPayload } from '../../../../../testing/index.js';
 import {
   type BroadcastId,
   type DeliveredBroadcast,
@@ -7,9 +7,9 @@ import {
   type Effect,
   type ProcessEvent,
   type Violation,
-} from '../../../core/index.js';
-import { encodeBroadcastReply } from './accepted.js';
-import { BroadcastChecker, commonInvariantDescriptions } from './checker.js';
+} from '../../../../core/index.js';
+import { encodeBroadcastReply } from '../accepted.js';
+import { BroadcastChecker, commonInvariantDescriptions } from '../checker.js';
 
 class Checker extends BroadcastChecker<null, never> {
   readonly invariants = defineInvariants(commonInvariantDescriptions);

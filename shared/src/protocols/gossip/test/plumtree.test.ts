@@ -13,7 +13,7 @@ import {
   getSentGossipMessages,
   makeGossipMessage,
   makeTestBroadcastMessage,
-} from '../test/node.js';
+} from './node.js';
 
 const first = makeTestBroadcastMessage('x', 1);
 const ihave = (sequence: number, round = 1) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { GossipTestNode, getSentGossipMessages } from '../test/node.js';
+import { GossipTestNode, getSentGossipMessages } from './node.js';
 
 describe('FORWARDJOIN', () => {
   it('ends the walk and connects to the new node when no other neighbour is available', () => {

@@ -4,12 +4,12 @@ import {
   type MutationContext,
   type MutationKind,
   seedRandom,
-} from '../../../core/index.js';
-import { decodeValue, encodeValue } from '../../../wire/index.js';
-import { bestEffortProtocol } from '../../best-effort/index.js';
-import { gossipProtocol } from '../../gossip/index.js';
-import { reliableBroadcastProtocol } from '../../reliable/index.js';
-import { corruptBroadcastMessage } from './mutate-payload.js';
+} from '../../../../core/index.js';
+import { decodeValue, encodeValue } from '../../../../wire/index.js';
+import { bestEffortProtocol } from '../../../best-effort/index.js';
+import { gossipProtocol } from '../../../gossip/index.js';
+import { reliableBroadcastProtocol } from '../../../reliable/index.js';
+import { corruptBroadcastMessage } from '../mutate-payload.js';
 
 const context = (seed = 1): MutationContext => ({
   self: 'a',

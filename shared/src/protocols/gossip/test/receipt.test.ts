@@ -8,14 +8,6 @@ import {
 } from '../limits.js';
 import type { GossipMessage } from '../messages.js';
 import { parseOptions } from '../options.js';
-import { createState, type StreamReceiveState } from '../state.js';
-import {
-  GossipTestNode,
-  getDeliveredSequenceNumbers,
-  getDeliveries,
-  makeGossipMessage,
-  makeTestBroadcastMessage,
-} from '../test/node.js';
 import {
   addIntegersFromOneTo,
   addToRanges,
@@ -23,8 +15,16 @@ import {
   type IntegerRangeSet,
   isMissingIntegersOfOtherSet,
   rangesContain,
-} from './ranges.js';
-import { hasReceived, markReceived, skipOldestSequenceGap } from './streams.js';
+} from '../receipt/ranges.js';
+import { hasReceived, markReceived, skipOldestSequenceGap } from '../receipt/streams.js';
+import { createState, type StreamReceiveState } from '../state.js';
+import {
+  GossipTestNode,
+  getDeliveredSequenceNumbers,
+  getDeliveries,
+  makeGossipMessage,
+  makeTestBroadcastMessage,
+} from './node.js';
 
 const numbers = fc.array(fc.integer({ min: 1, max: 30 }), { maxLength: 40 });
 

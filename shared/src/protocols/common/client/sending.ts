@@ -1,0 +1,125 @@
+import { type AdminAction, type NodeId, serverInstanceName, type WriteId } from '../../../core/index.js';
+import { isSessionExpiryClaim, maxCachedAnswersPerSession } from '../../../store/index.js';
+import type { ClientState, ClientStepContext, PendingClientRequest } from './client-state.js';
+import { chooseLocalReadServer } from './local-reads.js';
+import {
+  type ClientMessage,
+  type ClientRequest,
+  maxRequestBytesPerMessage,
+  maxRequestsPerMessage,
+} from './messages.js';
+import { scheduleRetryTimerNoLaterThan } from './requests.js';
+import { getServersToTry } from './servers.js';
+import { encodeRequestBody, getFirstUnansweredSequence } from './session.js';
+
+export const incarnationWrite: WriteId = 1;
+/**
+ * Maximum number of request messages that may await a response. Further requests wait and are then sent
+ * together in one message.
+ */
+const maxBatchesInFlight = 4;
+
+function isDue({ now }: ClientStepContext, { batch, resendAt }: PendingClientRequest): boolean {
+  return batch === 0 && resendAt <= now;
+}
+
+/** Sends the reads and writes that are due, until the maximum number of messages is in flight. */
+export function sendCommands(step: ClientStepContext): void {
+  const { state } = step;
+  if (state.batches.length >= maxBatchesInFlight) return;
+  // The store retains at most `maxCachedAnswersPerSession` results from the first unanswered command onwards, and ends a
+  // session that needs more.
+  let sequencesLeft =
+    state.session === null
+      ? 0
+      : getFirstUnansweredSequence(state) + maxCachedAnswersPerSession - state.nextSequence;
+  const waiting = state.requests.filter(
+    (request) =>
+      isDue(step, request) &&
+      request.action === null &&
+      request.mode !== 'localRead' &&
+      (request.mode !== 'write' || request.sequence > 0 || sequencesLeft-- > 0),
+  );
+  for (let from = 0; from < waiting.length && state.batches.length < maxBatchesInFlight; ) {
+    from += sendBatch(step, waiting.slice(from, from + maxRequestsPerMessage));
+  }
+}
+
+/** Sends as many of `requests` as fit in one message, and returns how many that is. */
+function sendBatch(step: ClientStepContext, requests: readonly PendingClientRequest[]): number {
+  const { state } = step;
+  const batch = state.nextBatch++;
+  const sent: ClientRequest[] = [];
+  let bytes = 0;
+  for (const request of requests) {
+    bytes += request.operation.length;
+    if (bytes > maxRequestBytesPerMessage && sent.length > 0) break;
+    sent.push(toMessage(step, request, batch));
+  }
+  state.batches.push({ batch, open: sent.length });
+  const { self: client, configuration } = state;
+  sendToServer(step, { type: 'clientRequests', client, hops: 0, configuration, requests: sent });
+  return sent.length;
+}
+
+/**
+ * Sends the administrative requests that are due, one per message. The request that has waited longest goes
+ * first, so that retries of a stuck membership change cannot block the request that cancels it.
+ */
+export function sendControls(step: ClientStepContext): void {
+  const { state } = step;
+  const { self: client, configuration } = state;
+  const controls = state.requests.filter(
+    (each): each is PendingClientRequest & { action: AdminAction } => each.action !== null,
+  );
+  const inFlight = controls.filter(({ batch }) => batch !== 0).length;
+  const due = controls.filter((control) => isDue(step, control)).sort((a, b) => a.resendAt - b.resendAt);
+  for (const control of due.slice(0, maxBatchesInFlight - inFlight)) {
+    markSent(step, control, state.nextBatch++);
+    const { id: request, action } = control;
+    sendToServer(step, { type: 'controlRequest', client, hops: 0, configuration, request, action });
+  }
+}
+
+/**
+ * Sends a read to a nearby server, which answers it without involving the leader. The limit on messages in
+ * flight does not apply, so that these reads work even when the leader is unreachable.
+ */
+export function sendLocalRead(step: ClientStepContext, read: PendingClientRequest): void {
+  const { state } = step;
+  markSent(step, read, state.nextBatch++);
+  const { self: client, configuration, seen } = state;
+  const requests = [{ request: read.id, mode: 'read', body: encodeRequestBody(state, read) }] as const;
+  const message: ClientMessage = { type: 'clientRequests', client, hops: 0, configuration, seen, requests };
+  sendToServer(step, message, chooseLocalReadServer(state));
+}
+
+function sendToServer(step: ClientStepContext, message: ClientMessage, to = targetServer(step.state)): void {
+  step.effects.push({ type: 'send', to, instance: serverInstanceName, message, after: incarnationWrite });
+}
+
+function toMessage(step: ClientStepContext, request: PendingClientRequest, batch: number): ClientRequest {
+  const { state } = step;
+  if (request.mode === 'write' && request.sequence === 0) request.sequence = state.nextSequence++;
+  markSent(step, request, batch);
+  const asked = request.mode === 'read' ? 'read' : 'write';
+  return {
+    request: request.id,
+    mode: request.mode === 'write' && isSessionExpiryClaim(request.operation) ? 'claim' : asked,
+    body: encodeRequestBody(state, request),
+  };
+}
+
+function markSent(step: ClientStepContext, request: PendingClientRequest, batch: number): void {
+  const { retryMinMs, retryMaxMs } = step.state.options;
+  request.batch = batch;
+  request.resendAt = step.now + Math.min(retryMaxMs, retryMinMs * 2 ** request.timeouts);
+  request.attempts += 1;
+  scheduleRetryTimerNoLaterThan(step, request.resendAt);
+}
+
+export function targetServer(state: ClientState): NodeId {
+  const { leader, rotation, self } = state;
+  const servers = getServersToTry(state);
+  return leader ?? servers[rotation % servers.length] ?? self;
+}

@@ -1,0 +1,75 @@
+import { type Epoch, evictOldest, type NodeId } from '../../../core/index.js';
+import type { Digest, ProposalBody, SequenceNumber } from '../messages.js';
+import { abbreviateDigest, type InvariantFinding, maxTrackedSlots } from './checker-replica.js';
+
+/** What the checker has observed at one sequence number, across all correct replicas. */
+type SequenceRecord = {
+  /** For each view, the digest that prepared and the replicas that have persisted its certificate. */
+  readonly prepared: Map<Epoch, { readonly digest: Digest; readonly holders: Set<NodeId> }>;
+  /** The pre-prepare that was accepted in the highest view. */
+  accepted: { readonly view: Epoch; readonly digest: Digest; readonly node: NodeId } | null;
+  /** The digest that prepared at a quorum or was executed, and the earliest view in which that happened. */
+  committed: { readonly view: Epoch; readonly digest: Digest } | null;
+  executed: { readonly digest: Digest; readonly firstIndex: number; readonly entries: number } | null;
+  /** The checkpoint digest that correct replicas have announced. */
+  checkpoint: Digest | null;
+};
+
+/** What the checker has observed at the most recent sequence numbers. */
+export class SequenceRecords {
+  private readonly records = new Map<SequenceNumber, SequenceRecord>();
+
+  recordOf(sequence: SequenceNumber): SequenceRecord {
+    let record = this.records.get(sequence);
+    if (record === undefined) {
+      record = { prepared: new Map(), accepted: null, committed: null, executed: null, checkpoint: null };
+      this.records.set(sequence, record);
+      evictOldest(this.records, maxTrackedSlots);
+    }
+    return record;
+  }
+
+  /** Records that a batch has committed, and checks that no other batch commits or is accepted in a later view. */
+  commit(sequence: SequenceNumber, view: Epoch, digest: Digest): InvariantFinding | null {
+    const record = this.recordOf(sequence);
+    const { committed, accepted } = record;
+    if (committed !== null && committed.digest !== digest) {
+      return [
+        'committed-survives',
+        `${sequence} committed as ${abbreviateDigest(committed.digest)} in view ${committed.view}, and as ${abbreviateDigest(digest)} in view ${view}`,
+      ];
+    }
+    if (committed === null || view < committed.view) record.committed = { view, digest };
+    if (accepted === null || accepted.view <= view || accepted.digest === digest) return null;
+    return [
+      'committed-survives',
+      `${sequence} committed as ${abbreviateDigest(digest)} in view ${view}, and ${accepted.node} has accepted ${abbreviateDigest(accepted.digest)} in view ${accepted.view}`,
+    ];
+  }
+
+  /**
+   * Checks that a proposal does not conflict with a batch that committed at the same sequence number in an
+   * earlier view.
+   */
+  checkSurvives(node: NodeId, { view, sequence }: ProposalBody, digest: Digest): InvariantFinding | null {
+    const record = this.recordOf(sequence);
+    if (view >= (record.accepted?.view ?? 0)) record.accepted = { view, digest, node };
+    const { committed } = record;
+    if (committed === null || view <= committed.view || committed.digest === digest) return null;
+    return [
+      'committed-survives',
+      `${sequence} committed as ${abbreviateDigest(committed.digest)} in view ${committed.view}, and ${node} accepts ${abbreviateDigest(digest)} in view ${view}`,
+    ];
+  }
+
+  /** Returns the digest that correct replicas have announced for a checkpoint, or null if none has. */
+  findCheckpointDigest(sequence: SequenceNumber): Digest | null {
+    return this.records.get(sequence)?.checkpoint ?? null;
+  }
+
+  /** Stops counting the prepared certificates of a replica that has become Byzantine. */
+  removeHolder(node: NodeId): void {
+    for (const { prepared } of this.records.values())
+      for (const { holders } of prepared.values()) holders.delete(node);
+  }
+}
