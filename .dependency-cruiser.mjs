@@ -46,7 +46,7 @@ const layers = {
     ['trace'],
     ['data-plane'],
     ['remote-commands'],
-    ['api'],
+    ['api', 'browser'],
   ],
 };
 

@@ -4,7 +4,7 @@ const full = process.env['QUORATE_FULL'] === '1';
 
 /** Client tests that replace no globals and do not depend on test order, so they can share a module cache. */
 const inVirtualTime = [
-  'client/src/{cluster,model,net/framing,net/paths,net/relay,net/signaling}/**/*.test.ts',
+  'client/src/{cluster/*,model,net/framing,net/paths,net/relay,net/signaling}/**/*.test.ts',
   'client/src/{net/mesh,node}/*.test.ts',
   'client/src/{api,lessons/challenges,lessons/quiz,features/polls/templates,node/worker}/**/*.test.ts',
   'client/src/room/{api,control-plane,data-plane,document,remote-commands,tools}/*.test.ts',

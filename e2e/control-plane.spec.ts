@@ -1,12 +1,12 @@
 import { expect, type Page } from '@playwright/test';
 import { createObserverIdentity } from '../client/src/node/index.js';
+import { createSigner } from '../client/src/room/browser/signatures.js';
 import { createRoomDocument, type RoomDocument } from '../client/src/room/document/document.js';
 import {
   type SignedDocument,
   type Signer,
   signFirstDocumentVersion,
 } from '../client/src/room/document/signed.js';
-import { createSigner } from '../client/src/room/signatures.js';
 import { HostileTab } from './support/hostile.js';
 import { test } from './support/live.js';
 import {

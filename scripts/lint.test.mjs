@@ -136,7 +136,7 @@ describe('lint rules for folders whose code must be deterministic', () => {
     const code = 'export const at = async () => [Date.now(), Math.random(), await Promise.resolve(1)];';
     const files = {
       'shared/src/core/some.test.ts': code,
-      'client/src/app/live/some.ts': code,
+      'client/src/app/some.ts': code,
       'client/src/net/browser/some.ts': code,
       'client/src/node/worker/main.ts': code,
     };

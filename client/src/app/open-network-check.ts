@@ -11,7 +11,7 @@ import { type NetworkCheckPage } from '../features/network-check/views/mount.js'
 import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
-import { createNodeIdOwnershipProver } from '../room/signatures.js';
+import { createNodeIdOwnershipProver } from '../room/browser/signatures.js';
 import { canKeepScreenOn, keepScreenAwake } from '../ui/keep-awake.js';
 import { describeBrowser } from './connection/browser-name.js';
 import { ServerLocator } from './connection/server/page-server.js';

@@ -1,7 +1,7 @@
 import { computed } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, SafetyReport } from '../api/types.js';
-import { browserPageEnvironment } from '../room/browser-page.js';
+import { browserPageEnvironment } from '../room/browser/page.js';
 import type { RoomSignals } from '../room/index.js';
 import type { Cluster, ClusterControl, ClusterRewind } from './cluster.js';
 import { LiveCluster } from './live-cluster.js';

@@ -22,7 +22,12 @@ import {
   type NodeListener,
   type UnclaimedIdentity,
 } from '../../node/index.js';
-import { browserPageEnvironment } from '../../room/browser-page.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
+import {
+  createMeshIdentityProvider,
+  createNodeIdOwnershipProver,
+  createSigner,
+} from '../../room/browser/signatures.js';
 import {
   checkDisplayName,
   createRoomDocument,
@@ -33,11 +38,6 @@ import {
   signFirstDocumentVersion,
 } from '../../room/index.js';
 import { RoomSignals } from '../../room/room-signals.js';
-import {
-  createMeshIdentityProvider,
-  createNodeIdOwnershipProver,
-  createSigner,
-} from '../../room/signatures.js';
 import type { RoomConnection, RoomError, RoomNotice, StoredIdentity } from '../../stores/connection.js';
 import { strings } from '../../strings/index.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';

@@ -20,7 +20,7 @@ vi.mock('../../browser/database.js', () => {
     },
   };
 });
-vi.mock('../../room/signatures.js', async () => ({
+vi.mock('../../room/browser/signatures.js', async () => ({
   verifySignatureWithCallback: (await import('../../../testing/room/fixtures.js')).verifyFakeSignature,
 }));
 

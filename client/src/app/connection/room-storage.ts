@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import type { DBSchema, IDBPObjectStore } from 'idb';
 import * as v from 'valibot';
 import { Database } from '../../browser/index.js';
+import { verifySignatureWithCallback } from '../../room/browser/signatures.js';
 import {
   ByzantineRecordsSchema,
   compareDocumentVersions,
@@ -16,7 +17,6 @@ import {
   TabRecordSchema,
   verifyDocumentSignatures,
 } from '../../room/index.js';
-import { verifySignatureWithCallback } from '../../room/signatures.js';
 
 type StoredRecord = {
   readonly room: string;

@@ -5,7 +5,7 @@ import { SimulatedCluster } from '../../cluster/simulated-cluster.js';
 import { createSimulatedRoomWithNamedTab, exampleNames } from '../../cluster/simulated-room/named-room.js';
 import { type SimulatedRoom, simulatedRoomCode } from '../../cluster/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../cluster/simulated-room/virtual-tab.js';
-import { browserPageEnvironment } from '../../room/browser-page.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
 import { checkDisplayName, Quorate } from '../../room/index.js';
 import { RoomSignals } from '../../room/room-signals.js';
 import type { RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';

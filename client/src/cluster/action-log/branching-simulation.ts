@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
-import { browserPageEnvironment } from '../../room/browser-page.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
 import { RoomSignals } from '../../room/index.js';
 import type { Cluster, ClusterBranch, ClusterRewind } from '../cluster.js';
 import { repeatEvery, runInRealTime } from '../real-time.js';

@@ -7,7 +7,7 @@ import {
 } from '../../cluster/action-log/branching-simulation.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { repeatEvery } from '../../cluster/real-time.js';
-import { browserPageEnvironment } from '../../room/browser-page.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
 import { createStores, type Stores } from '../../stores/index.js';
 import type { PlaygroundState } from './context.js';
 import { type PlaygroundUrlState, savePlaygroundToUrl } from './playground-url.js';

@@ -10,7 +10,7 @@ import { raft } from '@quorate/shared/protocols/raft';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
-import { verifySignatureWithCallback } from '../signatures.js';
+import { verifySignatureWithCallback } from '../browser/signatures.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';

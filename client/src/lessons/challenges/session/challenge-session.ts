@@ -4,7 +4,7 @@ import { runInRealTime } from '../../../cluster/real-time.js';
 import { SimulatedCluster } from '../../../cluster/simulated-cluster.js';
 import { navigateTo } from '../../../features/playground/playground-url.js';
 import { addVersionParam } from '../../../features/playground/url-version.js';
-import { browserPageEnvironment } from '../../../room/browser-page.js';
+import { browserPageEnvironment } from '../../../room/browser/page.js';
 import { RoomSignals } from '../../../room/index.js';
 import { runStrings } from '../../../strings/index.js';
 import { type ChallengeRoute, formatChallengeQuery } from '../../routes.js';

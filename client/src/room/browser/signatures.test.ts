@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { deriveNodeId, generateKeys, signWithKeys } from '../node/keys/index.js';
+import { deriveNodeId, generateKeys, signWithKeys } from '../../node/keys/index.js';
 import { createMeshIdentityProvider, createSigner } from './signatures.js';
 
 const room = 'maple-otter-42';
