@@ -1,10 +1,12 @@
 import { useEffect } from 'preact/hooks';
 import { usesRelay } from '../api/link-path.js';
-import { isPollFullScreen, isPollOwner, isResolvingPoll } from '../features/polls/poll-state.js';
 import { useChallenge } from '../lessons/challenges/session/context.js';
+import type { Action } from '../screens/actions/action.js';
+import { LoadingMessage, Slot } from '../screens/feature.js';
 import { HomePage } from '../screens/home/HomePage.js';
 import { Lobby } from '../screens/lobby/Lobby.js';
 import { NodeFailureNotice } from '../screens/parts/NodeFailureNotice.js';
+import { Overlay } from '../screens/parts/Overlay.js';
 import { ReopenedRoomPrompt } from '../screens/parts/ReopenedRoomPrompt.js';
 import { PreferenceButtons, TopBar } from '../screens/parts/TopBar.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
@@ -14,11 +16,10 @@ import { formatDateTime, language, strings } from '../strings/index.js';
 import { Button } from '../ui/Button.js';
 import { keepScreenAwake } from '../ui/keep-awake.js';
 import { loadFonts } from '../ui/mount-page.js';
-import { Overlay } from '../ui/Overlay.js';
-import { loadRunScreens, RunScreen } from './RunScreen.js';
+import { loadRunScreens } from './load-run-screens.js';
 
-/** The root component of the application. */
-export function Root() {
+/** The root component of the application. `getActions` returns the actions for the shortcut help. */
+export function Root(props: { readonly getActions: () => readonly Action[] }) {
   const room = useRoom();
   const navigation = useNavigation();
   const page = usePage();
@@ -55,14 +56,13 @@ export function Root() {
         </header>
       )}
       <NoticeLine />
-      {isRoom && <RunScreen view="notices" />}
-      {isProjector && <RunScreen view="replays" />}
+      {isRoom && <Slot name="notices" />}
       {isRoom && <SignalingNotice />}
       {isRoom && <ReopenedRoomPrompt />}
       {isRoom && <NodeFailureNotice />}
       {isWrongHost && page === 'room' ? <WrongHostPage /> : <Page />}
-      {isRoom && isResolvingPoll(room) && <RunScreen view="poll-resolver" />}
-      <Overlay />
+      {isRoom && <Slot name="background" />}
+      <Overlay actions={props.getActions()} />
     </>
   );
 }
@@ -94,10 +94,14 @@ function SignalingNotice() {
 }
 
 function Page() {
-  const room = useRoom();
   const navigation = useNavigation();
   const view = navigation.view.value;
   const challenge = useChallenge();
+  const loading = (
+    <main class="home">
+      <LoadingMessage />
+    </main>
+  );
   switch (usePage()) {
     case 'home':
       return <HomePage />;
@@ -106,15 +110,18 @@ function Page() {
     case 'error':
       return <ProblemPage />;
     case 'room':
-      if (challenge?.state.value != null) return <RunScreen view="challenge" />;
-      if (isPollFullScreen({ room, navigation })) return <RunScreen view="poll" />;
-      if (navigation.isProjector) return <RunScreen view="projector" />;
-      if (view !== 'lobby') return <RunScreen view={view} />;
+      if (challenge?.state.value != null) return <Slot name="challengePage">{loading}</Slot>;
       return (
-        <>
-          {isPollOwner(room) && <RunScreen view="poll-bar" />}
-          <Lobby />
-        </>
+        <Slot name="page">
+          {navigation.isProjector || view !== 'lobby' ? (
+            <Slot name="runScreen">{loading}</Slot>
+          ) : (
+            <>
+              <Slot name="aboveLobby" />
+              <Lobby />
+            </>
+          )}
+        </Slot>
       );
   }
 }

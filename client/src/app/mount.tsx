@@ -1,28 +1,36 @@
-import { followGroups } from '../features/groups/group-navigation.js';
 import { PlaygroundContext, type PlaygroundState } from '../features/playground/context.js';
 import { ChallengeContext, type ChallengeControls } from '../lessons/challenges/session/context.js';
+import type { Action } from '../screens/actions/action.js';
+import { getPageActions } from '../screens/actions/page-actions.js';
+import { followGroups } from '../stores/group-navigation.js';
 import { createStores, type Stores, StoresProvider } from '../stores/index.js';
 import '../screens/styles/index.css';
 import { render } from 'preact';
-import { installKeyboardShortcuts } from '../screens/keyboard-shortcuts.js';
+import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
 import { mountPage } from '../ui/mount-page.js';
 import { Root } from './Root.js';
 import { followTraceScope } from './trace-scope.js';
 
 /** What a page has besides its cluster. */
-export type PageContexts = { readonly playground?: PlaygroundState; readonly challenge?: ChallengeControls };
+export type PageContexts = {
+  readonly playground?: PlaygroundState;
+  readonly challenge?: ChallengeControls;
+  /** The page's own actions, which replace those of a room. */
+  readonly actions?: readonly Action[];
+};
 
 /** Renders a cluster's screens into an element. Returns a function that unmounts them. */
 export function mountCluster(stores: Stores, element: Element, contexts: PageContexts = {}): () => void {
-  const { playground = null, challenge = null } = contexts;
+  const { playground = null, challenge = null, actions = null } = contexts;
+  const getActions = () => getPageActions(stores, actions);
   // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
-  const removeShortcuts = installKeyboardShortcuts(stores, challenge);
+  const removeShortcuts = installKeyboardShortcuts(stores, getActions);
   const stopFollowingGroups = followGroups(stores);
   mountPage(
     <StoresProvider stores={stores}>
       <PlaygroundContext.Provider value={playground}>
         <ChallengeContext.Provider value={challenge}>
-          <Root />
+          <Root getActions={getActions} />
         </ChallengeContext.Provider>
       </PlaygroundContext.Provider>
     </StoresProvider>,

@@ -9,7 +9,7 @@ import {
 } from '../features/playground/playground-url.js';
 import { createReplayProgressBar } from '../features/playground/replay-progress.js';
 import { addVersionParam, findMismatchedVersionParam } from '../features/playground/url-version.js';
-import { mountRecordingViewer } from '../features/recordings/mount.js';
+import { createChallengeActions } from '../lessons/challenges/session/actions.js';
 import { ChallengeSession } from '../lessons/challenges/session/challenge-session.js';
 import { mountQuiz } from '../lessons/quiz/views/mount.js';
 import type { QuizState } from '../lessons/quiz/views/QuizPage.js';
@@ -18,6 +18,7 @@ import { createStores, type Stores } from '../stores/index.js';
 import { restoreLanguage, runStrings, strings } from '../strings/index.js';
 import { onFileDropped } from '../ui/file-drop.js';
 import { mountCluster } from './mount.js';
+import { mountRecordingViewer } from './mount-recording.js';
 
 /*
  * Entry point of the standalone page, which needs no server or other tabs. It runs the playground, challenges
@@ -42,7 +43,10 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
   if ('tabs' in address) return startPlayground(address.tabs, element);
   const session = new ChallengeSession(address);
   const stores = createStores({ cluster: session.cluster, room: null, connection: null });
-  mountCluster(stores, element, { challenge: session.controls });
+  mountCluster(stores, element, {
+    challenge: session.controls,
+    actions: createChallengeActions(session.controls),
+  });
   Object.assign(window, { quorate: session.api });
   return session.enter();
 }

@@ -101,3 +101,18 @@ export function StoresProvider(props: { readonly stores: Stores; readonly childr
     </ClusterProvider>
   );
 }
+
+/** Returns all stores, for code that passes them on to slots and actions. */
+export function useStores(): Stores {
+  return {
+    cluster: useCluster(),
+    room: useRoom(),
+    connection: useConnection(),
+    viewStore: useViewStore(),
+    roster: useRoster(),
+    commands: useCommands(),
+    navigation: useNavigation(),
+    selection: useSelection(),
+    timeline: useTimeline(),
+  };
+}

@@ -11,25 +11,6 @@ export type ViewName = 'lobby' | 'cluster' | 'my-node';
 export const clusterViewPanes = ['cluster', 'results'] as const;
 export type ClusterViewPane = (typeof clusterViewPanes)[number];
 
-/**
- * The views that the results pane offers: the merged log, each node's log, the delivered broadcasts, and the
- * coordination demos (lock and attendance list).
- */
-export const resultsViews = ['history', 'nodes', 'deliveries', 'coordination'] as const;
-export type ResultsView = (typeof resultsViews)[number];
-
-/** The side panels of the cluster view that have their own button. Only one panel is open at a time. */
-export const sidePanelsWithButton = [
-  'messages',
-  'events',
-  'invariants',
-  'membership',
-  'costs',
-  'leases',
-] as const;
-export type SidePanelWithButton = (typeof sidePanelsWithButton)[number];
-export type SidePanelName = SidePanelWithButton | 'node';
-
 const resultsKey = 'quorate.results';
 const panelKey = 'quorate.panel';
 const overviewHash = '#overview';
@@ -50,10 +31,13 @@ export class NavigationStore {
    * Null selects the default, which is to show all if there are several and this tab belongs to none.
    */
   readonly chosenOverview: Signal<boolean | null> = signal(screenHash() === overviewHash ? true : null);
-  readonly overlay: Signal<'code' | 'keys' | 'refused' | 'evidence' | 'new-poll' | null> = signal(null);
+  /** The name of the open dialog, or null. */
+  readonly overlay: Signal<string | null> = signal(null);
   readonly pane: Signal<ClusterViewPane> = signal('cluster');
-  readonly resultsView: Signal<ResultsView> = signal(remembered(resultsKey, resultsViews) ?? 'history');
-  readonly panel: Signal<SidePanelName | null> = signal(remembered(panelKey, sidePanelsWithButton));
+  /** The name of the view that the user chose for the results pane, or null for the first one. */
+  readonly resultsView: Signal<string | null> = signal(loadPreference(resultsKey));
+  /** The name of the open side panel, or null. `node` is the inspector of the selected node. */
+  readonly panel: Signal<string | null> = signal(loadPreference(panelKey));
   /** Whether the user has switched this tab to the projector view. */
   readonly isProjectorMode: Signal<boolean> = signal(false);
   readonly view: ReadonlySignal<ViewName>;
@@ -93,15 +77,21 @@ export class NavigationStore {
   }
 
   /** Selects which view the results pane shows, and persists the choice. */
-  showResults(view: ResultsView): void {
+  showResults(view: string): void {
     this.resultsView.value = view;
     savePreference(resultsKey, view);
   }
 
   /** Opens a side panel, or closes the open one if `panel` is null, and persists the choice. */
-  showPanel(panel: SidePanelName | null): void {
+  showPanel(panel: string | null): void {
     this.panel.value = panel;
-    savePreference(panelKey, panel);
+    // The inspector is not reopened after a reload, because the selected node is not stored.
+    savePreference(panelKey, panel === 'node' ? null : panel);
+  }
+
+  /** Opens a dialog, or closes it if it is already open. */
+  toggleOverlay(name: string): void {
+    this.overlay.value = this.overlay.value === name ? null : name;
   }
 }
 
@@ -113,10 +103,4 @@ function viewOfHash(): ViewName | null {
   if (screenHash() === overviewHash) return 'cluster';
   const hash = screenHash().slice(1);
   return hash === 'lobby' || hash === 'cluster' || hash === 'my-node' ? hash : null;
-}
-
-/** Returns the value persisted under `key` if it is one of `choices`, or null otherwise. */
-function remembered<Choice extends string>(key: string, choices: readonly Choice[]): Choice | null {
-  const stored = loadPreference(key);
-  return choices.find((choice) => choice === stored) ?? null;
 }

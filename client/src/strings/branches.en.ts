@@ -4,6 +4,7 @@ export const branchesEn = {
   branchHere: 'Branch from here',
   branchHereTitle: 'Starts a new branch at this time. The current branch is kept.',
   undo: 'Undo',
+  undoShortcut: 'undo (playground only)',
   without: 'Replay without…',
   withoutTitle: 'Replays the run without one of your actions',
   nothingDone: 'You have not done anything yet.',

@@ -7,6 +7,7 @@ export const branchesKo: typeof branchesEn = {
   branchHere: '여기서 분기',
   branchHereTitle: '이 시점에서 새 분기를 시작합니다. 현재 분기는 그대로 남습니다.',
   undo: '되돌리기',
+  undoShortcut: '되돌리기(자유 실험에서만)',
   without: '동작 하나 빼고 다시 실행…',
   withoutTitle: '내 동작 하나만 빼고 똑같이 다시 실행합니다',
   nothingDone: '아직 아무 동작도 하지 않았습니다.',

@@ -16,6 +16,7 @@ export const clockEn = {
 
 /** English text for the lease panel and the stale read scenario. */
 export const leasesEn = {
+  button: 'Leases',
   title: 'Leases',
   held: 'holds a lease: serves reads locally',
   granted: 'granted a lease: supports no other leader',

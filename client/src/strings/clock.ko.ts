@@ -19,6 +19,7 @@ export const clockKo: typeof clockEn = {
 
 /** Korean text for the lease panel and the stale read scenario. */
 export const leasesKo: typeof leasesEn = {
+  button: '리스',
   title: '리스',
   held: '리스 보유: 로컬에서 읽기 처리',
   granted: '리스 부여: 다른 리더를 지지하지 않음',

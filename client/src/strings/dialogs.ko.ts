@@ -2,27 +2,8 @@ import { appendKoreanParticle } from '../ui/text/josa.js';
 import { formatNumber } from '../ui/text/sentence.js';
 import type { dialogsEn } from './dialogs.en.js';
 
-/** Korean text for two dialogs: the keyboard shortcuts and the rejected changes to the room. */
+/** Korean text for the dialog that lists the rejected changes to the room. */
 export const dialogsKo: typeof dialogsEn = {
-  keysHelp: {
-    title: '단축키',
-    list: [
-      ['space', '일시정지, 재개'],
-      ['c', '명령 입력란으로'],
-      ['← →', '이전, 다음 노드'],
-      ['b n', '이전 이벤트로, 현재로'],
-      ['z', '되돌리기(자유 실험에서만)'],
-      ['w', '프로젝터 화면 켜기, 끄기'],
-      ['1 2 3', '방, 클러스터, 내 노드'],
-      ['g', '다음 그룹'],
-      ['q', '방 코드와 QR 코드'],
-      ['t', '어둡게, 밝게'],
-      ['l', 'English, 한국어'],
-      ['Esc', '닫기'],
-      ['?', '이 목록'],
-    ],
-  },
-
   refusedTitle: '거부된 변경',
   refusedKinds: {
     forged: (who) => `${appendKoreanParticle(who, '이/가')} 위조된 변경 사항을 보냈습니다.`,

@@ -2,6 +2,7 @@ import { formatCount, formatNumber } from '../ui/text/sentence.js';
 
 /** English text for groups, which are separate clusters that run side by side in one room. */
 export const groupsEn = {
+  nextShortcut: 'next group',
   name: (n: number) => `Group ${n}`,
   /** The short label for narrow layouts. */
   label: 'Groups',

@@ -4,6 +4,7 @@ import type { groupsEn } from './groups.en.js';
 
 /** Korean text for groups, which are separate clusters that run side by side in one room. */
 export const groupsKo: typeof groupsEn = {
+  nextShortcut: '다음 그룹',
   name: (n) => `그룹 ${n}`,
   label: '그룹',
   howMany: '클러스터 수',

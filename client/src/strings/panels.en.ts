@@ -14,9 +14,6 @@ export const panelsEn = {
   viewSwitch: 'View',
   messages: 'Messages',
   events: 'Events',
-  membership: 'Membership',
-  costs: 'Costs',
-  leases: 'Leases',
 };
 
 /** English text for the table that compares the messages delivered by each node. */

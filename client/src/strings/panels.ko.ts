@@ -23,9 +23,6 @@ export const panelsKo: typeof panelsEn = {
   viewSwitch: '보기',
   messages: '메시지',
   events: '이벤트',
-  membership: '멤버십',
-  costs: '비용',
-  leases: '리스',
 };
 
 /** Korean text for the table that compares the messages delivered by each node. */

@@ -116,6 +116,7 @@ export const runScreensEn = {
     leaving: 'leaving the voters',
   },
   membership: {
+    button: 'Membership',
     title: 'Membership and leader',
     transferLeadership: (name: string) => `Make ${name} leader`,
     removeVoter: (name: string) => `Remove voter ${name}`,

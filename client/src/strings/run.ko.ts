@@ -112,6 +112,7 @@ export const runScreensKo: RunStrings = {
     leaving: '투표 노드에서 제외 중',
   },
   membership: {
+    button: '멤버십',
     title: '멤버십과 리더',
     transferLeadership: (name) => `${appendKoreanParticle(name, '을/를')} 리더로`,
     removeVoter: (name) => `${name} 투표권 회수`,

@@ -8,7 +8,7 @@ type Props = {
   readonly kind?: 'plain' | 'main' | 'fault' | 'quiet';
   /** The reason why the button is disabled. Null or absent if it is enabled. */
   readonly disabledReason?: string | null | undefined;
-  readonly title?: string;
+  readonly title?: string | undefined;
   readonly pressed?: boolean;
   readonly label?: string;
 };

@@ -1,10 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { commandFieldId } from '../screens/keyboard-shortcuts.js';
 import { useCommands } from '../stores/index.js';
 import { runStrings } from '../strings/index.js';
 import { Button } from './Button.js';
 
+/** The element id of the command input, which the `c` shortcut focuses. */
+export const commandFieldId = 'command';
 /** Maximum length of a line. Longer ones would be truncated and indistinguishable in the cluster view. */
 const maxLineLength = 200;
 

@@ -3,6 +3,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { withTimeout } from '../../browser/index.js';
 import { isNetworkCheckRoom } from '../../features/network-check/index.js';
+import { reloadIfOutdated } from '../../net/browser/outdated.js';
 import {
   createBrowserMeshDependencies,
   createWebRtcMeshWithRelayFallback,
@@ -42,7 +43,6 @@ import type { RoomConnection, RoomError, RoomNotice, StoredIdentity } from '../.
 import { strings } from '../../strings/index.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { describeBrowser } from './browser-name.js';
-import { reloadIfOutdated } from './outdated.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/page-server.js';
 import { cacheWorkerScripts, hasWorkerDownloadFailed, startWorker } from './start-worker.js';

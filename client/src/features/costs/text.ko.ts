@@ -2,6 +2,7 @@ import type { costsText } from './text.js';
 
 /** Korean text for the panel that compares the cost of one command across protocols. */
 export const costs: typeof costsText.value = {
+  button: '비용',
   title: '명령당 비용',
   hint: '명령을 하나씩 보냅니다. 하트비트는 빼고 셉니다.',
   count: (commands) => `${commands}회 측정`,

@@ -3,6 +3,7 @@ import { formatCount } from '../../ui/text/sentence.js';
 
 /** Text for the panel that compares the cost of one command across protocols. */
 export const costsText = defineText('costs', {
+  button: 'Costs',
   title: 'Cost per command',
   hint: 'commands, sent one at a time. Heartbeats are not counted.',
   count: (commands: number) => `Measure ${commands}`,

@@ -1,6 +1,7 @@
 import type { GroupInfo } from '../../api/types.js';
 import { canControl, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { showGroup } from '../../stores/group-navigation.js';
 import {
   useCluster,
   useCommands,
@@ -13,7 +14,6 @@ import { getGroups } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
-import { showGroup } from './group-navigation.js';
 
 /**
  * The bar above the cluster view while the room is split into groups that each run a cluster. It switches

@@ -1,9 +1,19 @@
+import { canControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { groupChoice, groupSizes } from '../../screens/lobby/group-choice.js';
 import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
-import { useCluster, useRoom, useRoster } from '../../stores/index.js';
+import { showGroup } from '../../stores/group-navigation.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useSelection,
+} from '../../stores/index.js';
+import { getGroups, requireRoom } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { groupChoice, groupSizes } from './group-choice.js';
 
 /** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
 export function GroupSizeSelector() {
@@ -76,7 +86,7 @@ function GroupLine(props: { readonly title: string; readonly members: readonly s
 }
 
 /** Lists the names of the given tabs. */
-export function GroupMemberNames(props: { readonly members: readonly string[] }) {
+function GroupMemberNames(props: { readonly members: readonly string[] }) {
   const roster = useRoster();
   return (
     <span class="group-members">
@@ -86,5 +96,40 @@ export function GroupMemberNames(props: { readonly members: readonly string[] })
         </span>
       ))}
     </span>
+  );
+}
+
+/** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
+export function RunningGroups() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const selection = useSelection();
+  const text = strings.value.groups;
+  return (
+    <ul class="group-lines">
+      {getGroups(room).map((group) => (
+        <li key={group.run}>
+          <button
+            type="button"
+            class="group-title"
+            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
+          >
+            {text.name(group.number)}
+          </button>
+          <GroupMemberNames members={group.voters} />
+          {canControl(cluster) && (
+            <Button
+              kind="quiet"
+              label={`${text.stop}: ${text.name(group.number)}`}
+              onClick={() => commands.act(() => requireRoom(room).api.groups.stop(group.run))}
+            >
+              {text.stop}
+            </Button>
+          )}
+        </li>
+      ))}
+    </ul>
   );
 }

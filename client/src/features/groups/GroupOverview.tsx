@@ -4,12 +4,14 @@ import { canControl, requireControl } from '../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { getPaxosNodeStates } from '../../model/narration/index.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
+import { GroupRing } from '../../screens/cluster/GroupRing.js';
 import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
 import { PaxosOutcome } from '../../screens/parts/PaxosOutcome.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
 import { getProtocolStrings, getProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { formatSpeed } from '../../screens/parts/SpeedSlider.js';
 import { getProtocolProfile } from '../../screens/protocol-profiles.js';
+import { showGroup } from '../../stores/group-navigation.js';
 import {
   useCluster,
   useCommands,
@@ -25,8 +27,6 @@ import { Button } from '../../ui/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { GroupRing } from './GroupRing.js';
-import { showGroup } from './group-navigation.js';
 
 /** Shows every group as a card that opens the group when clicked. */
 export function GroupOverview() {

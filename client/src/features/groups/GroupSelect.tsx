@@ -1,7 +1,7 @@
 import { maxGroups, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
+import { groupChoice } from '../../screens/lobby/group-choice.js';
 import { strings } from '../../strings/index.js';
-import { groupChoice } from './group-choice.js';
 
 const watches = 'watches';
 

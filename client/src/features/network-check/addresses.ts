@@ -1,3 +1,5 @@
+import { isLoopback } from '../../net/loopback.js';
+
 /** The addresses that phones use to join a network check. */
 export type NetworkCheckAddresses = {
   /** URL of the check page, without a query string. */
@@ -12,11 +14,6 @@ export type NetworkCheckAddresses = {
    */
   readonly isLaptop: boolean;
 };
-
-/** Whether a URL has a loopback or wildcard host, so that it does not work from other machines. */
-export function isLoopback({ hostname }: URL): boolean {
-  return /^((.+\.)?localhost|127\.[\d.]+|0\.0\.0\.0|\[::1?\])$/.test(hostname);
-}
 
 /**
  * Returns the page and server URLs to give to phones. If the server's URL is a loopback address, its first

@@ -1,5 +1,5 @@
-import { reloadIfOutdated } from '../../app/connection/outdated.js';
 import { withTimeout } from '../../browser/index.js';
+import { reloadIfOutdated } from '../../net/browser/outdated.js';
 
 /**
  * Timeout of the browser storage test. It is long because the test must first download a worker script,

@@ -1,4 +1,4 @@
-export { isLoopback, type NetworkCheckAddresses, resolveNetworkCheckAddresses } from './addresses.js';
+export { type NetworkCheckAddresses, resolveNetworkCheckAddresses } from './addresses.js';
 export type { NetworkCheckError } from './check-error.js';
 export type { NetworkCheckResults, PartialNetworkCheckResults } from './findings.js';
 export { type FirewallRule, listRequiredFirewallRules } from './firewall-rules.js';

@@ -1,4 +1,6 @@
-import type { ClusterAction, ClusterRewind } from '../../cluster/cluster.js';
+import type { Cluster, ClusterAction, ClusterRewind } from '../../cluster/cluster.js';
+import type { Action } from '../../screens/actions/action.js';
+import { ActionButton } from '../../screens/actions/action.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
@@ -6,6 +8,25 @@ import { describeAction } from './describe-action.js';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;
+
+export const undoLastAction: Action = {
+  label: () => runStrings.value.branches.undo,
+  title: (stores) => {
+    const last = getUserActions(stores.cluster).at(-1);
+    return last === undefined ? '' : `${describeAction(stores, last)} (Z)`;
+  },
+  shortcut: { keys: ['z'], help: () => runStrings.value.branches.undoShortcut },
+  isAvailable: ({ cluster }) => cluster.rewind !== null,
+  disabledReason: ({ cluster }) =>
+    getUserActions(cluster).length === 0 ? runStrings.value.branches.nothingDone : null,
+  perform: ({ cluster, commands }) => commands.act(async () => cluster.rewind?.undo()),
+};
+
+function getUserActions({ rewind }: Cluster): readonly ClusterAction[] {
+  // Subscribe to `branches`, which changes with every action.
+  void rewind?.branches.value;
+  return rewind?.actions() ?? [];
+}
 
 /**
  * The buttons that create a branch (an alternative history) of the simulation, for example by undoing an
@@ -16,24 +37,13 @@ const maxListedActions = 12;
 export function BranchButtons({ rewind }: { readonly rewind: ClusterRewind }) {
   const cluster = useCluster();
   const viewStore = useViewStore();
-  const roster = useRoster();
   const commands = useCommands();
   const text = runStrings.value.branches;
   const past = viewStore.past.shown.value;
-  // Subscribe to `branches`, which changes with every action.
-  void rewind.branches.value;
-  const actions = rewind.actions();
-  const last = actions.at(-1);
-  const hasActions = last !== undefined;
+  const actions = getUserActions(cluster);
   return (
     <div class="buttons">
-      <Button
-        disabledReason={hasActions ? null : text.nothingDone}
-        title={hasActions ? `${describeAction({ cluster, roster }, last)} (Z)` : ''}
-        onClick={() => commands.act(() => rewind.undo())}
-      >
-        {text.undo}
-      </Button>
+      <ActionButton action={undoLastAction} />
       <OmitActionSelect
         rewind={rewind}
         actions={actions.filter(({ action }) => action !== 'start' && action !== 'stop')}

@@ -1,9 +1,11 @@
 import { convertTimelinePositionToTime } from '../../model/narration/index.js';
+import type { SlotProps } from '../../screens/feature.js';
 import {
   useCluster,
   useCommands,
   useNavigation,
   useRoster,
+  useStores,
   useTimeline,
   useViewStore,
 } from '../../stores/index.js';
@@ -12,6 +14,7 @@ import { Button } from '../../ui/Button.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { BranchButtons } from './BranchButtons.js';
 import type { BranchComparison } from './branch-comparison.js';
+import { compareWithParentBranch } from './branch-comparison.js';
 import { usePlayground } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 
@@ -19,7 +22,7 @@ import { getBranchLabel } from './describe-action.js';
  * The controls for the playground's branches (alternative histories of a simulation): buttons that create
  * one, a tab for each, and a warning if they no longer fit in the URL.
  */
-export function BranchControls({ comparison }: { readonly comparison: BranchComparison | null }) {
+export function BranchControls() {
   const cluster = useCluster();
   const roster = useRoster();
   const commands = useCommands();
@@ -28,6 +31,7 @@ export function BranchControls({ comparison }: { readonly comparison: BranchComp
   const playground = usePlayground();
   const { rewind } = cluster;
   if (playground === null || rewind === null) return null;
+  const comparison = compareWithParentBranch({ cluster, roster }, playground);
   const branches = rewind.branches.value;
   return (
     <div class="branch-controls">
@@ -67,5 +71,20 @@ function ComparisonLine({ description, position }: BranchComparison) {
         {runStrings.value.branches.see}
       </Button>
     </p>
+  );
+}
+
+/** Marks the position on the timeline at which the displayed branch first differs from its parent. */
+export function BranchDifferenceMark({ first, end }: SlotProps['timelineMarks']) {
+  const position = compareWithParentBranch(useStores(), usePlayground())?.position ?? null;
+  if (position === null || position < first || position > end) return null;
+  return (
+    <span
+      class="branch-difference"
+      aria-hidden="true"
+      style={{ '--fraction': (position - first) / (end - first) }}
+    >
+      ≠
+    </span>
   );
 }

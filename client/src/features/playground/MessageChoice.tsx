@@ -1,50 +1,55 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useState } from 'preact/hooks';
 import { isNextMessageOnLink } from '../../model/view-state/flights.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
+import type { SlotProps } from '../../screens/feature.js';
 import { useProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import type { Size } from '../../ui/useSize.js';
 import { usePlayground } from './context.js';
 import { dropOrDeliverMessage, findMessageAtPoint } from './pressed-message.js';
-
-type DiagramMouseEvent = MouseEvent & { readonly currentTarget: HTMLElement };
 
 /**
  * Lets the user click an in-flight message in the cluster diagram while the playground is paused. Keyboard
  * users find the same messages in the receiver's inspector panel.
  */
-export function useMessagePicker(isPaused: boolean, size: Size) {
-  const cluster = useCluster();
+export function MessagePicker({ diagram, drawn, size }: SlotProps['overDiagram']) {
   const viewStore = useViewStore();
-  const { flights } = viewStore.panels.value;
-  const mayPress = isPaused && cluster.rewind !== null;
-  const drawn = useRef<readonly DrawnMessage[]>([]);
   const [pressed, setPressed] = useState<DrawnMessage | null>(null);
   const close = (): void => setPressed(null);
   // Close the menu when the time or size changes, because the message's marker moves.
-  useEffect(close, [mayPress, viewStore.past.shown.value?.clusterMs, size.width, size.height]);
-  const under = ({ target, currentTarget, clientX, clientY }: DiagramMouseEvent): DrawnMessage | null => {
-    if (!mayPress) return null;
-    const { left, top } = currentTarget.getBoundingClientRect();
-    const inFlight = drawn.current.filter(({ flight }) => flights.has(flight.id));
-    return findMessageAtPoint(inFlight, { x: clientX - left, y: clientY - top }, isIn(target, '.disc .fill'));
-  };
-  return {
-    drawn,
-    hint: mayPress ? ` · ${runStrings.value.branches.message.press}` : '',
-    choice: pressed === null ? null : <MessageChoice message={pressed} height={size.height} close={close} />,
-    point: (event: DiagramMouseEvent): void => {
-      event.currentTarget.style.cursor = under(event) === null ? '' : 'pointer';
-    },
-    press: (event: DiagramMouseEvent): void => {
+  useEffect(close, [viewStore.past.shown.value?.clusterMs, size.width, size.height]);
+  useEffect(() => {
+    const element = diagram.current;
+    if (element === null) return undefined;
+    const findMessage = ({ target, clientX, clientY }: MouseEvent): DrawnMessage | null => {
+      const { left, top } = element.getBoundingClientRect();
+      const { flights } = viewStore.panels.peek();
+      const inFlight = drawn.current.filter(({ flight }) => flights.has(flight.id));
+      return findMessageAtPoint(
+        inFlight,
+        { x: clientX - left, y: clientY - top },
+        isIn(target, '.disc .fill'),
+      );
+    };
+    const onMove = (event: MouseEvent): void => {
+      element.style.cursor = findMessage(event) === null ? '' : 'pointer';
+    };
+    const onClick = (event: MouseEvent): void => {
       if (isIn(event.target, '.message-choice')) return;
-      const message = under(event);
+      const message = findMessage(event);
       setPressed(message);
       if (message !== null) event.stopPropagation();
-    },
-  };
+    };
+    element.addEventListener('pointermove', onMove);
+    element.addEventListener('click', onClick, { capture: true });
+    return () => {
+      element.removeEventListener('pointermove', onMove);
+      element.removeEventListener('click', onClick, { capture: true });
+      element.style.cursor = '';
+    };
+  }, [diagram, drawn, viewStore]);
+  return pressed === null ? null : <MessageChoice message={pressed} height={size.height} close={close} />;
 }
 
 function isIn(target: EventTarget | null, selector: string): boolean {

@@ -1,9 +1,9 @@
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import type { Action } from '../../screens/actions/action.js';
 import {
   useCluster,
   useCommands,
   useConnection,
-  useNavigation,
   useRoom,
   useRoster,
   useViewStore,
@@ -60,21 +60,10 @@ function ResumeButton() {
   );
 }
 
-/** A button that opens the dialog for choosing or writing a poll. */
-export function NewPollButton() {
-  const room = useRoom();
-  const connection = useConnection();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  if (!canManageRoom(room) || getPoll(room) !== null || connection === null) return null;
-  return (
-    <Button
-      disabledReason={commands.historyDisabledReason()}
-      onClick={() => {
-        navigation.overlay.value = 'new-poll';
-      }}
-    >
-      {runStrings.value.lobby.ask}
-    </Button>
-  );
-}
+/** Opens the dialog for choosing or writing a poll. */
+export const newPoll: Action = {
+  label: () => runStrings.value.lobby.ask,
+  isAvailable: ({ room, connection }) => canManageRoom(room) && getPoll(room) === null && connection !== null,
+  disabledReason: ({ commands }) => commands.historyDisabledReason(),
+  perform: ({ navigation }) => navigation.toggleOverlay('new-poll'),
+};

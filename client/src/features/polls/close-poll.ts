@@ -1,9 +1,9 @@
 import type { PollInfo } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { isNonRelayingProtocol } from '../../model/narration/index.js';
+import { showGroup } from '../../stores/group-navigation.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
-import { showGroup } from '../groups/group-navigation.js';
 
 /**
  * For each kind of poll, the action to perform on the cluster after the poll has closed, so that the run

@@ -1,14 +1,15 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { RecordedFailure } from '../../cluster/recordings/index.js';
+import { getPageActions } from '../../screens/actions/page-actions.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
+import { Overlay } from '../../screens/parts/Overlay.js';
 import { protocolName } from '../../screens/parts/protocol-names.js';
 import { PreferenceButtons } from '../../screens/parts/TopBar.js';
 import { type Stores, StoresProvider, useNavigation, useTimeline, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/file-drop.js';
-import { Overlay } from '../../ui/Overlay.js';
 import { replayFailure, showFailure } from './failure.js';
 
 /** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
@@ -81,7 +82,7 @@ export function RecordedPage({ runs }: Props) {
           <RunLayout key={recorded.run} />
         </>
       )}
-      <Overlay />
+      <Overlay actions={getPageActions(stores)} />
     </StoresProvider>
   );
 }

@@ -1,6 +1,7 @@
 import { requireControl } from '../../cluster/cluster.js';
-import { NewPollButton, SuggestedPollButton } from '../../features/polls/PollButtons.js';
+import { newPoll, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
+import { ActionButton } from '../../screens/actions/action.js';
 import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect.js';
 import type { ClusterMember } from '../../screens/members.js';
 import {
@@ -55,7 +56,7 @@ export function BroadcastScenarioButtons(props: { readonly members: readonly Clu
         </Button>
       )}
       <PauseConditionSelect />
-      <NewPollButton />
+      <ActionButton action={newPoll} />
       <SuggestedPollButton />
     </fieldset>
   );

@@ -1,9 +1,10 @@
 import { getProtocolKind, getRunId, requireControl, toleratesByzantine } from '../../cluster/cluster.js';
 import { submitPresetMessages } from '../../features/polls/close-poll.js';
-import { NewPollButton, SuggestedPollButton } from '../../features/polls/PollButtons.js';
+import { newPoll, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
 import { findCurrentLeader, isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { createPartitionFaults } from '../../model/narration/index.js';
+import { ActionButton } from '../../screens/actions/action.js';
 import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect.js';
 import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
 import { getProtocolStrings, useProtocolTerms } from '../../screens/parts/protocol-terms.js';
@@ -100,7 +101,7 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
       )}
       <PauseConditionSelect />
       <Menu title={text.more}>
-        <NewPollButton />
+        <ActionButton action={newPoll} />
         {getProtocolKind(cluster) === 'decision' && <InterruptedProposalButton />}
         <Button disabledReason={noCut} onClick={() => cut(withLeader)}>
           {text.partitionMinority}

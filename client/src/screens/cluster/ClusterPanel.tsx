@@ -1,6 +1,5 @@
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { useMessagePicker } from '../../features/playground/MessageChoice.js';
 import { layOutRing } from '../../model/layout/geometry.js';
 import {
   type LayoutArea,
@@ -14,18 +13,18 @@ import { rootFontPx } from '../../ui/font.js';
 import { reducedMotion } from '../../ui/motion.js';
 import { getCurrentPalette } from '../../ui/theme.js';
 import { useSize } from '../../ui/useSize.js';
+import type { DrawnMessage } from '../draw/message-markers.js';
 import { isTrafficDense, paintRingAnimations } from '../draw/message-markers.js';
+import { Slot } from '../feature.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { getRunProfile } from '../protocol-profiles.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
 import { LoneViewChangeNote } from './LoneViewChangeNote.js';
-import { UnsafeRecoveryWarning } from './MembershipPanel.js';
 import { PlaybackIndicator } from './PlaybackIndicator.js';
-import { RejoinedVotersNotice } from './RejoinedVotersNotice.js';
+import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './RejoinedVotersNotice.js';
 import { RingDiagram } from './RingDiagram.js';
-import { SecretFaultNote } from './SecretFaultNote.js';
 import { useAnimatedPositions } from './use-animated-positions.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
 
@@ -60,22 +59,20 @@ export function ClusterPanel() {
   );
   const view = viewStore.panels.value;
   const isFrozen = cluster.status.value.paused || viewStore.past.shown.value !== null;
-  const messages = useMessagePicker(isFrozen, size);
+  const drawn = useRef<readonly DrawnMessage[]>([]);
   return (
     <section class="panel cluster" aria-label={text.cluster.title}>
       <h2 class="visually-hidden">{text.cluster.title}</h2>
       <UnsafeRecoveryWarning />
       <LoneViewChangeNote members={members} />
       <RejoinedVotersNotice />
-      <SecretFaultNote />
+      <Slot name="aboveDiagram" />
       <div
         class="diagram"
         ref={ref}
         onPointerMove={(event) => {
           if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();
-          messages.point(event);
         }}
-        onClickCapture={messages.press}
       >
         {members.length === 0 && <p class="empty">{text.cluster.waitingFirst}</p>}
         {size.width > 0 && members.length > 0 && (
@@ -84,7 +81,7 @@ export function ClusterPanel() {
               class="over"
               size={size}
               paint={(context, frame) => {
-                messages.drawn.current = paintRingAnimations(context, frame, {
+                drawn.current = paintRingAnimations(context, frame, {
                   ring,
                   places,
                   colours: getCurrentPalette(),
@@ -98,13 +95,13 @@ export function ClusterPanel() {
             />
           </RingDiagram>
         )}
-        {messages.choice}
+        <Slot name="overDiagram" props={{ diagram: ref, drawn, size, isPaused: isFrozen }} />
       </div>
       <footer>
         <Legend />
         {/* The pause indicator replaces the usual note, so that the layout does not shift on pausing. */}
         {isFrozen ? (
-          <PlaybackIndicator hint={messages.hint} />
+          <PlaybackIndicator hint={<Slot name="pausedHint" />} />
         ) : (
           <p>
             {isTrafficDense(view)

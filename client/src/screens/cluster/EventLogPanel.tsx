@@ -1,10 +1,10 @@
-import { SaveRunButtons } from '../../features/recordings/SaveRunButtons.js';
 import type { EventLogItem } from '../../model/view-state/state.js';
 import { useRoster, useTimeline, useViewStore } from '../../stores/index.js';
 import type { TraceJump } from '../../stores/timeline.js';
 import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { Slot } from '../feature.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 
@@ -40,7 +40,7 @@ export function EventLogPanel() {
           </li>
         ))}
       </ol>
-      <SaveRunButtons />
+      <Slot name="belowEventLog" />
     </section>
   );
 }

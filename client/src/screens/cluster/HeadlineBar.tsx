@@ -1,13 +1,4 @@
-import type { PollInfo } from '../../api/types.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { describeEquivocation } from '../../features/byzantine/describe-equivocation.js';
-import { BranchControls } from '../../features/playground/BranchControls.js';
-import { compareWithParentBranch } from '../../features/playground/branch-comparison.js';
-import { usePlayground } from '../../features/playground/context.js';
-import { PollControls } from '../../features/polls/PollControls.js';
-import { isPollPending } from '../../features/polls/pending.js';
-import { getPoll, isPollOwner } from '../../features/polls/poll-state.js';
-import { explainPollResult, getPollText } from '../../features/polls/poll-text.js';
 import {
   type CommandLogEntry,
   computeHeadline,
@@ -16,35 +7,30 @@ import {
   findRecentlySteppedDownLeader,
   type Headline,
   headlineDisplayDurationMs,
-  isEntryRetried,
 } from '../../model/narration/index.js';
-import {
-  type Stores,
-  useCluster,
-  useConnection,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useTimeline,
-  useViewStore,
-} from '../../stores/index.js';
+import { type Stores, useCluster, useRoster, useStores, useViewStore } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
-import type { ViewStore } from '../../stores/view-store.js';
 import { markUpNodeName, parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { ActionButton } from '../actions/action.js';
+import { goToNow, stepBack } from '../actions/run-actions.js';
+import type { HeadlineText } from '../feature.js';
+import { features, Slot } from '../feature.js';
 import { useClusterMembers } from '../members.js';
 import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
 import { getRunProfile } from '../protocol-profiles.js';
 import { getQuorumConfig } from '../quorum.js';
 import { UserText } from '../redaction/UserText.js';
 import { describeBroadcast } from './describe-broadcast.js';
+import { describeEquivocation } from './describe-equivocation.js';
 import { describePartition } from './describe-partition.js';
 import { describePaxos } from './describe-paxos.js';
 import { describeViolation } from './describe-violation.js';
 import { explainCommit } from './explain-commit.js';
+import { isPollPending } from './poll-pause.js';
 import { Timeline } from './Timeline.js';
 import { useAlarmHeadline } from './use-alarm.js';
 import { usePartitions } from './use-partitions.js';
@@ -57,13 +43,12 @@ const readableTimeScale = 1 / 20;
  * under the pointer.
  */
 function TimeControls() {
-  const viewStore = useViewStore();
-  const timeline = useTimeline();
+  const stores = useStores();
+  const { viewStore, timeline } = stores;
   const text = runStrings.value.narration;
   const { narration, clock } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
   const past = viewStore.past.shown.value;
-  const isNow = past === null && timeline.jumpedTo.value === null;
   const last = timelineEvents.findLastIndex(
     (timelineEvent) => past === null || timelineEvent.atMs <= past.clusterMs,
   );
@@ -72,50 +57,28 @@ function TimeControls() {
   const replay = computeReplayRange(timelineEvents, last, pace);
   return (
     <div class="buttons time-controls">
-      <Button
-        disabledReason={timeline.previousEventIndex() === null ? text.nothingBefore : null}
-        onClick={() => timeline.stepBack()}
-      >
-        ◀ {text.before}
-      </Button>
+      <ActionButton action={stepBack} />
       <Button
         disabledReason={replay === null ? text.nothingBefore : null}
         onClick={() => replay !== null && timeline.replay(replay)}
       >
         {text.slowly}
       </Button>
-      <Button
-        kind={isNow ? 'plain' : 'main'}
-        disabledReason={isNow ? text.isNow : null}
-        onClick={() => timeline.goToNow()}
-      >
-        {viewStore.isFinished ? runStrings.value.recordings.toEnd : runStrings.value.safety.toNow}
-      </Button>
+      <ActionButton action={goToNow} kind={goToNow.disabledReason(stores) === null ? 'main' : 'plain'} />
     </div>
   );
 }
-
-type HeadlineText = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
 
 /**
  * Shows the headline, a large sentence about the current state of the run, with its explanation and the
  * timeline below.
  */
 export function HeadlineBar() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const connection = useConnection();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const navigation = useNavigation();
-  const stores = { cluster, room, connection, viewStore, roster };
+  const stores = useStores();
   // Render again every second, because headlines expire with time.
   usePeriodicRerender(1_000);
-  const question = getPoll(room);
   const alarm = useAlarmHeadline();
   const partitionHeadline = usePartitionHeadline();
-  const playground = usePlayground();
-  const comparison = compareWithParentBranch(stores, playground);
   const headlineText = chooseHeadline(stores, alarm, partitionHeadline);
   return (
     <section class="headline" aria-label={runStrings.value.narration.title}>
@@ -135,10 +98,13 @@ export function HeadlineBar() {
           </>
         )}
       </div>
-      {!navigation.isProjector &&
-        (question !== null && isPollOwner(room) ? <PollControls question={question} /> : <TimeControls />)}
-      <Timeline differsAt={comparison?.position ?? null} />
-      <BranchControls comparison={comparison} />
+      {!stores.navigation.isProjector && (
+        <Slot name="headlineControls">
+          <TimeControls />
+        </Slot>
+      )}
+      <Timeline />
+      <Slot name="belowTimeline" />
     </section>
   );
 }
@@ -147,14 +113,16 @@ export function HeadlineBar() {
  * Chooses the text of the headline. An agreement violation outranks all other events for the rest of the run.
  */
 export function chooseHeadline(
-  stores: Stores<'cluster' | 'room' | 'connection' | 'viewStore' | 'roster'>,
+  stores: Stores,
   alarm: HeadlineText | null,
   partitionHeadline: HeadlineText | null,
 ): HeadlineText | null {
-  const question = getPoll(stores.room);
   const violation = describeViolation(stores);
   const urgent = violation === null ? alarm : { ...violation, isViolation: true };
-  if (question !== null) return describePoll(stores, question, urgent);
+  for (const feature of features.value) {
+    const replacement = feature.headline?.(stores, urgent) ?? null;
+    if (replacement !== null) return replacement;
+  }
   const headlineText = urgent ?? partitionHeadline ?? describeCurrentState(stores);
   return headlineText !== null && violation === null && isPollPending(stores)
     ? { ...headlineText, why: '' }
@@ -195,55 +163,6 @@ function usePartitionHeadline(): HeadlineText | null {
       getQuorumConfig({ cluster, roster }).voters.length,
     ),
   };
-}
-
-/**
- * Returns the headline during a class poll. It shows the question while the poll is open, and the correct
- * answer with an explanation afterwards.
- */
-function describePoll(
-  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
-  question: PollInfo,
-  alarm: HeadlineText | null,
-): HeadlineText | null {
-  const text = runStrings.value.polls;
-  const { ask, before, choices } = getPollText(stores, question);
-  if (question.phase !== 'revealed')
-    return {
-      text: ask,
-      why:
-        question.phase === 'closed'
-          ? (alarm?.text ?? describeCurrentState(stores)?.text ?? before)
-          : text.answered(question.answered, question.participants),
-    };
-  const { correctChoice, counts } = question;
-  if (counts === null) return alarm ?? describeCurrentState(stores);
-  const { first, last } = counts;
-  if (correctChoice === null && question.topic !== 'own') return { text: ask, why: text.isVoid };
-  if (correctChoice === null)
-    return { text: ask, why: choices.map((choice, i) => `${choice.text}: ${last[i] ?? 0}`).join(' · ') };
-  const all = last.reduce((sum, count) => sum + count, 0);
-  const parts = [
-    alarm?.isViolation === true ? alarm.text : '',
-    explainPollResult(stores, question),
-    isRetryShown(stores.viewStore, question) ? runStrings.value.narration.retried : '',
-    all === 0 ? '' : text.correctCount(last[correctChoice] ?? 0, all),
-    first === null ? '' : text.correctBeforeDiscussion(first[correctChoice] ?? 0),
-  ];
-  return {
-    text: `${ask} ${markUpNodeName(choices[correctChoice]?.text ?? '')}.`,
-    why: parts.filter((each) => each !== '').join(' '),
-  };
-}
-
-/**
- * Returns whether an overwritten command is back in the log because its client retried it. Applies only to a
- * poll that asks whether an entry will be overwritten.
- */
-function isRetryShown(viewStore: ViewStore, { topic, about: [, , index, epoch] }: PollInfo): boolean {
-  const { narration } = viewStore.panels.value;
-  const word = narration.uncommitted.get(`${index}/${epoch}`);
-  return topic === 'is-overwritten' && word !== undefined && isEntryRetried(narration, word);
 }
 
 /** Strips the markup from a sentence, for the tooltip that shows it in full on a narrow screen. */

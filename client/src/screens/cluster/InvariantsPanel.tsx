@@ -2,7 +2,6 @@ import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
 import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { EvidenceBanner, getAccusedNodesAtDisplayedTime } from '../../features/byzantine/EvidenceBanner.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
 import {
   type Stores,
@@ -16,9 +15,11 @@ import {
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { Slot } from '../feature.js';
 import { protocolName } from '../parts/protocol-names.js';
 import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { getRunProfile } from '../protocol-profiles.js';
+import { getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 
 const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
@@ -58,7 +59,7 @@ export function InvariantsPanel() {
   return (
     <section class="panel safety" aria-label={text.title}>
       <Head safety={safety} />
-      <EvidenceBanner />
+      <Slot name="aboveInvariants" />
       <ul class="invariant-list">
         {invariantsWith('violated').map((result) => (
           <ViolatedInvariant key={result.invariant} invariant={result} safety={safety} />

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import type { ClusterStatus } from '../../api/types.js';
 import { getRunId, isRunActive } from '../../cluster/cluster.js';
 import {
@@ -18,7 +19,7 @@ import { describePauseCondition } from './PauseConditionSelect.js';
  * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the
  * simulation speed.
  */
-export function PlaybackIndicator({ hint = '' }: { readonly hint?: string }) {
+export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
   const cluster = useCluster();
   const room = useRoom();
   const connection = useConnection();

@@ -48,3 +48,20 @@ export function RejoinedVotersNotice() {
     </div>
   );
 }
+
+/**
+ * A permanent warning to all users that the cluster was recovered without a majority of its voters, so
+ * committed entries may have been lost.
+ */
+export function UnsafeRecoveryWarning() {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const { recoveredFrom } = cluster.status.value;
+  if (recoveredFrom === null) return null;
+  const { node, lastIndex, committedIndex } = recoveredFrom;
+  return (
+    <p class="unsafe" role="status">
+      {runStrings.value.membership.recovered(roster.nameOf(node), lastIndex, committedIndex)}
+    </p>
+  );
+}

@@ -1,11 +1,12 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
-import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
-import { type ResultsView, resultsViews } from '../../stores/navigation.js';
+import type { Stores } from '../../stores/index.js';
+import { useCluster, useNavigation, useRoom, useRoster, useStores } from '../../stores/index.js';
 import { canTypeFreely } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Tabs } from '../../ui/Tabs.js';
-import { CoordinationPanel } from '../parts/CoordinationPanel.js';
+import type { Panel } from '../feature.js';
+import { getAvailablePanels } from '../feature.js';
 import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../parts/MessageControls.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
@@ -24,7 +25,8 @@ export function ResultsPane() {
   const roster = useRoster();
   const navigation = useNavigation();
   const text = runStrings.value;
-  const views = useViews();
+  const stores = useStores();
+  const views = getViews(stores);
   const ask = text.command.title(roster.self?.name ?? text.common.you);
   const title = getProtocolKind(cluster) === 'log' ? text.results.title : null;
   return (
@@ -35,8 +37,8 @@ export function ResultsPane() {
           {views.length > 1 && (
             <Tabs
               label={title}
-              of={views.map((view) => [view, text.results[view]])}
-              shown={shownOf(views, navigation.resultsView.value)}
+              of={views.map(({ name, label }) => [name, label(stores)])}
+              shown={shownOf(views, navigation.resultsView.value).name}
               show={(view) => navigation.showResults(view)}
             />
           )}
@@ -80,12 +82,14 @@ function MessageInput(props: { readonly title: string }) {
 
 /** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
 export function ProtocolResults() {
+  const stores = useStores();
+  const { Content } = shownOf(getViews(stores), stores.navigation.resultsView.value);
+  return <Content />;
+}
+
+function NodeStates() {
   const cluster = useCluster();
-  const navigation = useNavigation();
-  const view = shownOf(useViews(), navigation.resultsView.value);
-  if (getProtocolKind(cluster) === 'broadcast' || view === 'deliveries') return <DeliveriesPanel />;
-  if (view === 'coordination') return <CoordinationPanel />;
-  if (view === 'history') return <MergedLogView />;
+  if (getProtocolKind(cluster) === 'broadcast') return <DeliveriesPanel />;
   switch (getRunProfile(cluster).stateKind) {
     case 'log':
       return <LogsPanel />;
@@ -96,33 +100,34 @@ export function ProtocolResults() {
   }
 }
 
-/**
- * Returns the views that the results pane can show for the current run, such as the merged log or each node's
- * log.
- */
-function useViews(): readonly ResultsView[] {
-  const cluster = useCluster();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const kind = getProtocolKind(cluster);
-  const { nodes } = roster;
-  if (kind !== 'log') return ['nodes'];
+const mergedLogView: Panel = {
+  name: 'history',
+  label: () => runStrings.value.results.history,
+  Content: MergedLogView,
+};
+const nodesView: Panel = { name: 'nodes', label: () => runStrings.value.results.nodes, Content: NodeStates };
+const deliveriesView: Panel = {
+  name: 'deliveries',
+  label: () => runStrings.value.results.deliveries,
+  Content: DeliveriesPanel,
+};
+
+/** Returns the views that the results pane can show for the current run. The first is the default. */
+function getViews(stores: Stores): readonly Panel[] {
+  if (getProtocolKind(stores.cluster) !== 'log') return [nodesView];
+  const view = stores.viewStore.panels.value;
   // There is no single merged log once Byzantine nodes have made the stores diverge.
   const isOne =
-    findFirstDivergence(viewStore.panels.value.stores, nodes.value) === null &&
-    findAgreementViolation({ cluster, viewStore }) === null;
-  return resultsViews.filter(
-    (view) =>
-      ({
-        history: isOne,
-        nodes: true,
-        deliveries: viewStore.panels.value.deliveries.size > 0,
-        // This tab shows the live store, so it is unavailable for an earlier time.
-        coordination: cluster.status.value.isMember && viewStore.past.shown.value === null,
-      })[view],
-  );
+    findFirstDivergence(view.stores, stores.roster.nodes.value) === null &&
+    findAgreementViolation(stores) === null;
+  return [
+    ...(isOne ? [mergedLogView] : []),
+    nodesView,
+    ...(view.deliveries.size > 0 ? [deliveriesView] : []),
+    ...getAvailablePanels(stores, 'resultsViews'),
+  ];
 }
 
-function shownOf(views: readonly ResultsView[], chosen: ResultsView): ResultsView {
-  return views.includes(chosen) ? chosen : (views[0] ?? 'nodes');
+function shownOf(views: readonly Panel[], chosen: string | null): Panel {
+  return views.find(({ name }) => name === chosen) ?? views[0] ?? nodesView;
 }

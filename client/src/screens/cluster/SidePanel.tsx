@@ -1,34 +1,40 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { CostsPanel } from '../../features/costs/CostsPanel.js';
-import { useNavigation } from '../../stores/index.js';
-import type { SidePanelName } from '../../stores/navigation.js';
+import { useNavigation, useStores } from '../../stores/index.js';
 import { strings } from '../../strings/index.js';
-import { EventLogPanel } from './EventLogPanel.js';
-import { InvariantsPanel } from './InvariantsPanel.js';
-import { LeasesPanel } from './LeasesPanel.js';
-import { MembershipPanel } from './MembershipPanel.js';
+import { Button } from '../../ui/Button.js';
+import { getAvailablePanels } from '../feature.js';
 import { NodeInspector } from './NodeInspector.js';
-import { useAvailablePanels } from './SidePanelButtons.js';
-import { SpaceTimePanel } from './SpaceTimePanel.js';
 
-const contents: { readonly [P in SidePanelName]: () => JSX.Element | null } = {
-  messages: SpaceTimePanel,
-  events: EventLogPanel,
-  invariants: InvariantsPanel,
-  membership: MembershipPanel,
-  costs: CostsPanel,
-  leases: () => <LeasesPanel />,
-  node: NodeInspector,
-};
+/** The buttons that toggle the side panels, of which one is open at a time. */
+export function SidePanelButtons() {
+  const stores = useStores();
+  const { navigation } = stores;
+  return (
+    <div class="panel-buttons">
+      {getAvailablePanels(stores, 'sidePanels').map(({ name, label, isAlarm }) => (
+        <Button
+          key={name}
+          pressed={navigation.panel.value === name}
+          kind={isAlarm?.(stores) === true ? 'fault' : 'plain'}
+          onClick={() => navigation.showPanel(navigation.panel.value === name ? null : name)}
+        >
+          {label(stores)}
+        </Button>
+      ))}
+    </div>
+  );
+}
 
 /** Renders the open side panel. It slides in above the other content, so that the layout does not shift. */
 export function SidePanel() {
-  const navigation = useNavigation();
-  const panel = navigation.panel.value;
-  const panels = useAvailablePanels();
-  if (panel === null || !(panel === 'node' || panels.includes(panel))) return null;
-  const Content = contents[panel];
+  const stores = useStores();
+  const panel = stores.navigation.panel.value;
+  const Content =
+    panel === 'node'
+      ? NodeInspector
+      : getAvailablePanels(stores, 'sidePanels').find(({ name }) => name === panel)?.Content;
+  if (panel === null || Content === undefined) return null;
   return (
     <Drawer key={panel} panel={panel}>
       <Content />
@@ -36,7 +42,7 @@ export function SidePanel() {
   );
 }
 
-function Drawer(props: { readonly panel: SidePanelName; readonly children: JSX.Element }) {
+function Drawer(props: { readonly panel: string; readonly children: JSX.Element }) {
   const navigation = useNavigation();
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -17,6 +17,7 @@ import {
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
+import { Slot } from '../feature.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
 import { getPartitionLabel } from './describe-partition.js';
@@ -25,11 +26,8 @@ import { getPartitionLabel } from './describe-partition.js';
 const maxLabels = { wide: 6, projector: 4, narrow: 2 } as const;
 const narrowPx = 720;
 
-/**
- * A timeline of the run's events, on which the user can go back to any time. `differsAt` marks where a
- * simulated branch first differs from the run that it was copied from.
- */
-export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
+/** A timeline of the run's events, on which the user can go back to any time. */
+export function Timeline() {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const roster = useRoster();
@@ -78,15 +76,7 @@ export function Timeline({ differsAt }: { readonly differsAt: number | null }) {
         aria-valuetext={past === null ? now : getTimelineEventLabel({ cluster, roster }, timelineEvents[at])}
         onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
       />
-      {differsAt !== null && differsAt >= first && differsAt <= end && (
-        <span
-          class="branch-difference"
-          aria-hidden="true"
-          style={{ '--fraction': (differsAt - first) / shown.length }}
-        >
-          ≠
-        </span>
-      )}
+      <Slot name="timelineMarks" props={{ first, end }} />
       <ol>
         {shown.map((timelineEvent, i) => (
           <li key={first + i} class={at === first + i ? 'shown' : ''}>

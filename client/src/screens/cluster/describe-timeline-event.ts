@@ -1,10 +1,10 @@
-import { describeEquivocation } from '../../features/byzantine/describe-equivocation.js';
 import type { TimelineEvent } from '../../model/narration/index.js';
 import type { Stores } from '../../stores/index.js';
 import { markUpNodeName } from '../../strings/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
 import { getProtocolStrings } from '../parts/protocol-terms.js';
 import { getRunProfile } from '../protocol-profiles.js';
+import { describeEquivocation } from './describe-equivocation.js';
 import { describePartition } from './describe-partition.js';
 
 /** Describes a timeline event in one sentence, in the same words as its headline. */

@@ -1,11 +1,8 @@
 import { useRef } from 'preact/hooks';
-import { describeEquivocation } from '../../features/byzantine/describe-equivocation.js';
-import {
-  describeAccusedNodes,
-  getAccusedNodesAtDisplayedTime,
-} from '../../features/byzantine/EvidenceBanner.js';
 import { useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
+import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
+import { describeEquivocation } from './describe-equivocation.js';
 import { explainViolation } from './InvariantsPanel.js';
 
 /** How long the headline reports a new invariant violation or new evidence of equivocation, in ms. */

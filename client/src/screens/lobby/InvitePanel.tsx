@@ -1,14 +1,14 @@
 import { useState } from 'preact/hooks';
-import { getPoll } from '../../features/polls/poll-state.js';
 import { requireConnection } from '../../stores/connection.js';
 import { useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
-import { canManageRoom, isSpectator } from '../../stores/room.js';
+import { isSpectator } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CopyField } from '../../ui/CopyField.js';
 import { copyText } from '../../ui/copy-text.js';
 import { QrCode } from '../../ui/QrCode.js';
 import { useTransientText } from '../../ui/useTransientText.js';
+import { Slot } from '../feature.js';
 import { HostKey } from '../parts/HostKey.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from '../parts/invite.js';
 import { SignalingButton } from '../parts/SignalingButton.js';
@@ -53,15 +53,7 @@ export function InvitePanel() {
       <QrCode text={invite.link} label={invite.link} />
       <div class="buttons">
         <Button onClick={copy}>{text.copy}</Button>
-        {canManageRoom(room) && getPoll(room) === null && (
-          <Button
-            onClick={() => {
-              navigation.overlay.value = 'new-poll';
-            }}
-          >
-            {text.ask}
-          </Button>
-        )}
+        <Slot name="inviteButtons" />
         <Button
           onClick={() => {
             navigation.overlay.value = 'code';

@@ -1,7 +1,7 @@
-import { RunScreen } from '../../app/RunScreen.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
 import { isSpectator } from '../../stores/room.js';
+import { LoadingMessage, Slot } from '../feature.js';
 import { InvitePanel } from './InvitePanel.js';
 import { PermissionsPanel } from './PermissionsPanel.js';
 import { TabList } from './TabList.js';
@@ -21,9 +21,19 @@ export function Lobby() {
   const waits = !isRunActive(cluster) && !canControl(cluster) && !isSpectator(room);
   return (
     <main class={plan === null ? 'lobby' : 'lobby planning'}>
-      {connection !== null ? <InvitePanel /> : <RunScreen view="playground-setup" />}
-      <RunScreen view={plan === null ? 'mesh' : 'groups'} />
-      {waits ? <WaitingPanel /> : <RunScreen view="start" />}
+      {connection !== null ? <InvitePanel /> : <Slot name="standaloneSetup" />}
+      <Slot name="lobbyDiagram">
+        <Slot name="meshDiagram" />
+      </Slot>
+      {waits ? (
+        <WaitingPanel />
+      ) : (
+        <Slot name="startPanel">
+          <section class="panel start">
+            <LoadingMessage />
+          </section>
+        </Slot>
+      )}
       <TabList
         voters={voters}
         plan={plan}

@@ -1,7 +1,7 @@
-import { RunScreen } from '../../app/RunScreen.js';
 import { useRoom } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, isSpectator } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
+import { Slot } from '../feature.js';
 
 /**
  * The lobby's permissions panel. The host and co-hosts get a lazily loaded editor, and other users see a
@@ -17,7 +17,7 @@ export function PermissionsPanel() {
         <h2>{text.title}</h2>
       </header>
       {canManageRoom(room) ? (
-        <RunScreen view="permissions" />
+        <Slot name="permissionsEditor" />
       ) : (
         <p class="muted">{text.own[isSpectator(room) ? 'watching' : students]}</p>
       )}

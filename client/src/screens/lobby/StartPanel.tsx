@@ -2,9 +2,6 @@ import { signal } from '@preact/signals';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
-import { GroupMemberNames, GroupSizeSelector } from '../../features/groups/GroupChoice.js';
-import { findGroupPlanProblem } from '../../features/groups/group-choice.js';
-import { showGroup } from '../../features/groups/group-navigation.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
@@ -19,14 +16,15 @@ import {
   useNavigation,
   useRoom,
   useRoster,
-  useSelection,
 } from '../../stores/index.js';
 import { getGroups, getHostName, isSpectator, requireRoom } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { Slot } from '../feature.js';
 import { protocolDescription, protocolName } from '../parts/protocol-names.js';
 import { SpeedSlider } from '../parts/SpeedSlider.js';
 import { getProtocolProfile, offeredProtocols } from '../protocol-profiles.js';
+import { findGroupPlanProblem } from './group-choice.js';
 import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
 import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
@@ -61,8 +59,7 @@ export function StartPanel() {
         <h2>{text.lobby.chooseProtocol}</h2>
       </header>
       <Protocols chosen={isKnown ? protocol : null} />
-      {canControl(cluster) && !isRunActive(cluster) && <GroupSizeSelector />}
-      {getGroups(room).length > 0 && <RunningGroups />}
+      <Slot name="startOptions" />
       {getGroups(room).length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
       <div class="buttons">
         {isRunActive(cluster) ? (
@@ -177,41 +174,6 @@ function faultToleranceText(
       ? text.lobby.crashTolerance(crashes)
       : text.lobby.byzantineTolerance(byzantineNodes, crashes);
   return plan === null ? description : text.groups.each(description);
-}
-
-/** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
-function RunningGroups() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const selection = useSelection();
-  const text = strings.value.groups;
-  return (
-    <ul class="group-lines">
-      {getGroups(room).map((group) => (
-        <li key={group.run}>
-          <button
-            type="button"
-            class="group-title"
-            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
-          >
-            {text.name(group.number)}
-          </button>
-          <GroupMemberNames members={group.voters} />
-          {canControl(cluster) && (
-            <Button
-              kind="quiet"
-              label={`${text.stop}: ${text.name(group.number)}`}
-              onClick={() => commands.act(() => requireRoom(room).api.groups.stop(group.run))}
-            >
-              {text.stop}
-            </Button>
-          )}
-        </li>
-      ))}
-    </ul>
-  );
 }
 
 function RunningButtons() {

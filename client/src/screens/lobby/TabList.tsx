@@ -3,7 +3,6 @@ import { isTabReachable } from '../../api/link-path.js';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { GroupSelect } from '../../features/groups/GroupSelect.js';
 import { countTabs, getTabRole } from '../../model/membership/tab-counts.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { useCluster, useCommands, useRoom } from '../../stores/index.js';
@@ -12,6 +11,7 @@ import { tabName } from '../../stores/roster.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { getNameInitial } from '../../ui/initial.js';
+import { Slot } from '../feature.js';
 import { formatBrowserName } from '../parts/tab-text.js';
 import { getLobbyText } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
@@ -105,18 +105,19 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
         <span class={`link-dot ${connection.look}`} aria-hidden="true" />
         {connection.text}
       </span>
-      {mayChoose && props.plan !== null ? (
-        <GroupSelect tab={tab} plan={props.plan} />
-      ) : mayChoose ? (
-        <label class="vote-choice">
-          <input
-            type="checkbox"
-            checked={votes}
-            aria-label={text.lobby.willVote(tab.name)}
-            onChange={() => props.choose(tab.id)}
-          />
-          <span>{text.lobby.votes}</span>
-        </label>
+      {mayChoose ? (
+        <Slot name="voterChoice" props={{ tab }}>
+          {' '}
+          <label class="vote-choice">
+            <input
+              type="checkbox"
+              checked={votes}
+              aria-label={text.lobby.willVote(tab.name)}
+              onChange={() => props.choose(tab.id)}
+            />
+            <span>{text.lobby.votes}</span>
+          </label>
+        </Slot>
       ) : (
         <span class={votes ? 'will votes' : 'will'}>
           {part === 'none' ? '' : group === undefined ? text.lobby[part] : text.groups.name(group.number)}

@@ -1,10 +1,10 @@
 import { signal } from '@preact/signals';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { groupChoice } from '../../features/groups/group-choice.js';
 import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../../model/membership/voters.js';
 import type { Stores } from '../../stores/index.js';
 import { getGroups, getTabs } from '../../stores/room.js';
+import { groupChoice } from './group-choice.js';
 import { getChosenProtocol } from './protocol-choice.js';
 
 /** The voters that the host has chosen, or null to use the suggested ones. */

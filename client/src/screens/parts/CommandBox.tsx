@@ -8,7 +8,7 @@ import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { commandFieldId } from '../keyboard-shortcuts.js';
+import { commandFieldId } from '../../ui/TextLineInput.js';
 import { getRunProfile } from '../protocol-profiles.js';
 import { getProtocolTerms } from './protocol-terms.js';
 

@@ -1,26 +1,18 @@
 import { useEffect } from 'preact/hooks';
-import { isPollFullScreen } from '../../features/polls/poll-state.js';
 import { createRecapForLateJoiner } from '../../model/narration/index.js';
-import {
-  useCluster,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useTimeline,
-  useViewStore,
-} from '../../stores/index.js';
+import { useCluster, useRoom, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { describeTimelineEvent } from '../cluster/describe-timeline-event.js';
+import { useIsPageReplaced } from '../feature.js';
 
 /** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
 export function LateJoinRecap() {
-  const room = useRoom();
-  const navigation = useNavigation();
   const timeline = useTimeline();
+  const isPageReplaced = useIsPageReplaced();
   const { lateJoin } = timeline;
-  return lateJoin.value !== null && timeline.hasJoinedLate && !isPollFullScreen({ room, navigation }) ? (
+  return lateJoin.value !== null && timeline.hasJoinedLate && !isPageReplaced ? (
     <Headlines joinedMs={lateJoin.value.joinedMs} />
   ) : null;
 }

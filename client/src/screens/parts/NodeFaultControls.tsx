@@ -1,6 +1,5 @@
 import { useState } from 'preact/hooks';
-import { canControl, getRunId, requireControl, toleratesByzantine } from '../../cluster/cluster.js';
-import { ByzantineControls } from '../../features/byzantine/ByzantineControls.js';
+import { canControl, getRunId, requireControl } from '../../cluster/cluster.js';
 import {
   type ClockFaultPreset,
   createBidirectionalFaults,
@@ -12,9 +11,10 @@ import {
 } from '../../model/faults/node-faults.js';
 import { isNodeIsolated, isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { type Stores, useCluster, useCommands, useRoom, useRoster } from '../../stores/index.js';
-import { canManageRoom, getRoomInfo, isSpectator } from '../../stores/room.js';
+import { getRoomInfo, isSpectator } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { Slot } from '../feature.js';
 import type { ClusterMember } from '../members.js';
 
 type Props = { readonly member: ClusterMember; readonly isOwn?: boolean };
@@ -37,11 +37,6 @@ export function NodeFaultControls(props: Props) {
   const mayCrash = commands.historyDisabledReason() ?? crashRefusal({ cluster, room }, member);
   const isCut = isNodeIsolated(member.id, roster.nodes.value, cluster.faults.value);
   const cutOff = gone ?? (isCut ? text.alreadyCut : null);
-  // One Byzantine student could ruin a lesson on a protocol that assumes correct nodes, so there only the
-  // host can start Byzantine behaviour.
-  const isByzantine = cluster.byzantineNodes.value.some(({ node }) => node === member.id);
-  const showsByzantineControls =
-    props.isOwn !== true || toleratesByzantine(cluster) || canManageRoom(room) || isByzantine;
   const toAll = { node: member.id, other: '*' };
   if (isSpectator(room)) return null;
   return (
@@ -78,9 +73,7 @@ export function NodeFaultControls(props: Props) {
       {isChoosing && <LinkChoice member={member} disabledReason={gone} />}
       {isSettingClock && <ClockChoice node={member.id} disabledReason={hostOnly ?? gone} />}
       <DisabledReasonText reason={mayCrash ?? hostOnly ?? gone} />
-      {showsByzantineControls && (
-        <ByzantineControls key={member.id} member={member} isOwn={props.isOwn === true} />
-      )}
+      <Slot name="nodeFaults" props={{ member, isOwn: props.isOwn === true }} />
     </div>
   );
 }

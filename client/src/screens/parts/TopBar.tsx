@@ -1,14 +1,12 @@
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
-import { isPollFullScreen } from '../../features/polls/poll-state.js';
-import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import {
   useCluster,
-  useCommands,
   useConnection,
   useNavigation,
   useRoom,
   useRoster,
+  useStores,
 } from '../../stores/index.js';
 import type { NavigationStore, ViewName } from '../../stores/navigation.js';
 import { canManageRoom, getGroups, getRoomInfo } from '../../stores/room.js';
@@ -17,9 +15,17 @@ import { Button } from '../../ui/Button.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
 import { Tabs } from '../../ui/Tabs.js';
-import { languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
-import { setTheme, theme } from '../../ui/theme.js';
 import { useTransientText } from '../../ui/useTransientText.js';
+import { ActionButton } from '../actions/action.js';
+import {
+  clearFaults,
+  switchLanguage,
+  switchTheme,
+  togglePause,
+  toggleRoomCode,
+  toggleShortcutHelp,
+} from '../actions/page-actions.js';
+import { useIsPageReplaced } from '../feature.js';
 import { useInvite } from './invite.js';
 import { protocolName } from './protocol-names.js';
 import { RejectedUpdatesBadge } from './RejectedUpdatesBadge.js';
@@ -32,7 +38,8 @@ import { SpeedSlider } from './SpeedSlider.js';
 export function TopBar() {
   const room = useRoom();
   const connection = useConnection();
-  const navigation = useNavigation();
+  const stores = useStores();
+  const isPageReplaced = useIsPageReplaced();
   const text = strings.value;
   const info = getRoomInfo(room);
   return (
@@ -42,17 +49,15 @@ export function TopBar() {
         <button
           type="button"
           class="chip mono"
-          title={text.bar.code}
-          onClick={() => {
-            navigation.overlay.value = 'code';
-          }}
+          title={toggleRoomCode.label()}
+          onClick={() => toggleRoomCode.perform(stores)}
         >
           {info.code}
         </button>
       )}
       <RunChip />
       <RejectedUpdatesBadge />
-      {!isPollFullScreen({ room, navigation }) && <ViewTabs />}
+      {!isPageReplaced && <ViewTabs />}
       <span class="space" />
       {info !== null && <RunControls />}
       {canManageRoom(room) && connection !== null && <ProjectorButton />}
@@ -143,16 +148,11 @@ function ViewTabs() {
 }
 
 function RunControls() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
+  const stores = useStores();
+  const { cluster, room, commands, navigation } = stores;
   const text = strings.value.bar;
   const status = cluster.status.value;
   const hostOnly = commands.hostOnlyReason();
-  const closed = findVotersWithClosedTabs(status, roster.tabs).map((tab) => tab.name);
-  const openAgain = closed.length === 0 ? null : text.offlineHint(closed.join(', '));
   // These controls apply to one run, so hide them while all groups are shown.
   if (!isRunActive(cluster) || (getGroups(room).length > 0 && showsAllGroups(navigation))) return null;
   return (
@@ -162,61 +162,40 @@ function RunControls() {
         disabledReason={hostOnly}
         set={(pace) => commands.act(() => requireControl(cluster).pace.set(pace, getRunId(cluster)))}
       />
-      <Button disabledReason={hostOnly} onClick={() => commands.togglePause()}>
-        {status.paused ? <PlayIcon /> : <PauseIcon />} {status.paused ? text.resume : text.pause}{' '}
-        <kbd>{text.space}</kbd>
-      </Button>
-      <Button
-        // Show this button even without faults. Otherwise its presence on a projector would reveal secret
-        // Byzantine nodes.
-        disabledReason={hostOnly}
-        title={openAgain === null ? text.clearFaultsTitle : `${text.clearFaultsTitle}. ${openAgain}`}
-        onClick={() => {
-          commands.setScenario(null);
-          commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)));
-        }}
-      >
-        {text.clearFaults}
-      </Button>
+      <ActionButton action={togglePause}>
+        {status.paused ? <PlayIcon /> : <PauseIcon />} {togglePause.label(stores)} <kbd>{text.space}</kbd>
+      </ActionButton>
+      <ActionButton action={clearFaults} />
     </div>
   );
 }
 
 /** The buttons that switch the language and theme. */
 export function LanguageAndThemeButtons() {
-  const text = strings.value;
-  const next = nextLanguage.value;
   return (
     <>
-      <button type="button" title={languages[next].switchTitle} onClick={() => setLanguage(next)}>
-        {languages[next].name}
-      </button>
-      <button
-        type="button"
-        title={text.theme.title}
-        onClick={() => setTheme(theme.value === 'dark' ? 'light' : 'dark')}
-      >
-        {theme.value === 'dark' ? text.theme.light : text.theme.dark}
-      </button>
+      {[switchLanguage, switchTheme].map(({ label, title, perform }, i) => (
+        <button key={i} type="button" title={title()} onClick={perform}>
+          {label()}
+        </button>
+      ))}
     </>
   );
 }
 
 /** The buttons for the language, the theme and the keyboard shortcuts. */
 export function PreferenceButtons() {
-  const navigation = useNavigation();
-  const text = strings.value;
+  const stores = useStores();
+  const label = toggleShortcutHelp.label();
   return (
     <div class="preferences">
       <LanguageAndThemeButtons />
       <button
         type="button"
         class="wide-only"
-        aria-label={text.bar.keys}
-        title={text.bar.keys}
-        onClick={() => {
-          navigation.overlay.value = 'keys';
-        }}
+        aria-label={label}
+        title={label}
+        onClick={() => toggleShortcutHelp.perform(stores)}
       >
         <kbd>?</kbd>
       </button>

@@ -1,4 +1,4 @@
-import { isLoopback } from '../../features/network-check/index.js';
+import { isLoopback } from '../../net/loopback.js';
 import { useConnection, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 

@@ -1,7 +1,5 @@
 import type { Observation } from '@quorate/shared/core';
-import { getProtocolKind, isRunActive, toleratesByzantine } from '../../cluster/cluster.js';
-import { SecretRoleButton } from '../../features/byzantine/SecretRoleButton.js';
-import { GroupRing } from '../../features/groups/GroupRing.js';
+import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
@@ -9,11 +7,12 @@ import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/useTransientText.js';
 import { OwnPaxosState } from '../cluster/BallotsPanel.js';
 import { DeliveriesPanel } from '../cluster/DeliveriesPanel.js';
+import { GroupRing } from '../cluster/GroupRing.js';
 import { PendingEventsList } from '../cluster/PendingEvents.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
 import { OwnPbftSequences } from '../cluster/Sequences.js';
+import { Slot } from '../feature.js';
 import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
-import { CoordinationPanel } from '../parts/CoordinationPanel.js';
 import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
 import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../parts/MessageControls.js';
 import { NodeFaultControls } from '../parts/NodeFaultControls.js';
@@ -53,9 +52,9 @@ export function MyNodeScreen() {
       {takesPart && member === undefined && <Voters />}
       {takesPart && <MessageSection />}
       {takesPart && <KeepScreenOnHint />}
-      {member !== undefined && toleratesByzantine(cluster) && <SecretRoleButton />}
+      {member !== undefined && <Slot name="aboveOwnState" />}
       {member !== undefined && <OwnNode member={member} />}
-      <CoordinationPanel />
+      <Slot name="belowOwnState" />
       {member !== undefined && !isCrashed && <OwnFaults member={member} />}
     </main>
   );

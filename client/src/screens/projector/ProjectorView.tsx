@@ -1,4 +1,3 @@
-import { GroupOverview } from '../../features/groups/GroupOverview.js';
 import { useCluster, useNavigation } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
@@ -6,6 +5,7 @@ import { HeadlineBar } from '../cluster/HeadlineBar.js';
 import { Legend } from '../cluster/Legend.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
 import { ProtocolResults } from '../cluster/ResultsPane.js';
+import { Slot } from '../feature.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { protocolName } from '../parts/protocol-names.js';
@@ -23,25 +23,17 @@ export function ProjectorView() {
   if (navigation.view.value === 'lobby') return <ProjectorLobby />;
   return (
     <main class="projector">
-      {navigation.isOverview.value ? (
-        <GroupOverview />
-      ) : (
-        <>
-          <HeadlineBar />
-          <div class="projector-panes" inert>
-            <ClusterPanel />
-            <div class="panel results-pane">
-              {protocol === 'raft' ? (
-                <h2>{runStrings.value.narration.history}</h2>
-              ) : (
-                <ClusterPhaseIndicator />
-              )}
-              <ProtocolResults />
-              <Legend />
-            </div>
+      <Slot name="run">
+        <HeadlineBar />
+        <div class="projector-panes" inert>
+          <ClusterPanel />
+          <div class="panel results-pane">
+            {protocol === 'raft' ? <h2>{runStrings.value.narration.history}</h2> : <ClusterPhaseIndicator />}
+            <ProtocolResults />
+            <Legend />
           </div>
-        </>
-      )}
+        </div>
+      </Slot>
       {/* The join address, for students who arrive late. */}
       <footer class="projector-footer">
         <p>

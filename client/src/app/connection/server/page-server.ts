@@ -1,7 +1,7 @@
 import { computed, signal } from '@preact/signals';
 import type { ServerConfig } from '@quorate/shared/wire';
-import { isLoopback } from '../../../features/network-check/index.js';
 import type { SignalingClient } from '../../../net/index.js';
+import { isLoopback } from '../../../net/loopback.js';
 import { loadPreference, savePreference } from '../../../preferences.js';
 import { fetchServerConfig, findSignalingServer } from './find-server.js';
 

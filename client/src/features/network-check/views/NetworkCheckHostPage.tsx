@@ -1,10 +1,10 @@
+import { isLoopback } from '../../../net/loopback.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/parts/invite.js';
 import { strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import {
   type HostNetworkCheck,
-  isLoopback,
   listRequiredFirewallRules,
   type RunningNetworkCheck,
   summariseChecks,

@@ -1,9 +1,9 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { useEffect, useRef } from 'preact/hooks';
+import { LeasesPanel } from '../../../features/leases/LeasesPanel.js';
 import { playgroundNavigation } from '../../../features/playground/playground-url.js';
 import { localToClusterTime } from '../../../model/view-state/clock.js';
 import { ClusterPanel } from '../../../screens/cluster/ClusterPanel.js';
-import { LeasesPanel } from '../../../screens/cluster/LeasesPanel.js';
 import { ProtocolResults } from '../../../screens/cluster/ResultsPane.js';
 import { PreferenceButtons } from '../../../screens/parts/TopBar.js';
 import { useCommands, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';

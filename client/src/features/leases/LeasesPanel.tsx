@@ -1,11 +1,11 @@
 import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-state/lease-spans.js';
+import { NodeRowHeader } from '../../screens/cluster/NodeRowHeader.js';
+import { useClusterMembers } from '../../screens/members.js';
 import { useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
-import { useClusterMembers } from '../members.js';
-import { NodeRowHeader } from './NodeRowHeader.js';
 
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;

@@ -1,19 +1,21 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { loadRunScreens, RunScreen } from '../app/RunScreen.js';
-import { ActionError } from '../screens/parts/ActionError.js';
-import { HostKey } from '../screens/parts/HostKey.js';
-import { formatRoomCode, useInvite } from '../screens/parts/invite.js';
-import { useConnection, useNavigation, useRoom } from '../stores/index.js';
-import { canManageRoom, getRoomInfo } from '../stores/room.js';
-import { strings } from '../strings/index.js';
-import { Button } from './Button.js';
-import { QrCode } from './QrCode.js';
+import { useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../../stores/room.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { QrCode } from '../../ui/QrCode.js';
+import type { Action } from '../actions/action.js';
+import { ShortcutList } from '../actions/ShortcutList.js';
+import { LoadingMessage, Slot } from '../feature.js';
+import { ActionError } from './ActionError.js';
+import { HostKey } from './HostKey.js';
+import { formatRoomCode, useInvite } from './invite.js';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
  * is too large for a panel.
  */
-export function Overlay() {
+export function Overlay(props: { readonly actions: readonly Action[] }) {
   const room = useRoom();
   const connection = useConnection();
   const navigation = useNavigation();
@@ -24,10 +26,6 @@ export function Overlay() {
   const sent =
     canManageRoom(room) && !navigation.isProjector && (own === 'code' || own === 'evidence') ? own : null;
   useEffect(() => room?.setProjectorOverlay(sent), [room, sent]);
-  useEffect(() => {
-    // The shortcut list is in the lazy chunk, which the home page has not loaded yet.
-    if (which === 'keys') loadRunScreens(room);
-  }, [which]);
   useEffect(() => {
     const dialog = ref.current;
     if (dialog === null) return;
@@ -43,7 +41,12 @@ export function Overlay() {
     <>
       <dialog ref={ref} class="overlay" onClose={close}>
         {which === 'code' && <Code />}
-        {which !== null && which !== 'code' && <RunScreen view={which} />}
+        {which === 'keys' && <ShortcutList actions={props.actions} />}
+        {which !== null && which !== 'code' && which !== 'keys' && (
+          <Slot name="dialog" props={{ name: which }}>
+            <LoadingMessage />
+          </Slot>
+        )}
         {own !== null && <Button onClick={close}>{strings.value.common.close}</Button>}
         {/* A modal dialog covers the rest of the page and makes it inert. */}
         {which !== null && <ActionError />}

@@ -8,12 +8,12 @@ import {
   pointTowards,
   type RingLayout,
 } from '../../model/layout/geometry.js';
-import { type ClusterMember, describeMemberState } from '../../screens/members.js';
-import { NodeCircleSymbols } from '../../screens/parts/NodeCircleSymbols.js';
 import { fitTextParts } from '../../ui/fit-text.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { useSize } from '../../ui/useSize.js';
+import { type ClusterMember, describeMemberState } from '../members.js';
+import { NodeCircleSymbols } from '../parts/NodeCircleSymbols.js';
 
 const nameEm = 0.95;
 /**

@@ -2,11 +2,11 @@ import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { NodeInfo } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../../model/membership/voters.js';
+import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
 import { useCluster, useCommands, useRoom, useRoster } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { type ClusterMember, useClusterMembers } from '../members.js';
 
 /** The host's controls for adding and removing voters and transferring leadership during a run. */
 export function MembershipPanel() {
@@ -106,23 +106,6 @@ function UnsafeRecoveryOffer() {
         {text.unsafeRecovery}
       </Button>
     </>
-  );
-}
-
-/**
- * A permanent warning to all users that the cluster was recovered without a majority of its voters, so
- * committed entries may have been lost.
- */
-export function UnsafeRecoveryWarning() {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const { recoveredFrom } = cluster.status.value;
-  if (recoveredFrom === null) return null;
-  const { node, lastIndex, committedIndex } = recoveredFrom;
-  return (
-    <p class="unsafe" role="status">
-      {runStrings.value.membership.recovered(roster.nameOf(node), lastIndex, committedIndex)}
-    </p>
   );
 }
 

@@ -1,6 +1,6 @@
 import { computed, effect, untracked } from '@preact/signals';
-import type { Stores } from '../../stores/index.js';
-import { getGroups, getOwnGroup, requireRoom } from '../../stores/room.js';
+import type { Stores } from './index.js';
+import { getGroups, getOwnGroup, requireRoom } from './room.js';
 
 type GroupStores = Stores<'room' | 'navigation' | 'selection' | 'commands'>;
 

@@ -1,8 +1,8 @@
 import type { ReceivedProposal } from '../../model/narration/index.js';
 import type { Stores } from '../../stores/index.js';
+import { getRoomInfo } from '../../stores/room.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { quoteUserText } from '../../ui/redaction/redact.js';
-import { getPoll } from '../polls/poll-state.js';
 
 /**
  * Returns a headline that describes the conflicting proposals that a leader sent to two nodes. It names the
@@ -39,7 +39,7 @@ export function describeEquivocation(
  * poll.
  */
 function isPubliclyKnown({ cluster, room }: Stores<'cluster' | 'room'>, node: string): boolean {
-  const question = getPoll(room);
+  const question = getRoomInfo(room)?.poll;
   const isAnswer =
     question?.topic === 'who-is-byzantine' && question.choices[question.correctChoice ?? -1] === node;
   const byzantineNodes = cluster.byzantineNodes.value;

@@ -1,0 +1,29 @@
+import { byzantine } from '../features/byzantine/feature.js';
+import { coordination } from '../features/coordination/feature.js';
+import { costs } from '../features/costs/feature.js';
+import { groups } from '../features/groups/feature.js';
+import { leases } from '../features/leases/feature.js';
+import { membership } from '../features/membership/feature.js';
+import { playground } from '../features/playground/feature.js';
+import { polls } from '../features/polls/feature.js';
+import { recordings } from '../features/recordings/feature.js';
+import { challenges } from '../lessons/challenges/feature.js';
+import { scenarios } from '../lessons/scenarios/feature.js';
+import type { Feature } from '../screens/feature.js';
+import { runScreens } from '../screens/run-screens.js';
+
+/** Every feature. Their slot contents, panels and shortcuts appear in this order. */
+export const allFeatures: readonly Feature[] = [
+  runScreens,
+  polls,
+  byzantine,
+  playground,
+  groups,
+  recordings,
+  membership,
+  costs,
+  leases,
+  coordination,
+  scenarios,
+  challenges,
+];

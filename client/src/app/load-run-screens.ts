@@ -1,0 +1,36 @@
+import type { RoomSignals } from '../room/index.js';
+import { didFeaturesFail, features } from '../screens/feature.js';
+import { loadedReducers } from '../stores/view-store.js';
+import { preloadLanguages } from '../ui/text/language.js';
+
+/**
+ * Lazily imports the screens that show a running protocol. Keep this a separate function: if it is inlined,
+ * Vite loads the styles outside the caller's error handler.
+ */
+const runScreens = () => import('./run-screens.js');
+
+/**
+ * Loads the lazy chunk with the features and the screens of a run. Call it as soon as a tab joins a room,
+ * because the server may be offline by the time they are needed.
+ */
+export function loadRunScreens(room: RoomSignals | null): void {
+  runScreens().then(
+    (screens) => {
+      if (room !== null) screens.enableRedaction(() => room.info.value?.hiddenWords);
+      loadedReducers.value = screens.reducers;
+      features.value = screens.allFeatures;
+      preloadRemainingChunks();
+    },
+    (cause: unknown) => {
+      console.warn('The screens of a run could not be loaded:', cause);
+      didFeaturesFail.value = true;
+    },
+  );
+}
+
+/** Preloads the chunks that a tab may first need after the server has gone offline. */
+function preloadRemainingChunks(): void {
+  Promise.all([preloadLanguages(), import('../ui/qr-drawing.js')]).catch((cause: unknown) =>
+    console.warn('Some parts of the page could not be loaded:', cause),
+  );
+}

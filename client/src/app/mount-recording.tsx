@@ -1,0 +1,21 @@
+import '../screens/styles/index.css';
+import '../screens/styles/run.css';
+import { effect } from '@preact/signals';
+import { RecordedPage, type RecordingLoader } from '../features/recordings/RecordedPage.js';
+import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
+import { getPageActions } from '../screens/actions/page-actions.js';
+import { loadFonts, mountPage } from '../ui/mount-page.js';
+import { enableRedaction } from '../ui/redaction/redact.js';
+import { loadRunScreens } from './load-run-screens.js';
+
+/** Renders the recording viewer into an element. */
+export function mountRecordingViewer(runs: RecordingLoader, element: Element): void {
+  loadFonts();
+  effect(() => {
+    const stores = runs.stores.value;
+    enableRedaction(() => stores.viewStore.past.finished.value?.source.hiddenWords);
+    loadRunScreens(null);
+    return installKeyboardShortcuts(stores, () => getPageActions(stores));
+  });
+  mountPage(<RecordedPage runs={runs} />, element);
+}

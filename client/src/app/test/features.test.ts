@@ -1,0 +1,63 @@
+import { signal } from '@preact/signals';
+import { beforeEach, expect, test } from 'vitest';
+import { type Action, findActionForKey } from '../../screens/actions/action.js';
+import { getPageActions } from '../../screens/actions/page-actions.js';
+import { features } from '../../screens/feature.js';
+import type { Stores } from '../../stores/index.js';
+import { allFeatures } from '../features.js';
+
+beforeEach(() => {
+  features.value = allFeatures;
+});
+
+function createAction(overrides: Partial<Action> = {}): Action {
+  return { label: () => 'Test', shortcut: { keys: ['x'] }, perform: () => undefined, ...overrides };
+}
+
+function storesWithDialog(name: string | null): Stores {
+  return { navigation: { overlay: signal(name) } } as unknown as Stores;
+}
+
+test('no two actions share a key', () => {
+  const keys = getPageActions({ connection: null }).flatMap(({ shortcut }) => shortcut?.keys ?? []);
+  expect(keys).toContain('g');
+  expect(keys).toEqual([...new Set(keys)]);
+});
+
+test('no two panels share a name', () => {
+  const panels = allFeatures.flatMap(({ sidePanels = [], resultsViews = [] }) => [
+    ...sidePanels,
+    ...resultsViews,
+  ]);
+  const names = panels.map(({ name }) => name);
+  expect(names).toEqual([...new Set(names)]);
+});
+
+test('a page’s own actions replace those of a room, but not the global ones', () => {
+  const actions = getPageActions({ connection: null }, [createAction()]);
+  expect(actions.flatMap(({ shortcut }) => shortcut?.keys ?? [])).toEqual(['x', 't', 'l', 'Escape', '?']);
+});
+
+test('a key skips actions that are unavailable, disabled or excluded by their shortcut’s condition', () => {
+  const enabled = createAction();
+  const actions = [
+    createAction({ isAvailable: () => false }),
+    createAction({ disabledReason: () => 'Not now.' }),
+    createAction({ shortcut: { keys: ['x'], when: () => false } }),
+    enabled,
+  ];
+  expect(findActionForKey(actions, storesWithDialog(null), 'x')).toBe(enabled);
+  expect(findActionForKey(actions, storesWithDialog(null), 'y')).toBeUndefined();
+});
+
+test('an open dialog blocks every key except Escape and the one that toggles it', () => {
+  const actions = [
+    createAction(),
+    createAction({ shortcut: { keys: ['q'], togglesDialog: 'code' } }),
+    createAction({ shortcut: { keys: ['?'], togglesDialog: 'keys' } }),
+    createAction({ shortcut: { keys: ['Escape'] } }),
+  ];
+  const works = (key: string): boolean =>
+    findActionForKey(actions, storesWithDialog('keys'), key) !== undefined;
+  expect(['x', 'q', '?', 'Escape'].filter(works)).toEqual(['?', 'Escape']);
+});

@@ -1,0 +1,18 @@
+import type { Feature } from '../../screens/feature.js';
+import { runStrings } from '../../strings/index.js';
+import { CoordinationPanel } from './CoordinationPanel.js';
+
+/** Demonstrates a lock and a presence list that are built on the replicated store. */
+export const coordination: Feature = {
+  slots: { belowOwnState: () => <CoordinationPanel /> },
+  resultsViews: [
+    {
+      name: 'coordination',
+      label: () => runStrings.value.results.coordination,
+      // The panel shows this tab's live store, so it is unavailable for an earlier time.
+      isAvailable: ({ cluster, viewStore }) =>
+        cluster.status.value.isMember && viewStore.past.shown.value === null,
+      Content: CoordinationPanel,
+    },
+  ],
+};

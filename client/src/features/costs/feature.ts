@@ -1,0 +1,16 @@
+import { getProtocolKind } from '../../cluster/cluster.js';
+import type { Feature } from '../../screens/feature.js';
+import { CostsPanel } from './CostsPanel.js';
+import { costsText } from './text.js';
+
+/** Measures the messages, bytes and disk writes that one command costs. */
+export const costs: Feature = {
+  sidePanels: [
+    {
+      name: 'costs',
+      label: () => costsText.value.button,
+      isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'log' && cluster.status.value.isMember,
+      Content: CostsPanel,
+    },
+  ],
+};

@@ -1,0 +1,19 @@
+import type { Feature } from '../../screens/feature.js';
+import { runStrings } from '../../strings/index.js';
+import { undoLastAction } from './BranchButtons.js';
+import { BranchControls, BranchDifferenceMark } from './BranchControls.js';
+import { MessagePicker } from './MessageChoice.js';
+import { PlaygroundSetup } from './PlaygroundSetup.js';
+
+/** The controls that only a simulated cluster has: undo, branches, and dropping or delivering one message. */
+export const playground: Feature = {
+  slots: {
+    standaloneSetup: () => <PlaygroundSetup />,
+    timelineMarks: (_, range) => <BranchDifferenceMark {...range} />,
+    belowTimeline: () => <BranchControls />,
+    overDiagram: ({ cluster }, props) =>
+      cluster.rewind !== null && props.isPaused && <MessagePicker {...props} />,
+    pausedHint: ({ cluster }) => cluster.rewind !== null && <> · {runStrings.value.branches.message.press}</>,
+  },
+  actions: [undoLastAction],
+};

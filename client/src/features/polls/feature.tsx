@@ -1,0 +1,29 @@
+import { ActionButton } from '../../screens/actions/action.js';
+import type { Feature } from '../../screens/feature.js';
+import { NewPollForm } from './NewPollForm.js';
+import { PollBar } from './PollBar.js';
+import { newPoll } from './PollButtons.js';
+import { PollControls } from './PollControls.js';
+import { PollPage } from './PollPage.js';
+import { PollResolver } from './PollResolver.js';
+import { describePoll } from './poll-headline.js';
+import { getPoll, isPollFullScreen, isPollOwner, isResolvingPoll } from './poll-state.js';
+
+/** Polls, in which the class predicts what the cluster will do next. */
+export const polls: Feature = {
+  slots: {
+    page: (stores) => isPollFullScreen(stores) && <PollPage />,
+    background: ({ room }) => isResolvingPoll(room) && <PollResolver />,
+    dialog: (_, { name }) => name === 'new-poll' && <NewPollForm />,
+    aboveLobby: () => <PollBar />,
+    inviteButtons: () => <ActionButton action={newPoll} />,
+    headlineControls: ({ room }) => {
+      const poll = getPoll(room);
+      return poll !== null && isPollOwner(room) && <PollControls question={poll} />;
+    },
+  },
+  headline: (stores, urgent) => {
+    const poll = getPoll(stores.room);
+    return poll === null ? null : describePoll(stores, poll, urgent);
+  },
+};

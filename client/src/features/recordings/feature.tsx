@@ -1,0 +1,7 @@
+import type { Feature } from '../../screens/feature.js';
+import { SaveRunButtons } from './SaveRunButtons.js';
+
+/** Saves the displayed run to a file, which `RecordedPage` can open. */
+export const recordings: Feature = {
+  slots: { belowEventLog: () => <SaveRunButtons /> },
+};

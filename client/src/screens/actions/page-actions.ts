@@ -1,0 +1,122 @@
+import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
+import type { Stores } from '../../stores/index.js';
+import { isSpectator } from '../../stores/room.js';
+import { strings } from '../../strings/index.js';
+import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
+import { setTheme, theme } from '../../ui/theme.js';
+import { features } from '../feature.js';
+import type { Action } from './action.js';
+import { shortcutText } from './text.js';
+
+/* The actions that are part of the first download. The others come with the features. */
+
+export const togglePause: Action = {
+  label: ({ cluster }) => strings.value.bar[cluster.status.value.paused ? 'resume' : 'pause'],
+  shortcut: {
+    keys: [' '],
+    help: () => shortcutText.value.togglePause,
+    when: ({ cluster, navigation }) => isRunActive(cluster) && !navigation.isOverview.value,
+  },
+  isAvailable: ({ cluster }) => cluster.control !== null,
+  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  perform: ({ commands }) => commands.togglePause(),
+};
+
+// This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
+export const clearFaults: Action = {
+  label: () => strings.value.bar.clearFaults,
+  title: ({ cluster, roster }) => {
+    const text = strings.value.bar;
+    const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
+    return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
+  },
+  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  perform: ({ cluster, commands }) => {
+    commands.setScenario(null);
+    commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)));
+  },
+};
+
+const toggleProjector: Action = {
+  label: () => shortcutText.value.toggleProjector,
+  shortcut: { keys: ['w'] },
+  isAvailable: ({ viewStore }) => !viewStore.isFinished,
+  perform: ({ navigation: { isProjectorMode } }) => {
+    isProjectorMode.value = !isProjectorMode.value;
+  },
+};
+
+const showView: Action = {
+  label: () => shortcutText.value.showView,
+  shortcut: { keys: ['1', '2', '3'], when: ({ room }, key) => key !== '3' || !isSpectator(room) },
+  isAvailable: ({ viewStore }) => !viewStore.isFinished,
+  perform: ({ navigation }, key) =>
+    navigation.show(key === '1' ? 'lobby' : key === '2' ? 'cluster' : 'my-node'),
+};
+
+export const toggleRoomCode = {
+  label: () => strings.value.bar.code,
+  shortcut: { keys: ['q'], help: () => shortcutText.value.roomCode, togglesDialog: 'code' },
+  isAvailable: ({ connection }) => connection !== null,
+  perform: ({ navigation }) => navigation.toggleOverlay('code'),
+} satisfies Action;
+
+export const switchTheme = {
+  label: () => strings.value.theme[theme.value === 'dark' ? 'light' : 'dark'],
+  title: () => strings.value.theme.title,
+  shortcut: { keys: ['t'], help: () => shortcutText.value.switchTheme },
+  perform: () => setTheme(theme.value === 'dark' ? 'light' : 'dark'),
+} satisfies Action;
+
+export const switchLanguage = {
+  label: () => languages[nextLanguage.value].name,
+  title: () => languages[nextLanguage.value].switchTitle,
+  shortcut: { keys: ['l'], help: () => languageCodes.map((code) => languages[code].name).join(', ') },
+  perform: () => void setLanguage(nextLanguage.value),
+} satisfies Action;
+
+// The dialog is closed here, because the browser's own `close` event can arrive after the next key press.
+const closeDialogOrPanel: Action = {
+  label: () => shortcutText.value.close,
+  shortcut: {
+    keys: ['Escape'],
+    when: ({ navigation: { overlay, panel, view } }) =>
+      overlay.value !== null || (panel.value !== null && view.value === 'cluster'),
+  },
+  perform: ({ navigation }) => {
+    if (navigation.overlay.value === null) navigation.showPanel(null);
+    else navigation.overlay.value = null;
+  },
+};
+
+export const toggleShortcutHelp = {
+  label: () => strings.value.bar.keys,
+  shortcut: { keys: ['?'], help: () => shortcutText.value.thisList, togglesDialog: 'keys' },
+  perform: ({ navigation }) => navigation.toggleOverlay('keys'),
+} satisfies Action;
+
+/**
+ * Returns the actions whose shortcuts the page listens for, in the order of the shortcut help. A page with
+ * its own actions, such as a challenge, passes them to replace those of a room.
+ */
+export function getPageActions(
+  { connection }: Stores<'connection'>,
+  ownActions: readonly Action[] | null = null,
+): readonly Action[] {
+  const isRoom = (connection?.page.value ?? 'room') === 'room';
+  const roomActions = [
+    togglePause,
+    toggleProjector,
+    showView,
+    toggleRoomCode,
+    ...features.value.flatMap(({ actions = [] }) => actions),
+  ];
+  return [
+    ...(ownActions ?? (isRoom ? roomActions : [])),
+    switchTheme,
+    switchLanguage,
+    closeDialogOrPanel,
+    toggleShortcutHelp,
+  ];
+}

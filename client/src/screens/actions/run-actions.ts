@@ -1,0 +1,53 @@
+import { isSpectator } from '../../stores/room.js';
+import { runStrings } from '../../strings/index.js';
+import { commandFieldId } from '../../ui/TextLineInput.js';
+import type { Action } from './action.js';
+import { shortcutText } from './text.js';
+
+/* The actions of the screens that show a run. */
+
+const focusCommandInput: Action = {
+  label: () => shortcutText.value.focusCommand,
+  shortcut: { keys: ['c'] },
+  isAvailable: ({ cluster }) => cluster.control !== null,
+  perform: ({ navigation }) => {
+    // An open panel would cover the command input.
+    if (navigation.view.value === 'cluster') navigation.showPanel(null);
+    const field = document.getElementById(commandFieldId);
+    const folded = field?.closest('details') ?? null;
+    if (folded !== null) folded.open = true;
+    field?.focus();
+  },
+};
+
+const selectAdjacentNode: Action = {
+  label: () => shortcutText.value.adjacentNode,
+  shortcut: { keys: ['ArrowLeft', 'ArrowRight'], when: ({ roster }) => roster.nodes.value.length > 0 },
+  perform: ({ room, roster, navigation, selection }, key) => {
+    const nodes = roster.nodes.value;
+    const next = nodes.indexOf(selection.node.value ?? '') + (key === 'ArrowLeft' ? -1 : 1);
+    selection.chosenNode.value = nodes[(next + nodes.length) % nodes.length] ?? null;
+    if (navigation.view.value === 'cluster' && !isSpectator(room)) navigation.showPanel('node');
+  },
+};
+
+export const stepBack: Action = {
+  label: () => `◀ ${runStrings.value.narration.before}`,
+  shortcut: { keys: ['b'], help: () => shortcutText.value.stepBack },
+  disabledReason: ({ timeline }) =>
+    timeline.previousEventIndex() === null ? runStrings.value.narration.nothingBefore : null,
+  perform: ({ timeline }) => timeline.stepBack(),
+};
+
+export const goToNow = {
+  label: ({ viewStore }) =>
+    viewStore.isFinished ? runStrings.value.recordings.toEnd : runStrings.value.safety.toNow,
+  shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
+  disabledReason: ({ viewStore, timeline }) =>
+    viewStore.past.shown.value === null && timeline.jumpedTo.value === null
+      ? runStrings.value.narration.isNow
+      : null,
+  perform: ({ timeline }) => timeline.goToNow(),
+} satisfies Action;
+
+export const runActions: readonly Action[] = [focusCommandInput, selectAdjacentNode, stepBack, goToNow];

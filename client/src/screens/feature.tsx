@@ -1,0 +1,159 @@
+import { signal } from '@preact/signals';
+import { type ComponentChildren, type ComponentType, Fragment, type JSX } from 'preact';
+import type { TabInfo } from '../api/types.js';
+import type { Stores } from '../stores/index.js';
+import { useStores } from '../stores/index.js';
+import { strings } from '../strings/index.js';
+import type { Size } from '../ui/useSize.js';
+import type { Action } from './actions/action.js';
+import type { DrawnMessage } from './draw/message-markers.js';
+import type { ClusterMember } from './members.js';
+
+/** The places in the screens that features can fill, with the props that each place passes. */
+export type SlotProps = {
+  /** Replaces the whole screen below the top bar. */
+  page: NoProps;
+  /** The cluster view, the user's own node or the projector view, whichever is selected. */
+  runScreen: NoProps;
+  challengePage: NoProps;
+  /** Above every screen of a room. */
+  notices: NoProps;
+  /** For components that only run effects, on every screen of a room. */
+  background: NoProps;
+  /** The content of the modal dialog, which is opened by setting `navigation.overlay` to a name. */
+  dialog: { readonly name: string };
+
+  aboveLobby: NoProps;
+  /** Replaces the invitation in a lobby that no other device can join. */
+  standaloneSetup: NoProps;
+  inviteButtons: NoProps;
+  /** Replaces the mesh diagram. */
+  lobbyDiagram: NoProps;
+  meshDiagram: NoProps;
+  startPanel: NoProps;
+  /** Below the choice of protocol. */
+  startOptions: NoProps;
+  /** Replaces the checkbox that makes a tab a voter. */
+  voterChoice: { readonly tab: TabInfo };
+  permissionsEditor: NoProps;
+
+  aboveClusterView: NoProps;
+  /** Replaces the displayed run, in the cluster view and the projector view. */
+  run: NoProps;
+  /** Replaces the buttons that step through time. */
+  headlineControls: NoProps;
+  /** On the timeline, which shows the events with indexes from `first` up to `end`. */
+  timelineMarks: { readonly first: number; readonly end: number };
+  belowTimeline: NoProps;
+  aboveDiagram: NoProps;
+  /** On top of the cluster diagram. `drawn` holds the messages of the most recent frame. */
+  overDiagram: {
+    readonly diagram: { readonly current: HTMLElement | null };
+    readonly drawn: { readonly current: readonly DrawnMessage[] };
+    readonly size: Size;
+    readonly isPaused: boolean;
+  };
+  /** After the text below the diagram that says that the run is paused. */
+  pausedHint: NoProps;
+  /** In the footer of the cluster view. */
+  clusterButtons: NoProps;
+  aboveInvariants: NoProps;
+  belowEventLog: NoProps;
+  /** Below a node's fault buttons. `isOwn` is true on the screen for the user's own node. */
+  nodeFaults: { readonly member: ClusterMember; readonly isOwn: boolean };
+
+  aboveOwnState: NoProps;
+  belowOwnState: NoProps;
+};
+
+type NoProps = Record<never, never>;
+type SlotName = keyof SlotProps;
+
+/**
+ * Returns a feature's content for a slot, or false to leave the slot alone. It may read signals, but it must
+ * not call hooks.
+ */
+type SlotContent<Name extends SlotName> = (stores: Stores, props: SlotProps[Name]) => JSX.Element | false;
+
+/** A part of the cluster view that the user selects with a button. */
+export type Panel = {
+  /** Identifies the panel in the stored preferences, and is the CSS class of a side panel. */
+  readonly name: string;
+  readonly label: (stores: Stores) => string;
+  /** Whether the panel has content for the displayed run. The default is true. */
+  readonly isAvailable?: (stores: Stores) => boolean;
+  /** Whether to highlight the panel's button. */
+  readonly isAlarm?: (stores: Stores) => boolean;
+  readonly Content: ComponentType;
+};
+
+/** A sentence about the state of the run, with its explanation. */
+export type HeadlineText = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
+
+/** Everything that one feature adds to the screens. Register it in `app/features.ts`. */
+export type Feature = {
+  readonly slots?: { readonly [Name in SlotName]?: SlotContent<Name> };
+  readonly sidePanels?: readonly Panel[];
+  /** Further views for the results pane of a protocol with a log. */
+  readonly resultsViews?: readonly Panel[];
+  /** The actions whose shortcuts work on the screens of a room. */
+  readonly actions?: readonly Action[];
+  /**
+   * Returns a headline that replaces the usual one, or null. `urgent` is the headline about a violation or an
+   * equivocation, if there is one.
+   */
+  readonly headline?: (stores: Stores, urgent: HeadlineText | null) => HeadlineText | null;
+};
+
+/** The registered features. The list is empty until their chunk has loaded, which happens after joining. */
+export const features = signal<readonly Feature[]>([]);
+
+/** True if the chunk with the features failed to load. */
+export const didFeaturesFail = signal(false);
+
+/**
+ * Renders what the features provide for a slot, in the order of their registration. Like an HTML `<slot>`, it
+ * renders its children if they provide nothing.
+ */
+export function Slot<Name extends SlotName>(
+  props: { readonly name: Name; readonly children?: ComponentChildren } & (keyof SlotProps[Name] extends never
+    ? { readonly props?: never }
+    : { readonly props: SlotProps[Name] }),
+) {
+  const contents = getSlotContents(useStores(), props.name, (props.props ?? {}) as SlotProps[Name]);
+  return <>{contents.length === 0 ? props.children : contents}</>;
+}
+
+/** Returns whether a feature has replaced the whole screen, as a poll does. */
+export function useIsPageReplaced(): boolean {
+  return getSlotContents(useStores(), 'page', {}).length > 0;
+}
+
+/** Returns the side panels or results views that have content for the displayed run. */
+export function getAvailablePanels(stores: Stores, kind: 'sidePanels' | 'resultsViews'): readonly Panel[] {
+  return features.value
+    .flatMap((feature) => feature[kind] ?? [])
+    .filter(({ isAvailable }) => isAvailable?.(stores) ?? true);
+}
+
+function getSlotContents<Name extends SlotName>(
+  stores: Stores,
+  name: Name,
+  props: SlotProps[Name],
+): readonly JSX.Element[] {
+  return features.value.flatMap(({ slots }, i) => {
+    const content = slots?.[name]?.(stores, props) ?? false;
+    return content === false ? [] : [<Fragment key={i}>{content}</Fragment>];
+  });
+}
+
+/** A placeholder for a slot whose content has not loaded yet. */
+export function LoadingMessage() {
+  const text = strings.value;
+  // There is no retry, because browsers cache a failed import until the page is reloaded.
+  return (
+    <p class="intro" role={didFeaturesFail.value ? 'alert' : 'status'}>
+      {didFeaturesFail.value ? text.views.notLoaded : text.home.working}
+    </p>
+  );
+}

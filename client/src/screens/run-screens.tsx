@@ -1,0 +1,50 @@
+import type { Stores } from '../stores/index.js';
+import { runStrings } from '../strings/index.js';
+import { runActions } from './actions/run-actions.js';
+import { ClusterView } from './cluster/ClusterView.js';
+import { getDisplayedSafetyReport } from './cluster/displayed-safety.js';
+import { EventLogPanel } from './cluster/EventLogPanel.js';
+import { InvariantsPanel, summariseInvariants } from './cluster/InvariantsPanel.js';
+import { SpaceTimePanel } from './cluster/SpaceTimePanel.js';
+import type { Feature } from './feature.js';
+import { MeshDiagram } from './lobby/MeshDiagram.js';
+import { PermissionsEditor } from './lobby/PermissionsEditor.js';
+import { StartPanel } from './lobby/StartPanel.js';
+import { RejectedUpdatesList } from './parts/RejectedUpdatesList.js';
+import { RoomNotices } from './parts/RoomNotices.js';
+import { MyNodeScreen } from './phone/MyNodeScreen.js';
+import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
+import { ProjectorView } from './projector/ProjectorView.js';
+
+/** The parts of the screens that a tab does not need in order to join. They load and register like a feature. */
+export const runScreens: Feature = {
+  slots: {
+    runScreen: ({ navigation }) => {
+      if (navigation.isProjector) return <ProjectorView />;
+      return navigation.view.value === 'my-node' ? <MyNodeScreen /> : <ClusterView />;
+    },
+    notices: () => <RoomNotices />,
+    background: ({ navigation }) => navigation.isProjector && <ProjectorReplaySync />,
+    dialog: (_, { name }) => name === 'refused' && <RejectedUpdatesList />,
+    meshDiagram: () => <MeshDiagram />,
+    startPanel: () => <StartPanel />,
+    permissionsEditor: () => <PermissionsEditor />,
+  },
+  sidePanels: [
+    { name: 'messages', label: () => runStrings.value.panels.messages, Content: SpaceTimePanel },
+    { name: 'events', label: () => runStrings.value.panels.events, Content: EventLogPanel },
+    {
+      name: 'invariants',
+      label: (stores) => getInvariantSummary(stores)?.text ?? '',
+      isAvailable: ({ viewStore }) => viewStore.safety.value !== null,
+      isAlarm: (stores) => getInvariantSummary(stores)?.isAlarm === true,
+      Content: InvariantsPanel,
+    },
+  ],
+  actions: runActions,
+};
+
+function getInvariantSummary(stores: Stores) {
+  const safety = getDisplayedSafetyReport(stores);
+  return safety === null ? null : summariseInvariants(stores, safety);
+}
