@@ -6,7 +6,7 @@ import type { RaftMessage } from '../messages.js';
 import { defaultOptions } from '../options.js';
 import { createRaftState, type LeaderRole, type RaftState } from '../state.js';
 import { RaftInvariantChecker } from '../verification/invariants.js';
-import { testNowMs } from './step.js';
+import { testNowMs } from './server.js';
 
 /** The initial voters of the cluster that `RaftCheckerHarness` simulates. */
 export const harnessVoters = ['a', 'b', 'c'];

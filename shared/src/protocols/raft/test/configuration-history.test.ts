@@ -3,37 +3,31 @@ import type { RaftMessage } from '../messages.js';
 import { raftServer } from '../raft.js';
 import {
   commandEntry,
-  completeWrite,
   createServer,
   createServerWithConfiguration,
-  deliver,
   getTraceNotes,
-  handleRaftEvent,
   makeAppendEntries,
   makeConfigurationEntry,
   makeJointConfiguration,
   makeStableConfiguration,
-  testNowMs,
 } from './index.js';
 
 describe('the latest configuration in the log (section 6)', () => {
   it('takes effect on a follower when appended, and is rolled back when its entry is truncated', () => {
-    const state = createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] });
-    deliver(
-      state,
+    const server = createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] });
+    server.deliver(
       'b',
       makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('a', 'd'))], {
         prevLogIndex: 1,
         prevLogTerm: 1,
       }),
     );
-    expect(state).toMatchObject({ configuration: makeStableConfiguration('a', 'd'), commitIndex: 0 });
-    const effects = deliver(
-      state,
+    expect(server.state).toMatchObject({ configuration: makeStableConfiguration('a', 'd'), commitIndex: 0 });
+    const effects = server.deliver(
       'c',
       makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }),
     );
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'b', 'c'));
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'b', 'c'));
     expect(getTraceNotes(effects)).toContainEqual({
       code: 'configuration-rolled-back',
       data: { voters: 'a b c' },
@@ -41,15 +35,15 @@ describe('the latest configuration in the log (section 6)', () => {
   });
 
   it('reverts to an earlier one when a truncation removes several configurations', () => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     const entries = [
       makeConfigurationEntry(1, makeStableConfiguration('a', 'b')),
       makeConfigurationEntry(1, makeStableConfiguration('a')),
       makeConfigurationEntry(1, makeStableConfiguration('a', 'd')),
     ];
-    deliver(state, 'b', makeAppendEntries(entries));
-    deliver(state, 'c', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'b'));
+    server.deliver('b', makeAppendEntries(entries));
+    server.deliver('c', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 1, prevLogTerm: 1 }));
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'b'));
   });
 
   it('is restored from the log after a restart', () => {
@@ -58,37 +52,36 @@ describe('the latest configuration in the log (section 6)', () => {
       log: [{ index: 1, value: makeConfigurationEntry(1, makeStableConfiguration('a', 'd')) }],
       snapshot: null,
     };
-    const state = createServer({ voters: ['a', 'b', 'c'] });
-    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
+    const server = createServer({ voters: ['a', 'b', 'c'] });
+    server.step({ type: 'start', disk });
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'd'));
   });
 });
 
 it('is kept, while configurations older than the last applied one are pruned', () => {
-  const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+  const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
   const entries = [
     makeConfigurationEntry(1, makeStableConfiguration('a', 'b')),
     makeConfigurationEntry(1, makeStableConfiguration('a', 'b', 'c')),
     makeConfigurationEntry(1, makeStableConfiguration('a', 'c')),
   ];
-  deliver(state, 'b', makeAppendEntries(entries, { leaderCommit: 2 }));
+  server.deliver('b', makeAppendEntries(entries, { leaderCommit: 2 }));
   const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-  handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
-  expect(state.configurations.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
-  deliver(
-    state,
+  server.step({ type: 'executed', outcomes, digest: '' });
+  expect(server.state.configurations.map(({ index }) => index)).toEqual([0, 1, 2, 3]);
+  server.deliver(
     'b',
     makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('a'))], {
       prevLogIndex: 3,
       prevLogTerm: 1,
     }),
   );
-  expect(state.configurations.map(({ index }) => index)).toEqual([2, 3, 4]);
+  expect(server.state.configurations.map(({ index }) => index)).toEqual([2, 3, 4]);
 });
 
 describe('a server that takes or installs snapshots', () => {
   it('stores the configuration at the snapshot index, not a later one from the log', () => {
-    const state = createServer(
+    const server = createServer(
       { currentTerm: 1, voters: ['a', 'b', 'c'] },
       { snapshotEveryEntries: 2, snapshotTrailingEntries: 0 },
     );
@@ -98,10 +91,10 @@ describe('a server that takes or installs snapshots', () => {
       commandEntry(1),
       makeConfigurationEntry(1, makeStableConfiguration('a', 'd')),
     ];
-    deliver(state, 'b', makeAppendEntries(entries, { leaderCommit: 2 }));
-    completeWrite(state, 1);
+    server.deliver('b', makeAppendEntries(entries, { leaderCommit: 2 }));
+    server.completeWrite(1);
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    const effects = handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    const effects = server.step({ type: 'executed', outcomes, digest: '' });
     expect(effects).toMatchObject([
       {
         type: 'takeSnapshot',
@@ -120,21 +113,19 @@ describe('a server that takes or installs snapshots', () => {
       log: [{ index: 3, value: makeConfigurationEntry(1, makeStableConfiguration('a', 'd')) }],
       snapshot: { index: 2, meta },
     };
-    const state = createServer({ voters: ['a', 'b', 'c'] });
-    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
-    deliver(
-      state,
+    const server = createServer({ voters: ['a', 'b', 'c'] });
+    server.step({ type: 'start', disk });
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'd'));
+    server.deliver(
       'b',
       makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1, leaderCommit: 2 }),
     );
-    expect(state.configuration).toEqual(passed);
+    expect(server.state.configuration).toEqual(passed);
   });
 
   it('adopts the configuration of an installed snapshot and keeps later configurations in the log', () => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
-    deliver(
-      state,
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+    server.deliver(
       'b',
       makeAppendEntries([
         commandEntry(1),
@@ -142,7 +133,7 @@ describe('a server that takes or installs snapshots', () => {
         makeConfigurationEntry(1, makeStableConfiguration('a', 'e')),
       ]),
     );
-    completeWrite(state, 1);
+    server.completeWrite(1);
     const configuration = { term: 1, index: 2, configuration: makeStableConfiguration('a', 'd') };
     const message: RaftMessage = {
       type: 'installSnapshot',
@@ -151,23 +142,23 @@ describe('a server that takes or installs snapshots', () => {
       lastIncludedTerm: 1,
       configuration,
     };
-    handleRaftEvent(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
-    handleRaftEvent(state, { type: 'snapshotInstalled', now: testNowMs, index: 2 });
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'e'));
-    deliver(state, 'b', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1 }));
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd'));
+    server.step({ type: 'deliver', from: 'b', message, snapshot: {} });
+    server.step({ type: 'snapshotInstalled', index: 2 });
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'e'));
+    server.deliver('b', makeAppendEntries([commandEntry(2)], { term: 2, prevLogIndex: 2, prevLogTerm: 1 }));
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'd'));
   });
 });
 
 describe('the cluster configuration that a server reports to the UI', () => {
   it('lists the voters, the learners and, during joint consensus, the new voters', () => {
     const learning = raftServer.observe(
-      createServerWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }),
+      createServerWithConfiguration({ voters: ['a', 'b'], incoming: null, learners: ['c'] }).state,
     );
     expect(learning).toMatchObject({ voters: ['a', 'b'], learners: ['c'] });
     expect(learning.incoming).toBeUndefined();
     const overlapping = raftServer.observe(
-      createServerWithConfiguration(makeJointConfiguration(['a', 'b'], ['b', 'c'])),
+      createServerWithConfiguration(makeJointConfiguration(['a', 'b'], ['b', 'c'])).state,
     );
     expect(overlapping).toMatchObject({ voters: ['a', 'b'], incoming: ['b', 'c'], learners: [] });
   });

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { AppendEntries, RequestVote } from '../messages.js';
 import {
-  completeWrite,
   createServer,
-  deliver,
   electAsLeader,
-  fireTimer,
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
@@ -38,8 +35,8 @@ const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
 
 describe('terms (5.1: "if a server’s current term is smaller, it updates its current term to the larger value")', () => {
   it('a follower persists a higher term and clears its vote before it responds', () => {
-    const state = createServer({ currentTerm: 1, votedFor: 'c' });
-    expect(getNonDiagnosticEffects(deliver(state, 'b', heartbeat(3)))).toEqual([
+    const server = createServer({ currentTerm: 1, votedFor: 'c' });
+    expect(getNonDiagnosticEffects(server.deliver('b', heartbeat(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, null)] },
       electionTimer,
       {
@@ -49,22 +46,22 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
         after: 1,
       },
     ]);
-    expect(state).toMatchObject({ currentTerm: 3, votedFor: null, leader: 'b' });
+    expect(server.state).toMatchObject({ currentTerm: 3, votedFor: null, leader: 'b' });
   });
 
   it('a candidate that sees a higher term becomes a follower', () => {
-    const state = createServer({ currentTerm: 1 }, { preVote: false });
-    fireTimer(state, 'election');
-    const effects = deliver(state, 'b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
+    const server = createServer({ currentTerm: 1 }, { preVote: false });
+    server.fire('election');
+    const effects = server.deliver('b', { type: 'requestVoteResponse', term: 7, voteGranted: false });
     expect(getNonDiagnosticEffects(effects)).toEqual([
       { type: 'persist', write: 2, ops: [hardState(7, null)] },
     ]);
-    expect(state.role).toEqual({ name: 'follower' });
+    expect(server.state.role).toEqual({ name: 'follower' });
   });
 
   it('a leader that sees a higher term becomes a follower and restarts its election timer', () => {
-    const state = electAsLeader(createServer({ currentTerm: 1 }));
-    const effects = deliver(state, 'b', {
+    const server = electAsLeader(createServer({ currentTerm: 1 }));
+    const effects = server.deliver('b', {
       type: 'appendEntriesResponse',
       success: false,
       term: 9,
@@ -78,15 +75,15 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
       { type: 'cancelTimer', timer: 'heartbeat' },
       electionTimer,
     ]);
-    expect(state.role).toEqual({ name: 'follower' });
+    expect(server.state.role).toEqual({ name: 'follower' });
     expect(getTraceNotes(effects)).toEqual([
       { code: 'stepped-down', data: { was: 'leader', reason: 'higher-term', term: 9, from: 'b' } },
     ]);
   });
 
   it('rejects a request with a stale term and includes the current term in the response', () => {
-    const state = createServer({ currentTerm: 5 });
-    expect(getNonDiagnosticEffects(deliver(state, 'b', heartbeat(4)))).toEqual([
+    const server = createServer({ currentTerm: 5 });
+    expect(getNonDiagnosticEffects(server.deliver('b', heartbeat(4)))).toEqual([
       {
         type: 'send',
         to: 'b',
@@ -101,52 +98,52 @@ describe('terms (5.1: "if a server’s current term is smaller, it updates its c
         },
       },
     ]);
-    expect(getSentMessages(deliver(state, 'b', vote(4)))).toEqual([
+    expect(getSentMessages(server.deliver('b', vote(4)))).toEqual([
       { to: 'b', message: { type: 'requestVoteResponse', term: 5, voteGranted: false } },
     ]);
-    expect(state.leader).toBeNull();
+    expect(server.state.leader).toBeNull();
   });
 
   it('ignores a vote response from an earlier term', () => {
-    const state = createServer({ currentTerm: 5 }, { preVote: false });
-    fireTimer(state, 'election');
-    expect(deliver(state, 'b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
-    expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
+    const server = createServer({ currentTerm: 5 }, { preVote: false });
+    server.fire('election');
+    expect(server.deliver('b', { type: 'requestVoteResponse', term: 5, voteGranted: true })).toEqual([]);
+    expect(server.state.role).toMatchObject({ name: 'candidate', votes: {} });
   });
 
   it('grants a vote to a candidate that is not in its own configuration (section 6)', () => {
-    const state = createServer({ currentTerm: 1 });
-    deliver(state, 'newcomer', vote(9));
-    expect(state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });
+    const server = createServer({ currentTerm: 1 });
+    server.deliver('newcomer', vote(9));
+    expect(server.state).toMatchObject({ currentTerm: 9, votedFor: 'newcomer' });
   });
 
   it('does not count votes or pre-votes from non-voters', () => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
-    fireTimer(state, 'election');
-    completeWrite(state, 1);
-    deliver(state, 'stranger', { type: 'requestVoteResponse', term: 2, voteGranted: true });
-    expect(state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, { preVote: false });
+    server.fire('election');
+    server.completeWrite(1);
+    server.deliver('stranger', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    expect(server.state.role).toMatchObject({ name: 'candidate', votes: { a: 'yes' } });
     const asking = createServer({ voters: ['a', 'b', 'c'] });
-    fireTimer(asking, 'election');
+    asking.fire('election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
-    expect(deliver(asking, 'stranger', yes)).toEqual([]);
-    expect(asking.role).toEqual({ name: 'pre-candidate', votes: { a: 'yes' } });
+    expect(asking.deliver('stranger', yes)).toEqual([]);
+    expect(asking.state.role).toEqual({ name: 'pre-candidate', votes: { a: 'yes' } });
   });
 });
 
 describe('starting an election (5.2)', () => {
   it('a follower that times out requests pre-votes without changing its term or vote (dissertation 9.6)', () => {
-    const state = createServer({ currentTerm: 2, terms: [1, 2] });
+    const server = createServer({ currentTerm: 2, terms: [1, 2] });
     const message = { type: 'requestPreVote', term: 2, lastLogIndex: 2, lastLogTerm: 2 };
-    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
+    expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       electionTimer,
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message })),
     ]);
-    expect(state).toMatchObject({ currentTerm: 2, votedFor: null, role: { name: 'pre-candidate' } });
+    expect(server.state).toMatchObject({ currentTerm: 2, votedFor: null, role: { name: 'pre-candidate' } });
   });
 
   it('a candidate persists its new term and its own vote before it sends RequestVote to all voters', () => {
-    const state = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
+    const server = createServer({ currentTerm: 2, terms: [1, 2] }, { preVote: false });
     const message = {
       type: 'requestVote',
       term: 3,
@@ -154,7 +151,7 @@ describe('starting an election (5.2)', () => {
       lastLogTerm: 2,
       leadershipTransfer: false,
     };
-    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
+    expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       electionTimer,
       { type: 'persist', write: 1, ops: [hardState(3, 'a')] },
       ...['b', 'c', 'd', 'e'].map((to) => ({ type: 'send', to, message, after: 1 })),
@@ -162,48 +159,48 @@ describe('starting an election (5.2)', () => {
   });
 
   it('does not send RequestVote until the candidate’s last log entry is on disk', () => {
-    const state = createServer({ currentTerm: 1 }, { preVote: false });
-    deliver(state, 'b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
-    const { lastWrite } = state.durability;
-    const effects = fireTimer(state, 'election');
+    const server = createServer({ currentTerm: 1 }, { preVote: false });
+    server.deliver('b', { ...heartbeat(1), entries: [{ term: 1, kind: 'noop' }] }, 0);
+    const { lastWrite } = server.state.durability;
+    const effects = server.fire('election');
     expect(getSentMessages(effects)[0]?.message).toMatchObject({ type: 'requestVote', lastLogIndex: 1 });
     for (const effect of effects) if (effect.type === 'send') expect(effect.after).toBeGreaterThan(lastWrite);
   });
 
   it('starts an election on a quorum of pre-votes, not counting rejections or stale responses', () => {
-    const state = createServer({ currentTerm: 2 });
-    fireTimer(state, 'election');
+    const server = createServer({ currentTerm: 2 });
+    server.fire('election');
     const answer = (from: string, requestTerm: number, voteGranted: boolean) =>
-      deliver(state, from, { type: 'requestPreVoteResponse', term: 2, requestTerm, voteGranted });
+      server.deliver(from, { type: 'requestPreVoteResponse', term: 2, requestTerm, voteGranted });
     expect(answer('b', 1, true)).toEqual([]);
     expect(answer('c', 2, false)).toEqual([]);
     expect(answer('d', 2, true)).toEqual([]);
-    expect(state.role).toMatchObject({ name: 'pre-candidate' });
+    expect(server.state.role).toMatchObject({ name: 'pre-candidate' });
     answer('e', 2, true);
-    expect(state).toMatchObject({ currentTerm: 3, votedFor: 'a', role: { name: 'candidate' } });
+    expect(server.state).toMatchObject({ currentTerm: 3, votedFor: 'a', role: { name: 'candidate' } });
   });
 
   it('does not start an election if the term is the largest safe integer', () => {
-    const state = createServer({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
-    const effects = fireTimer(state, 'election');
+    const server = createServer({ currentTerm: Number.MAX_SAFE_INTEGER }, { preVote: false });
+    const effects = server.fire('election');
     expect(getSentMessages(effects)).toEqual([]);
     expect(getTraceNotes(effects).map(({ code }) => code)).toContain('no-term-left');
-    expect(state.currentTerm).toBe(Number.MAX_SAFE_INTEGER);
+    expect(server.state.currentTerm).toBe(Number.MAX_SAFE_INTEGER);
   });
 
   it('counts the candidate’s own vote only once it is durable', () => {
-    const state = createServer({ voters: ['a'] });
-    fireTimer(state, 'election');
-    expect(state.role).toMatchObject({ name: 'candidate', votes: {} });
-    completeWrite(state, 1);
-    expect(state.role.name).toBe('leader');
+    const server = createServer({ voters: ['a'] });
+    server.fire('election');
+    expect(server.state.role).toMatchObject({ name: 'candidate', votes: {} });
+    server.completeWrite(1);
+    expect(server.state.role.name).toBe('leader');
   });
 
   it('restarts the election timer after winning the PreVote (Figure 2)', () => {
-    const state = createServer({ voters: ['a', 'b', 'c'] });
-    fireTimer(state, 'election');
+    const server = createServer({ voters: ['a', 'b', 'c'] });
+    server.fire('election');
     const yes = { type: 'requestPreVoteResponse', term: 0, requestTerm: 0, voteGranted: true } as const;
-    expect(deliver(state, 'b', yes)).toContainEqual(electionTimer);
+    expect(server.deliver('b', yes)).toContainEqual(electionTimer);
     const cluster = new RaftCluster(3);
     const begunAt = cluster.nowMs;
     cluster.delayMs = () => 70;
@@ -212,19 +209,19 @@ describe('starting an election (5.2)', () => {
   });
 
   it('logs the vote counts of a failed PreVote at the next election timeout', () => {
-    const state = createServer({ currentTerm: 2 });
-    fireTimer(state, 'election');
-    deliver(state, 'b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
-    expect(getTraceNotes(fireTimer(state, 'election'))).toEqual([
+    const server = createServer({ currentTerm: 2 });
+    server.fire('election');
+    server.deliver('b', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: false });
+    expect(getTraceNotes(server.fire('election'))).toEqual([
       { code: 'pre-vote-not-won', data: { term: 2, yes: 1, no: 1 } },
     ]);
   });
 
   it('samples each election timeout from the whole configured range', () => {
-    const state = createServer({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
+    const server = createServer({}, { electionTimeoutMinMs: 100, electionTimeoutMaxMs: 109 });
     const sampled = new Set<number>();
     for (let i = 0; i < 300; i++) {
-      for (const effect of fireTimer(state, 'election'))
+      for (const effect of server.fire('election'))
         if (effect.type === 'setTimer') sampled.add(effect.afterMs);
     }
     expect([...sampled].sort((x, y) => x - y)).toEqual([100, 101, 102, 103, 104, 105, 106, 107, 108, 109]);
@@ -233,8 +230,8 @@ describe('starting an election (5.2)', () => {
 
 describe('voting (5.2, 5.4.1)', () => {
   it('persists a vote for the first candidate before it responds', () => {
-    const state = createServer({ currentTerm: 3 });
-    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3)))).toEqual([
+    const server = createServer({ currentTerm: 3 });
+    expect(getNonDiagnosticEffects(server.deliver('b', vote(3)))).toEqual([
       { type: 'persist', write: 1, ops: [hardState(3, 'b')] },
       electionTimer,
       {
@@ -247,29 +244,29 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('rejects a second candidate in the same term', () => {
-    const state = createServer({ currentTerm: 3 });
-    deliver(state, 'b', vote(3));
-    const effects = deliver(state, 'c', vote(3));
+    const server = createServer({ currentTerm: 3 });
+    server.deliver('b', vote(3));
+    const effects = server.deliver('c', vote(3));
     expect(getSentMessages(effects)).toEqual([
       { to: 'c', message: { type: 'requestVoteResponse', term: 3, voteGranted: false } },
     ]);
     expect(getTraceNotes(effects)).toEqual([
       { code: 'vote-refused', data: { to: 'c', term: 3, reason: 'already-voted' } },
     ]);
-    expect(state.votedFor).toBe('b');
+    expect(server.state.votedFor).toBe('b');
   });
 
   it('remembers its vote across a restart', () => {
-    const state = createServer({ currentTerm: 3, votedFor: 'b' });
-    expect(getSentMessages(deliver(state, 'c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
-    expect(getSentMessages(deliver(state, 'b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
+    const server = createServer({ currentTerm: 3, votedFor: 'b' });
+    expect(getSentMessages(server.deliver('c', vote(3)))[0]?.message).toMatchObject({ voteGranted: false });
+    expect(getSentMessages(server.deliver('b', vote(3)))[0]?.message).toMatchObject({ voteGranted: true });
   });
 
   it('grants a repeated request from the same candidate without another disk write', () => {
-    const state = createServer({ currentTerm: 3 });
-    deliver(state, 'b', vote(3));
-    completeWrite(state, 1);
-    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3)))).toEqual([
+    const server = createServer({ currentTerm: 3 });
+    server.deliver('b', vote(3));
+    server.completeWrite(1);
+    expect(getNonDiagnosticEffects(server.deliver('b', vote(3)))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: { type: 'requestVoteResponse', term: 3, voteGranted: true } },
     ]);
@@ -282,7 +279,7 @@ describe('voting (5.2, 5.4.1)', () => {
     ['the same last term and a longer log', [1, 3], vote(4, 3, 3), null],
     ['a later last term and a shorter log', [1, 3, 3], vote(5, 1, 4), null],
   ] as const)('applies the up-to-date rule to a candidate with %s', (_what, terms, message, refusal) => {
-    const effects = deliver(createServer({ currentTerm: 3, terms }), 'b', message);
+    const effects = createServer({ currentTerm: 3, terms }).deliver('b', message);
     expect(getSentMessages(effects)[0]?.message).toMatchObject({ voteGranted: refusal === null });
     expect(getTraceNotes(effects)[0]).toMatchObject(
       refusal === null ? { code: 'vote-granted' } : { code: 'vote-refused', data: { reason: refusal } },
@@ -290,11 +287,11 @@ describe('voting (5.2, 5.4.1)', () => {
   });
 
   it('grants pre-votes to several candidates with higher terms without persisting anything', () => {
-    const state = createServer({ currentTerm: 2 });
+    const server = createServer({ currentTerm: 2 });
     for (const from of ['b', 'c']) {
       expect(
         getNonDiagnosticEffects(
-          deliver(state, from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 }),
+          server.deliver(from, { type: 'requestPreVote', term: 4, lastLogIndex: 0, lastLogTerm: 0 }),
         ),
       ).toEqual([
         {
@@ -304,22 +301,22 @@ describe('voting (5.2, 5.4.1)', () => {
         },
       ]);
     }
-    expect(state).toMatchObject({ currentTerm: 2, votedFor: null });
+    expect(server.state).toMatchObject({ currentTerm: 2, votedFor: null });
   });
 
   it('rejects pre-votes and ignores vote requests while a leader is active (dissertation 4.2.3)', () => {
-    const state = createServer({ currentTerm: 2 });
-    deliver(state, 'e', heartbeat(2));
+    const server = createServer({ currentTerm: 2 });
+    server.deliver('e', heartbeat(2));
     const ask = { type: 'requestPreVote', term: 2, lastLogIndex: 5, lastLogTerm: 2 } as const;
-    expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 149))[0]?.message).toMatchObject({
+    expect(getSentMessages(server.deliver('b', ask, testNowMs + 149))[0]?.message).toMatchObject({
       voteGranted: false,
     });
-    expect(getNonDiagnosticEffects(deliver(state, 'b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
-    expect(state.currentTerm).toBe(2);
-    expect(getSentMessages(deliver(state, 'b', ask, testNowMs + 150))[0]?.message).toMatchObject({
+    expect(getNonDiagnosticEffects(server.deliver('b', vote(3, 5, 2), testNowMs + 149))).toEqual([]);
+    expect(server.state.currentTerm).toBe(2);
+    expect(getSentMessages(server.deliver('b', ask, testNowMs + 150))[0]?.message).toMatchObject({
       voteGranted: true,
     });
-    expect(getSentMessages(deliver(state, 'b', vote(3, 5, 2), testNowMs + 150))[0]?.message).toMatchObject({
+    expect(getSentMessages(server.deliver('b', vote(3, 5, 2), testNowMs + 150))[0]?.message).toMatchObject({
       voteGranted: true,
     });
   });
@@ -327,15 +324,15 @@ describe('voting (5.2, 5.4.1)', () => {
 
 describe('the outcome of an election (5.2)', () => {
   const candidate = () => {
-    const state = createServer({ currentTerm: 1, terms: [1] }, { preVote: false });
-    fireTimer(state, 'election');
-    completeWrite(state, 1);
-    return state;
+    const server = createServer({ currentTerm: 1, terms: [1] }, { preVote: false });
+    server.fire('election');
+    server.completeWrite(1);
+    return server;
   };
 
   it('a candidate with a majority becomes leader, then persists and replicates a no-op', () => {
-    const state = candidate();
-    deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    const server = candidate();
+    server.deliver('b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
     const entry = { term: 2, kind: 'noop' };
     const message = {
       type: 'appendEntries',
@@ -348,7 +345,7 @@ describe('the outcome of an election (5.2)', () => {
     };
     expect(
       getNonDiagnosticEffects(
-        deliver(state, 'c', { type: 'requestVoteResponse', term: 2, voteGranted: true }),
+        server.deliver('c', { type: 'requestVoteResponse', term: 2, voteGranted: true }),
       ),
     ).toEqual([
       { type: 'cancelTimer', timer: 'election' },
@@ -359,28 +356,33 @@ describe('the outcome of an election (5.2)', () => {
   });
 
   it('counts a duplicate vote only once', () => {
-    const state = candidate();
-    deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
-    deliver(state, 'b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
-    expect(state.role.name).toBe('candidate');
+    const server = candidate();
+    server.deliver('b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    server.deliver('b', { type: 'requestVoteResponse', term: 2, voteGranted: true });
+    expect(server.state.role.name).toBe('candidate');
   });
 
   it('a candidate becomes a follower on AppendEntries from a leader of the same term', () => {
-    const state = candidate();
+    const server = candidate();
     const notification = {
       type: 'send',
       to: 'a',
       message: { type: 'clientResponses', applied: 0, leader: 'd', responses: [] },
     };
-    expect(deliver(state, 'd', heartbeat(2))).toContainEqual(expect.objectContaining(notification));
-    expect(state).toMatchObject({ role: { name: 'follower' }, leader: 'd', currentTerm: 2, votedFor: 'a' });
-    expect(deliver(state, 'd', heartbeat(2))).not.toContainEqual(expect.objectContaining(notification));
+    expect(server.deliver('d', heartbeat(2))).toContainEqual(expect.objectContaining(notification));
+    expect(server.state).toMatchObject({
+      role: { name: 'follower' },
+      leader: 'd',
+      currentTerm: 2,
+      votedFor: 'a',
+    });
+    expect(server.deliver('d', heartbeat(2))).not.toContainEqual(expect.objectContaining(notification));
   });
 
   it('a candidate stays a candidate on AppendEntries from an earlier term', () => {
-    const state = candidate();
-    deliver(state, 'd', heartbeat(1));
-    expect(state.role.name).toBe('candidate');
+    const server = candidate();
+    server.deliver('d', heartbeat(1));
+    expect(server.state.role.name).toBe('candidate');
   });
 
   it('split votes repeat indefinitely when timeouts are not randomised', () => {
@@ -406,8 +408,8 @@ describe('the outcome of an election (5.2)', () => {
 
 describe('heartbeats (5.2, Figure 2: "repeat during idle periods to prevent election timeouts")', () => {
   it('a leader keeps sending heartbeats to all followers, so that none starts an election', () => {
-    const state = electAsLeader(createServer({ currentTerm: 1 }));
-    const beats = getSentMessages(fireTimer(state, 'heartbeat')).map(({ to, message }) => [to, message.type]);
+    const server = electAsLeader(createServer({ currentTerm: 1 }));
+    const beats = getSentMessages(server.fire('heartbeat')).map(({ to, message }) => [to, message.type]);
     expect(beats).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
     const cluster = new RaftCluster(5);
     cluster.elect('s2');
@@ -458,9 +460,9 @@ describe('CheckQuorum (dissertation 6.2)', () => {
       [300, 'leader'],
       [301, 'follower'],
     ] as const) {
-      const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
-      fireTimer(state, 'heartbeat', testNowMs + ms);
-      expect(state.role.name).toBe(role);
+      const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+      server.fireAt('heartbeat', testNowMs + ms);
+      expect(server.state.role.name).toBe(role);
     }
   });
 

@@ -3,13 +3,9 @@ import type { ProcessEvent } from '../../../core/index.js';
 import { maxForwardingHops } from '../../common/client/index.js';
 import type { RaftMessage } from '../messages.js';
 import {
-  completeWrite,
   createServer,
-  deliver,
   electAsLeader,
-  fireTimer,
   getSentMessages,
-  handleRaftEvent,
   makeAppendEntries,
   makeAppendSuccess,
   testNowMs,
@@ -18,14 +14,14 @@ import {
 type Event = ProcessEvent<RaftMessage>;
 const voters = ['a', 'b', 'c'];
 const follower = () => {
-  const state = createServer({ currentTerm: 1, voters });
-  deliver(state, 'b', makeAppendEntries([]));
-  return state;
+  const server = createServer({ currentTerm: 1, voters });
+  server.deliver('b', makeAppendEntries([]));
+  return server;
 };
 const leader = () => {
-  const state = electAsLeader(createServer({ voters }));
-  deliver(state, 'b', makeAppendSuccess(1, 1));
-  return state;
+  const server = electAsLeader(createServer({ voters }));
+  server.deliver('b', makeAppendSuccess(1, 1));
+  return server;
 };
 const from = (node: string, message: RaftMessage): Event => ({
   type: 'deliver',
@@ -83,31 +79,31 @@ const leaderOnlyEvents: readonly [string, Event][] = [
 
 describe('events that a Raft server ignores', () => {
   it.each(ignoredByAll)('leaders and followers ignore %s', (_what, event) => {
-    for (const state of [follower(), leader()]) {
-      expect(handleRaftEvent(state, event)).toEqual([]);
-      expect(state.currentTerm).toBe(1);
+    for (const server of [follower(), leader()]) {
+      expect(server.step(event)).toEqual([]);
+      expect(server.state.currentTerm).toBe(1);
     }
   });
 
   it.each(leaderOnlyEvents)('a follower ignores %s', (_what, event) => {
-    expect(handleRaftEvent(follower(), event)).toEqual([]);
+    expect(follower().step(event)).toEqual([]);
   });
 });
 
 describe('a follower whose link to the leader goes down', () => {
   it('forgets the leader until the next AppendEntries arrives', () => {
-    const state = follower();
+    const server = follower();
     for (const [type, peer] of [
       ['peerUp', 'b'],
       ['peerDown', 'c'],
     ] as const) {
-      handleRaftEvent(state, { type, now: testNowMs, peer });
-      expect(state.leader).toBe('b');
+      server.step({ type, peer });
+      expect(server.state.leader).toBe('b');
     }
-    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
-    expect(state.leader).toBeNull();
-    deliver(state, 'b', makeAppendEntries([]));
-    expect(state.leader).toBe('b');
+    server.step({ type: 'peerDown', peer: 'b' });
+    expect(server.state.leader).toBeNull();
+    server.deliver('b', makeAppendEntries([]));
+    expect(server.state.leader).toBe('b');
   });
 });
 
@@ -129,14 +125,14 @@ describe('request forwarding (dissertation 6.2)', () => {
   ])(
     'a follower forwards %s request to the leader if it can, and otherwise asks for a retry',
     (_whose, ask) => {
-      expect(getSentMessages(deliver(follower(), 'z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
+      expect(getSentMessages(follower().deliver('z', ask(0)))).toEqual([{ to: 'b', message: ask(1) }]);
       const retry = [{ to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } }];
-      expect(getSentMessages(deliver(follower(), 'c', ask(maxForwardingHops)))).toMatchObject(retry);
-      expect(getSentMessages(deliver(createServer({ voters }), 'z', ask(0)))).toMatchObject(retry);
+      expect(getSentMessages(follower().deliver('c', ask(maxForwardingHops)))).toMatchObject(retry);
+      expect(getSentMessages(createServer({ voters }).deliver('z', ask(0)))).toMatchObject(retry);
       // The leader rejects requests forwarded by a non-voter, so the client is redirected instead.
       const removed = createServer({ voters: ['b', 'c', 'd'] });
-      deliver(removed, 'b', makeAppendEntries([]));
-      expect(getSentMessages(deliver(removed, 'z', ask(0)))).toMatchObject([
+      removed.deliver('b', makeAppendEntries([]));
+      expect(getSentMessages(removed.deliver('z', ask(0)))).toMatchObject([
         { to: 'z', message: { leader: 'b' } },
       ]);
     },
@@ -151,18 +147,18 @@ describe('requests that impersonate another client', () => {
     ['a server sends an unforwarded request as another tab', 'b', 0],
     ['a non-voter claims to forward another tab’s request', 'y', 1],
   ])('the leader silently drops the request when %s', (_what, sender, hops) => {
-    const state = leader();
-    expect(deliver(state, sender, { type: 'clientRequests', ...about, hops, requests })).toEqual([]);
+    const server = leader();
+    expect(server.deliver(sender, { type: 'clientRequests', ...about, hops, requests })).toEqual([]);
     const action = { kind: 'transferLeadership', to: 'c' } as const;
-    expect(deliver(state, sender, { type: 'controlRequest', ...about, hops, request: 1, action })).toEqual(
+    expect(server.deliver(sender, { type: 'controlRequest', ...about, hops, request: 1, action })).toEqual(
       [],
     );
-    expect(state.log.entries).toHaveLength(1);
+    expect(server.state.log.entries).toHaveLength(1);
   });
 });
 
 it('a follower reacts to a clock jump only by resetting its election timer', () => {
-  expect(handleRaftEvent(follower(), { type: 'clockJumped', now: testNowMs, byMs: 60_000 })).toEqual([
+  expect(follower().step({ type: 'clockJumped', byMs: 60_000 })).toEqual([
     { type: 'setTimer', timer: 'election', afterMs: 150 },
   ]);
 });
@@ -170,11 +166,11 @@ it('a follower reacts to a clock jump only by resetting its election timer', () 
 describe('a change of a node’s clock speed', () => {
   it('affects neither the leader’s role nor a follower’s timer when lease reads are off', () => {
     const speedChange = { type: 'clockJumped', now: testNowMs, byMs: 0 } as const;
-    const state = leader();
-    expect(handleRaftEvent(state, speedChange)).toEqual([]);
-    expect(state.role.name).toBe('leader');
-    expect(handleRaftEvent(follower(), speedChange)).toEqual([]);
-    completeWrite(state, state.durability.lastWrite);
-    expect(fireTimer(state, 'heartbeat')).not.toEqual([]);
+    const server = leader();
+    expect(server.step(speedChange)).toEqual([]);
+    expect(server.state.role.name).toBe('leader');
+    expect(follower().step(speedChange)).toEqual([]);
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(server.fire('heartbeat')).not.toEqual([]);
   });
 });

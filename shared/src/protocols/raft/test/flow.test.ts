@@ -1,18 +1,14 @@
 import { describe, expect, it } from 'vitest';
+import type { Effect } from '../../../core/index.js';
 import { lastIndex } from '../log.js';
 import type { RaftMessage } from '../messages.js';
 import {
-  completeWrite,
   createFilterExcludingNodes,
   createServer,
-  deliver,
   electAsLeader,
-  fireTimer,
   getSentMessages,
-  handleRaftEvent,
   makeAppendSuccess,
   RaftCluster,
-  testNowMs,
 } from './index.js';
 
 const write = (request: number, bytes = 1): RaftMessage => ({
@@ -22,7 +18,7 @@ const write = (request: number, bytes = 1): RaftMessage => ({
   configuration: { term: 0, index: 0 },
   requests: [{ request, mode: 'write', body: new Uint8Array(bytes) }],
 });
-const isBusy = (effects: ReturnType<typeof deliver>) =>
+const isBusy = (effects: readonly Effect<RaftMessage>[]) =>
   getSentMessages(effects).some(
     ({ message }) =>
       message.type === 'clientResponses' && message.responses.some(({ status }) => status === 'busy'),
@@ -56,8 +52,8 @@ describe('leader flow control', () => {
   });
 
   it('responds `busy` to writes until a commit brings the log below the uncommitted byte limit', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
-    deliver(state, 'b', makeAppendSuccess(1, 1));
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { uncommittedBytesMax: 2_400 }));
+    server.deliver('b', makeAppendSuccess(1, 1));
     const ask = (...numbers: readonly number[]) => {
       const requests = numbers.map((request) => ({
         request,
@@ -70,7 +66,7 @@ describe('leader flow control', () => {
         hops: 0,
         configuration: { term: 0, index: 0 },
       } as const;
-      return getSentMessages(deliver(state, 'z', { ...message, requests })).flatMap(({ message: answer }) =>
+      return getSentMessages(server.deliver('z', { ...message, requests })).flatMap(({ message: answer }) =>
         answer.type === 'clientResponses'
           ? answer.responses.map(({ request, status }) => [request, status])
           : [],
@@ -81,52 +77,52 @@ describe('leader flow control', () => {
       [4, 'busy'],
     ]);
     expect(ask(5)).toEqual([[5, 'busy']]);
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', makeAppendSuccess(3, 1));
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeAppendSuccess(3, 1));
     const outcomes = [2, 3].map((index) => ({ index, result: new Uint8Array() }));
-    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    server.step({ type: 'executed', outcomes, digest: '' });
     expect(ask(6)).toEqual([]);
     expect(ask(7, 8)).toEqual([[8, 'busy']]);
   });
 
   it('combines several commit index updates into one message', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
-    const isNoticeSet = (effects: ReturnType<typeof deliver>) =>
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { commitNoticeMs: 5 }));
+    const isNoticeSet = (effects: readonly Effect<RaftMessage>[]) =>
       effects.some((effect) => effect.type === 'setTimer' && effect.timer === 'commit');
-    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(1, 1)))).toBe(true);
-    deliver(state, 'z', write(1));
-    completeWrite(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(2, 1)))).toBe(false);
-    expect(isNoticeSet(fireTimer(state, 'commit'))).toBe(true);
-    expect(getSentMessages(fireTimer(state, 'commit')).map(({ to }) => to)).toEqual(['b']);
-    deliver(state, 'z', write(2));
-    completeWrite(state, state.durability.lastWrite);
-    expect(isNoticeSet(deliver(state, 'b', makeAppendSuccess(3, 1)))).toBe(true);
+    expect(isNoticeSet(server.deliver('b', makeAppendSuccess(1, 1)))).toBe(true);
+    server.deliver('z', write(1));
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(isNoticeSet(server.deliver('b', makeAppendSuccess(2, 1)))).toBe(false);
+    expect(isNoticeSet(server.fire('commit'))).toBe(true);
+    expect(getSentMessages(server.fire('commit')).map(({ to }) => to)).toEqual(['b']);
+    server.deliver('z', write(2));
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(isNoticeSet(server.deliver('b', makeAppendSuccess(3, 1)))).toBe(true);
   });
 
   it('a new leader with too many uncommitted entries accepts no write until they commit', () => {
-    const state = electAsLeader(
+    const server = electAsLeader(
       createServer(
         { currentTerm: 1, terms: Array.from({ length: 66 }, () => 1), voters: ['a', 'b', 'c'] },
         { uncommittedEntriesMax: 64 },
       ),
     );
-    expect(isBusy(deliver(state, 'z', write(1)))).toBe(true);
-    deliver(state, 'b', makeAppendSuccess(67, 2));
-    expect(isBusy(deliver(state, 'z', write(2)))).toBe(false);
-    expect(lastIndex(state.log)).toBe(68);
+    expect(isBusy(server.deliver('z', write(1)))).toBe(true);
+    server.deliver('b', makeAppendSuccess(67, 2));
+    expect(isBusy(server.deliver('z', write(2)))).toBe(false);
+    expect(lastIndex(server.state.log)).toBe(68);
   });
 
   it('accepts and replicates a write that exceeds all byte limits if no other write is pending', () => {
     const options = { uncommittedBytesMax: 1_024, inflightBytesMax: 1_024, bytesPerMessageMax: 1_024 };
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
-    deliver(state, 'b', makeAppendSuccess(1, 1));
-    expect(getSentMessages(deliver(state, 'z', write(1, 5_000)))).toMatchObject([
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+    server.deliver('b', makeAppendSuccess(1, 1));
+    expect(getSentMessages(server.deliver('z', write(1, 5_000)))).toMatchObject([
       { to: 'b', message: { type: 'appendEntries', prevLogIndex: 1, entries: [{ kind: 'command' }] } },
     ]);
-    expect(isBusy(deliver(state, 'z', write(2)))).toBe(true);
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', makeAppendSuccess(2, 1));
-    expect(isBusy(deliver(state, 'z', write(3)))).toBe(false);
+    expect(isBusy(server.deliver('z', write(2)))).toBe(true);
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeAppendSuccess(2, 1));
+    expect(isBusy(server.deliver('z', write(3)))).toBe(false);
   });
 });

@@ -1,4 +1,4 @@
 export * from './checker-harness.js';
 export * from './cluster.js';
 export * from './membership.js';
-export * from './step.js';
+export * from './server.js';

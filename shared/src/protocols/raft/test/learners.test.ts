@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { Effect } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { RaftMessage } from '../messages.js';
 import {
-  completeWrite,
   createServer,
   createServerWithConfiguration,
-  deliver,
   electAsLeader,
-  fireTimer,
   getSentMessages,
   getTraceNotes,
   makeAppendEntries,
@@ -25,31 +23,30 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   const learning: Configuration = { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] };
 
   it('do not count towards election or commit quorums', () => {
-    const state = createServerWithConfiguration(learning, { preVote: false });
-    fireTimer(state, 'election');
-    completeWrite(state, state.durability.lastWrite);
-    for (const from of ['d', 'e']) deliver(state, from, voteGrantedResponse(2));
-    expect(state.role.name).toBe('candidate');
-    deliver(state, 'b', voteGrantedResponse(2));
-    completeWrite(state, state.durability.lastWrite);
-    for (const from of ['d', 'e']) deliver(state, from, makeAppendSuccess(2, 2));
-    expect(state.commitIndex).toBe(0);
-    deliver(state, 'c', makeAppendSuccess(2, 2));
-    expect(state.commitIndex).toBe(2);
+    const server = createServerWithConfiguration(learning, { preVote: false });
+    server.fire('election');
+    server.completeWrite(server.state.durability.lastWrite);
+    for (const from of ['d', 'e']) server.deliver(from, voteGrantedResponse(2));
+    expect(server.state.role.name).toBe('candidate');
+    server.deliver('b', voteGrantedResponse(2));
+    server.completeWrite(server.state.durability.lastWrite);
+    for (const from of ['d', 'e']) server.deliver(from, makeAppendSuccess(2, 2));
+    expect(server.state.commitIndex).toBe(0);
+    server.deliver('c', makeAppendSuccess(2, 2));
+    expect(server.state.commitIndex).toBe(2);
   });
 
   it('start no elections but grant votes, since they may already have been promoted', () => {
-    const state = createServer({ currentTerm: 1, voters: ['b', 'c'] });
-    deliver(
-      state,
+    const server = createServer({ currentTerm: 1, voters: ['b', 'c'] });
+    server.deliver(
       'b',
       makeAppendEntries([makeConfigurationEntry(1, { voters: ['b', 'c'], incoming: null, learners: ['a'] })]),
       0,
     );
-    expect(fireTimer(state, 'election')).toEqual([]);
+    expect(server.fire('election')).toEqual([]);
     const lastLog = { lastLogIndex: 1, lastLogTerm: 1, leadershipTransfer: false };
-    deliver(state, 'c', { type: 'requestVote', term: 2, ...lastLog });
-    expect(state).toMatchObject({ currentTerm: 2, votedFor: 'c' });
+    server.deliver('c', { type: 'requestVote', term: 2, ...lastLog });
+    expect(server.state).toMatchObject({ currentTerm: 2, votedFor: 'c' });
   });
 
   it('a node outside the initial configuration stays idle until it is added', () => {
@@ -59,25 +56,27 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('the leader keeps a new server as a learner while it lags by more than an election timeout', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', makeAppendSuccess(1, 1));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', makeAppendSuccess(2, 1));
-    deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_000);
-    expect(state.role).toMatchObject({ change: { newcomers: [{ node: 'd', round: 2, isCaughtUp: false }] } });
-    deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_001);
-    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b', 'd']));
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    server.deliver('b', makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeAppendSuccess(2, 1));
+    server.deliver('d', makeAppendSuccess(2, 1), testNowMs + 1_000);
+    expect(server.state.role).toMatchObject({
+      change: { newcomers: [{ node: 'd', round: 2, isCaughtUp: false }] },
+    });
+    server.deliver('d', makeAppendSuccess(2, 1), testNowMs + 1_001);
+    expect(server.state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b', 'd']));
   });
 
   it('the leader aborts the change when a learner needs too many catch-up rounds', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
-    deliver(state, 'b', makeAppendSuccess(1, 1));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', makeAppendSuccess(2, 1));
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, { catchUpRoundsMax: 3 }));
+    server.deliver('b', makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeAppendSuccess(2, 1));
     const answers = [1, 2, 3].map((round) =>
-      deliver(state, 'd', makeAppendSuccess(2, 1), testNowMs + 1_000 * round),
+      server.deliver('d', makeAppendSuccess(2, 1), testNowMs + 1_000 * round),
     );
     expect(answers.map(getTraceNotes)).toEqual([
       [],
@@ -88,21 +87,21 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
       ],
     ]);
     // Removing the learners has no requester, so its completion sends no response.
-    completeWrite(state, state.durability.lastWrite);
-    expect(getSentMessages(deliver(state, 'b', makeAppendSuccess(3, 1))).map(({ to }) => to)).not.toContain(
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(getSentMessages(server.deliver('b', makeAppendSuccess(3, 1))).map(({ to }) => to)).not.toContain(
       undefined,
     );
-    expect(state.role).toMatchObject({ change: null });
+    expect(server.state.role).toMatchObject({ change: null });
   });
 
   it('the leader continues a change past its deadline if all the new voters are responsive', () => {
-    const state = electAsLeader(
+    const server = electAsLeader(
       createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10 }),
     );
-    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 2));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b'));
-    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 50))).toEqual([]);
-    expect(state.role).toMatchObject({ change: { target: ['a', 'b'] } });
+    for (const from of ['b', 'c']) server.deliver(from, makeAppendSuccess(1, 2));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b'));
+    expect(getTraceNotes(server.fireAt('heartbeat', testNowMs + 50))).toEqual([]);
+    expect(server.state.role).toMatchObject({ change: { target: ['a', 'b'] } });
   });
 
   it('the leader aborts the change if a new server never responds, and allows the next change', () => {
@@ -136,14 +135,14 @@ describe('non-voting learners during a membership change (Raft dissertation, sec
   });
 
   it('the leader does not let an outdated request cancel a change in progress', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', makeAppendSuccess(1, 1));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b', 'd'));
-    expect(getSentMessages(deliver(state, 'z', makeReconfigureRequest(8, 'a', 'b', 'c')))).toContainEqual({
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    server.deliver('b', makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b', 'd'));
+    expect(getSentMessages(server.deliver('z', makeReconfigureRequest(8, 'a', 'b', 'c')))).toContainEqual({
       to: 'z',
       message: expect.objectContaining({ responses: [{ request: 8, status: 'retry' }] }),
     });
-    expect(state.role).toMatchObject({ change: { target: ['a', 'b', 'd'] } });
+    expect(server.state.role).toMatchObject({ change: { target: ['a', 'b', 'd'] } });
   });
 
   it.each(['constructor', 'toString'])(
@@ -248,36 +247,36 @@ describe('a reconfiguration that includes slow or unreachable servers (Raft diss
   });
 
   it('is aborted at its deadline with an error that names the slow learner', () => {
-    const state = electAsLeader(
+    const server = electAsLeader(
       createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
     );
-    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 1));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'd'));
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', makeAppendSuccess(2, 1));
-    const codes = (effects: ReturnType<typeof deliver>) => getTraceNotes(effects).map(({ code }) => code);
-    expect(codes(fireTimer(state, 'heartbeat', testNowMs + 9))).toEqual([]);
-    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 10))).toContainEqual({
+    for (const from of ['b', 'c']) server.deliver(from, makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'd'));
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeAppendSuccess(2, 1));
+    const codes = (effects: readonly Effect<RaftMessage>[]) => getTraceNotes(effects).map(({ code }) => code);
+    expect(codes(server.fireAt('heartbeat', testNowMs + 9))).toEqual([]);
+    expect(getTraceNotes(server.fireAt('heartbeat', testNowMs + 10))).toContainEqual({
       code: 'learner-too-slow',
       data: { nodes: 'd' },
     });
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', makeAppendSuccess(3, 1));
-    deliver(state, 'z', {
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', makeAppendSuccess(3, 1));
+    server.deliver('z', {
       ...makeReconfigureRequest(8, 'a', 'c'),
       configuration: { term: 1, index: 3 },
     } as RaftMessage);
-    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'c']));
-    expect(codes(fireTimer(state, 'heartbeat', testNowMs + 5_000))).toEqual([]);
+    expect(server.state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'c']));
+    expect(codes(server.fireAt('heartbeat', testNowMs + 5_000))).toEqual([]);
   });
 
   it('is aborted with an error that names only the unresponsive voter', () => {
-    const state = electAsLeader(
+    const server = electAsLeader(
       createServer({ voters: ['a', 'b', 'c'] }, { catchUpTimeoutMs: 10, checkQuorum: false }),
     );
-    deliver(state, 'b', makeAppendSuccess(1, 1));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'c'));
-    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 10))).toContainEqual({
+    server.deliver('b', makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'c'));
+    expect(getTraceNotes(server.fireAt('heartbeat', testNowMs + 10))).toContainEqual({
       code: 'learner-too-slow',
       data: { nodes: 'c' },
     });

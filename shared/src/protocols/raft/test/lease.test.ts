@@ -3,16 +3,12 @@ import { type Epoch, emptyDisk } from '../../../core/index.js';
 import { getLeaseClockAssumptions } from '../../common/log/index.js';
 import { convertDiskForUnsafeRecovery } from '../extensions/unsafe-recovery.js';
 import type { RaftMessage, RequestVote } from '../messages.js';
-import type { RaftState } from '../state.js';
 import {
-  completeWrite,
   createServer,
-  deliver,
   electAsLeader,
-  fireTimer,
   getSentMessages,
   getTraceNotes,
-  handleRaftEvent,
+  type TestServer,
   testNowMs,
 } from './index.js';
 
@@ -57,16 +53,16 @@ const heartbeat: RaftMessage = {
  * Creates a leader `a` with followers `b` and `c`. It has committed the no-op of its term and sent a
  * heartbeat at `nowMs`.
  */
-function leading(options: object = leases): RaftState {
-  const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
-  deliver(state, 'b', accepted(1, 0));
-  fireTimer(state, 'heartbeat', testNowMs);
-  return state;
+function leading(options: object = leases): TestServer {
+  const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
+  server.deliver('b', accepted(1, 0));
+  server.fireAt('heartbeat', testNowMs);
+  return server;
 }
 
 /** Sends a read and returns whether the leader serves it without contacting its followers. */
-function servesReadLocally(state: RaftState, now: number): boolean {
-  const effects = deliver(state, 'z', read, now);
+function servesReadLocally(server: TestServer, now: number): boolean {
+  const effects = server.deliver('z', read, now);
   const asks = getSentMessages(effects).some(({ message }) => message.type === 'appendEntries');
   const answers = effects.some(({ type }) => type === 'query');
   expect(asks).toBe(!answers);
@@ -75,102 +71,101 @@ function servesReadLocally(state: RaftState, now: number): boolean {
 
 describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', () => {
   it('serves reads locally for a limited time after a quorum acknowledges a heartbeat', () => {
-    const state = leading();
-    expect(servesReadLocally(state, testNowMs + 1)).toBe(false);
+    const server = leading();
+    expect(servesReadLocally(server, testNowMs + 1)).toBe(false);
     const fresh = leading();
-    deliver(fresh, 'b', accepted(1, 1), testNowMs + 20);
+    fresh.deliver('b', accepted(1, 1), testNowMs + 20);
     expect(servesReadLocally(fresh, testNowMs + leaseMs - 1)).toBe(true);
     expect(servesReadLocally(fresh, testNowMs + leaseMs)).toBe(false);
   });
 
   it('measures the lease from when the heartbeat was sent, not from its acknowledgement', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(1, 1), testNowMs + leaseMs - 10);
-    expect(servesReadLocally(state, testNowMs + leaseMs + 5)).toBe(false);
+    const server = leading();
+    server.deliver('b', accepted(1, 1), testNowMs + leaseMs - 10);
+    expect(servesReadLocally(server, testNowMs + leaseMs + 5)).toBe(false);
   });
 
   it('extends the lease from the heartbeat that was acknowledged, not from a later one', () => {
-    const state = leading();
-    fireTimer(state, 'heartbeat', testNowMs + 100);
-    deliver(state, 'b', accepted(1, 1), testNowMs + 110);
-    expect(servesReadLocally(state, testNowMs + leaseMs)).toBe(false);
+    const server = leading();
+    server.fireAt('heartbeat', testNowMs + 100);
+    server.deliver('b', accepted(1, 1), testNowMs + 110);
+    expect(servesReadLocally(server, testNowMs + leaseMs)).toBe(false);
     const other = leading();
-    fireTimer(other, 'heartbeat', testNowMs + 100);
-    deliver(other, 'b', accepted(1, 2), testNowMs + 110);
+    other.fireAt('heartbeat', testNowMs + 100);
+    other.deliver('b', accepted(1, 2), testNowMs + 110);
     expect(servesReadLocally(other, testNowMs + leaseMs)).toBe(true);
   });
 
   it('tracks at most 64 heartbeat rounds that a quorum has not acknowledged', () => {
-    const state = leading();
+    const server = leading();
     const rounds = () =>
-      state.role.name === 'leader' ? state.role.lease.rounds.map(({ round }) => round) : [];
-    for (let i = 0; i < 70; i++) fireTimer(state, 'heartbeat', testNowMs + 1 + i);
+      server.state.role.name === 'leader' ? server.state.role.lease.rounds.map(({ round }) => round) : [];
+    for (let i = 0; i < 70; i++) server.fireAt('heartbeat', testNowMs + 1 + i);
     expect(rounds()).toEqual(Array.from({ length: 64 }, (_, i) => 8 + i));
-    deliver(state, 'b', accepted(1, 70), testNowMs + 80);
+    server.deliver('b', accepted(1, 70), testNowMs + 80);
     expect(rounds()).toEqual([71]);
   });
 
   it('declares assumptions about clock drift only when lease reads are on', () => {
-    expect(getLeaseClockAssumptions(createServer({}, leases).options)).toEqual({
+    expect(getLeaseClockAssumptions(createServer({}, leases).state.options)).toEqual({
       driftPercent: 25,
       jumps: false,
     });
-    expect(getLeaseClockAssumptions(createServer().options)).toBeNull();
+    expect(getLeaseClockAssumptions(createServer().state.options)).toBeNull();
   });
 
   it('does not serve lease reads by default', () => {
-    const state = leading({});
-    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
-    expect(servesReadLocally(state, testNowMs + 2)).toBe(false);
+    const server = leading({});
+    server.deliver('b', accepted(1, 1), testNowMs + 1);
+    expect(servesReadLocally(server, testNowMs + 2)).toBe(false);
   });
 
   it('holds reads until the leader has committed an entry of its term, even with a lease', () => {
-    const state = electAsLeader(
+    const server = electAsLeader(
       createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }, leases),
     );
-    fireTimer(state, 'heartbeat', testNowMs);
-    deliver(state, 'b', { ...accepted(1, 1), term: 2 } as RaftMessage, testNowMs + 1);
-    expect(state.role).toMatchObject({ lease: { until: testNowMs + leaseMs } });
-    expect(deliver(state, 'z', read, testNowMs + 2)).toEqual([]);
+    server.fireAt('heartbeat', testNowMs);
+    server.deliver('b', { ...accepted(1, 1), term: 2 } as RaftMessage, testNowMs + 1);
+    expect(server.state.role).toMatchObject({ lease: { until: testNowMs + leaseMs } });
+    expect(server.deliver('z', read, testNowMs + 2)).toEqual([]);
   });
 
   it('stops using the lease for the rest of the term once it starts handing over leadership', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
+    const server = leading();
+    server.deliver('b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'transferLeadership' as const, to: 'b' };
-    const effects = deliver(
-      state,
+    const effects = server.deliver(
       'z',
       { type: 'controlRequest', ...about, request: 5, action },
       testNowMs + 2,
     );
     expect(getSentMessages(effects)).toContainEqual({ to: 'b', message: { type: 'timeoutNow', term: 1 } });
-    expect(servesReadLocally(state, testNowMs + 3)).toBe(false);
-    deliver(state, 'c', accepted(1, 2), testNowMs + 100);
-    fireTimer(state, 'heartbeat', testNowMs + 160);
-    expect(state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isDisabled: true } });
-    deliver(state, 'b', accepted(1, 3), testNowMs + 161);
-    expect(servesReadLocally(state, testNowMs + 162)).toBe(false);
+    expect(servesReadLocally(server, testNowMs + 3)).toBe(false);
+    server.deliver('c', accepted(1, 2), testNowMs + 100);
+    server.fireAt('heartbeat', testNowMs + 160);
+    expect(server.state.role).toMatchObject({ name: 'leader', transfer: null, lease: { isDisabled: true } });
+    server.deliver('b', accepted(1, 3), testNowMs + 161);
+    expect(servesReadLocally(server, testNowMs + 162)).toBe(false);
   });
 
   it('ends the lease when the speed of its clock changes', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
-    fireTimer(state, 'heartbeat', testNowMs + 50);
-    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 60, byMs: 0 });
-    deliver(state, 'b', accepted(1, 2), testNowMs + 61);
-    expect(state.role).toMatchObject({ name: 'leader', lease: { until: 0 } });
-    fireTimer(state, 'heartbeat', testNowMs + 100);
-    deliver(state, 'b', accepted(1, 3), testNowMs + 101);
-    expect(servesReadLocally(state, testNowMs + 102)).toBe(true);
+    const server = leading();
+    server.deliver('b', accepted(1, 1), testNowMs + 1);
+    server.fireAt('heartbeat', testNowMs + 50);
+    server.step({ type: 'clockJumped', now: testNowMs + 60, byMs: 0 });
+    server.deliver('b', accepted(1, 2), testNowMs + 61);
+    expect(server.state.role).toMatchObject({ name: 'leader', lease: { until: 0 } });
+    server.fireAt('heartbeat', testNowMs + 100);
+    server.deliver('b', accepted(1, 3), testNowMs + 101);
+    expect(servesReadLocally(server, testNowMs + 102)).toBe(true);
   });
 
   it('ends the lease when a new configuration is appended', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
+    const server = leading();
+    server.deliver('b', accepted(1, 1), testNowMs + 1);
     const action = { kind: 'reconfigure' as const, voters: ['a', 'b'] };
-    deliver(state, 'z', { type: 'controlRequest', ...about, request: 5, action }, testNowMs + 2);
-    expect(state.role).toMatchObject({ lease: { until: 0 } });
+    server.deliver('z', { type: 'controlRequest', ...about, request: 5, action }, testNowMs + 2);
+    expect(server.state.role).toMatchObject({ lease: { until: 0 } });
   });
 
   it('cannot be configured with the `leaseReads` option unless `checkQuorum` is on', () => {
@@ -181,132 +176,131 @@ describe('a Raft leader and its read lease (Raft dissertation, section 6.4.1)', 
 });
 
 describe('a follower with an active leader (dissertation 4.2.3)', () => {
-  const voter = (options: object = leases): RaftState => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
-    deliver(state, 'b', heartbeat);
-    return state;
+  const voter = (options: object = leases): TestServer => {
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+    server.deliver('b', heartbeat);
+    return server;
   };
 
   it('rejects candidates for a minimum election timeout, even after adopting a higher term', () => {
-    const state = voter();
+    const server = voter();
     const late: RaftMessage = {
       type: 'requestPreVoteResponse',
       term: 2,
       requestTerm: 1,
       voteGranted: false,
     };
-    deliver(state, 'c', late, testNowMs + 1);
-    expect(state.currentTerm).toBe(2);
+    server.deliver('c', late, testNowMs + 1);
+    expect(server.state.currentTerm).toBe(2);
     const answer = (now: number) =>
-      getSentMessages(deliver(state, 'c', vote(2), now)).map(({ message }) => message);
+      getSentMessages(server.deliver('c', vote(2), now)).map(({ message }) => message);
     expect(answer(testNowMs + 149)).toMatchObject([{ voteGranted: false }]);
     expect(answer(testNowMs + 150)).toMatchObject([{ voteGranted: true }]);
   });
 
   it('starts no election when its timer is fired by hand while the leader’s lease is valid', () => {
-    const state = voter();
-    const effects = fireTimer(state, 'election', testNowMs + 149);
+    const server = voter();
+    const effects = server.fireAt('election', testNowMs + 149);
     expect(getSentMessages(effects)).toEqual([]);
     expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
     expect(getTraceNotes(effects)).toEqual([
       { code: 'pre-vote-refused', data: { to: 'a', term: 2, reason: 'leader-active' } },
     ]);
-    expect(getTraceNotes(fireTimer(state, 'election', testNowMs + 150))).toEqual([]);
-    expect(state.role.name).toBe('pre-candidate');
+    expect(getTraceNotes(server.fireAt('election', testNowMs + 150))).toEqual([]);
+    expect(server.state.role.name).toBe('pre-candidate');
   });
 
   it('starts a PreVote when its timer is fired by hand and lease reads are off', () => {
-    const state = voter({});
-    expect(getSentMessages(fireTimer(state, 'election', testNowMs + 1))).toHaveLength(2);
+    const server = voter({});
+    expect(getSentMessages(server.fireAt('election', testNowMs + 1))).toHaveLength(2);
   });
 });
 
 it('does not acknowledge a heartbeat from an old term, which could wrongly renew a lease', () => {
-  const state = createServer({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
-  expect(getSentMessages(deliver(state, 'b', { ...heartbeat, round: 50 }))).toMatchObject([
+  const server = createServer({ currentTerm: 3, voters: ['a', 'b', 'c'] }, leases);
+  expect(getSentMessages(server.deliver('b', { ...heartbeat, round: 50 }))).toMatchObject([
     { to: 'b', message: { type: 'appendEntriesResponse', term: 3, round: 0 } },
   ]);
 });
 
 describe('a node that sleeps while its clock is stopped', () => {
   it('loses its lease and asks clients to retry their reads', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(1, 1), testNowMs + 1);
-    expect(servesReadLocally(state, testNowMs + 2)).toBe(true);
-    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 2, byMs: 60_000 });
-    expect(getSentMessages(deliver(state, 'z', read, testNowMs + 2))).toMatchObject([
+    const server = leading();
+    server.deliver('b', accepted(1, 1), testNowMs + 1);
+    expect(servesReadLocally(server, testNowMs + 2)).toBe(true);
+    server.step({ type: 'clockJumped', now: testNowMs + 2, byMs: 60_000 });
+    expect(getSentMessages(server.deliver('z', read, testNowMs + 2))).toMatchObject([
       { to: 'z', message: { responses: [{ request: 1, status: 'retry' }] } },
     ]);
   });
 
   it('neither votes nor starts an election for a minimum election timeout', () => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
-    deliver(state, 'b', heartbeat);
-    handleRaftEvent(state, { type: 'clockJumped', now: testNowMs, byMs: 60_000 });
-    deliver(state, 'c', vote(5), testNowMs + 149);
-    fireTimer(state, 'election', testNowMs + 149);
-    expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
-    deliver(state, 'c', vote(5), testNowMs + 150);
-    expect(state.votedFor).toBe('c');
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, leases);
+    server.deliver('b', heartbeat);
+    server.step({ type: 'clockJumped', byMs: 60_000 });
+    server.deliver('c', vote(5), testNowMs + 149);
+    server.fireAt('election', testNowMs + 149);
+    expect(server.state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
+    server.deliver('c', vote(5), testNowMs + 150);
+    expect(server.state.votedFor).toBe('c');
   });
 });
 
 describe('elections while an earlier leader’s read lease may still be valid', () => {
-  const voter = (options: object = leases): RaftState => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+  const voter = (options: object = leases): TestServer => {
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
     const values = { hardState: { currentTerm: 1, votedFor: null } };
-    handleRaftEvent(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, values } });
-    return state;
+    server.step({ type: 'start', disk: { ...emptyDisk, values } });
+    return server;
   };
 
   it('a restarted voter rejects candidates for a minimum election timeout', () => {
-    const state = voter();
-    expect(getSentMessages(deliver(state, 'b', vote(5), testNowMs + 149))).toEqual([]);
-    expect(state.currentTerm).toBe(1);
+    const server = voter();
+    expect(getSentMessages(server.deliver('b', vote(5), testNowMs + 149))).toEqual([]);
+    expect(server.state.currentTerm).toBe(1);
     const ask: RaftMessage = { type: 'requestPreVote', term: 5, lastLogIndex: 9, lastLogTerm: 9 };
-    expect(getTraceNotes(deliver(state, 'b', ask, testNowMs + 149))).toMatchObject([
+    expect(getTraceNotes(server.deliver('b', ask, testNowMs + 149))).toMatchObject([
       { code: 'pre-vote-refused', data: { reason: 'leader-active' } },
     ]);
-    deliver(state, 'b', vote(5), testNowMs + 150);
-    expect(state.votedFor).toBe('b');
+    server.deliver('b', vote(5), testNowMs + 150);
+    expect(server.state.votedFor).toBe('b');
   });
 
   it('a server recovered after quorum loss waits longer if the old leader’s clock was slowed down', () => {
     const values = { leaderSpeed: { epoch: 1, factor: 1 / 20, version: 1 } };
-    const state = createServer({ voters: ['a'] }, leases);
-    handleRaftEvent(state, {
+    const server = createServer({ voters: ['a'] }, leases);
+    server.step({
       type: 'start',
-      now: testNowMs,
       disk: convertDiskForUnsafeRecovery({ ...emptyDisk, values }, 'a').disk,
     });
-    fireTimer(state, 'election', testNowMs + 2_999);
-    expect(state.role.name).toBe('follower');
-    fireTimer(state, 'election', testNowMs + 3_000);
-    expect(state.role.name).toBe('candidate');
+    server.fireAt('election', testNowMs + 2_999);
+    expect(server.state.role.name).toBe('follower');
+    server.fireAt('election', testNowMs + 3_000);
+    expect(server.state.role.name).toBe('candidate');
   });
 
   it('a restarted voter votes immediately when lease reads are off', () => {
-    const state = voter({});
-    deliver(state, 'b', vote(5), testNowMs + 1);
-    expect(state.votedFor).toBe('b');
+    const server = voter({});
+    server.deliver('b', vote(5), testNowMs + 1);
+    expect(server.state.votedFor).toBe('b');
   });
 
   it('a restarted voter votes immediately in a leadership transfer', () => {
-    const state = voter();
-    deliver(state, 'b', vote(5, true), testNowMs + 1);
-    expect(state.votedFor).toBe('b');
+    const server = voter();
+    server.deliver('b', vote(5, true), testNowMs + 1);
+    expect(server.state.votedFor).toBe('b');
   });
 
   it('a voter waits a full election timeout again after its device has slept', () => {
     const byMs = 60_000;
-    const state = voter();
-    deliver(state, 'b', heartbeat, testNowMs + 100);
-    const effects = handleRaftEvent(state, { type: 'clockJumped', now: testNowMs + 200, byMs });
+    const server = voter();
+    server.deliver('b', heartbeat, testNowMs + 100);
+    const effects = server.step({ type: 'clockJumped', now: testNowMs + 200, byMs });
     expect(effects).toContainEqual({ type: 'setTimer', timer: 'election', afterMs: 150 });
-    deliver(state, 'c', vote(5), testNowMs + 349);
-    expect(state.currentTerm).toBe(1);
-    deliver(state, 'c', vote(5), testNowMs + 350);
-    completeWrite(state, state.durability.lastWrite);
-    expect(state.votedFor).toBe('c');
+    server.deliver('c', vote(5), testNowMs + 349);
+    expect(server.state.currentTerm).toBe(1);
+    server.deliver('c', vote(5), testNowMs + 350);
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(server.state.votedFor).toBe('c');
   });
 });

@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { raftServer } from '../raft.js';
-import type { RaftState } from '../state.js';
 import {
-  completeWrite,
   createFilterExcludingNodes,
   createServer,
   createServerWithConfiguration,
-  deliver,
   dropFinalConfigurationEntries,
   electAsLeader,
-  fireTimer,
   getConfigurationsInLog,
   getSentMessages,
   getTraceNotes,
@@ -19,6 +15,7 @@ import {
   makeStableConfiguration,
   RaftCluster,
   type RaftFlight,
+  type TestServer,
   testNowMs,
   voteGrantedResponse,
 } from './index.js';
@@ -75,28 +72,28 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
   });
 
   it('appends no configuration until the leader has committed an entry of its own term', () => {
-    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }));
-    deliver(state, 'b', makeAppendSuccess(1, state.currentTerm));
-    deliver(state, 'z', makeReconfigureRequest(7, 'a', 'b'));
-    expect(state.log.entries.some(({ kind }) => kind === 'configuration')).toBe(false);
-    deliver(state, 'b', makeAppendSuccess(2, state.currentTerm));
-    expect(state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b']));
+    const server = electAsLeader(createServer({ currentTerm: 1, terms: [1], voters: ['a', 'b', 'c'] }));
+    server.deliver('b', makeAppendSuccess(1, server.state.currentTerm));
+    server.deliver('z', makeReconfigureRequest(7, 'a', 'b'));
+    expect(server.state.log.entries.some(({ kind }) => kind === 'configuration')).toBe(false);
+    server.deliver('b', makeAppendSuccess(2, server.state.currentTerm));
+    expect(server.state.configuration).toEqual(makeJointConfiguration(['a', 'b', 'c'], ['a', 'b']));
   });
 
   it('logs each step of a reconfiguration with the servers involved', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b'] }));
-    deliver(state, 'b', makeAppendSuccess(1, 1));
+    const server = electAsLeader(createServer({ voters: ['a', 'b'] }));
+    server.deliver('b', makeAppendSuccess(1, 1));
     const steps = [
-      deliver(state, 'z', makeReconfigureRequest(7, 'a', 'c')),
-      completeWrite(state, state.durability.lastWrite),
-      deliver(state, 'b', makeAppendSuccess(2, 1)),
+      server.deliver('z', makeReconfigureRequest(7, 'a', 'c')),
+      server.completeWrite(server.state.durability.lastWrite),
+      server.deliver('b', makeAppendSuccess(2, 1)),
       // A catch-up round covers the whole log as it was when the round began, so one of two entries is not
       // enough.
-      deliver(state, 'c', makeAppendSuccess(1, 1)),
-      deliver(state, 'c', makeAppendSuccess(2, 1), testNowMs + 150),
-      completeWrite(state, state.durability.lastWrite),
-      deliver(state, 'b', makeAppendSuccess(3, 1)),
-      deliver(state, 'c', makeAppendSuccess(3, 1)),
+      server.deliver('c', makeAppendSuccess(1, 1)),
+      server.deliver('c', makeAppendSuccess(2, 1), testNowMs + 150),
+      server.completeWrite(server.state.durability.lastWrite),
+      server.deliver('b', makeAppendSuccess(3, 1)),
+      server.deliver('c', makeAppendSuccess(3, 1)),
     ];
     expect(steps.map((effects) => getTraceNotes(effects).filter(({ code }) => code !== 'committed'))).toEqual(
       [
@@ -113,11 +110,11 @@ describe('changing the voters (section 6, dissertation 4.3)', () => {
         [{ code: 'configuration-entered', data: { voters: 'a c' } }],
       ],
     );
-    expect(state.role).toMatchObject({ others: ['c', 'b'] });
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'c', makeAppendSuccess(4, 1));
-    expect(Object.keys(raftServer.observe(state).progress ?? {})).toEqual(['c']);
-    expect(deliver(state, 'b', makeAppendSuccess(3, 1))).toEqual([]);
+    expect(server.state.role).toMatchObject({ others: ['c', 'b'] });
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('c', makeAppendSuccess(4, 1));
+    expect(Object.keys(raftServer.observe(server.state).progress ?? {})).toEqual(['c']);
+    expect(server.deliver('b', makeAppendSuccess(3, 1))).toEqual([]);
   });
 
   it('a leader that steps down asks the requester to retry', () => {
@@ -133,49 +130,49 @@ describe('joint consensus', () => {
   const passed = makeJointConfiguration(['a', 'b', 'c'], ['a', 'd', 'e']);
 
   it('a candidate needs majorities of both the old and the new voters', () => {
-    const candidate = (): RaftState => {
-      const state = createServerWithConfiguration(passed, { preVote: false });
-      fireTimer(state, 'election');
-      completeWrite(state, state.durability.lastWrite);
-      return state;
+    const candidate = (): TestServer => {
+      const server = createServerWithConfiguration(passed, { preVote: false });
+      server.fire('election');
+      server.completeWrite(server.state.durability.lastWrite);
+      return server;
     };
     const old = candidate();
-    for (const from of ['b', 'c']) deliver(old, from, voteGrantedResponse(2));
-    expect(old.role.name).toBe('candidate');
-    deliver(old, 'd', voteGrantedResponse(2));
-    expect(old.role.name).toBe('leader');
+    for (const from of ['b', 'c']) old.deliver(from, voteGrantedResponse(2));
+    expect(old.state.role.name).toBe('candidate');
+    old.deliver('d', voteGrantedResponse(2));
+    expect(old.state.role.name).toBe('leader');
     const fresh = candidate();
-    for (const from of ['d', 'e']) deliver(fresh, from, voteGrantedResponse(2));
-    expect(fresh.role.name).toBe('candidate');
-    deliver(fresh, 'c', voteGrantedResponse(2));
-    expect(fresh.role.name).toBe('leader');
+    for (const from of ['d', 'e']) fresh.deliver(from, voteGrantedResponse(2));
+    expect(fresh.state.role.name).toBe('candidate');
+    fresh.deliver('c', voteGrantedResponse(2));
+    expect(fresh.state.role.name).toBe('leader');
   });
 
   it('commits an entry only when majorities of both the old and the new voters have it', () => {
-    const state = createServerWithConfiguration(passed, { preVote: false });
-    fireTimer(state, 'election');
-    completeWrite(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, voteGrantedResponse(2));
-    for (const from of ['d', 'e']) deliver(state, from, makeAppendSuccess(2, 2));
-    completeWrite(state, state.durability.lastWrite);
-    expect(state.commitIndex).toBe(0);
-    deliver(state, 'b', makeAppendSuccess(2, 2));
-    expect(state.commitIndex).toBe(2);
+    const server = createServerWithConfiguration(passed, { preVote: false });
+    server.fire('election');
+    server.completeWrite(server.state.durability.lastWrite);
+    for (const from of ['b', 'd']) server.deliver(from, voteGrantedResponse(2));
+    for (const from of ['d', 'e']) server.deliver(from, makeAppendSuccess(2, 2));
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(server.state.commitIndex).toBe(0);
+    server.deliver('b', makeAppendSuccess(2, 2));
+    expect(server.state.commitIndex).toBe(2);
   });
 
   it('confirms reads with a majority of the new voters once C_new is appended', () => {
-    const state = createServerWithConfiguration(passed, { preVote: false });
-    fireTimer(state, 'election');
-    completeWrite(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, voteGrantedResponse(2));
-    completeWrite(state, state.durability.lastWrite);
-    for (const from of ['b', 'd']) deliver(state, from, makeAppendSuccess(2, 2));
+    const server = createServerWithConfiguration(passed, { preVote: false });
+    server.fire('election');
+    server.completeWrite(server.state.durability.lastWrite);
+    for (const from of ['b', 'd']) server.deliver(from, voteGrantedResponse(2));
+    server.completeWrite(server.state.durability.lastWrite);
+    for (const from of ['b', 'd']) server.deliver(from, makeAppendSuccess(2, 2));
     const read = { request: 1, mode: 'read' as const, body: new Uint8Array() };
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
-    deliver(state, 'z', { type: 'clientRequests', ...about, requests: [read] });
-    expect(state.configuration).toEqual(makeStableConfiguration('a', 'd', 'e'));
-    expect(deliver(state, 'b', makeAppendSuccess(2, 2, 1)).some(({ type }) => type === 'query')).toBe(false);
-    expect(deliver(state, 'd', makeAppendSuccess(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
+    server.deliver('z', { type: 'clientRequests', ...about, requests: [read] });
+    expect(server.state.configuration).toEqual(makeStableConfiguration('a', 'd', 'e'));
+    expect(server.deliver('b', makeAppendSuccess(2, 2, 1)).some(({ type }) => type === 'query')).toBe(false);
+    expect(server.deliver('d', makeAppendSuccess(2, 2, 1)).some(({ type }) => type === 'query')).toBe(true);
   });
 
   it('a leader steps down if only the old voters respond', () => {
@@ -278,17 +275,17 @@ describe('an interrupted reconfiguration', () => {
 
 describe('clients after a reconfiguration (dissertation 6.1)', () => {
   it('a follower sends the current servers only to a client with an outdated configuration', () => {
-    const state = createServerWithConfiguration(makeStableConfiguration('a', 'd'));
+    const server = createServerWithConfiguration(makeStableConfiguration('a', 'd'));
     const requests = [{ request: 1, mode: 'write' as const, body: new Uint8Array() }];
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
-    const effects = deliver(state, 'z', { type: 'clientRequests', ...about, requests });
+    const effects = server.deliver('z', { type: 'clientRequests', ...about, requests });
     expect(getSentMessages(effects)).toContainEqual({
       to: 'z',
       message: { type: 'clusterServers', configuration: { term: 1, index: 1 }, servers: ['a', 'd'] },
     });
     const known = { ...about, configuration: { term: 1, index: 1 } };
     expect(
-      getSentMessages(deliver(state, 'z', { type: 'clientRequests', ...known, requests })),
+      getSentMessages(server.deliver('z', { type: 'clientRequests', ...known, requests })),
     ).toMatchObject([{ message: { type: 'clientRequests' } }]);
   });
 });

@@ -2,9 +2,8 @@ import type { Epoch, NodeId } from '../../../core/index.js';
 import type { Configuration } from '../configuration.js';
 import type { LogEntry } from '../log.js';
 import type { AppendEntries, RaftMessage } from '../messages.js';
-import type { RaftState } from '../state.js';
 import type { RaftCluster, RaftFlight } from './cluster.js';
-import { completeWrite, createServer, deliver } from './step.js';
+import { createServer, type TestServer } from './server.js';
 
 export const makeStableConfiguration = (...voters: readonly NodeId[]): Configuration => ({
   voters,
@@ -67,11 +66,11 @@ export const makeReconfigureRequest = (request: number, ...voters: readonly Node
  * Creates Raft server `a` in a cluster of the voters `a`, `b` and `c`, and appends the given configuration to
  * its log.
  */
-export function createServerWithConfiguration(configuration: Configuration, options = {}): RaftState {
-  const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
-  deliver(state, 'b', makeAppendEntries([makeConfigurationEntry(1, configuration)]), 0);
-  completeWrite(state, state.durability.lastWrite, 0);
-  return state;
+export function createServerWithConfiguration(configuration: Configuration, options = {}): TestServer {
+  const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] }, options);
+  server.deliver('b', makeAppendEntries([makeConfigurationEntry(1, configuration)]), 0);
+  server.completeWrite(server.state.durability.lastWrite, 0);
+  return server;
 }
 
 /** Returns the configurations in a node's log, oldest first. */

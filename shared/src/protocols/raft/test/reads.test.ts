@@ -1,15 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import type { RaftState } from '../state.js';
+import type { Effect } from '../../../core/index.js';
+import type { RaftMessage } from '../messages.js';
 import {
-  completeWrite,
   createServer,
   createServerWithConfiguration,
-  deliver,
   electAsLeader,
-  fireTimer,
   getSentMessages,
-  handleRaftEvent,
   RaftCluster,
+  type TestServer,
   testNowMs,
   voteGrantedResponse,
 } from './index.js';
@@ -23,50 +21,50 @@ const reads = (...numbers: readonly number[]) =>
     configuration: { term: 0, index: 0 },
     requests: numbers.map((request) => ({ request, mode: 'read' as const, body })),
   }) as const;
-const echo = (state: RaftState, from: string, round: number, matchIndex = 1) =>
-  deliver(state, from, {
+const echo = (server: TestServer, from: string, round: number, matchIndex = 1) =>
+  server.deliver(from, {
     type: 'appendEntriesResponse',
     success: true,
-    term: state.currentTerm,
+    term: server.state.currentTerm,
     matchIndex,
     round,
   });
-const queries = (effects: ReturnType<typeof deliver>) => effects.filter(({ type }) => type === 'query');
+const queries = (effects: readonly Effect<RaftMessage>[]) => effects.filter(({ type }) => type === 'query');
 
 /** Creates a leader that has committed an entry of its own term. */
 const established = () => {
-  const state = electAsLeader(createServer());
-  for (const from of ['b', 'c', 'd', 'e']) echo(state, from, 0);
-  return state;
+  const server = electAsLeader(createServer());
+  for (const from of ['b', 'c', 'd', 'e']) echo(server, from, 0);
+  return server;
 };
 
 describe('a leader that serves reads with ReadIndex (Raft dissertation, section 6.4)', () => {
   it('holds reads until the leader has committed an entry of its own term', () => {
-    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
-    expect(deliver(state, 'z', reads(1))).toEqual([]);
-    expect(queries(echo(state, 'b', 0, 2))).toEqual([]);
-    const effects = echo(state, 'c', 0, 2);
-    expect(state.commitIndex).toBe(2);
+    const server = electAsLeader(createServer({ currentTerm: 1, terms: [1] }));
+    expect(server.deliver('z', reads(1))).toEqual([]);
+    expect(queries(echo(server, 'b', 0, 2))).toEqual([]);
+    const effects = echo(server, 'c', 0, 2);
+    expect(server.state.commitIndex).toBe(2);
     expect(
       getSentMessages(effects).filter(
         ({ message }) => message.type === 'appendEntries' && message.round === 1,
       ),
     ).toHaveLength(4);
-    echo(state, 'b', 1, 2);
-    expect(queries(echo(state, 'c', 1, 2))).toEqual([
+    echo(server, 'b', 1, 2);
+    expect(queries(echo(server, 'c', 1, 2))).toEqual([
       { type: 'query', query: 1, operation: body, atIndex: 2 },
     ]);
   });
 
   it('queries the store only after a quorum has confirmed the leadership', () => {
-    const state = established();
+    const server = established();
     expect(
-      getSentMessages(deliver(state, 'z', reads(1))).map(({ to, message }) => [to, message.type]),
+      getSentMessages(server.deliver('z', reads(1))).map(({ to, message }) => [to, message.type]),
     ).toEqual(['b', 'c', 'd', 'e'].map((to) => [to, 'appendEntries']));
-    expect(queries(echo(state, 'b', 1))).toEqual([]);
-    expect(queries(echo(state, 'c', 1))).toHaveLength(1);
+    expect(queries(echo(server, 'b', 1))).toEqual([]);
+    expect(queries(echo(server, 'c', 1))).toHaveLength(1);
     const result = Uint8Array.of(7);
-    expect(handleRaftEvent(state, { type: 'queried', now: testNowMs, query: 1, index: 1, result })).toEqual([
+    expect(server.step({ type: 'queried', query: 1, index: 1, result })).toEqual([
       {
         type: 'send',
         to: 'z',
@@ -82,36 +80,35 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('does not confirm a read with responses to an earlier heartbeat round', () => {
-    const state = established();
-    deliver(state, 'z', reads(1));
-    for (const from of ['b', 'c', 'd', 'e']) expect(queries(echo(state, from, 0))).toEqual([]);
+    const server = established();
+    server.deliver('z', reads(1));
+    for (const from of ['b', 'c', 'd', 'e']) expect(queries(echo(server, from, 0))).toEqual([]);
   });
 
   it('does not count a learner’s response towards confirming a read', () => {
-    const state = createServerWithConfiguration(
+    const server = createServerWithConfiguration(
       { voters: ['a', 'b', 'c'], incoming: null, learners: ['d', 'e'] },
       { preVote: false },
     );
-    fireTimer(state, 'election');
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'b', voteGrantedResponse(2));
-    echo(state, 'b', 0, 2);
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'z', reads(1));
-    for (const from of ['d', 'e']) expect(queries(echo(state, from, 1, 2))).toEqual([]);
-    expect(queries(echo(state, 'c', 1, 2))).toHaveLength(1);
+    server.fire('election');
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('b', voteGrantedResponse(2));
+    echo(server, 'b', 0, 2);
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('z', reads(1));
+    for (const from of ['d', 'e']) expect(queries(echo(server, from, 1, 2))).toEqual([]);
+    expect(queries(echo(server, 'c', 1, 2))).toHaveLength(1);
   });
 
   it('answers a duplicate read again after a separate heartbeat round', () => {
-    const state = established();
-    deliver(state, 'z', reads(1));
-    deliver(state, 'z', reads(1));
+    const server = established();
+    server.deliver('z', reads(1));
+    server.deliver('z', reads(1));
     for (const [i, round] of [1, 2].entries()) {
-      echo(state, 'b', round);
-      expect(queries(echo(state, 'c', round))).toMatchObject([{ query: i + 1 }]);
-      const result = handleRaftEvent(state, {
+      echo(server, 'b', round);
+      expect(queries(echo(server, 'c', round))).toMatchObject([{ query: i + 1 }]);
+      const result = server.step({
         type: 'queried',
-        now: testNowMs,
         query: i + 1,
         index: 1,
         result: body,
@@ -123,13 +120,13 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('counts an AppendEntries rejection in the current term towards confirming a read', () => {
-    const state = established();
-    deliver(state, 'z', reads(1));
-    echo(state, 'b', 1);
-    const effects = deliver(state, 'c', {
+    const server = established();
+    server.deliver('z', reads(1));
+    echo(server, 'b', 1);
+    const effects = server.deliver('c', {
       type: 'appendEntriesResponse',
       success: false,
-      term: state.currentTerm,
+      term: server.state.currentTerm,
       prevLogIndex: 1,
       conflictTerm: null,
       conflictIndex: 1,
@@ -139,36 +136,36 @@ describe('a leader that serves reads with ReadIndex (Raft dissertation, section 
   });
 
   it('makes all reads that arrive during a heartbeat round wait for the next round', () => {
-    const state = established();
-    deliver(state, 'z', reads(1));
-    expect(deliver(state, 'z', reads(2, 3))).toEqual([]);
-    echo(state, 'b', 1);
-    const effects = echo(state, 'c', 1);
+    const server = established();
+    server.deliver('z', reads(1));
+    expect(server.deliver('z', reads(2, 3))).toEqual([]);
+    echo(server, 'b', 1);
+    const effects = echo(server, 'c', 1);
     expect(queries(effects)).toHaveLength(1);
     expect(
       getSentMessages(effects).filter(
         ({ message }) => message.type === 'appendEntries' && message.round === 2,
       ),
     ).toHaveLength(4);
-    echo(state, 'b', 2);
-    expect(queries(echo(state, 'd', 2))).toHaveLength(2);
+    echo(server, 'b', 2);
+    expect(queries(echo(server, 'd', 2))).toHaveLength(2);
   });
 
   it('confirms a read with its next regular heartbeats if the first ones are lost', () => {
-    const state = established();
-    deliver(state, 'z', reads(1));
-    const later = testNowMs + state.options.heartbeatMs;
-    const messages = getSentMessages(fireTimer(state, 'heartbeat', later)).map(({ message }) => message);
+    const server = established();
+    server.deliver('z', reads(1));
+    const later = testNowMs + server.state.options.heartbeatMs;
+    const messages = getSentMessages(server.fireAt('heartbeat', later)).map(({ message }) => message);
     expect(messages).toHaveLength(4);
     for (const message of messages) expect(message).toMatchObject({ type: 'appendEntries', round: 1 });
   });
 
   it('serves reads immediately in a single-voter cluster', () => {
-    const state = createServer({ voters: ['a'] });
-    fireTimer(state, 'election');
-    completeWrite(state, 1);
-    completeWrite(state, 2);
-    expect(queries(deliver(state, 'z', reads(1)))).toEqual([
+    const server = createServer({ voters: ['a'] });
+    server.fire('election');
+    server.completeWrite(1);
+    server.completeWrite(2);
+    expect(queries(server.deliver('z', reads(1)))).toEqual([
       { type: 'query', query: 1, operation: body, atIndex: 1 },
     ]);
   });

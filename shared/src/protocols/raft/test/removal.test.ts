@@ -1,9 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
-  completeWrite,
   createFilterExcludingNodes,
   createServer,
-  deliver,
   dropFinalConfigurationEntries,
   electAsLeader,
   makeAppendSuccess,
@@ -27,17 +25,17 @@ describe('removing servers', () => {
   });
 
   it('a leader that is not in C_new does not count its own copy towards the commit', () => {
-    const state = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
-    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(1, 1));
-    deliver(state, 'z', makeReconfigureRequest(7, 'b', 'c'));
-    completeWrite(state, state.durability.lastWrite);
-    for (const from of ['b', 'c']) deliver(state, from, makeAppendSuccess(2, 1));
-    completeWrite(state, state.durability.lastWrite);
-    expect(state.configuration).toEqual(makeStableConfiguration('b', 'c'));
-    deliver(state, 'b', makeAppendSuccess(3, 1));
-    expect(state.commitIndex).toBe(2);
-    deliver(state, 'c', makeAppendSuccess(3, 1));
-    expect(state.commitIndex).toBe(3);
+    const server = electAsLeader(createServer({ voters: ['a', 'b', 'c'] }));
+    for (const from of ['b', 'c']) server.deliver(from, makeAppendSuccess(1, 1));
+    server.deliver('z', makeReconfigureRequest(7, 'b', 'c'));
+    server.completeWrite(server.state.durability.lastWrite);
+    for (const from of ['b', 'c']) server.deliver(from, makeAppendSuccess(2, 1));
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(server.state.configuration).toEqual(makeStableConfiguration('b', 'c'));
+    server.deliver('b', makeAppendSuccess(3, 1));
+    expect(server.state.commitIndex).toBe(2);
+    server.deliver('c', makeAppendSuccess(3, 1));
+    expect(server.state.commitIndex).toBe(3);
   });
 
   it('a removed leader steps down after an election timeout if the transfer fails', () => {
@@ -145,18 +143,18 @@ describe('removing servers', () => {
   });
 
   it('a removed leader transfers leadership to the most up-to-date responsive voter', () => {
-    const state = electAsLeader(
+    const server = electAsLeader(
       createServer({ voters: ['a', 'b', 'c', 'd', 'e'] }, { electionTimeoutMaxMs: 300 }),
     );
     const answer = (from: string, matchIndex: number, now: number) =>
-      deliver(state, from, makeAppendSuccess(matchIndex, 1), now);
+      server.deliver(from, makeAppendSuccess(matchIndex, 1), now);
     for (const from of ['b', 'c', 'd', 'e']) answer(from, 1, testNowMs);
-    deliver(state, 'z', makeReconfigureRequest(7, 'e', 'b', 'c', 'd'));
-    completeWrite(state, state.durability.lastWrite);
+    server.deliver('z', makeReconfigureRequest(7, 'e', 'b', 'c', 'd'));
+    server.completeWrite(server.state.durability.lastWrite);
     for (const from of ['b', 'c', 'e']) answer(from, 2, testNowMs);
     answer('e', 3, testNowMs + 10);
     answer('b', 2, testNowMs + 320);
     for (const from of ['c', 'd']) answer(from, 3, testNowMs + 320);
-    expect(state.role).toMatchObject({ name: 'leader', transfer: { to: 'c' } });
+    expect(server.state.role).toMatchObject({ name: 'leader', transfer: { to: 'c' } });
   });
 });

@@ -1,19 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { lastIndex } from '../log.js';
 import type { AppendEntries } from '../messages.js';
-import type { RaftState } from '../state.js';
 import {
   commandEntry,
-  completeWrite,
   createServer,
-  deliver,
   electAsLeader,
-  fireTimer,
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
-  handleRaftEvent,
   RaftCluster,
+  type TestServer,
   testNowMs,
 } from './index.js';
 
@@ -45,7 +41,7 @@ const rejected = (term: number, prevLogIndex: number, conflictTerm: number | nul
     round: 0,
   }) as const;
 const electionTimer = { type: 'setTimer', timer: 'election', afterMs: 150 };
-const terms = (state: RaftState) => state.log.entries.map(({ term }) => term);
+const terms = (server: TestServer) => server.state.log.entries.map(({ term }) => term);
 const appends = (effects: Parameters<typeof getSentMessages>[0], to: string) =>
   getSentMessages(effects).flatMap(({ to: each, message }) =>
     each === to && message.type === 'appendEntries' ? [message] : [],
@@ -66,8 +62,8 @@ const requests = (...numbers: readonly number[]) =>
 
 describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   it('appends new entries and acknowledges them once they are durable', () => {
-    const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(getNonDiagnosticEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    const server = createServer({ currentTerm: 1, terms: [1] });
+    expect(getNonDiagnosticEffects(server.deliver('b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       {
         type: 'persist',
@@ -82,46 +78,46 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('acknowledges only durable entries in response to a heartbeat', () => {
-    const state = createServer({ currentTerm: 1, terms: [1] });
-    deliver(state, 'b', append(1, 1, 1, [1]));
-    expect(getSentMessages(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([
+    const server = createServer({ currentTerm: 1, terms: [1] });
+    server.deliver('b', append(1, 1, 1, [1]));
+    expect(getSentMessages(server.deliver('b', append(1, 2, 1, [])))).toEqual([
       { to: 'b', message: accepted(1, 1) },
     ]);
-    completeWrite(state, 1);
-    expect(getSentMessages(deliver(state, 'b', append(1, 2, 1, [])))).toEqual([
+    server.completeWrite(1);
+    expect(getSentMessages(server.deliver('b', append(1, 2, 1, [])))).toEqual([
       { to: 'b', message: accepted(1, 2) },
     ]);
   });
 
   it('rejects AppendEntries whose prevLogIndex is beyond the end of its log', () => {
-    const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(getSentMessages(deliver(state, 'b', append(1, 5, 1, [1])))).toEqual([
+    const server = createServer({ currentTerm: 1, terms: [1] });
+    expect(getSentMessages(server.deliver('b', append(1, 5, 1, [1])))).toEqual([
       { to: 'b', message: rejected(1, 5, null, 2) },
     ]);
-    expect(terms(state)).toEqual([1]);
+    expect(terms(server)).toEqual([1]);
   });
 
   it('never returns a conflict hint that points to a committed entry', () => {
-    const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
-    deliver(state, 'b', append(4, 2, 2, [], 2));
-    expect(getSentMessages(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
+    const server = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
+    server.deliver('b', append(4, 2, 2, [], 2));
+    expect(getSentMessages(server.deliver('b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 3) },
     ]);
-    expect(getSentMessages(deliver(state, 'b', append(4, 2, 9, [])))).toEqual([
+    expect(getSentMessages(server.deliver('b', append(4, 2, 9, [])))).toEqual([
       { to: 'b', message: accepted(4, 2) },
     ]);
   });
 
   it('rejects a mismatched prevLogTerm and returns the first index of the conflicting term', () => {
-    const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
-    expect(getSentMessages(deliver(state, 'b', append(4, 4, 4, [4])))).toEqual([
+    const server = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
+    expect(getSentMessages(server.deliver('b', append(4, 4, 4, [4])))).toEqual([
       { to: 'b', message: rejected(4, 4, 2, 2) },
     ]);
   });
 
   it('replaces a conflicting entry and all later ones with the leader’s entries in one write', () => {
-    const state = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
-    const effects = deliver(state, 'b', append(4, 2, 2, [3, 4]));
+    const server = createServer({ currentTerm: 4, terms: [1, 2, 2, 2] });
+    const effects = server.deliver('b', append(4, 2, 2, [3, 4]));
     expect(effects.find(({ type }) => type === 'persist')).toEqual({
       type: 'persist',
       write: 1,
@@ -131,18 +127,18 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
         { kind: 'append', index: 4, value: commandEntry(4) },
       ],
     });
-    expect(terms(state)).toEqual([1, 2, 3, 4]);
+    expect(terms(server)).toEqual([1, 2, 3, 4]);
     // Only the first two entries count as durable until the new write completes.
-    expect(state.durability.durableIndex).toBe(2);
-    completeWrite(state, 1);
-    expect(state.durability).toMatchObject({ durableIndex: 4, unstable: [] });
+    expect(server.state.durability.durableIndex).toBe(2);
+    server.completeWrite(1);
+    expect(server.state.durability).toMatchObject({ durableIndex: 4, unstable: [] });
     expect(getTraceNotes(effects)).toEqual([{ code: 'log-truncated', data: { from: 3, to: 4, term: 2 } }]);
   });
 
   it('advances its commit index no further than the last entry known to match the leader’s log', () => {
-    const state = createServer({ currentTerm: 1, terms: [1, 1, 1] });
-    const effects = deliver(state, 'b', append(1, 1, 1, [1], 9));
-    expect(state.commitIndex).toBe(2);
+    const server = createServer({ currentTerm: 1, terms: [1, 1, 1] });
+    const effects = server.deliver('b', append(1, 1, 1, [1], 9));
+    expect(server.state.commitIndex).toBe(2);
     expect(effects.find(({ type }) => type === 'commit')).toEqual({
       type: 'commit',
       entries: [1, 2].map((index) => ({ index, epoch: 1, command: expect.any(Uint8Array) })),
@@ -150,62 +146,62 @@ describe('AppendEntries at a follower (5.3, Figure 2)', () => {
   });
 
   it('never decreases its commit index', () => {
-    const state = createServer({ currentTerm: 1, terms: [1, 1, 1] });
-    deliver(state, 'b', append(1, 3, 1, [], 3));
-    deliver(state, 'b', append(1, 1, 1, [], 1));
-    expect(state.commitIndex).toBe(3);
+    const server = createServer({ currentTerm: 1, terms: [1, 1, 1] });
+    server.deliver('b', append(1, 3, 1, [], 3));
+    server.deliver('b', append(1, 1, 1, [], 1));
+    expect(server.state.commitIndex).toBe(3);
   });
 
   it('acknowledges a duplicate message without changing its log', () => {
-    const state = createServer({ currentTerm: 1, terms: [1] });
-    deliver(state, 'b', append(1, 1, 1, [1, 1]));
-    completeWrite(state, 1);
-    expect(getNonDiagnosticEffects(deliver(state, 'b', append(1, 1, 1, [1, 1])))).toEqual([
+    const server = createServer({ currentTerm: 1, terms: [1] });
+    server.deliver('b', append(1, 1, 1, [1, 1]));
+    server.completeWrite(1);
+    expect(getNonDiagnosticEffects(server.deliver('b', append(1, 1, 1, [1, 1])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(1, 3) },
     ]);
   });
 
   it('does not rewrite entries that it already has, across several terms', () => {
-    const state = createServer({ currentTerm: 4, terms: [1, 2, 3, 4] });
-    expect(getNonDiagnosticEffects(deliver(state, 'b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
+    const server = createServer({ currentTerm: 4, terms: [1, 2, 3, 4] });
+    expect(getNonDiagnosticEffects(server.deliver('b', append(4, 0, 0, [1, 2, 3, 4])))).toEqual([
       electionTimer,
       { type: 'send', to: 'b', message: accepted(4, 4) },
     ]);
   });
 
   it('throws instead of truncating a committed entry', () => {
-    const state = createServer({ currentTerm: 4, terms: [1, 2, 2] });
-    deliver(state, 'b', append(4, 2, 2, [], 2));
-    expect(() => deliver(state, 'b', append(4, 1, 1, [3]))).toThrow('a committed entry is never truncated');
+    const server = createServer({ currentTerm: 4, terms: [1, 2, 2] });
+    server.deliver('b', append(4, 2, 2, [], 2));
+    expect(() => server.deliver('b', append(4, 1, 1, [3]))).toThrow('a committed entry is never truncated');
   });
 
   it('does not truncate newer entries when a delayed, shorter AppendEntries arrives', () => {
-    const state = createServer({ currentTerm: 3, terms: [1] });
-    deliver(state, 'b', append(3, 1, 1, [3]));
-    deliver(state, 'b', append(3, 1, 1, [3, 3, 3]));
-    deliver(state, 'b', append(3, 1, 1, [3]));
-    expect(terms(state)).toEqual([1, 3, 3, 3]);
+    const server = createServer({ currentTerm: 3, terms: [1] });
+    server.deliver('b', append(3, 1, 1, [3]));
+    server.deliver('b', append(3, 1, 1, [3, 3, 3]));
+    server.deliver('b', append(3, 1, 1, [3]));
+    expect(terms(server)).toEqual([1, 3, 3, 3]);
   });
 
   it('rejects an out-of-order message and accepts it when it is resent', () => {
-    const state = createServer({ currentTerm: 1, terms: [1] });
-    expect(getSentMessages(deliver(state, 'b', append(1, 3, 1, [1])))[0]?.message).toMatchObject({
+    const server = createServer({ currentTerm: 1, terms: [1] });
+    expect(getSentMessages(server.deliver('b', append(1, 3, 1, [1])))[0]?.message).toMatchObject({
       success: false,
     });
-    deliver(state, 'b', append(1, 1, 1, [1, 1]));
-    deliver(state, 'b', append(1, 3, 1, [1]));
-    expect(lastIndex(state.log)).toBe(4);
+    server.deliver('b', append(1, 1, 1, [1, 1]));
+    server.deliver('b', append(1, 3, 1, [1]));
+    expect(lastIndex(server.state.log)).toBe(4);
   });
 
   it('does not count a replacement entry as durable when only the replaced entry’s write has completed', () => {
-    const state = createServer({ currentTerm: 2, terms: [1] });
-    deliver(state, 'b', append(2, 1, 1, [2, 2, 2]));
-    deliver(state, 'c', append(3, 1, 1, [3]));
-    completeWrite(state, 1);
-    expect(state.durability.durableIndex).toBe(1);
-    completeWrite(state, 2);
-    expect(state.durability.durableIndex).toBe(2);
+    const server = createServer({ currentTerm: 2, terms: [1] });
+    server.deliver('b', append(2, 1, 1, [2, 2, 2]));
+    server.deliver('c', append(3, 1, 1, [3]));
+    server.completeWrite(1);
+    expect(server.state.durability.durableIndex).toBe(1);
+    server.completeWrite(2);
+    expect(server.state.durability.durableIndex).toBe(2);
   });
 });
 
@@ -224,10 +220,10 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
     const voters = ['a', 'l', 'x'];
     const follower = createServer({ currentTerm: Math.max(...held), terms: held, voters });
     const leader = createServer({ currentTerm: 7, terms: leaderTerms, voters });
-    fireTimer(leader, 'election');
-    deliver(leader, 'x', { type: 'requestPreVoteResponse', term: 7, requestTerm: 7, voteGranted: true });
-    completeWrite(leader, 1);
-    let effects = deliver(leader, 'x', { type: 'requestVoteResponse', term: 8, voteGranted: true });
+    leader.fire('election');
+    leader.deliver('x', { type: 'requestPreVoteResponse', term: 7, requestTerm: 7, voteGranted: true });
+    leader.completeWrite(1);
+    let effects = leader.deliver('x', { type: 'requestVoteResponse', term: 8, voteGranted: true });
     let roundTrips = 0;
     // The leader knows this follower as "l", and the follower knows the leader as "x". Only the logs matter
     // here.
@@ -235,11 +231,11 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
       const [message] = appends(effects, 'l');
       if (message === undefined) break;
       roundTrips += 1;
-      const answers = deliver(follower, 'x', message);
-      for (const effect of answers) if (effect.type === 'persist') completeWrite(follower, effect.write);
+      const answers = follower.deliver('x', message);
+      for (const effect of answers) if (effect.type === 'persist') follower.completeWrite(effect.write);
       const [answer] = getSentMessages(answers);
       if (answer === undefined) throw new Error('the follower did not respond');
-      effects = deliver(leader, 'l', answer.message);
+      effects = leader.deliver('l', answer.message);
     }
     expect(terms(follower)).toEqual([...leaderTerms, 8]);
     // With the conflict hint, each round trip skips a whole term.
@@ -249,13 +245,13 @@ describe('Figure 7: the six followers of the leader of term 8', () => {
 
 describe('log replication at the leader (5.3)', () => {
   const leading = (options = {}) => {
-    const state = electAsLeader(createServer({ currentTerm: 1, terms: [1] }, options));
-    for (const from of ['b', 'c', 'd', 'e']) deliver(state, from, accepted(2, 2));
-    return state;
+    const server = electAsLeader(createServer({ currentTerm: 1, terms: [1] }, options));
+    for (const from of ['b', 'c', 'd', 'e']) server.deliver(from, accepted(2, 2));
+    return server;
   };
 
   it('turns a batch of client writes into one disk write and one message per follower', () => {
-    const state = leading();
+    const server = leading();
     const entries = [1, 2, 3].map(() => commandEntry(2, 'x'));
     const message = {
       type: 'appendEntries',
@@ -266,7 +262,7 @@ describe('log replication at the leader (5.3)', () => {
       leaderCommit: 2,
       round: 0,
     };
-    expect(getNonDiagnosticEffects(deliver(state, 'z', requests(1, 2, 3)))).toEqual([
+    expect(getNonDiagnosticEffects(server.deliver('z', requests(1, 2, 3)))).toEqual([
       {
         type: 'persist',
         write: 3,
@@ -277,13 +273,13 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('counts its own copy towards a commit only once it is durable', () => {
-    const state = leading();
-    deliver(state, 'z', requests(1));
-    deliver(state, 'b', accepted(2, 3));
-    deliver(state, 'c', accepted(2, 3));
-    expect(state.commitIndex).toBe(2);
-    const effects = completeWrite(state, 3);
-    expect(state.commitIndex).toBe(3);
+    const server = leading();
+    server.deliver('z', requests(1));
+    server.deliver('b', accepted(2, 3));
+    server.deliver('c', accepted(2, 3));
+    expect(server.state.commitIndex).toBe(2);
+    const effects = server.completeWrite(3);
+    expect(server.state.commitIndex).toBe(3);
     expect(effects.filter(({ type }) => type === 'commit')).toHaveLength(1);
     expect(getTraceNotes(effects)).toEqual([
       { code: 'committed', data: { first: 3, last: 3, term: 2, holders: 'a b c' } },
@@ -291,22 +287,21 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('commits before its own write completes if a quorum of followers has the entry', () => {
-    const state = leading();
-    deliver(state, 'z', requests(1));
-    for (const from of ['b', 'c', 'd']) deliver(state, from, accepted(2, 3));
-    expect(state.commitIndex).toBe(3);
+    const server = leading();
+    server.deliver('z', requests(1));
+    for (const from of ['b', 'c', 'd']) server.deliver(from, accepted(2, 3));
+    expect(server.state.commitIndex).toBe(3);
   });
 
   it('responds to the client once the entry has been applied', () => {
-    const state = leading();
-    deliver(state, 'z', requests(7));
-    completeWrite(state, 3);
-    deliver(state, 'b', accepted(2, 3));
-    deliver(state, 'c', accepted(2, 3));
+    const server = leading();
+    server.deliver('z', requests(7));
+    server.completeWrite(3);
+    server.deliver('b', accepted(2, 3));
+    server.deliver('c', accepted(2, 3));
     const result = Uint8Array.of(9);
-    const effects = handleRaftEvent(state, {
+    const effects = server.step({
       type: 'executed',
-      now: testNowMs,
       outcomes: [{ index: 3, result }],
       digest: '',
     });
@@ -326,70 +321,70 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('sends followers the new commit index immediately when commitNoticeMs is 0', () => {
-    const state = leading();
-    deliver(state, 'z', requests(1));
-    completeWrite(state, 3);
-    deliver(state, 'b', accepted(2, 3));
-    const effects = deliver(state, 'c', accepted(2, 3));
+    const server = leading();
+    server.deliver('z', requests(1));
+    server.completeWrite(3);
+    server.deliver('b', accepted(2, 3));
+    const effects = server.deliver('c', accepted(2, 3));
     for (const to of ['b', 'c', 'd', 'e']) {
       expect(appends(effects, to)).toMatchObject([{ entries: [], leaderCommit: 3 }]);
     }
   });
 
   it('sends no separate commit index update if new entries have already carried the commit index', () => {
-    const state = leading({ commitNoticeMs: 5 });
-    fireTimer(state, 'commit');
-    deliver(state, 'z', requests(1));
-    completeWrite(state, 3);
-    deliver(state, 'b', accepted(2, 3));
-    expect(getNonDiagnosticEffects(deliver(state, 'c', accepted(2, 3)))).toMatchObject([
+    const server = leading({ commitNoticeMs: 5 });
+    server.fire('commit');
+    server.deliver('z', requests(1));
+    server.completeWrite(3);
+    server.deliver('b', accepted(2, 3));
+    expect(getNonDiagnosticEffects(server.deliver('c', accepted(2, 3)))).toMatchObject([
       { type: 'commit' },
       { type: 'setTimer', timer: 'commit', afterMs: 5 },
     ]);
-    deliver(state, 'z', requests(2));
-    expect(fireTimer(state, 'commit')).toEqual([]);
+    server.deliver('z', requests(2));
+    expect(server.fire('commit')).toEqual([]);
   });
 
   it('postpones the separate commit index update while the commit index keeps advancing', () => {
-    const state = leading({ commitNoticeMs: 5 });
-    fireTimer(state, 'commit');
+    const server = leading({ commitNoticeMs: 5 });
+    server.fire('commit');
     const commit = (index: number) => {
-      deliver(state, 'z', requests(index));
-      completeWrite(state, index);
-      for (const follower of ['b', 'c']) deliver(state, follower, accepted(2, index));
+      server.deliver('z', requests(index));
+      server.completeWrite(index);
+      for (const follower of ['b', 'c']) server.deliver(follower, accepted(2, index));
     };
     commit(3);
     commit(4);
-    expect(fireTimer(state, 'commit')).toEqual([{ type: 'setTimer', timer: 'commit', afterMs: 5 }]);
-    expect(appends(fireTimer(state, 'commit'), 'd')).toMatchObject([{ entries: [], leaderCommit: 4 }]);
+    expect(server.fire('commit')).toEqual([{ type: 'setTimer', timer: 'commit', afterMs: 5 }]);
+    expect(appends(server.fire('commit'), 'd')).toMatchObject([{ entries: [], leaderCommit: 4 }]);
   });
 
   it('pipelines messages up to the in-flight limit and then batches further entries', () => {
-    const state = leading({ inflightMessagesMax: 2 });
-    const counts = [1, 2, 3, 4].map((number) => appends(deliver(state, 'z', requests(number)), 'b').length);
+    const server = leading({ inflightMessagesMax: 2 });
+    const counts = [1, 2, 3, 4].map((number) => appends(server.deliver('z', requests(number)), 'b').length);
     expect(counts).toEqual([1, 1, 0, 0]);
-    expect(appends(deliver(state, 'b', accepted(2, 3)), 'b')).toMatchObject([
+    expect(appends(server.deliver('b', accepted(2, 3)), 'b')).toMatchObject([
       { prevLogIndex: 4, entries: [commandEntry(2, 'x'), commandEntry(2, 'x')] },
     ]);
-    expect(appends(deliver(state, 'z', requests(5)), 'b')).toEqual([]);
+    expect(appends(server.deliver('z', requests(5)), 'b')).toEqual([]);
   });
 
   it('stops sending to a follower at the in-flight byte limit', () => {
-    const state = leading({ inflightMessagesMax: 256, inflightBytesMax: 1_024 });
+    const server = leading({ inflightMessagesMax: 256, inflightBytesMax: 1_024 });
     const large = { ...requests(1), requests: [request(1, 'x'.repeat(1_024 - 40))] };
-    expect(appends(deliver(state, 'z', large), 'b')).toHaveLength(1);
-    expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
-    expect(appends(deliver(state, 'z', requests(3)), 'b')).toEqual([]);
-    expect(appends(deliver(state, 'b', accepted(2, 3)), 'b')).toMatchObject([
+    expect(appends(server.deliver('z', large), 'b')).toHaveLength(1);
+    expect(appends(server.deliver('z', requests(2)), 'b')).toEqual([]);
+    expect(appends(server.deliver('z', requests(3)), 'b')).toEqual([]);
+    expect(appends(server.deliver('b', accepted(2, 3)), 'b')).toMatchObject([
       { prevLogIndex: 3, entries: [commandEntry(2, 'x'), commandEntry(2, 'x')] },
     ]);
-    expect(appends(deliver(state, 'z', requests(4)), 'b')).toHaveLength(1);
+    expect(appends(server.deliver('z', requests(4)), 'b')).toHaveLength(1);
   });
 
   it('splits entries across messages at the entry and byte limits', () => {
-    const state = leading({ entriesPerMessageMax: 2 });
+    const server = leading({ entriesPerMessageMax: 2 });
     expect(
-      appends(deliver(state, 'z', requests(1, 2, 3, 4, 5)), 'b').map(({ entries }) => entries.length),
+      appends(server.deliver('z', requests(1, 2, 3, 4, 5)), 'b').map(({ entries }) => entries.length),
     ).toEqual([2, 2, 1]);
     const narrow = leading({ bytesPerMessageMax: 1_024 });
     const body = new Uint8Array(700);
@@ -397,17 +392,17 @@ describe('log replication at the leader (5.3)', () => {
       ...requests(),
       requests: [1, 2].map((number) => ({ request: number, mode: 'write' as const, body })),
     };
-    expect(appends(deliver(narrow, 'z', message), 'b').map(({ entries }) => entries.length)).toEqual([1, 1]);
+    expect(appends(narrow.deliver('z', message), 'b').map(({ entries }) => entries.length)).toEqual([1, 1]);
   });
 
   it('ignores stale, duplicate and out-of-range rejections', () => {
-    const state = leading();
-    deliver(state, 'z', requests(1, 2, 3));
-    expect(deliver(state, 'b', rejected(2, 99, null, 1))).toEqual([]);
-    expect(deliver(state, 'b', rejected(2, 5, null, 4))).not.toEqual([]);
-    expect(deliver(state, 'b', rejected(2, 5, null, 4))).toEqual([]);
-    expect(deliver(state, 'b', rejected(2, 4, null, 3))).toEqual([]);
-    expect(state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 4 } } });
+    const server = leading();
+    server.deliver('z', requests(1, 2, 3));
+    expect(server.deliver('b', rejected(2, 99, null, 1))).toEqual([]);
+    expect(server.deliver('b', rejected(2, 5, null, 4))).not.toEqual([]);
+    expect(server.deliver('b', rejected(2, 5, null, 4))).toEqual([]);
+    expect(server.deliver('b', rejected(2, 4, null, 3))).toEqual([]);
+    expect(server.state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 4 } } });
   });
 
   it.each([
@@ -417,45 +412,46 @@ describe('log replication at the leader (5.3)', () => {
   ] as const)(
     'after a rejected AppendEntries, resumes sending %s',
     (_what, conflictTerm, conflictIndex, nextIndex) => {
-      const state = electAsLeader(createServer({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
-      deliver(state, 'b', rejected(8, 10, conflictTerm, conflictIndex));
-      expect(state.role).toMatchObject({ progress: { b: { nextIndex } } });
+      const server = electAsLeader(createServer({ currentTerm: 7, terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6] }));
+      server.deliver('b', rejected(8, 10, conflictTerm, conflictIndex));
+      expect(server.state.role).toMatchObject({ progress: { b: { nextIndex } } });
     },
   );
 
   it('never increases `nextIndex` on a rejection, whichever index the follower suggests', () => {
-    const state = leading();
-    deliver(state, 'b', rejected(2, 1, null, 1));
-    deliver(state, 'z', requests(1, 2, 3));
-    const progress = () => (state.role.name === 'leader' ? state.role.progress['b'] : undefined);
+    const server = leading();
+    server.deliver('b', rejected(2, 1, null, 1));
+    server.deliver('z', requests(1, 2, 3));
+    const progress = () =>
+      server.state.role.name === 'leader' ? server.state.role.progress['b'] : undefined;
     // The follower rejects prevLogIndex 3 with a false hint that points beyond it.
-    deliver(state, 'b', rejected(2, 3, null, 5));
+    server.deliver('b', rejected(2, 3, null, 5));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 3 });
-    deliver(state, 'b', rejected(2, 2, 9, 5));
+    server.deliver('b', rejected(2, 2, 9, 5));
     expect(progress()).toMatchObject({ mode: 'probe', nextIndex: 2 });
   });
 
   it('probes one message at a time after a rejection until the logs match', () => {
-    const state = leading();
-    deliver(state, 'z', requests(1));
-    const effects = deliver(state, 'b', rejected(2, 2, null, 1));
+    const server = leading();
+    server.deliver('z', requests(1));
+    const effects = server.deliver('b', rejected(2, 2, null, 1));
     // b has already acknowledged entry 2, so this rejection is stale.
     expect(effects).toEqual([]);
-    const found = deliver(state, 'b', rejected(2, 3, null, 3));
+    const found = server.deliver('b', rejected(2, 3, null, 3));
     expect(appends(found, 'b')).toMatchObject([{ prevLogIndex: 2 }]);
     expect(getTraceNotes(found)).toEqual([
       { code: 'append-rejected', data: { from: 'b', prevLogIndex: 3, conflictTerm: null, nextIndex: 3 } },
     ]);
-    expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
-    expect(appends(deliver(state, 'b', accepted(2, 3)), 'b')).toMatchObject([{ prevLogIndex: 3 }]);
+    expect(appends(server.deliver('z', requests(2)), 'b')).toEqual([]);
+    expect(appends(server.deliver('b', accepted(2, 3)), 'b')).toMatchObject([{ prevLogIndex: 3 }]);
   });
 
   it('skips the heartbeat for a follower that was recently sent entries (5.2)', () => {
-    const state = leading();
-    const soon = testNowMs + state.options.heartbeatMs / 2;
-    deliver(state, 'z', requests(1));
-    expect(appends(fireTimer(state, 'heartbeat', soon - 1), 'b')).toEqual([]);
-    expect(appends(fireTimer(state, 'heartbeat', soon), 'b')).toHaveLength(1);
+    const server = leading();
+    const soon = testNowMs + server.state.options.heartbeatMs / 2;
+    server.deliver('z', requests(1));
+    expect(appends(server.fireAt('heartbeat', soon - 1), 'b')).toEqual([]);
+    expect(appends(server.fireAt('heartbeat', soon), 'b')).toHaveLength(1);
   });
 
   it('stays leader under intermittent writes with the longest allowed heartbeat interval', () => {
@@ -472,43 +468,41 @@ describe('log replication at the leader (5.3)', () => {
   });
 
   it('sends only heartbeats to an unresponsive follower, and resumes entries when it responds', () => {
-    const state = leading({ checkQuorum: false });
-    deliver(state, 'z', requests(1));
+    const server = leading({ checkQuorum: false });
+    server.deliver('z', requests(1));
     const later = testNowMs + 150;
-    expect(appends(fireTimer(state, 'heartbeat', later), 'b')).toMatchObject([
+    expect(appends(server.fireAt('heartbeat', later), 'b')).toMatchObject([{ prevLogIndex: 2, entries: [] }]);
+    expect(appends(server.fireAt('heartbeat', later + 50), 'b')).toMatchObject([
       { prevLogIndex: 2, entries: [] },
     ]);
-    expect(appends(fireTimer(state, 'heartbeat', later + 50), 'b')).toMatchObject([
-      { prevLogIndex: 2, entries: [] },
-    ]);
-    expect(appends(deliver(state, 'z', requests(2), later + 55), 'b')).toEqual([]);
-    expect(appends(deliver(state, 'b', accepted(2, 2), later + 60), 'b')).toMatchObject([
+    expect(appends(server.deliver('z', requests(2), later + 55), 'b')).toEqual([]);
+    expect(appends(server.deliver('b', accepted(2, 2), later + 60), 'b')).toMatchObject([
       { prevLogIndex: 2, entries: [commandEntry(2, 'x'), commandEntry(2, 'x')] },
     ]);
   });
 
   it('checks where a follower’s log matches as soon as the link to it is restored', () => {
-    const state = leading();
-    deliver(state, 'z', requests(1));
-    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
-    expect(appends(deliver(state, 'z', requests(2)), 'b')).toEqual([]);
-    const effects = handleRaftEvent(state, { type: 'peerUp', now: testNowMs, peer: 'b' });
+    const server = leading();
+    server.deliver('z', requests(1));
+    server.step({ type: 'peerDown', peer: 'b' });
+    expect(appends(server.deliver('z', requests(2)), 'b')).toEqual([]);
+    const effects = server.step({ type: 'peerUp', peer: 'b' });
     expect(appends(effects, 'b')).toMatchObject([{ prevLogIndex: 2, entries: [{}, {}] }]);
   });
 
   it('ignores responses that refer to indexes beyond its log', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(2, 1_000_000));
-    deliver(state, 'b', rejected(2, 1_000_000, 1, 1_000_000));
-    expect(state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 3 } } });
+    const server = leading();
+    server.deliver('b', accepted(2, 1_000_000));
+    server.deliver('b', rejected(2, 1_000_000, 1, 1_000_000));
+    expect(server.state.role).toMatchObject({ progress: { b: { matchIndex: 2, nextIndex: 3 } } });
   });
 
   it('never commits an entry of an earlier term by counting replicas (5.4.2)', () => {
-    const state = electAsLeader(createServer({ currentTerm: 2, terms: [1, 2] }));
-    for (const from of ['b', 'c', 'd', 'e']) deliver(state, from, accepted(3, 2));
-    expect(state.commitIndex).toBe(0);
-    deliver(state, 'b', accepted(3, 3));
-    deliver(state, 'c', accepted(3, 3));
-    expect(state.commitIndex).toBe(3);
+    const server = electAsLeader(createServer({ currentTerm: 2, terms: [1, 2] }));
+    for (const from of ['b', 'c', 'd', 'e']) server.deliver(from, accepted(3, 2));
+    expect(server.state.commitIndex).toBe(0);
+    server.deliver('b', accepted(3, 3));
+    server.deliver('c', accepted(3, 3));
+    expect(server.state.commitIndex).toBe(3);
   });
 });

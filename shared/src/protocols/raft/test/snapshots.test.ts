@@ -4,19 +4,14 @@ import { initialClusterConfigurationId } from '../../common/client/index.js';
 import { createConfiguration } from '../configuration.js';
 import { lastIndex } from '../log.js';
 import type { InstallSnapshot } from '../messages.js';
-import { raftServer } from '../raft.js';
-import type { RaftState } from '../state.js';
 import {
   commandEntry,
-  completeWrite,
   createServer,
-  deliver,
-  fireTimer,
   getNonDiagnosticEffects,
   getSentMessages,
   getTraceNotes,
-  handleRaftEvent,
   RaftCluster,
+  TestServer,
   testNowMs,
 } from './index.js';
 
@@ -28,10 +23,9 @@ const install = (lastIncludedIndex: number, lastIncludedTerm: number, term = 3):
   lastIncludedTerm,
   configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
 });
-const arrive = (state: RaftState, message: InstallSnapshot) =>
-  handleRaftEvent(state, { type: 'deliver', now: testNowMs, from: 'b', message, snapshot: {} });
-const installed = (state: RaftState, index: number) =>
-  handleRaftEvent(state, { type: 'snapshotInstalled', now: testNowMs, index });
+const arrive = (server: TestServer, message: InstallSnapshot) =>
+  server.step({ type: 'deliver', from: 'b', message, snapshot: {} });
+const installed = (server: TestServer, index: number) => server.step({ type: 'snapshotInstalled', index });
 const metaOf = (index: number, term: number) => ({
   lastIncludedTerm: term,
   configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
@@ -41,8 +35,8 @@ const metaOf = (index: number, term: number) => ({
 
 describe('taking snapshots (section 7)', () => {
   const applied = (options: object) => {
-    const state = createServer({ currentTerm: 2, terms: [1, 1, 2, 2, 2] }, options);
-    deliver(state, 'b', {
+    const server = createServer({ currentTerm: 2, terms: [1, 1, 2, 2, 2] }, options);
+    server.deliver('b', {
       type: 'appendEntries',
       term: 2,
       prevLogIndex: 5,
@@ -53,13 +47,13 @@ describe('taking snapshots (section 7)', () => {
     });
     const outcomes = [1, 2, 3, 4].map((index) => ({ index, result: new Uint8Array() }));
     return {
-      state,
-      effects: handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' }),
+      server,
+      effects: server.step({ type: 'executed', outcomes, digest: '' }),
     };
   };
 
   it('takes a snapshot after enough entries are applied, and keeps the last few of them in the log', () => {
-    const { state, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
+    const { server, effects } = applied({ snapshotEveryEntries: 4, snapshotTrailingEntries: 2 });
     const meta = {
       lastIncludedTerm: 2,
       configuration: { ...initialClusterConfigurationId, configuration: createConfiguration(voters) },
@@ -69,20 +63,20 @@ describe('taking snapshots (section 7)', () => {
     expect(effects).toEqual([
       { type: 'takeSnapshot', index: 4, meta, ops: [{ kind: 'compactTo', index: 2 }] },
     ]);
-    expect(state.log.offset).toBe(0);
-    handleRaftEvent(state, { type: 'snapshotTaken', now: testNowMs, index: 4 });
-    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 1 }, epochRuns: [[3, 2]] });
-    expect(state.snapshot).toEqual({ index: 4, meta });
+    expect(server.state.log.offset).toBe(0);
+    server.step({ type: 'snapshotTaken', index: 4 });
+    expect(server.state.log).toMatchObject({ offset: 2, offsetPosition: { term: 1 }, epochRuns: [[3, 2]] });
+    expect(server.state.snapshot).toEqual({ index: 4, meta });
   });
 
   it('takes no snapshot while another is being written', () => {
-    const { state } = applied({ snapshotEveryEntries: 1 });
-    expect(state.taking).not.toBeNull();
+    const { server } = applied({ snapshotEveryEntries: 1 });
+    expect(server.state.taking).not.toBeNull();
     const outcomes = [{ index: 4, result: new Uint8Array() }];
-    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
-    expect(() =>
-      handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes: [], digest: '' }),
-    ).toThrow('contains at least one result');
+    expect(server.step({ type: 'executed', outcomes, digest: '' })).toEqual([]);
+    expect(() => server.step({ type: 'executed', outcomes: [], digest: '' })).toThrow(
+      'contains at least one result',
+    );
   });
 
   it('takes no snapshot before the threshold is reached', () => {
@@ -90,8 +84,8 @@ describe('taking snapshots (section 7)', () => {
   });
 
   it('takes no snapshot while committed entries are still being applied', () => {
-    const state = createServer({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
-    deliver(state, 'b', {
+    const server = createServer({ currentTerm: 2, terms: [1, 1, 2] }, { snapshotEveryEntries: 1 });
+    server.deliver('b', {
       type: 'appendEntries',
       term: 2,
       prevLogIndex: 3,
@@ -101,23 +95,23 @@ describe('taking snapshots (section 7)', () => {
       round: 0,
     });
     const outcomes = [{ index: 1, result: new Uint8Array() }];
-    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
+    expect(server.step({ type: 'executed', outcomes, digest: '' })).toEqual([]);
   });
 });
 
 describe('installing snapshots (Figure 13)', () => {
   it('keeps the election timer running while a server installs the snapshot that makes it a voter', () => {
-    const state = createServer({ currentTerm: 3, voters: ['b', 'c', 'd'] });
-    arrive(state, install(9, 3));
-    expect(fireTimer(state, 'election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
-    installed(state, 9);
-    fireTimer(state, 'election', testNowMs + 150);
-    expect(state.role.name).toBe('pre-candidate');
+    const server = createServer({ currentTerm: 3, voters: ['b', 'c', 'd'] });
+    arrive(server, install(9, 3));
+    expect(server.fire('election')).toEqual([{ type: 'setTimer', timer: 'election', afterMs: 150 }]);
+    installed(server, 9);
+    server.fireAt('election', testNowMs + 150);
+    expect(server.state.role.name).toBe('pre-candidate');
   });
 
   it('replaces a shorter log and responds to the leader once the snapshot is durable', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 1] });
-    expect(getNonDiagnosticEffects(arrive(state, install(9, 3)))).toEqual([
+    const server = createServer({ currentTerm: 3, terms: [1, 1] });
+    expect(getNonDiagnosticEffects(arrive(server, install(9, 3)))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
       {
         type: 'installSnapshot',
@@ -126,11 +120,11 @@ describe('installing snapshots (Figure 13)', () => {
         ops: [{ kind: 'truncateFrom', index: 1 }],
       },
     ]);
-    expect(lastIndex(state.log)).toBe(2);
-    expect(getNonDiagnosticEffects(installed(state, 9))).toEqual([
+    expect(lastIndex(server.state.log)).toBe(2);
+    expect(getNonDiagnosticEffects(installed(server, 9))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
-    expect(state).toMatchObject({
+    expect(server.state).toMatchObject({
       commitIndex: 9,
       appliedIndex: 9,
       dispatchedIndex: 9,
@@ -139,17 +133,17 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('retains later entries if the log contains the snapshot’s last included entry', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 2, 3, 3] });
-    expect(arrive(state, install(2, 2)).find(({ type }) => type === 'installSnapshot')).toMatchObject({
+    const server = createServer({ currentTerm: 3, terms: [1, 2, 3, 3] });
+    expect(arrive(server, install(2, 2)).find(({ type }) => type === 'installSnapshot')).toMatchObject({
       ops: [{ kind: 'compactTo', index: 2 }],
     });
-    installed(state, 2);
-    expect(state.log).toMatchObject({
+    installed(server, 2);
+    expect(server.state.log).toMatchObject({
       offset: 2,
       offsetPosition: { term: 2 },
       entries: [commandEntry(3), commandEntry(3)],
     });
-    expect(state.durability.durableIndex).toBe(4);
+    expect(server.state.durability.durableIndex).toBe(4);
   });
 
   it('writes no log changes to disk if the follower’s log is empty', () => {
@@ -158,15 +152,20 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('discards the whole log if it conflicts with the snapshot', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 1, 1, 1] });
-    arrive(state, install(2, 2));
-    installed(state, 2);
-    expect(state.log).toMatchObject({ offset: 2, offsetPosition: { term: 2 }, entries: [], epochRuns: [] });
+    const server = createServer({ currentTerm: 3, terms: [1, 1, 1, 1] });
+    arrive(server, install(2, 2));
+    installed(server, 2);
+    expect(server.state.log).toMatchObject({
+      offset: 2,
+      offsetPosition: { term: 2 },
+      entries: [],
+      epochRuns: [],
+    });
   });
 
   it('discards a snapshot of already committed entries and responds with its match index', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 2, 3] });
-    deliver(state, 'b', {
+    const server = createServer({ currentTerm: 3, terms: [1, 2, 3] });
+    server.deliver('b', {
       type: 'appendEntries',
       term: 3,
       prevLogIndex: 3,
@@ -175,15 +174,15 @@ describe('installing snapshots (Figure 13)', () => {
       leaderCommit: 3,
       round: 0,
     });
-    expect(getNonDiagnosticEffects(arrive(state, install(2, 2))).slice(1)).toEqual([
+    expect(getNonDiagnosticEffects(arrive(server, install(2, 2))).slice(1)).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 3 } },
     ]);
-    expect(state.installing).toBeNull();
+    expect(server.state.installing).toBeNull();
   });
 
   it('acknowledges only durable entries in response to a stale snapshot', () => {
-    const state = createServer({ currentTerm: 3, terms: [1] });
-    deliver(state, 'b', {
+    const server = createServer({ currentTerm: 3, terms: [1] });
+    server.deliver('b', {
       type: 'appendEntries',
       term: 3,
       prevLogIndex: 1,
@@ -192,7 +191,7 @@ describe('installing snapshots (Figure 13)', () => {
       leaderCommit: 3,
       round: 0,
     });
-    const effects = arrive(state, install(3, 3));
+    const effects = arrive(server, install(3, 3));
     expect(getSentMessages(effects)).toEqual([
       { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 1 } },
     ]);
@@ -202,26 +201,26 @@ describe('installing snapshots (Figure 13)', () => {
   });
 
   it('takes no snapshot of its own while it is installing one', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
+    const server = createServer({ currentTerm: 3, terms: [1, 1] }, { snapshotEveryEntries: 2 });
     const message = { type: 'appendEntries', term: 3, prevLogIndex: 2, prevLogTerm: 1, entries: [] } as const;
-    deliver(state, 'b', { ...message, leaderCommit: 2, round: 0 });
-    arrive(state, install(9, 3));
+    server.deliver('b', { ...message, leaderCommit: 2, round: 0 });
+    arrive(server, install(9, 3));
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    expect(handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' })).toEqual([]);
-    handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'b' });
-    expect(installed(state, 9)).toEqual([]);
+    expect(server.step({ type: 'executed', outcomes, digest: '' })).toEqual([]);
+    server.step({ type: 'peerDown', peer: 'b' });
+    expect(installed(server, 9)).toEqual([]);
   });
 
   it('rejects a snapshot from an earlier term', () => {
-    const state = createServer({ currentTerm: 4, terms: [1] });
-    expect(getNonDiagnosticEffects(arrive(state, install(9, 3)))).toEqual([
+    const server = createServer({ currentTerm: 4, terms: [1] });
+    expect(getNonDiagnosticEffects(arrive(server, install(9, 3)))).toEqual([
       { type: 'send', to: 'b', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 0 } },
     ]);
   });
 
   it('installs a snapshot that arrives while its own snapshot is being written', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
-    deliver(state, 'b', {
+    const server = createServer({ currentTerm: 3, terms: [1, 1, 2] }, { snapshotEveryEntries: 2 });
+    server.deliver('b', {
       type: 'appendEntries',
       term: 3,
       prevLogIndex: 2,
@@ -231,19 +230,19 @@ describe('installing snapshots (Figure 13)', () => {
       round: 0,
     });
     const outcomes = [1, 2].map((index) => ({ index, result: new Uint8Array() }));
-    handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
-    expect(state.taking?.index).toBe(2);
-    expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
-    handleRaftEvent(state, { type: 'snapshotTaken', now: testNowMs, index: 2 });
-    expect(getSentMessages(installed(state, 9))).toEqual([
+    server.step({ type: 'executed', outcomes, digest: '' });
+    expect(server.state.taking?.index).toBe(2);
+    expect(arrive(server, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
+    server.step({ type: 'snapshotTaken', index: 2 });
+    expect(getSentMessages(installed(server, 9))).toEqual([
       { to: 'b', message: { type: 'installSnapshotResponse', term: 3, matchIndex: 9 } },
     ]);
-    expect(state).toMatchObject({ taking: null, snapshot: { index: 9 }, log: { offset: 9 } });
+    expect(server.state).toMatchObject({ taking: null, snapshot: { index: 9 }, log: { offset: 9 } });
   });
 
   it('ignores a second snapshot that arrives while it is installing the first', () => {
-    const state = createServer({ currentTerm: 3 });
-    arrive(state, install(9, 3));
+    const server = createServer({ currentTerm: 3 });
+    arrive(server, install(9, 3));
     const late = {
       type: 'deliver',
       now: testNowMs,
@@ -251,23 +250,23 @@ describe('installing snapshots (Figure 13)', () => {
       message: install(12, 4, 4),
       snapshot: {},
     } as const;
-    expect(getSentMessages(handleRaftEvent(state, late))).toEqual([]);
-    expect(getSentMessages(installed(state, 9))).toEqual([
+    expect(getSentMessages(server.step(late))).toEqual([]);
+    expect(getSentMessages(installed(server, 9))).toEqual([
       { to: 'c', message: { type: 'installSnapshotResponse', term: 4, matchIndex: 9 } },
     ]);
   });
 
   it('keeps its state when a snapshot is corrupt, and accepts the next one', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 1] });
-    arrive(state, install(9, 3));
-    handleRaftEvent(state, { type: 'snapshotRejected', now: testNowMs, reason: 'digest' });
-    expect(state).toMatchObject({ installing: null, commitIndex: 0, log: { offset: 0 } });
-    expect(arrive(state, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
+    const server = createServer({ currentTerm: 3, terms: [1, 1] });
+    arrive(server, install(9, 3));
+    server.step({ type: 'snapshotRejected', reason: 'digest' });
+    expect(server.state).toMatchObject({ installing: null, commitIndex: 0, log: { offset: 0 } });
+    expect(arrive(server, install(9, 3)).some(({ type }) => type === 'installSnapshot')).toBe(true);
   });
 
   it('rejects entries and starts no election during an installation', () => {
-    const state = createServer({ currentTerm: 3, terms: [1, 1] });
-    arrive(state, install(9, 3));
+    const server = createServer({ currentTerm: 3, terms: [1, 1] });
+    arrive(server, install(9, 3));
     const message = {
       type: 'appendEntries',
       term: 3,
@@ -277,12 +276,12 @@ describe('installing snapshots (Figure 13)', () => {
       leaderCommit: 3,
       round: 0,
     } as const;
-    expect(getSentMessages(deliver(state, 'b', message))[0]?.message).toMatchObject({ success: false });
-    expect(getNonDiagnosticEffects(fireTimer(state, 'election'))).toEqual([
+    expect(getSentMessages(server.deliver('b', message))[0]?.message).toMatchObject({ success: false });
+    expect(getNonDiagnosticEffects(server.fire('election'))).toEqual([
       { type: 'setTimer', timer: 'election', afterMs: 150 },
     ]);
-    expect(lastIndex(state.log)).toBe(2);
-    expect(state.commitIndex).toBe(0);
+    expect(lastIndex(server.state.log)).toBe(2);
+    expect(server.state.commitIndex).toBe(0);
   });
 });
 
@@ -349,38 +348,37 @@ describe('a follower that needs compacted entries', () => {
   });
 
   it('is not sent a second snapshot when its link reconnects during the transfer', () => {
-    const state = leaderSendingSnapshot(false);
+    const server = leaderSendingSnapshot(false);
     const rejection = { type: 'appendEntriesResponse', success: false, term: 3, round: 0 } as const;
-    for (const type of ['peerDown', 'peerUp'] as const)
-      handleRaftEvent(state, { type, now: testNowMs, peer: 'b' });
+    for (const type of ['peerDown', 'peerUp'] as const) server.step({ type, peer: 'b' });
     const conflict = { prevLogIndex: 5, conflictTerm: null, conflictIndex: 1 };
-    expect(deliver(state, 'b', { ...rejection, ...conflict })).toEqual([]);
-    expect(modeOf(state)).toBe('snapshot');
+    expect(server.deliver('b', { ...rejection, ...conflict })).toEqual([]);
+    expect(modeOf(server)).toBe('snapshot');
   });
 
   it('is sent no entries until its response shows that it no longer needs the snapshot', () => {
-    const state = leaderSendingSnapshot(false);
-    const answer = (to: RaftState, matchIndex: number) =>
-      deliver(to, 'b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
-    expect(answer(state, 4)).toEqual([]);
-    expect(modeOf(state)).toBe('snapshot');
-    answer(state, 5);
-    expect(modeOf(state)).toBe('replicate');
+    const server = leaderSendingSnapshot(false);
+    const answer = (to: TestServer, matchIndex: number) =>
+      to.deliver('b', { type: 'appendEntriesResponse', success: true, term: 3, matchIndex, round: 0 });
+    expect(answer(server, 4)).toEqual([]);
+    expect(modeOf(server)).toBe('snapshot');
+    answer(server, 5);
+    expect(modeOf(server)).toBe('replicate');
     // With no transfer in progress, the same response triggers a snapshot.
     const probing = leaderSendingSnapshot();
-    handleRaftEvent(probing, { type: 'peerDown', now: testNowMs, peer: 'b' });
+    probing.step({ type: 'peerDown', peer: 'b' });
     expect(answer(probing, 4)).toContainEqual(expect.objectContaining({ type: 'sendSnapshot', to: 'b' }));
   });
 
   it('has its log position checked again if it never confirms installing a received snapshot', () => {
-    const state = leaderSendingSnapshot();
-    const before = getSentMessages(fireTimer(state, 'heartbeat', testNowMs + 1_999)).find(
+    const server = leaderSendingSnapshot();
+    const before = getSentMessages(server.fireAt('heartbeat', testNowMs + 1_999)).find(
       ({ to }) => to === 'b',
     );
     expect(before?.message).toMatchObject({ type: 'appendEntries', prevLogIndex: 5 });
-    expect(modeOf(state)).toBe('snapshot');
-    fireTimer(state, 'heartbeat', testNowMs + 2_000);
-    expect(modeOf(state)).toBe('probe');
+    expect(modeOf(server)).toBe('snapshot');
+    server.fireAt('heartbeat', testNowMs + 2_000);
+    expect(modeOf(server)).toBe('probe');
   });
 });
 
@@ -388,14 +386,8 @@ describe('a follower that needs compacted entries', () => {
  * Creates a leader whose log is compacted up to index 5. If `isSent`, `b` has received its snapshot at
  * `nowMs`.
  */
-function leaderSendingSnapshot(isSent = true): RaftState {
-  const state = raftServer.create({
-    self: 'a',
-    run: 'run',
-    voters: ['a', 'b', 'c'],
-    options: createServer().options,
-    seed: 1,
-  });
+function leaderSendingSnapshot(isSent = true): TestServer {
+  const server = new TestServer(['a', 'b', 'c'], {});
   const disk = {
     values: { hardState: { currentTerm: 2, votedFor: null } },
     log: [{ index: 6, value: commandEntry(2) }],
@@ -410,11 +402,11 @@ function leaderSendingSnapshot(isSent = true): RaftState {
       },
     },
   };
-  raftServer.step(state, { type: 'start', now: testNowMs, disk });
-  fireTimer(state, 'election');
-  deliver(state, 'c', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: true });
-  completeWrite(state, 1);
-  deliver(state, 'c', { type: 'requestVoteResponse', term: 3, voteGranted: true });
+  server.step({ type: 'start', disk });
+  server.fire('election');
+  server.deliver('c', { type: 'requestPreVoteResponse', term: 2, requestTerm: 2, voteGranted: true });
+  server.completeWrite(1);
+  server.deliver('c', { type: 'requestVoteResponse', term: 3, voteGranted: true });
   const rejection = {
     type: 'appendEntriesResponse',
     success: false,
@@ -422,24 +414,23 @@ function leaderSendingSnapshot(isSent = true): RaftState {
     conflictTerm: null,
     round: 0,
   } as const;
-  const effects = deliver(state, 'b', { ...rejection, prevLogIndex: 6, conflictIndex: 1 });
+  const effects = server.deliver('b', { ...rejection, prevLogIndex: 6, conflictIndex: 1 });
   expect(effects.filter(({ type }) => type === 'sendSnapshot')).toHaveLength(1);
   expect(getTraceNotes(effects)).toContainEqual({
     code: 'snapshot-sent',
     data: { to: 'b', index: 5, nextIndex: 1 },
   });
-  if (isSent) handleRaftEvent(state, { type: 'snapshotSent', now: testNowMs, to: 'b', ok: true });
-  deliver(
-    state,
+  if (isSent) server.step({ type: 'snapshotSent', to: 'b', ok: true });
+  server.deliver(
     'c',
     { type: 'appendEntriesResponse', success: true, term: 3, matchIndex: 7, round: 0 },
     testNowMs + 2_400,
   );
-  return state;
+  return server;
 }
 
-function modeOf(state: RaftState): string | undefined {
-  return state.role.name === 'leader' ? state.role.progress['b']?.mode : undefined;
+function modeOf(server: TestServer): string | undefined {
+  return server.state.role.name === 'leader' ? server.state.role.progress['b']?.mode : undefined;
 }
 
 describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
@@ -487,8 +478,8 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
 
   it('throws on startup if the disk contents are invalid', () => {
     const start = (disk: object) => {
-      const state = createServer();
-      return () => raftServer.step(state, { type: 'start', now: testNowMs, disk: { ...emptyDisk, ...disk } });
+      const server = createServer();
+      return () => server.step({ type: 'start', disk: { ...emptyDisk, ...disk } });
     };
     expect(start({ values: { hardState: { currentTerm: -1, votedFor: null } } })).toThrow();
     expect(start({ log: [{ index: 1, value: { term: 1, kind: 'strange' } }] })).toThrow();
@@ -500,16 +491,16 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
   });
 
   it('skips entries on disk that the snapshot covers', () => {
-    const state = createServer();
+    const server = createServer();
     const log = [1, 2, 3].map((index) => ({ index, value: commandEntry(1) }));
     const disk = { ...emptyDisk, snapshot: { index: 2, meta: metaOf(2, 1) }, log };
-    handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
-    expect(state.log).toMatchObject({ offset: 2, entries: [commandEntry(1)] });
+    server.step({ type: 'start', disk });
+    expect(server.state.log).toMatchObject({ offset: 2, entries: [commandEntry(1)] });
   });
 
   it('sends no vote response before the vote is durable', () => {
-    const state = createServer({ currentTerm: 1 });
-    const effects = deliver(state, 'b', {
+    const server = createServer({ currentTerm: 1 });
+    const effects = server.deliver('b', {
       type: 'requestVote',
       term: 1,
       lastLogIndex: 0,
@@ -517,7 +508,7 @@ describe('a restarted server (Raft paper, Figure 2: persistent state)', () => {
       leadershipTransfer: false,
     });
     expect(effects.filter((effect) => effect.type === 'send' && effect.after === undefined)).toEqual([]);
-    completeWrite(state, 1);
-    expect(state.durability.durableWrite).toBe(1);
+    server.completeWrite(1);
+    expect(server.state.durability.durableWrite).toBe(1);
   });
 });

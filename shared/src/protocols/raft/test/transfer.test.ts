@@ -1,13 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { Epoch } from '../../../core/index.js';
+import type { Effect, Epoch } from '../../../core/index.js';
 import type { RaftMessage } from '../messages.js';
-import type { RaftState } from '../state.js';
 import {
-  completeWrite,
   createServer,
-  deliver,
   electAsLeader,
-  fireTimer,
   getSentMessages,
   getTraceNotes,
   makeAppendEntries,
@@ -15,6 +11,7 @@ import {
   makeStableConfiguration,
   RaftCluster,
   type RaftFlight,
+  type TestServer,
   testNowMs,
 } from './index.js';
 
@@ -43,7 +40,7 @@ const accepted = (matchIndex: number, term: Epoch): RaftMessage => ({
 const timeoutNow = (term: Epoch): RaftMessage => ({ type: 'timeoutNow', term });
 
 /** Creates leader `a` of `b` and `c` in term 1. The followers have not responded yet. */
-const leading = (options = {}): RaftState =>
+const leading = (options = {}): TestServer =>
   electAsLeader(createServer({ voters: ['a', 'b', 'c'] }, options));
 const done = (request: number) => ({ request, status: 'ok', result: new Uint8Array() });
 
@@ -72,14 +69,14 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('sends TimeoutNow only after the target has the whole log', () => {
-    const state = leading();
-    const effects = deliver(state, 'z', transfer(7, 'b'));
+    const server = leading();
+    const effects = server.deliver('z', transfer(7, 'b'));
     expect(getSentMessages(effects)).not.toContainEqual({ to: 'b', message: timeoutNow(1) });
-    expect(getSentMessages(deliver(state, 'c', accepted(1, 1)))).not.toContainEqual({
+    expect(getSentMessages(server.deliver('c', accepted(1, 1)))).not.toContainEqual({
       to: 'b',
       message: timeoutNow(1),
     });
-    expect(getSentMessages(deliver(state, 'b', accepted(1, 1)))).toContainEqual({
+    expect(getSentMessages(server.deliver('b', accepted(1, 1)))).toContainEqual({
       to: 'b',
       message: timeoutNow(1),
     });
@@ -132,16 +129,16 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('the leader sends TimeoutNow once, and then repeats it on each heartbeat until the transfer is aborted', () => {
-    const state = leading();
-    deliver(state, 'b', accepted(1, 1));
-    const isAsked = (effects: ReturnType<typeof deliver>) =>
+    const server = leading();
+    server.deliver('b', accepted(1, 1));
+    const isAsked = (effects: readonly Effect<RaftMessage>[]) =>
       getSentMessages(effects).some(({ message }) => message.type === 'timeoutNow');
-    const begun = deliver(state, 'z', transfer(1, 'b'));
+    const begun = server.deliver('z', transfer(1, 'b'));
     expect(isAsked(begun)).toBe(true);
     expect(getTraceNotes(begun)).toEqual([{ code: 'transfer-began', data: { to: 'b' } }]);
-    expect(isAsked(deliver(state, 'b', accepted(1, 1)))).toBe(false);
-    expect(isAsked(fireTimer(state, 'heartbeat', testNowMs + 50))).toBe(true);
-    expect(getTraceNotes(fireTimer(state, 'heartbeat', testNowMs + 150))).toEqual([
+    expect(isAsked(server.deliver('b', accepted(1, 1)))).toBe(false);
+    expect(isAsked(server.fireAt('heartbeat', testNowMs + 50))).toBe(true);
+    expect(getTraceNotes(server.fireAt('heartbeat', testNowMs + 150))).toEqual([
       { code: 'transfer-aborted', data: { to: 'b' } },
     ]);
   });
@@ -150,63 +147,63 @@ describe('leadership transfer (dissertation 3.10)', () => {
     ['a transfer', { kind: 'transferLeadership', to: 'b' }],
     ['a change of voters', { kind: 'reconfigure', voters: ['a', 'b'] }],
   ])('answers `busy` once 64 requests are waiting for %s', (_what, action) => {
-    const state = leading();
+    const server = leading();
     const ask = (request: number) =>
-      getSentMessages(deliver(state, 'z', { ...transfer(request, 'b'), action } as RaftMessage));
+      getSentMessages(server.deliver('z', { ...transfer(request, 'b'), action } as RaftMessage));
     for (let request = 1; request <= 64; request++) expect(ask(request)).toEqual([]);
     expect(ask(64)).toEqual([]);
     const busy = (request: number) => [{ message: { responses: [{ request, status: 'busy' }] } }];
     expect(ask(65)).toMatchObject(busy(65));
     // The same request number from another client is a different request.
     const other = { ...transfer(64, 'b'), client: 'y', action } as RaftMessage;
-    expect(getSentMessages(deliver(state, 'y', other))).toMatchObject(busy(64));
+    expect(getSentMessages(server.deliver('y', other))).toMatchObject(busy(64));
   });
 
   it('ignores TimeoutNow from an earlier term', () => {
-    const state = createServer({ currentTerm: 3 });
-    expect(deliver(state, 'b', timeoutNow(2))).toEqual([]);
-    expect(state.role.name).toBe('follower');
+    const server = createServer({ currentTerm: 3 });
+    expect(server.deliver('b', timeoutNow(2))).toEqual([]);
+    expect(server.state.role.name).toBe('follower');
   });
 
   it('a transfer to the current leader succeeds immediately, and one to an invalid target is refused', () => {
-    const state = leading();
-    const answer = (effects: ReturnType<typeof deliver>) =>
+    const server = leading();
+    const answer = (effects: readonly Effect<RaftMessage>[]) =>
       getSentMessages(effects).flatMap(({ message }) =>
         message.type === 'clientResponses' ? message.responses : [],
       );
-    expect(answer(deliver(state, 'z', transfer(1, 'a')))).toEqual([done(1)]);
-    expect(answer(deliver(state, 'z', transfer(2, 'nobody')))).toEqual([
+    expect(answer(server.deliver('z', transfer(1, 'a')))).toEqual([done(1)]);
+    expect(answer(server.deliver('z', transfer(2, 'nobody')))).toEqual([
       { request: 2, status: 'refused', reason: 'bad-voters' },
     ]);
-    expect(answer(deliver(state, 'z', transfer(3, 'b')))).toEqual([]);
-    expect(answer(deliver(state, 'z', transfer(4, 'c')))).toEqual([
+    expect(answer(server.deliver('z', transfer(3, 'b')))).toEqual([]);
+    expect(answer(server.deliver('z', transfer(4, 'c')))).toEqual([
       { request: 4, status: 'refused', reason: 'change-in-progress' },
     ]);
-    expect(answer(deliver(state, 'z', transfer(5, 'b')))).toEqual([]);
+    expect(answer(server.deliver('z', transfer(5, 'b')))).toEqual([]);
   });
 
   it('the leader answers a reconfiguration request with a `busy` status during a transfer', () => {
-    const state = leading();
-    deliver(state, 'z', transfer(1, 'b'));
+    const server = leading();
+    server.deliver('z', transfer(1, 'b'));
     const voters = ['a', 'b'];
     const about = { client: 'z', hops: 0, configuration: { term: 0, index: 0 } };
     const action = { kind: 'reconfigure' as const, voters };
-    const effects = deliver(state, 'z', { type: 'controlRequest', ...about, request: 2, action });
+    const effects = server.deliver('z', { type: 'controlRequest', ...about, request: 2, action });
     expect(getSentMessages(effects)).toMatchObject([
       { message: { responses: [{ request: 2, status: 'busy' }] } },
     ]);
-    deliver(state, 'c', accepted(1, 1));
-    expect(state.configuration.incoming).toBeNull();
+    server.deliver('c', accepted(1, 1));
+    expect(server.state.configuration.incoming).toBeNull();
   });
 
   it('appends writes again after an aborted transfer', () => {
-    const state = leading();
-    deliver(state, 'z', transfer(1, 'b'));
-    deliver(state, 'c', accepted(1, 1), testNowMs + 140);
-    fireTimer(state, 'heartbeat', testNowMs + 150);
-    completeWrite(state, state.durability.lastWrite);
-    deliver(state, 'z', write(2));
-    expect(state.log.entries).toHaveLength(2);
+    const server = leading();
+    server.deliver('z', transfer(1, 'b'));
+    server.deliver('c', accepted(1, 1), testNowMs + 140);
+    server.fireAt('heartbeat', testNowMs + 150);
+    server.completeWrite(server.state.durability.lastWrite);
+    server.deliver('z', write(2));
+    expect(server.state.log.entries).toHaveLength(2);
   });
 
   /** Creates a cluster in which a TimeoutNow from s1 to s2 is in flight. */
@@ -248,12 +245,12 @@ describe('leadership transfer (dissertation 3.10)', () => {
   });
 
   it('a removed server ignores TimeoutNow', () => {
-    const state = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
+    const server = createServer({ currentTerm: 1, voters: ['a', 'b', 'c'] });
     const removal = makeAppendEntries([makeConfigurationEntry(1, makeStableConfiguration('b', 'c'))], {
       leaderCommit: 1,
     });
-    deliver(state, 'b', removal);
-    expect(deliver(state, 'b', timeoutNow(1))).toEqual([]);
-    expect(state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
+    server.deliver('b', removal);
+    expect(server.deliver('b', timeoutNow(1))).toEqual([]);
+    expect(server.state).toMatchObject({ currentTerm: 1, role: { name: 'follower' } });
   });
 });

@@ -2,8 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type DiskContents, emptyDisk } from '../../../core/index.js';
 import { type Configuration, createConfiguration } from '../configuration.js';
 import { convertDiskForUnsafeRecovery } from '../extensions/unsafe-recovery.js';
-import type { RaftState } from '../state.js';
-import { commandEntry, completeWrite, createServer, fireTimer, handleRaftEvent, testNowMs } from './index.js';
+import { commandEntry, createServer, type TestServer } from './index.js';
 
 const others: Configuration = { voters: ['a', 'b', 'c'], incoming: ['b', 'c', 'd'], learners: [] };
 const snapshot = {
@@ -30,10 +29,10 @@ const survivor: DiskContents = {
 };
 
 /** Starts the only server of a new one-server cluster from `disk`. */
-function startSingleVoter(disk: DiskContents): RaftState {
-  const state = createServer({ voters: ['a'] });
-  handleRaftEvent(state, { type: 'start', now: testNowMs, disk });
-  return state;
+function startSingleVoter(disk: DiskContents): TestServer {
+  const server = createServer({ voters: ['a'] });
+  server.step({ type: 'start', disk });
+  return server;
 }
 
 describe('forced recovery from one server’s log after the quorum is lost', () => {
@@ -51,23 +50,28 @@ describe('forced recovery from one server’s log after the quorum is lost', () 
   });
 
   it('keeps all indexes and replaces old configurations with no-ops', () => {
-    const state = startSingleVoter(convertDiskForUnsafeRecovery(survivor, 'a').disk);
-    expect(state.configuration).toEqual(createConfiguration(['a']));
-    expect(state.log.entries).toEqual([
+    const server = startSingleVoter(convertDiskForUnsafeRecovery(survivor, 'a').disk);
+    expect(server.state.configuration).toEqual(createConfiguration(['a']));
+    expect(server.state.log.entries).toEqual([
       { term: 2, kind: 'noop' },
       commandEntry(2, 'in the snapshot'),
       { term: 3, kind: 'noop' },
       commandEntry(5, 'never committed, perhaps'),
     ]);
-    expect(state).toMatchObject({ currentTerm: 7, votedFor: null, commitIndex: 5, log: { offset: 3 } });
+    expect(server.state).toMatchObject({
+      currentTerm: 7,
+      votedFor: null,
+      commitIndex: 5,
+      log: { offset: 3 },
+    });
   });
 
   it('lets the survivor elect itself and commit its whole log', () => {
-    const state = startSingleVoter(convertDiskForUnsafeRecovery(survivor, 'a').disk);
-    fireTimer(state, 'election');
-    completeWrite(state, state.durability.lastWrite);
-    const effects = completeWrite(state, state.durability.lastWrite);
-    expect(state).toMatchObject({ role: { name: 'leader' }, currentTerm: 8, commitIndex: 8 });
+    const server = startSingleVoter(convertDiskForUnsafeRecovery(survivor, 'a').disk);
+    server.fire('election');
+    server.completeWrite(server.state.durability.lastWrite);
+    const effects = server.completeWrite(server.state.durability.lastWrite);
+    expect(server.state).toMatchObject({ role: { name: 'leader' }, currentTerm: 8, commitIndex: 8 });
     const commits = effects.flatMap((effect) => (effect.type === 'commit' ? effect.entries : []));
     expect(commits.map(({ index }) => index)).toEqual([6, 7, 8]);
   });

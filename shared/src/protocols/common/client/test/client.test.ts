@@ -11,16 +11,7 @@ import {
 import { encodeValue, maxFrameBytes } from '../../../../wire/index.js';
 import type { RaftMessage } from '../../../raft/messages.js';
 import { parseOptions, type RaftOptions } from '../../../raft/options.js';
-import {
-  completeWrite,
-  createServer,
-  deliver,
-  electAsLeader,
-  getSentMessages,
-  handleRaftEvent,
-  RaftCluster,
-  testNowMs,
-} from '../../../raft/test/index.js';
+import { createServer, electAsLeader, getSentMessages, RaftCluster } from '../../../raft/test/index.js';
 import { leaderBasedClientProcess } from '../client.js';
 import type { ClientState } from '../client-state.js';
 import type { ClientRequests, ClientResponse } from '../messages.js';
@@ -342,28 +333,28 @@ describe('client requests at a Raft server', () => {
   } as const;
 
   it('a follower forwards requests to the leader and increments the hop count', () => {
-    const state = createServer();
-    deliver(state, 'd', heartbeat);
-    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
-    expect(getSentMessages(deliver(state, 'c', message(2)))).toEqual([retry('d')]);
+    const server = createServer();
+    server.deliver('d', heartbeat);
+    expect(getSentMessages(server.deliver('z', message(0)))).toEqual([{ to: 'd', message: message(1) }]);
+    expect(getSentMessages(server.deliver('c', message(2)))).toEqual([retry('d')]);
   });
 
   it('a follower responds `retry` if it knows no leader or is not connected to the leader', () => {
-    const state = createServer();
-    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
-    deliver(state, 'd', heartbeat);
-    expect(handleRaftEvent(state, { type: 'peerDown', now: testNowMs, peer: 'd' })).toEqual([]);
-    expect(getSentMessages(deliver(state, 'z', message(0)))).toEqual([retry(null)]);
+    const server = createServer();
+    expect(getSentMessages(server.deliver('z', message(0)))).toEqual([retry(null)]);
+    server.deliver('d', heartbeat);
+    expect(server.step({ type: 'peerDown', peer: 'd' })).toEqual([]);
+    expect(getSentMessages(server.deliver('z', message(0)))).toEqual([retry(null)]);
   });
 
   it('a leader responds `busy` to requests beyond its pending request limit', () => {
-    const state = electAsLeader(createServer({}, { pendingRequestsMax: 64 }));
+    const server = electAsLeader(createServer({}, { pendingRequestsMax: 64 }));
     const requests = Array.from({ length: 34 }, (_, i) => ({
       request: i + 1,
       mode: 'write' as const,
       body: operation,
     }));
-    const effects = deliver(state, 'z', { ...message(0), requests });
+    const effects = server.deliver('z', { ...message(0), requests });
     expect(getSentMessages(effects).filter(({ to }) => to === 'z')).toEqual([
       {
         to: 'z',
@@ -378,42 +369,42 @@ describe('client requests at a Raft server', () => {
         },
       },
     ]);
-    expect(state.log.entries).toHaveLength(33);
+    expect(server.state.log.entries).toHaveLength(33);
   });
 
   it('a leader responds `busy` to writes while it holds too many uncommitted bytes', () => {
-    const state = electAsLeader(createServer({}, { uncommittedBytesMax: 1_024 }));
-    for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 1 });
+    const server = electAsLeader(createServer({}, { uncommittedBytesMax: 1_024 }));
+    for (const from of ['b', 'c']) server.deliver(from, { ...accepted, matchIndex: 1 });
     const ask = (request: number) => {
       const requests = [{ request, mode: 'write' as const, body: new Uint8Array(400) }];
-      const effects = deliver(state, 'z', { ...message(0), requests });
+      const effects = server.deliver('z', { ...message(0), requests });
       return getSentMessages(effects).flatMap((to) =>
         to.message.type === 'clientResponses' ? to.message.responses : [],
       );
     };
     expect([1, 2].map(ask)).toEqual([[], []]);
     expect(ask(3)).toEqual([{ request: 3, status: 'busy' }]);
-    for (const from of ['b', 'c']) deliver(state, from, { ...accepted, matchIndex: 3 });
-    completeWrite(state, state.durability.lastWrite);
-    expect(state.commitIndex).toBe(3);
+    for (const from of ['b', 'c']) server.deliver(from, { ...accepted, matchIndex: 3 });
+    server.completeWrite(server.state.durability.lastWrite);
+    expect(server.state.commitIndex).toBe(3);
     expect(ask(3)).toEqual([]);
   });
 
   it('a leader splits large responses across several messages, in order', () => {
-    const state = electAsLeader(createServer());
-    deliver(state, 'b', { ...accepted, matchIndex: 1 });
-    deliver(state, 'c', { ...accepted, matchIndex: 1 });
+    const server = electAsLeader(createServer());
+    server.deliver('b', { ...accepted, matchIndex: 1 });
+    server.deliver('c', { ...accepted, matchIndex: 1 });
     const requests = Array.from({ length: 256 }, (_, i) => ({
       request: i + 1,
       mode: 'write' as const,
       body: operation,
     }));
-    deliver(state, 'z', { ...message(0), requests });
+    server.deliver('z', { ...message(0), requests });
     const outcomes = requests.map(({ request }) => ({
       index: request + 1,
       result: new Uint8Array(request === 7 ? 300 * 1024 : 16 * 1024),
     }));
-    const effects = handleRaftEvent(state, { type: 'executed', now: testNowMs, outcomes, digest: '' });
+    const effects = server.step({ type: 'executed', outcomes, digest: '' });
     const answers = getSentMessages(effects).flatMap(({ to, message: answer }) =>
       to === 'z' && answer.type === 'clientResponses' ? [answer] : [],
     );

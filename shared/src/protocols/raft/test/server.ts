@@ -1,17 +1,11 @@
-import {
-  type DiskContents,
-  type Effect,
-  type Epoch,
-  emptyDisk,
-  type ProcessEvent,
-} from '../../../core/index.js';
+import { encodeTestPayload, ProcessHarness } from '../../../../testing/index.js';
+import { type DiskContents, type Effect, type Epoch, emptyDisk, type WriteId } from '../../../core/index.js';
 import type { LogEntry } from '../log.js';
 import type { RaftMessage } from '../messages.js';
 import { parseOptions, type RaftOptions } from '../options.js';
 import { raftServer } from '../raft.js';
 import type { RaftState } from '../state.js';
 
-type RaftEvent = ProcessEvent<RaftMessage>;
 type RaftEffect = Effect<RaftMessage>;
 
 /** The time at which steps happen in single-server tests, in ms. */
@@ -25,7 +19,34 @@ export const deterministicOptions: Partial<RaftOptions> = {
 };
 
 export function commandEntry(term: Epoch, text = `${term}`): LogEntry {
-  return { term, kind: 'command', command: Uint8Array.from(text, (letter) => letter.charCodeAt(0)) };
+  return { term, kind: 'command', command: encodeTestPayload(text) };
+}
+
+/**
+ * The Raft server `a` under test. Its clock stays at `testNowMs`, and a test passes the time of any event that
+ * happens earlier or later.
+ */
+export class TestServer extends ProcessHarness<RaftState, RaftMessage> {
+  constructor(voters: readonly string[], options: Partial<RaftOptions>) {
+    super(raftServer, {
+      voters,
+      options: parseOptions({ ...deterministicOptions, ...options }),
+      clock: { nowMs: testNowMs },
+    });
+  }
+
+  override deliver(from: string, message: RaftMessage, now = testNowMs): RaftEffect[] {
+    return this.step({ type: 'deliver', now, from, message });
+  }
+
+  fireAt(timer: string, now: number): RaftEffect[] {
+    return this.step({ type: 'timeout', now, timer });
+  }
+
+  /** Reports one write as durable, so that a test can leave later writes pending. */
+  completeWrite(write: WriteId, now = testNowMs): RaftEffect[] {
+    return this.step({ type: 'persisted', now, write });
+  }
 }
 
 /**
@@ -39,57 +60,34 @@ export function createServer(
     readonly voters?: readonly string[];
   } = {},
   options: Partial<RaftOptions> = {},
-): RaftState {
+): TestServer {
   const { currentTerm = 0, votedFor = null, terms = [], voters = ['a', 'b', 'c', 'd', 'e'] } = stored;
-  const state = raftServer.create({
-    self: 'a',
-    run: 'run',
-    voters,
-    options: parseOptions({ ...deterministicOptions, ...options }),
-    seed: 1,
-  });
+  const server = new TestServer(voters, options);
   const disk: DiskContents = {
     ...emptyDisk,
     values: currentTerm > 0 ? { hardState: { currentTerm, votedFor } } : {},
     log: terms.map((term, i) => ({ index: i + 1, value: commandEntry(term) })),
   };
-  raftServer.step(state, { type: 'start', now: testNowMs - 1_000, disk });
-  return state;
-}
-
-/** Feeds one event to a Raft server and returns its effects. */
-export function handleRaftEvent(state: RaftState, event: RaftEvent): RaftEffect[] {
-  return raftServer.step(state, event);
-}
-
-export function deliver(state: RaftState, from: string, message: RaftMessage, now = testNowMs): RaftEffect[] {
-  return handleRaftEvent(state, { type: 'deliver', now, from, message });
-}
-
-export function fireTimer(state: RaftState, timer: string, now = testNowMs): RaftEffect[] {
-  return handleRaftEvent(state, { type: 'timeout', now, timer });
-}
-
-export function completeWrite(state: RaftState, write: number, now = testNowMs): RaftEffect[] {
-  return handleRaftEvent(state, { type: 'persisted', now, write });
+  server.step({ type: 'start', now: testNowMs - 1_000, disk });
+  return server;
 }
 
 /**
  * Makes the server win the election for the next term, and completes the disk write of the no-op entry that
  * it appends as leader.
  */
-export function electAsLeader(state: RaftState): RaftState {
-  fireTimer(state, 'election');
+export function electAsLeader(server: TestServer): TestServer {
+  server.fire('election');
   for (const from of ['b', 'c']) {
-    const { currentTerm: term } = state;
-    deliver(state, from, { type: 'requestPreVoteResponse', term, requestTerm: term, voteGranted: true });
+    const { currentTerm: term } = server.state;
+    server.deliver(from, { type: 'requestPreVoteResponse', term, requestTerm: term, voteGranted: true });
   }
-  completeWrite(state, state.durability.lastWrite);
+  server.completeWrite(server.state.durability.lastWrite);
   for (const from of ['b', 'c']) {
-    deliver(state, from, { type: 'requestVoteResponse', term: state.currentTerm, voteGranted: true });
+    server.deliver(from, { type: 'requestVoteResponse', term: server.state.currentTerm, voteGranted: true });
   }
-  completeWrite(state, state.durability.lastWrite);
-  return state;
+  server.completeWrite(server.state.durability.lastWrite);
+  return server;
 }
 
 /**
