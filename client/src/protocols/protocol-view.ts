@@ -1,6 +1,150 @@
+import type { ReadonlySignal } from '@preact/signals';
+import type { NodeId, Observation } from '@quorate/shared/core';
+import type { FunctionComponent } from 'preact';
+import type { ClusterStatus, NodeInfo } from '../api/types.js';
+import type { CostTable } from '../model/commands/costs.js';
+import type { DiagramStyle, OverlayLink } from '../model/layout/diagram-style.js';
+import type { Member } from '../model/membership/member.js';
+import type { QuorumConfig } from '../model/narration/current-state.js';
+import type { Narration } from '../model/narration/narration.js';
 import type { TraceRules } from '../model/trace-rules.js';
+import type { ViewState } from '../model/view-state/state.js';
+import type { HeadlineRules } from './common/log/headline.js';
+import type { ProtocolText } from './protocol-text.js';
 
-/** Defines how one protocol is drawn and narrated. */
+/**
+ * Defines how one protocol is drawn and narrated. `createLogView` and `createBroadcastView` build most of it
+ * for a protocol of their family.
+ */
 export type ProtocolView = {
+  readonly text: ReadonlySignal<ProtocolText>;
   readonly trace: TraceRules;
+  readonly diagram: DiagramStyle;
+  /** Returns the headline for the current state of the run, or null if there is nothing to report. */
+  readonly describeRun: (run: NarratedRun) => ExplainedSentence | null;
+  /** Describes one node for the cluster diagram. `nodes` lists all nodes of its cluster. */
+  readonly describeNode: (member: Member, state: ViewState, nodes: readonly NodeId[]) => NodeStatus;
+  /** Returns a node's numbers in the cluster table, which appear between its role and its state. */
+  readonly tableColumnsOf: (observation: Observation) => readonly number[];
+  /** Shows the state of all nodes, beside the cluster diagram. */
+  readonly Results: FunctionComponent<PanelProps>;
+  /** Shows the state of the user's own node, on a phone. */
+  readonly OwnState: FunctionComponent<OwnStateProps>;
+
+  /** The facts from which the headline of a replicated log is computed. */
+  readonly headline?: HeadlineRules;
+  /** Shows the nodes' logs as a single one. */
+  readonly History?: FunctionComponent<PanelProps>;
+  /** Shows a remark above the cluster diagram. */
+  readonly Notice?: FunctionComponent<PanelProps>;
+  /** Explains why a node's attempt to start a new epoch cannot succeed. Returns null if it can. */
+  readonly explainStalledElection?: (run: NarratedRun, node: NodeId) => string | null;
+  /** Returns the phase of one node or of the cluster, as a key of `text.phases`, or null while it is idle. */
+  readonly phase?: {
+    readonly ofNode: (observation: Observation) => string | null;
+    readonly ofCluster: (running: readonly Observation[]) => string | null;
+  };
+  /** The fields of `Observation.detail` that the inspector omits. */
+  readonly hiddenFields?: readonly string[];
+  readonly costs?: CostTable;
+  /** Determines what the class can predict about the next leader. */
+  readonly election?: {
+    /** True if the first node whose election timeout expires tries to become leader. */
+    readonly hasTimeout: boolean;
+    /** True if a node with an outdated log cannot win. */
+    readonly comparesLogs: boolean;
+  };
+  /** True if only the sender transmits a broadcast, so that its crash can leave the broadcast incomplete. */
+  readonly isNeverRelayed?: boolean;
+  /** The overlay network to draw instead of a link between every pair of nodes. */
+  readonly overlay?: {
+    /** Returns the links by `linkKey`, or null if the nodes report no overlay. */
+    readonly getLinks: (members: readonly Member[]) => ReadonlyMap<string, OverlayLink> | null;
+    /** Returns the backup peers that a node knows but has no link to. */
+    readonly getPassiveView: (member: Member) => ReadonlySet<NodeId>;
+  };
+  /** The progress of a protocol that chooses a single value. */
+  readonly decision?: {
+    /** Describes in one sentence how close the nodes are to choosing a value. */
+    readonly describe: (members: readonly Member[], nameOf: (node: NodeId) => string) => string;
+    readonly findChosenValue: (narration: Narration) => string | null;
+    /** Returns the rival values if the protocol is certain to prefer the accepted one, or null otherwise. */
+    readonly findRivalValues: (narration: Narration, quorum: QuorumConfig) => RivalValues | null;
+  };
 };
+
+/** A value that `acceptor` has accepted from a crashed proposer, and another that `proposer` wants to propose. */
+export type RivalValues = {
+  readonly accepted: string;
+  readonly acceptor: NodeId;
+  readonly wanted: string;
+  readonly proposer: NodeId;
+};
+
+/** A sentence about a run and its explanation. Both may contain the markup that `Sentence` renders. */
+export type ExplainedSentence = { readonly text: string; readonly why: string };
+
+/** What a protocol says about one node in the cluster diagram. */
+export type NodeStatus = {
+  /** The number drawn inside the node's circle. */
+  readonly number: number;
+  /** Whether the node is drawn as waiting, such as for votes. */
+  readonly isPending: boolean;
+  /** The node's label while it runs normally, such as `follower`. */
+  readonly role: string;
+  /** True if the label of a partitioned node omits the role, because that is the usual one. */
+  readonly isRoleImplied?: boolean;
+  /** A label that takes priority over the role and over states such as "partitioned". */
+  readonly summary?: string | undefined;
+  /** A remark that follows the label. */
+  readonly remark?: string | undefined;
+};
+
+/** The displayed run, as the screens describe it to a protocol's narration. */
+export type NarratedRun = {
+  readonly text: ProtocolText;
+  /** The view state at the displayed time. */
+  readonly state: ViewState;
+  /** The displayed time, on this tab's clock. */
+  readonly nowMs: number;
+  readonly quorum: QuorumConfig;
+  /** The voters and the nodes' latest summaries. They describe the present, whichever time is displayed. */
+  readonly status: Pick<ClusterStatus, 'voters' | 'nodes'>;
+  readonly nameOf: (node: NodeId) => string;
+  readonly tabOf: (node: NodeId) => NodeInfo | undefined;
+  /** Returns whether the whole room knows that a node is Byzantine. */
+  readonly isKnownByzantine: (node: NodeId) => boolean;
+};
+
+/** The displayed run, with the user's selections and the components that a protocol's panels need. */
+export type DisplayedRun = NarratedRun & {
+  readonly diagram: DiagramStyle;
+  /** The nodes in ring order. */
+  readonly members: readonly Member[];
+  readonly isPast: boolean;
+  readonly isProjector: boolean;
+  /** True if this tab has no node and submits no commands. */
+  readonly isSpectator: boolean;
+  /** The node whose commands are marked as the user's own. Null on a projector. */
+  readonly ownNode: NodeId | null;
+  /** The text of the commands submitted from this tab, keyed by log index. */
+  readonly ownCommands: ReadonlyMap<number, string>;
+  /** Calling this function makes the page follow the trace of every node, so avoid it on a phone. */
+  readonly isAgreementViolated: () => boolean;
+  readonly inspectedNode: NodeId | null;
+  readonly toggleInspector: (node: NodeId) => void;
+  /** The index of the log entry that is highlighted in all logs. */
+  readonly selectedEntry: number | null;
+  readonly selectEntry: (index: number | null) => void;
+  /** Displays text that a user wrote, so that the host can hide it. */
+  readonly UserText: FunctionComponent<{
+    readonly text: string;
+    readonly short?: string;
+    readonly isRepeat?: boolean;
+  }>;
+  /** A button that broadcasts a burst of numbered messages. */
+  readonly BurstButton: FunctionComponent;
+};
+
+export type PanelProps = { readonly run: DisplayedRun };
+export type OwnStateProps = PanelProps & { readonly node: NodeId; readonly observation: Observation };

@@ -26,3 +26,8 @@ export function getProtocolView(name: string): ProtocolView {
   if (!isProtocolName(name)) throw new Error(`This version of Quorate has no protocol named "${name}".`);
   return protocolViews[name];
 }
+
+/** Returns a protocol's name in the current language. Throws if there is no such protocol. */
+export function getProtocolName(name: string): string {
+  return getProtocolView(name).text.value.name;
+}

@@ -1,6 +1,7 @@
 import { signal } from '@preact/signals';
 import { type ComponentChildren, type ComponentType, Fragment, type JSX } from 'preact';
 import type { TabInfo } from '../api/types.js';
+import type { ExplainedSentence } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
 import { strings } from '../strings/index.js';
@@ -31,6 +32,8 @@ export type SlotProps = {
   lobbyDiagram: NoProps;
   meshDiagram: NoProps;
   startPanel: NoProps;
+  /** The running protocol's name in the top bar. */
+  protocolName: NoProps;
   /** Below the choice of protocol. */
   startOptions: NoProps;
   /** Replaces the checkbox that makes a tab a voter. */
@@ -88,7 +91,7 @@ export type Panel = {
 };
 
 /** A sentence about the state of the run, with its explanation. */
-export type HeadlineText = { readonly text: string; readonly why: string; readonly isViolation?: boolean };
+export type HeadlineText = ExplainedSentence & { readonly isViolation?: boolean };
 
 /** Everything that one feature adds to the screens. Register it in `app/features.ts`. */
 export type Feature = {

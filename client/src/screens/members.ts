@@ -1,72 +1,19 @@
-import type { Observation, ProtocolKind } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
-import type { ActiveFault, ByzantineStrategy, ClusterStatus, GroupInfo, NodeInfo } from '../api/types.js';
-import { getProtocolKind } from '../cluster/cluster.js';
-import { findBlockingSequenceNumber } from '../model/blocking-sequence.js';
-import {
-  findCurrentLeader,
-  getNodeAppearance,
-  isNodeIsolated,
-  isNodeShownAsRunning,
-  type NodeAppearance,
-} from '../model/layout/node-appearance.js';
+import type { ActiveFault, ByzantineStrategy, ClusterStatus, GroupInfo } from '../api/types.js';
+import { epochColourIndex } from '../model/layout/diagram-style.js';
+import { findCurrentLeader, getNodeAppearance, isNodeIsolated } from '../model/layout/node-appearance.js';
+import type { Member, MembershipRole } from '../model/membership/member.js';
 import { isTabRunning } from '../model/membership/waiting.js';
-import { getPaxosNodeState } from '../model/narration/index.js';
 import { newNodeView } from '../model/view-state/reduce.js';
 import { emptyViewState, type NodeView, type ViewState } from '../model/view-state/state.js';
+import type { NodeStatus, ProtocolView } from '../protocols/protocol-view.js';
+import { getProtocolView } from '../protocols/registry.js';
 import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../stores/index.js';
-import { type ProtocolText, runStrings } from '../strings/index.js';
-import { redact } from '../ui/redaction/redact.js';
+import { runStrings } from '../strings/index.js';
 import { findAgreementViolation } from './cluster/violation.js';
-import { getProtocolTerms } from './parts/protocol-terms.js';
-import {
-  epochColourIndex,
-  getProtocolProfile,
-  getRunProfile,
-  type ProtocolDisplayProfile,
-} from './protocol-profiles.js';
+import { getRunProtocol } from './run-protocol.js';
 
-/**
- * A node's role in the cluster's membership. `joining` and `leaving` apply during a change between two sets
- * of voters.
- */
-export type MembershipRole = 'voter' | 'learner' | 'joining' | 'leaving';
-
-/** The data that the panels display for one node of the cluster. */
-export type ClusterMember = {
-  readonly id: string;
-  readonly name: string;
-  readonly node: NodeView | undefined;
-  readonly tab: NodeInfo | undefined;
-  readonly look: NodeAppearance;
-  readonly membershipRole: MembershipRole;
-  /**
-   * The Byzantine strategies that the node is publicly known to use. Null if the node is not known to be
-   * Byzantine, and empty if it is but its strategies are unknown.
-   */
-  readonly byzantineStrategies: readonly ByzantineStrategy[] | null;
-  /** The Byzantine strategies that the node is publicly known to have used earlier. */
-  readonly pastStrategies: readonly ByzantineStrategy[];
-  /** The rate of the node's clock, where 1 is correct. */
-  readonly clockRate: number;
-  readonly isSelf: boolean;
-  /**
-   * The number drawn inside the node's circle: its epoch or, in a broadcast protocol, how many messages it
-   * has delivered.
-   */
-  readonly number: number;
-  /** The 1-based index of the colour of the node's epoch, or 0 for no colour. */
-  readonly tint: number;
-  /** The display settings and terminology of the node's protocol. */
-  readonly profile: ProtocolDisplayProfile;
-  /** The missing sequence number that blocks the node from executing further commands, or null. */
-  readonly missingSequence: number | null;
-  /**
-   * Whether the node has delivered the latest broadcast. Null if nothing has been broadcast or the protocol
-   * is not a broadcast protocol.
-   */
-  readonly hasDelivered: boolean | null;
-};
+/** A node of the cluster, with what its protocol says about it. */
+export type ClusterMember = Member & NodeStatus & { readonly protocol: ProtocolView };
 
 /** Returns the cluster's nodes in ring order, with their current display state. */
 export function useClusterMembers(): readonly ClusterMember[] {
@@ -92,8 +39,7 @@ export function getClusterMembers(
     view,
     nodes,
     faults: viewStore.faults.value,
-    kind: getProtocolKind(cluster),
-    profile: getRunProfile(cluster),
+    protocol: getRunProtocol(cluster),
   };
   // The class is meant to find a Byzantine node itself, so proof alone marks one only after a violation.
   // Asking for the verdict makes a page follow every trace, which only the cluster view does anyway.
@@ -124,8 +70,7 @@ export function getGroupMembers(
     view: { ...emptyViewState(run), nodes: new Map(nodes) },
     nodes: voters,
     faults: faults.map((fault) => ({ ...fault, touched: 0 })),
-    kind: findManifest(protocol)?.kind ?? 'log',
-    profile: getProtocolProfile(protocol),
+    protocol: getProtocolView(protocol),
   };
   return voters.map((id) => memberOf(stores, known, id, 'voter'));
 }
@@ -134,8 +79,7 @@ type Known = {
   readonly view: ViewState;
   readonly nodes: readonly string[];
   readonly faults: readonly ActiveFault[];
-  readonly kind: ProtocolKind;
-  readonly profile: ProtocolDisplayProfile;
+  readonly protocol: ProtocolView;
 };
 
 function memberOf(
@@ -144,7 +88,7 @@ function memberOf(
   id: string,
   membershipRole: MembershipRole,
 ): ClusterMember {
-  const { view, nodes, faults, kind, profile } = known;
+  const { view, nodes, faults, protocol } = known;
   const node = view.nodes.get(id);
   const tab = roster.tab(id);
   // Tab information describes the present, so ignore it when showing an earlier time.
@@ -155,16 +99,13 @@ function memberOf(
     isCut: isNodeIsolated(id, nodes, faults),
     leader: findCurrentLeader(view),
   });
-  const delivered = Number(node?.observation?.detail['delivered'] ?? 0);
-  const number = kind === 'broadcast' ? delivered : (node?.observation?.epoch ?? 0);
   const revealed = cluster.byzantineNodes.value.filter((each) => each.node === id && each.revealed);
   const [clockRate = 1] = faults.flatMap(({ fault }) =>
     fault.kind === 'clock' && fault.node === id && fault.rate !== 1 ? (fault.rate ?? []) : [],
   );
   const strategies = revealed.filter(({ ended }) => !ended).map(({ strategy }) => strategy);
-  const latest = kind === 'broadcast' ? [...view.narration.broadcasts.values()].at(-1) : undefined;
-  const tint = epochColourIndex(profile, node?.observation?.epoch ?? profile.firstEpoch - 1);
-  return {
+  const { diagram } = protocol;
+  const member: Member = {
     id,
     name: roster.nameOf(id),
     node,
@@ -175,12 +116,9 @@ function memberOf(
     pastStrategies: revealed.filter(({ ended }) => ended).map(({ strategy }) => strategy),
     clockRate,
     isSelf: tab?.self === true && !navigation.isProjector,
-    number,
-    tint,
-    profile,
-    missingSequence: findBlockingSequenceNumber(view, nodes, id),
-    hasDelivered: latest === undefined ? null : latest.deliveredBy.has(id),
+    tint: epochColourIndex(diagram, node?.observation?.epoch ?? diagram.firstEpoch - 1),
   };
+  return { ...member, ...protocol.describeNode(member, view, nodes), protocol };
 }
 
 function membershipRoleOf(id: string, status: ClusterStatus): MembershipRole {
@@ -193,33 +131,14 @@ function membershipRoleOf(id: string, status: ClusterStatus): MembershipRole {
 /** Returns a short description of a node's state, such as `leader · this tab`. */
 export function describeMemberState(member: ClusterMember): string {
   const text = runStrings.value;
-  const words = getProtocolTerms(member.profile);
-  const observation = member.node?.observation ?? null;
-  const role = observation?.role ?? '';
   const isGone = member.look === 'crashed' && member.tab?.presence === 'crashed';
-  const looks = isGone ? text.offline.state : lookText(member.look, words);
+  const looks = isGone ? text.offline.state : lookText(member);
   const { membershipRole } = member;
-  const roleWord =
-    member.hasDelivered === null
-      ? (text.roles[role] ?? role)
-      : text.broadcastNarration[member.hasDelivered ? 'delivered' : 'notDelivered'];
-  const needed = observation?.votesNeeded;
-  const voting =
-    observation === null || needed === undefined
-      ? roleWord
-      : words.electionStatus(roleWord, observation.epoch, countYesVotes(observation), needed);
-  const roleText = membershipRole === 'learner' ? text.membershipStatus.learner : voting;
+  const roleText = membershipRole === 'learner' ? text.membershipStatus.learner : member.role;
   const changing =
     membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
-  const missingSequence =
-    member.missingSequence === null ? [] : [text.divergence.lacksShort(member.missingSequence)];
-  const paxosText =
-    observation === null || !isNodeShownAsRunning(member.look) ? '' : ballotsText(member, observation);
   const isRole = member.look === 'running' || member.look === 'candidate';
-  const does = paxosText !== '' ? paxosText : isRole ? roleText : looks;
-  const first = [does, ...missingSequence].join(' · ');
-  // For a partitioned node that is not a follower, also show its role.
-  const more = member.look === 'cut' && role !== 'follower' && role !== 'backup' ? roleText : '';
+  const more = member.look === 'cut' && member.isRoleImplied !== true ? roleText : '';
   const named = (strategies: readonly ByzantineStrategy[]): string =>
     strategies.map((strategy) => text.byzantine.strategies[strategy].name).join(', ');
   const byzantineText =
@@ -236,7 +155,8 @@ export function describeMemberState(member: ClusterMember): string {
   return [
     byzantineText,
     correctText,
-    first,
+    member.summary ?? (isRole ? roleText : looks),
+    member.remark ?? '',
     clock,
     more,
     pastText,
@@ -247,25 +167,8 @@ export function describeMemberState(member: ClusterMember): string {
     .join(' · ');
 }
 
-/**
- * Describes what a single-decree Paxos acceptor has promised and accepted, or what a non-acceptor has
- * learned.
- */
-function ballotsText({ profile }: ClusterMember, observation: Observation): string {
-  if (profile.stateKind !== 'ballots') return '';
-  const text = runStrings.value.ballots;
-  const { isAcceptor, promised, accepted, chosen } = getPaxosNodeState(observation);
-  if (isAcceptor)
-    return promised === 0 ? '' : text.state(promised, accepted === null ? null : redact(accepted.value.text));
-  return chosen === null ? '' : text.learned(redact(chosen.text));
-}
-
-function lookText(look: NodeAppearance, words: ProtocolText): string {
-  if (look === 'leader') return words.leads;
-  return look === 'stale-leader' ? words.staleLeader : runStrings.value.look[look];
-}
-
-/** Counts the votes that a candidate has received, including its own. */
-function countYesVotes({ votes }: Observation): number {
-  return Object.values(votes ?? {}).filter((vote) => vote === 'yes').length;
+function lookText({ look, protocol }: ClusterMember): string {
+  const { wording } = protocol.text.value;
+  if (look === 'leader') return wording.leader;
+  return look === 'stale-leader' ? wording.staleLeader : runStrings.value.look[look];
 }

@@ -2,7 +2,7 @@ import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import { toleratesByzantine } from '../cluster/cluster.js';
 import { isTabRunning } from '../model/membership/waiting.js';
-import type { QuorumConfig } from '../model/narration/index.js';
+import type { QuorumConfig } from '../model/narration/current-state.js';
 import type { Stores } from '../stores/index.js';
 
 /**

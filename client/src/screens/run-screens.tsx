@@ -15,6 +15,7 @@ import { RoomNotices } from './parts/RoomNotices.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
 import { ProjectorView } from './projector/ProjectorView.js';
+import { getRunText } from './run-protocol.js';
 
 /** The parts of the screens that a tab does not need in order to join. They load and register like a feature. */
 export const runScreens: Feature = {
@@ -28,6 +29,7 @@ export const runScreens: Feature = {
     dialog: (_, { name }) => name === 'refused' && <RejectedUpdatesList />,
     meshDiagram: () => <MeshDiagram />,
     startPanel: () => <StartPanel />,
+    protocolName: ({ cluster }) => <>{getRunText(cluster).name}</>,
     permissionsEditor: () => <PermissionsEditor />,
   },
   sidePanels: [

@@ -2,7 +2,7 @@ import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { getTraceEventPriority, type TraceEvent } from '@quorate/shared/trace';
 import type { ActiveFault } from '../api/types.js';
 import type { RecordedRun } from '../cluster/recordings/index.js';
-import type { TimelineEvent } from '../model/narration/index.js';
+import type { TimelineEvent } from '../model/timeline/timeline-events.js';
 import { clusterToLocalTime, type DisplayClock, localToClusterTime } from '../model/view-state/clock.js';
 import type { RecordedItem, TraceRecording } from '../model/view-state/recording.js';
 import type { ViewState } from '../model/view-state/state.js';

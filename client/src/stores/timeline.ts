@@ -5,7 +5,7 @@ import {
   convertTimeToTimelinePosition,
   previousEventIndex,
   type ReplayRange,
-} from '../model/narration/index.js';
+} from '../model/timeline/timeline-position.js';
 import type { RoomSignals } from '../room/index.js';
 import type { CommandStore } from './commands.js';
 import { canManageRoom, getRoomInfo, isHost, isSpectator } from './room.js';

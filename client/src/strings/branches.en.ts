@@ -21,7 +21,6 @@ export const branchesEn = {
     onlyThere: (there: string) => `The other branch: ${there}. That has not happened here.`,
     otherRun: (branch: string) => `“${branch}” is a different run.`,
     notPlayed: (branch: string) => `Open “${branch}” once to compare the two.`,
-    committed: (word: string) => `“${word}” is committed`,
     broadcast: (word: string) => `“${word}” is broadcast`,
     anotherCommand: 'another command',
   },

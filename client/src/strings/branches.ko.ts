@@ -24,7 +24,6 @@ export const branchesKo: typeof branchesEn = {
     onlyThere: (there) => `다른 분기: ${there}. 이 분기에서는 일어나지 않았습니다.`,
     otherRun: (branch) => `${appendKoreanParticle(`“${branch}”`, '은/는')} 다른 실행입니다.`,
     notPlayed: (branch) => `비교하려면 ${appendKoreanParticle(`“${branch}”`, '을/를')} 한 번 여세요.`,
-    committed: (word) => `“${word}” 커밋됨`,
     broadcast: (word) => `“${word}” 브로드캐스트됨`,
     anotherCommand: '다른 명령',
   },

@@ -2,7 +2,6 @@ import { formatCount, formatNumber } from '../ui/text/sentence.js';
 import { roomControlEn, signalingEn } from './control.en.js';
 import { errorsEn } from './errors.en.js';
 import { groupsEn } from './groups.en.js';
-import { protocolNamesEn } from './protocol-names.en.js';
 
 /**
  * English text for the pages outside a run. The text for the screens of a run is in `run.en.ts`. Other
@@ -189,8 +188,6 @@ export const en = {
   control: roomControlEn,
 
   signaling: signalingEn,
-
-  protocols: protocolNamesEn,
 
   link: {
     self: 'this tab',

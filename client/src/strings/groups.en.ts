@@ -30,12 +30,6 @@ export const groupsEn = {
   stopAll: 'Stop all',
   overview: 'Overview',
   yours: 'yours',
-  leads: (name: string, epoch: string) => `leader ${name}, ${epoch}`,
-  noLeader: (epoch: string) => (epoch === '' ? 'no leader yet' : `no leader, ${epoch}`),
-  committed: (committed: number, last: number) =>
-    committed === last
-      ? `${formatNumber(committed)} committed`
-      : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
   delivered: (n: number) => `${formatNumber(n)} delivered`,
   faults: (n: number) => formatCount(n, 'fault'),
   offline: (n: number) => `${formatNumber(n)} offline`,

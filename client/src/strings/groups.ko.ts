@@ -33,12 +33,6 @@ export const groupsKo: typeof groupsEn = {
   stopAll: '모두 종료',
   overview: '전체 보기',
   yours: '내 그룹',
-  leads: (name, epoch) => `리더 ${name}, ${epoch}`,
-  noLeader: (epoch) => (epoch === '' ? '아직 리더 없음' : `리더 없음, ${epoch}`),
-  committed: (committed, last) =>
-    committed === last
-      ? `커밋 ${formatNumber(committed)}`
-      : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
   delivered: (n) => `전달 ${formatNumber(n)}`,
   faults: (n) => `장애 ${formatNumber(n)}`,
   offline: (n) => `오프라인 ${formatNumber(n)}`,

@@ -4,7 +4,6 @@ import { roomControlKo, signalingKo } from './control.ko.js';
 import type { Strings } from './en.js';
 import { errorsKo } from './errors.ko.js';
 import { groupsKo } from './groups.ko.js';
-import { protocolNamesKo } from './protocol-names.ko.js';
 
 /** Korean text for the pages outside a run. */
 export const ko: Strings = {
@@ -178,8 +177,6 @@ export const ko: Strings = {
   control: roomControlKo,
 
   signaling: signalingKo,
-
-  protocols: protocolNamesKo,
 
   link: {
     self: '이 탭',

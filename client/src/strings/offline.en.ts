@@ -8,8 +8,6 @@ export const offlineEn = {
   translated: 'Browser translation stops this page from updating. Turn it off and reload this tab.',
   /** Status label of a node whose tab is closed or whose phone is locked. */
   state: 'offline',
-  nodes: (names: readonly string[]) => `${summarizeNames(names)} went offline.`,
-  leader: (node: string) => `The leader, ${node}, went offline.`,
   voters: (who: readonly string[]) =>
     `${summarizeNames(who)}: offline, but a non-voter with the same name has joined. If it is the same person, their browser did not store the old node.`,
   restoreVoter: 'Restore as voter',

@@ -9,8 +9,6 @@ import type { offlineEn } from './offline.en.js';
 export const offlineKo: typeof offlineEn = {
   translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',
   state: '오프라인',
-  nodes: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 오프라인이 되었습니다.`,
-  leader: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 오프라인이 되었습니다.`,
   voters: (who) =>
     `${appendKoreanParticle(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
   restoreVoter: '투표권 돌려주기',

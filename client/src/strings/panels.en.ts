@@ -1,4 +1,4 @@
-import { formatCount, formatNumber } from '../ui/text/sentence.js';
+import { formatCount } from '../ui/text/sentence.js';
 
 /** English labels for the switch between showing one merged replicated log and each node's own log. */
 export const logViewsEn = {
@@ -16,55 +16,10 @@ export const panelsEn = {
   events: 'Events',
 };
 
-/** English text for the table that compares the messages delivered by each node. */
-export const deliveriesEn = {
-  title: 'Delivery order by node',
-  note: 'side by side',
-  empty: 'Nothing delivered yet.',
-  verdict: (moved: number, missing: number) => {
-    if (moved === 0 && missing === 0) return 'same on every node';
-    const order = moved === 0 ? '' : `${moved} in a different order`;
-    const lost = missing === 0 ? '' : `${missing} not delivered`;
-    return [order, lost].filter((part) => part !== '').join(' · ');
-  },
-  deliveredFrom: (name: string) => `delivered from ${name}`,
-  moved: 'in a different order here',
-  repeated: 'delivered again after restart',
-  repeatedCount: (count: number) => `↻ ${formatNumber(count)} delivered again after restart`,
-  notHere: 'not delivered here',
-  missing: (name: string) => `Not delivered by ${name}`,
-  from: (name: string) => `from ${name}`,
-  spread: (text: string, nodes: number, hops: number, copies: number) =>
-    `“${text}”: ${formatCount(nodes, 'node')}, at most ${formatCount(hops, 'hop')}, ${formatCount(copies, 'copy', 'copies')};`,
-  redundancy: (more: number) => `redundancy ${Math.round(more * 100) / 100}`,
-  /**
-   * Says how many nodes a broadcast reached. It is shown instead of the full statistics when this tab's data
-   * may be incomplete.
-   */
-  spreadInPart: (text: string, nodes: number) =>
-    `“${text}”: ${formatCount(nodes, 'node')}; this tab may have missed some copies`,
-};
-
-/** English labels for a node's state fields under a broadcast protocol. */
-export const broadcastStateFieldsEn = {
-  eager: 'forwards to (eager)',
-  lazy: 'announces to (lazy)',
-  passive: 'passive view',
-  lost: 'neighbours lost',
-  missing: 'announced, not received',
-  incarnation: 'incarnation',
-  broadcast: 'own broadcasts',
-  stored: 'stored for relaying',
-  held: 'held back for ordering',
-  linked: 'links',
-  delivered: 'delivered',
-} as { readonly [field: string]: string };
-
 /** English text that warns that some of the nodes' trace events never reached this page. */
 export const traceGapsEn = {
   events: (count: number) => `${formatCount(count, 'event')} not shown`,
   hint: 'Nodes skipped these events under load, or they occurred before this page opened. Each node’s state is still complete.',
-  verdict: 'This screen missed some events, so its check is incomplete.',
 };
 
 /** English text for the box that broadcasts a typed message. */
@@ -87,8 +42,6 @@ export const singleStepEn = {
     poll: 'Paused for a poll',
     commands: 'Paused: submit a command on each side',
   },
-  milestones: { candidacy: 'an election starts', lead: 'a leader is elected', commit: 'a command commits' },
-  valueLearned: 'a node learns the chosen value',
   choose: 'Select a pending timer or message below to run only that step.',
   deliver: (kind: string) => `Deliver this ${kind} now`,
   drop: (kind: string) => `Drop this ${kind}`,

@@ -9,8 +9,8 @@ export type PollOutcome = {
   /** The correct choice: the key of a predefined answer, a node ID or a command. */
   readonly choice: string;
   readonly text: string;
-  /** The key under which the running protocol's UI text is stored, such as `raft`. */
-  readonly protocol: string;
+  /** For a poll about an election, the protocol's explanation of why the correct choice won. */
+  readonly winnerWhy: string;
   /**
    * For a poll about an election, a node that lost because its log lacked a command. `word` is that command.
    * Null if no node lost for that reason.
@@ -25,27 +25,18 @@ export type PollOutcome = {
 export type PollTopicText = {
   readonly before: (about: readonly string[]) => string;
   readonly ask: (about: readonly string[]) => string;
-  /**
-   * Returns a hint about what to look at on screen. The argument identifies the running protocol, such as
-   * `raft`.
-   */
-  readonly hint?: (words: string) => string;
+  /** Says what to look at on screen. */
+  readonly hint?: string;
   readonly choices: { readonly [choice: string]: string };
   /** Explains the outcome once the answer is revealed. */
   readonly why: (outcome: PollOutcome) => string;
 };
 
-const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
-
 /** Explains why a node became the leader, or why no node did. */
-function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
+function explainLeader({ choice, lacking, winnerWhy }: PollOutcome): string {
   if (choice === 'nobody') return 'Too few nodes are up to form a quorum.';
-  if (protocol === 'pbft') return `Each view change rotates the primary, and ${text} was next.`;
-  if (protocol === 'multi-paxos') return `${text} got promises from a quorum in phase 1.`;
   if (lacking !== null) return `${lacking.node}’s log was behind: it lacked ${lacking.word}.`;
-  return protocol === 'zab'
-    ? `No voter had a newer zxid than ${text}.`
-    : `${text} timed out, became a candidate and won a quorum of votes.`;
+  return winnerWhy;
 }
 
 /** English text for polls, which ask the class to predict what the cluster will do. */
@@ -60,10 +51,6 @@ export const pollsEn = {
     'next-leader': {
       before: ([node]) => `The leader, ${node}, has crashed.`,
       ask: () => 'Who is the next leader?',
-      hint: (words) =>
-        protocolsWithElectionTimeout.has(words)
-          ? 'The ring is the election timeout. The first node to time out tries to become leader.'
-          : '',
       choices: { nobody: 'no leader' },
       why: explainLeader,
     },
@@ -164,7 +151,7 @@ export const pollsEn = {
       before: ([value, node, proposer, wanted]) =>
         `${node} has accepted ${value}. Now ${proposer} wants to propose ${wanted}.`,
       ask: () => 'Which value is chosen?',
-      hint: () => 'Exactly a quorum of acceptors is up.',
+      hint: 'Exactly a quorum of acceptors is up.',
       choices: { nothing: 'none' },
       why: ({ choice, text }) =>
         choice === 'nothing'

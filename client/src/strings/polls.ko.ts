@@ -3,19 +3,12 @@ import { summarizeNames } from '../ui/text/names.ko.js';
 import { formatNumber } from '../ui/text/sentence.js';
 import type { PollOutcome, pollsEn } from './polls.en.js';
 
-const protocolsWithElectionTimeout: ReadonlySet<string> = new Set(['raft', 'multi-paxos']);
-
 /** Explains why a node became the leader, or why no node did. */
-function explainLeader({ choice, text, protocol, lacking }: PollOutcome): string {
+function explainLeader({ choice, lacking, winnerWhy }: PollOutcome): string {
   if (choice === 'nobody') return '동작 중인 노드가 정족수에 못 미칩니다.';
-  if (protocol === 'pbft') return `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${text}의 차례였습니다.`;
-  if (protocol === 'multi-paxos')
-    return `${appendKoreanParticle(text, '이/가')} 1단계에서 약속을 정족수만큼 받았습니다.`;
   if (lacking !== null)
     return `${lacking.node}의 로그는 ${appendKoreanParticle(lacking.word, '이/가')} 없어 뒤처져 있었습니다.`;
-  return protocol === 'zab'
-    ? `${text}보다 최신 zxid를 가진 노드가 없었습니다.`
-    : `${appendKoreanParticle(text, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`;
+  return winnerWhy;
 }
 
 /** Korean text for polls, which ask the class to predict what the cluster will do. */
@@ -30,10 +23,6 @@ export const pollsKo: typeof pollsEn = {
     'next-leader': {
       before: ([node = '']) => `리더 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
       ask: () => '다음 리더는 누구일까요?',
-      hint: (words) =>
-        protocolsWithElectionTimeout.has(words)
-          ? '바깥 링은 선거 타임아웃입니다. 먼저 타임아웃된 노드가 리더가 되려고 나섭니다.'
-          : '',
       choices: { nobody: '선출되지 않는다' },
       why: explainLeader,
     },
@@ -135,7 +124,7 @@ export const pollsKo: typeof pollsEn = {
       before: ([value = '', node = '', proposer = '', wanted = '']) =>
         `${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(value, '을/를')} 수락했습니다. 이제 ${appendKoreanParticle(proposer, '이/가')} ${appendKoreanParticle(wanted, '을/를')} 제안하려 합니다.`,
       ask: () => '어느 값이 선택될까요?',
-      hint: () => '수락자가 딱 정족수만큼 동작 중입니다.',
+      hint: '수락자가 딱 정족수만큼 동작 중입니다.',
       choices: { nothing: '선택되지 않는다' },
       why: ({ choice, text }) =>
         choice === 'nothing'

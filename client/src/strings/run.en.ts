@@ -1,64 +1,39 @@
-import { summarizeNames } from '../ui/text/names.en.js';
+import { formatEntryRange } from '../ui/text/ranges.en.js';
 import {
   type EventSentenceFormatters,
   formatCount,
   formatEventField,
   formatNumber,
-  getNodeNamesFromField,
-  getReportingNodeNames,
   pluralize,
 } from '../ui/text/sentence.js';
 import { authFailuresEn } from './auth-failures.en.js';
 import { branchesEn } from './branches.en.js';
-import { broadcastNarrationEn } from './broadcast-narration.en.js';
 import { byzantineEn } from './byzantine.en.js';
 import { challengesEn } from './challenges.en.js';
 import { clockEn, leasesEn } from './clock.en.js';
 import { coordinationEn } from './coordination.en.js';
 import { dialogsEn } from './dialogs.en.js';
-import { divergenceEn } from './divergence.en.js';
 import { evidenceEn } from './evidence.en.js';
 import { narrationEn } from './narration.en.js';
 import { offlineEn } from './offline.en.js';
-import {
-  broadcastStateFieldsEn,
-  chatEn,
-  deliveriesEn,
-  logViewsEn,
-  panelsEn,
-  singleStepEn,
-  traceGapsEn,
-} from './panels.en.js';
+import { chatEn, logViewsEn, panelsEn, singleStepEn, traceGapsEn } from './panels.en.js';
 import { partitionsEn } from './partitions.en.js';
-import { ballotsEn, proposeEn } from './paxos.en.js';
-import { paxosNarrationEn } from './paxos-narration.en.js';
 import { pollsEn } from './polls.en.js';
-import { pbftSequenceTableEn, protocolTextEn } from './protocol-text.en.js';
 import { quizEn } from './quiz.en.js';
 import { recordingsEn } from './recordings.en.js';
 import { roomSettingsEn } from './room-settings.en.js';
 import { safetyEn } from './safety.en.js';
-import { submitEn } from './submit.en.js';
-import { protocolTextOverridesEn } from './variants.en.js';
-
-export const formatEntryRange = (first: number, last: number): string =>
-  first === last ? `entry ${formatNumber(last)}` : `entries ${formatNumber(first)} to ${formatNumber(last)}`;
+import { proposeEn, submitEn } from './submit.en.js';
 
 /**
  * English text for the screens that show a running protocol. It is loaded lazily, together with those
  * screens.
  */
 export const runScreensEn = {
-  protocolText: protocolTextEn,
-  variants: protocolTextOverridesEn,
-  sequences: pbftSequenceTableEn,
-  ballots: ballotsEn,
   byzantine: byzantineEn,
   leases: leasesEn,
   coordination: coordinationEn,
   narration: narrationEn,
-  paxosNarration: paxosNarrationEn,
-  broadcastNarration: broadcastNarrationEn,
   polls: pollsEn,
   submit: submitEn,
   partitions: partitionsEn,
@@ -70,12 +45,9 @@ export const runScreensEn = {
 
   results: logViewsEn,
   panels: panelsEn,
-  deliveries: deliveriesEn,
-  broadcastDetail: broadcastStateFieldsEn,
   evidence: evidenceEn,
   notShown: traceGapsEn,
   safety: safetyEn,
-  divergence: divergenceEn,
   offline: offlineEn,
   serverOffline: {
     connected:
@@ -88,28 +60,6 @@ export const runScreensEn = {
   chat: chatEn,
   propose: proposeEn,
   step: singleStepEn,
-
-  roles: {
-    follower: 'follower',
-    'pre-candidate': 'pre-candidate',
-    candidate: 'candidate',
-    leader: 'leader',
-    primary: 'primary',
-    backup: 'backup',
-    'view-change': 'view change',
-    learner: 'learner',
-    client: 'client',
-    member: 'member',
-    preparing: 'phase 1: prepare',
-    proposing: 'phase 2: accept',
-    acceptor: 'acceptor',
-    proposer: 'proposer',
-    looking: 'election',
-    'prospective-leader': 'prospective leader',
-    leading: 'leader',
-    following: 'follower',
-    observing: 'observer',
-  } as { readonly [role: string]: string },
   membershipStatus: {
     learner: 'learner, no vote yet',
     joining: 'becoming a voter',
@@ -142,7 +92,12 @@ export const runScreensEn = {
 
   cluster: {
     title: 'Cluster',
-    noteBroadcast: 'number: messages delivered',
+    crashMidProposal: 'Crash proposer in phase 2',
+    crashMidProposalTitle:
+      'Your node proposes a value and crashes after one other node accepts it. Exactly a quorum stays up',
+    crashMidProposalValue: 'red',
+    alreadyProposed: 'A value has already been proposed. Start a new run.',
+    needsFive: 'This needs five or seven voters, including this tab.',
     crashMidBroadcast: 'Crash sender mid-broadcast',
     crashMidBroadcastTitle:
       'Your node broadcasts a message and crashes after reaching only some of the others',
@@ -152,14 +107,11 @@ export const runScreensEn = {
     summarised: 'too many to draw individually',
     scenarios: 'Scenarios',
     more: 'Scenarios',
-    partitionMinority: 'Partition the leader into a minority',
     splitVote: 'Cause a split vote',
     tooFew: 'This needs at least three nodes.',
     links: 'Links',
     asTable: 'Cluster as a table',
     legend: {
-      broadcast: 'data message',
-      control: 'control message',
       eager: 'forwards message (eager)',
       lazy: 'announces ID (lazy)',
       passive: (name: string) => `${name}’s passive view`,
@@ -183,53 +135,11 @@ export const runScreensEn = {
     waitingFirst: 'Waiting for the first report from a node.',
   },
 
-  logs: {
-    promised: (ballot: number) => `≥ ${formatNumber(ballot)}`,
-    promisedLong: (ballot: number) => `promised to reject ballots below ${formatNumber(ballot)}`,
-    promises: '≥ promised ballot',
-    solid: 'solid: committed',
-    dashed: 'dashed: uncommitted',
-    applied: 'applied',
-    matches: 'match index',
-    next: 'next index',
-    own: 'this tab’s command',
-    entry: (index: number, epoch: string) => `Entry ${formatNumber(index)}, ${epoch}`,
-    held: (n: number, of: number) => `in ${formatNumber(n)} of ${formatNumber(of)} logs`,
-    command: (command: string) => `${command} (this tab’s command)`,
-    unknown: 'not this tab’s command',
-    choose: 'Click an index to follow that entry.',
-    follow: (index: number) => `Follow entry ${formatNumber(index)}`,
-    empty: 'No entries yet.',
-    fold: (first: number, last: number) => `${formatEntryRange(first, last)} collapsed`,
-    compacted: 'in the snapshot',
-    cell: (index: number, epoch: string, state: string) => `entry ${index}, ${epoch}, ${state}`,
-    committed: 'committed',
-    uncommitted: 'uncommitted',
-  },
-
   events: {
     title: 'Events',
     empty: 'No events yet.',
     times: (n: number) => formatCount(n, 'time'),
     sentences: {
-      'role:leader': (me, d) => `${me} became the leader of term ${formatEventField(d, 'epoch')}.`,
-      'role:candidate': (me, d) =>
-        `${me} became a candidate in term ${formatEventField(d, 'epoch')} and sent RequestVote.`,
-      'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
-      'role:follower': (_, d, name) => {
-        const names = getNodeNamesFromField(d, 'nodes', name);
-        const follow = pluralize(names.length, 'follows', 'follow');
-        return `${summarizeNames(names)} ${follow} ${name(formatEventField(d, 'leader'))} in term ${formatEventField(d, 'epoch')}.`;
-      },
-      'role:primary': (me, d) => `${me} is the primary of view ${formatEventField(d, 'epoch')}.`,
-      'role:backup': (_, d, name) =>
-        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: ${name(formatEventField(d, 'leader'))} is the primary of view ${formatEventField(d, 'epoch')}.`,
-      'slot:pre-prepared': (me, d, name) =>
-        `${summarizeNames(getReportingNodeNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${formatEventField(d, 'sequence')}, digest ${formatEventField(d, 'digest')}.`,
-      'slot:prepared': (me, d, name) =>
-        `Sequence number ${formatEventField(d, 'sequence')} is prepared on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum of ${formatEventField(d, 'quorum')} agrees on digest ${formatEventField(d, 'digest')}.`,
-      'slot:executed': (me, d, name) =>
-        `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
       crashed: (me) => `${me} crashed. Its disk is intact.`,
       started: (me) => `${me} started with an empty disk.`,
       restarted: (me) => `${me} restarted and recovered from its disk.`,
@@ -260,13 +170,6 @@ export const runScreensEn = {
     title: 'Node',
     choose: 'Select a node.',
     digest: 'store digest',
-    /** Labels for protocol-specific state fields, keyed by the fields' names in the protocols' papers. */
-    detail: {
-      votedFor: 'votedFor',
-      durableIndex: 'on disk up to',
-      snapshotIndex: 'snapshot up to',
-      pendingRequests: 'pending requests',
-    } as { readonly [field: string]: string },
     waiting: (name: string) => `Pending at ${name}`,
     nothingPending: 'No pending messages or timers.',
     details: 'Full state',
@@ -277,20 +180,6 @@ export const runScreensEn = {
     left: (left: string, all: string) => `${left} of ${all} left`,
     faultsFor: (name: string) => `Faults for ${name}`,
   },
-
-  timers: {
-    election: 'election timeout',
-    heartbeat: 'heartbeat',
-    commit: 'commit notice',
-    retry: 'retry',
-    view: 'view change timer',
-    status: 'status timer',
-    fetch: 'state fetch',
-    ballot: 'ballot timer',
-    ask: 'query timer',
-    forward: 'forward timer',
-    request: 'request timeout',
-  } as { readonly [timer: string]: string },
 
   faults: {
     clock: clockEn,

@@ -1,60 +1,32 @@
 import { appendKoreanParticle } from '../ui/text/josa.js';
-import { summarizeNames } from '../ui/text/names.ko.js';
-import {
-  formatEventField,
-  formatNumber,
-  getNodeNamesFromField,
-  getReportingNodeNames,
-} from '../ui/text/sentence.js';
+import { formatEntryRange } from '../ui/text/ranges.ko.js';
+import { formatEventField, formatNumber } from '../ui/text/sentence.js';
 import { authFailuresKo } from './auth-failures.ko.js';
 import { branchesKo } from './branches.ko.js';
-import { broadcastNarrationKo } from './broadcast-narration.ko.js';
 import { byzantineKo } from './byzantine.ko.js';
 import { challengesKo } from './challenges.ko.js';
 import { clockKo, leasesKo } from './clock.ko.js';
 import { coordinationKo } from './coordination.ko.js';
 import { dialogsKo } from './dialogs.ko.js';
-import { divergenceKo } from './divergence.ko.js';
 import { evidenceKo } from './evidence.ko.js';
 import { narrationKo } from './narration.ko.js';
 import { offlineKo } from './offline.ko.js';
-import {
-  broadcastStateFieldsKo,
-  chatKo,
-  deliveriesKo,
-  logViewsKo,
-  panelsKo,
-  singleStepKo,
-  traceGapsKo,
-} from './panels.ko.js';
+import { chatKo, logViewsKo, panelsKo, singleStepKo, traceGapsKo } from './panels.ko.js';
 import { partitionsKo } from './partitions.ko.js';
-import { ballotsKo, proposeKo } from './paxos.ko.js';
-import { paxosNarrationKo } from './paxos-narration.ko.js';
 import { pollsKo } from './polls.ko.js';
-import { pbftSequenceTableKo, protocolTextKo } from './protocol-text.ko.js';
 import { quizKo } from './quiz.ko.js';
 import { recordingsKo } from './recordings.ko.js';
 import { roomSettingsKo } from './room-settings.ko.js';
 import type { RunStrings } from './run.en.js';
 import { safetyKo } from './safety.ko.js';
-import { submitKo } from './submit.ko.js';
-import { protocolTextOverridesKo } from './variants.ko.js';
-
-export const formatEntryRange = (first: number, last: number): string =>
-  first === last ? `${formatNumber(last)}번 엔트리` : `${formatNumber(first)}–${formatNumber(last)}번 엔트리`;
+import { proposeKo, submitKo } from './submit.ko.js';
 
 /** Korean text for the screens that show a running protocol. */
 export const runScreensKo: RunStrings = {
-  protocolText: protocolTextKo,
-  variants: protocolTextOverridesKo,
-  sequences: pbftSequenceTableKo,
-  ballots: ballotsKo,
   byzantine: byzantineKo,
   leases: leasesKo,
   coordination: coordinationKo,
   narration: narrationKo,
-  paxosNarration: paxosNarrationKo,
-  broadcastNarration: broadcastNarrationKo,
   polls: pollsKo,
   submit: submitKo,
   partitions: partitionsKo,
@@ -66,12 +38,9 @@ export const runScreensKo: RunStrings = {
 
   results: logViewsKo,
   panels: panelsKo,
-  deliveries: deliveriesKo,
-  broadcastDetail: broadcastStateFieldsKo,
   evidence: evidenceKo,
   notShown: traceGapsKo,
   safety: safetyKo,
-  divergence: divergenceKo,
   offline: offlineKo,
   serverOffline: {
     connected:
@@ -84,28 +53,6 @@ export const runScreensKo: RunStrings = {
   chat: chatKo,
   propose: proposeKo,
   step: singleStepKo,
-
-  roles: {
-    follower: '팔로워',
-    'pre-candidate': '예비 후보',
-    candidate: '후보',
-    leader: '리더',
-    primary: '프라이머리',
-    backup: '백업',
-    'view-change': '뷰 변경 중',
-    learner: '학습자',
-    client: '클라이언트',
-    member: '멤버',
-    preparing: '1단계: 준비',
-    proposing: '2단계: 수락 요청',
-    acceptor: '수락자',
-    proposer: '제안자',
-    looking: '선출 중',
-    'prospective-leader': '예비 리더',
-    leading: '리더',
-    following: '팔로워',
-    observing: '옵저버',
-  },
   membershipStatus: {
     learner: '학습자, 아직 투표권 없음',
     joining: '투표 노드로 추가 중',
@@ -140,7 +87,12 @@ export const runScreensKo: RunStrings = {
 
   cluster: {
     title: '클러스터',
-    noteBroadcast: '숫자: 전달된 메시지 수',
+    crashMidProposal: '2단계 도중 제안자 다운시키기',
+    crashMidProposalTitle:
+      '내 노드가 값을 제안하고, 다른 노드 하나가 수락하면 다운됩니다. 노드는 딱 정족수만큼 남습니다',
+    crashMidProposalValue: '빨강',
+    alreadyProposed: '이미 제안된 값이 있습니다. 새로 시작하세요.',
+    needsFive: '이 탭을 포함해 투표 노드가 5개나 7개여야 합니다.',
     crashMidBroadcast: '전송 도중 송신자 다운시키기',
     crashMidBroadcastTitle: '내 노드가 브로드캐스트하다가 일부 노드에만 보낸 채 다운됩니다',
     crashMidBroadcastMessage: '안녕',
@@ -149,14 +101,11 @@ export const runScreensKo: RunStrings = {
     summarised: '너무 많아 하나씩 그리지 않습니다',
     scenarios: '시나리오',
     more: '시나리오',
-    partitionMinority: '리더를 소수 파티션에 두기',
     splitVote: '표 분산(split vote) 일으키기',
     tooFew: '노드가 3개 이상 필요합니다.',
     links: '링크',
     asTable: '표로 보는 클러스터',
     legend: {
-      broadcast: '데이터 메시지',
-      control: '제어 메시지',
       eager: '메시지 중계(eager)',
       lazy: 'ID만 알림(lazy)',
       passive: (name) => `${name}의 예비 이웃(passive view)`,
@@ -180,53 +129,11 @@ export const runScreensKo: RunStrings = {
     waitingFirst: '노드의 첫 보고를 기다립니다.',
   },
 
-  logs: {
-    promised: (ballot) => `≥ ${formatNumber(ballot)}`,
-    promisedLong: (ballot) => `${formatNumber(ballot)}보다 작은 제안 번호는 거절하기로 약속했습니다`,
-    promises: '≥ 약속한 제안 번호',
-    solid: '실선: 커밋됨',
-    dashed: '점선: 커밋 전',
-    applied: '적용됨',
-    matches: '일치 인덱스',
-    next: '다음 인덱스',
-    own: '이 탭의 명령',
-    entry: (index, epoch) => `${formatNumber(index)}번 엔트리, ${epoch}`,
-    held: (n, of) => `로그 ${formatNumber(of)}개 중 ${formatNumber(n)}개에 있음`,
-    command: (command) => `${command}(이 탭의 명령)`,
-    unknown: '이 탭의 명령이 아님',
-    choose: '인덱스를 누르면 그 엔트리를 추적합니다.',
-    follow: (index) => `${formatNumber(index)}번 엔트리 추적`,
-    empty: '아직 엔트리가 없습니다.',
-    fold: (first, last) => `${formatEntryRange(first, last)} 접힘`,
-    compacted: '스냅샷에 있음',
-    cell: (index, epoch, state) => `${index}번 엔트리, ${epoch}, ${state}`,
-    committed: '커밋됨',
-    uncommitted: '커밋 전',
-  },
-
   events: {
     title: '이벤트',
     empty: '아직 이벤트가 없습니다.',
     times: (n) => `${formatNumber(n)}회`,
     sentences: {
-      'role:leader': (me, d) =>
-        `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 리더가 되었습니다.`,
-      'role:candidate': (me, d) =>
-        `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
-      'role:pre-candidate': (me) =>
-        `${appendKoreanParticle(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
-      'role:follower': (_, d, name) =>
-        `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '은/는')} 임기 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(name(formatEventField(d, 'leader')), '을/를')} 따릅니다.`,
-      'role:primary': (me, d) =>
-        `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'epoch')}의 프라이머리입니다.`,
-      'role:backup': (_, d, name) =>
-        `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: 뷰 ${formatEventField(d, 'epoch')}의 프라이머리는 ${name(formatEventField(d, 'leader'))}입니다.`,
-      'slot:pre-prepared': (me, d, name) =>
-        `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${formatEventField(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${formatEventField(d, 'digest')}).`,
-      'slot:prepared': (me, d, name) =>
-        `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatEventField(d, 'quorum')}개가 다이제스트 ${formatEventField(d, 'digest')}에 동의합니다.`,
-      'slot:executed': (me, d, name) =>
-        `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} COMMIT ${formatEventField(d, 'quorum')}개를 모아 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
       crashed: (me) => `${appendKoreanParticle(me, '이/가')} 다운되었습니다. 디스크는 그대로 남습니다.`,
       started: (me) => `${appendKoreanParticle(me, '이/가')} 빈 디스크로 시작했습니다.`,
       restarted: (me) => `${appendKoreanParticle(me, '이/가')} 재시작해 디스크에서 상태를 복구했습니다.`,
@@ -255,12 +162,6 @@ export const runScreensKo: RunStrings = {
     title: '노드',
     choose: '노드를 고르세요.',
     digest: '저장소 다이제스트',
-    detail: {
-      votedFor: '투표한 후보',
-      durableIndex: '디스크에 쓴 인덱스',
-      snapshotIndex: '스냅샷 인덱스',
-      pendingRequests: '대기 중인 요청',
-    },
     waiting: (name) => `${name}의 대기 항목`,
     nothingPending: '대기 중인 메시지나 타이머가 없습니다.',
     details: '전체 상태',
@@ -270,20 +171,6 @@ export const runScreensKo: RunStrings = {
     carries: (n) => (n === 0 ? '하트비트' : `엔트리 ${formatNumber(n)}개`),
     left: (left, all) => `${all} 중 ${left} 남음`,
     faultsFor: (name) => `${name} 노드에 장애 주입`,
-  },
-
-  timers: {
-    election: '선거 타임아웃',
-    heartbeat: '다음 하트비트',
-    commit: '커밋 알림',
-    retry: '재시도',
-    view: '뷰 변경 타이머',
-    status: '상태 알림',
-    fetch: '상태 요청',
-    ballot: '제안 타이머',
-    ask: '조회 타이머',
-    forward: '포워딩 타이머',
-    request: '요청 타임아웃',
   },
 
   faults: {

@@ -8,15 +8,6 @@ export const submitEn = {
   typed: 'Type a command',
   hint: 'Choose a word to submit it to the cluster.',
   pending: (word: string) => `Your ${word} is pending.`,
-  pendingWhy: {
-    paused: 'The cluster is paused.',
-    'no-majority': 'Too few nodes are up to form a quorum.',
-    'no-leader': 'It can commit once there is a leader.',
-  },
-  noLeader: 'There is no leader. Your commands wait until there is one.',
-  replyPending: 'It is committed, but the reply has not arrived yet.',
-  noReply: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
-  committed: (word: string) => `Your ${word} is committed.`,
   chosenWhy: 'No other value can be chosen now.',
   broadcast: (word: string) => `You broadcast ${word}.`,
   failed: (word: string) => `The outcome of your ${word} is unknown.`,
@@ -29,12 +20,15 @@ export const submitEn = {
   /** Tells the user which network partition they are in. `which` is a phrase such as `Ada’s partition`. */
   partition: (which: string, up: number, of: number) => `You are in ${which}: ${up} of ${of} nodes.`,
   ledBy: (leader: string) => `${leader}’s partition`,
-  leaderless: 'a partition with no leader',
-  noQuorum: 'Without a quorum, your commands can’t commit.',
-  /** The delivery guarantee of each broadcast protocol. */
-  guarantees: {
-    'best-effort': 'Your node sends it to each node directly. If it crashes midway, some never deliver it.',
-    reliable: 'If one correct node delivers it, all correct nodes do.',
-    gossip: 'Neighbours relay it by gossip until all correct nodes deliver it.',
-  } as { readonly [protocol: string]: string },
+};
+
+/** English text for proposing a value and reporting which value was chosen. */
+export const proposeEn = {
+  title: (name: string) => `Propose a value via ${name}`,
+  placeholder: 'pizza',
+  help: 'Only one of the proposed values is chosen.',
+  pending: (value: string) => `Proposing “${value}”…`,
+  own: (value: string) => `“${value}” is chosen.`,
+  same: (value: string, by: string) => `“${value}” is chosen. ${by} proposed the same value.`,
+  another: (own: string, value: string, by: string) => `${by}’s “${value}” is chosen, not your “${own}”.`,
 };

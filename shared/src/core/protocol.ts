@@ -25,6 +25,9 @@ export const protocolNames = [
 ] as const;
 export type ProtocolName = (typeof protocolNames)[number];
 
+/** The protocol that a room runs unless the host chooses another. */
+export const defaultProtocolName: ProtocolName = 'raft';
+
 export function isProtocolName(name: string): name is ProtocolName {
   return protocolNames.some((each) => each === name);
 }

@@ -1,7 +1,7 @@
 import { waitForLeader } from '../../../testing/simulated-room/room-helpers.js';
 import type { SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../cluster/simulated-room/virtual-tab.js';
-import { createLinkCutFaults, createPartitionFaults } from '../../model/narration/index.js';
+import { createLinkCutFaults, createPartitionFaults } from '../../model/faults/partition-faults.js';
 
 /*
  * Named cluster states for developing and testing the UI. Each runs in a simulated room of nine tabs, with

@@ -5,10 +5,12 @@ import { getProtocolKind } from '../../cluster/cluster.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
 import { startByzantineScenario } from '../../lessons/scenarios/byzantine-scenarios.js';
 import { crashMidBroadcast } from '../../lessons/scenarios/mid-send-crashes.js';
-import { createPartitionFaults, findLeaders } from '../../model/narration/index.js';
-import { describeEquivocation } from '../../screens/cluster/describe-equivocation.js';
+import { createPartitionFaults } from '../../model/faults/partition-faults.js';
+import { findLeaders } from '../../model/narration/current-state.js';
+import { describeEquivocation } from '../../protocols/common/describe-event.js';
 import { chooseHeadline } from '../../screens/cluster/HeadlineBar.js';
 import { getClusterMembers } from '../../screens/members.js';
+import { getNarratedRun } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { parseSentenceMarkup } from '../../strings/index.js';
 import { SimulatedConnection } from '../dev/simulated-connection.js';
@@ -73,7 +75,7 @@ test('the on-screen commentary does not reveal that the primary equivocates whil
   const event = await advanceTimeUntilFound('the equivocation is seen', () =>
     narrationOf(stores).events.find((each) => each.kind === 'equivocation'),
   );
-  const { text, why } = describeEquivocation(stores, event);
+  const { text, why } = describeEquivocation(getNarratedRun(stores), event);
   expect(text).toMatch(/^A node sent/);
   expect(why).not.toMatch(/leader|primary/);
   await advanceTimeUntilFound('it is proven', () => stores.viewStore.safety.value?.excluded.includes(leader));

@@ -16,7 +16,9 @@ import {
 import { crashMidBroadcast, crashMidProposal } from '../../lessons/scenarios/mid-send-crashes.js';
 import { startSplitVoteScenario } from '../../lessons/scenarios/split-vote.js';
 import { startStaleReadScenario } from '../../lessons/scenarios/stale-read-scenario.js';
-import { createRecapForLateJoiner, findLeaders, type TimelineEvent } from '../../model/narration/index.js';
+import { findLeaders } from '../../model/narration/current-state.js';
+import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
 import type { Stores } from '../../stores/index.js';
 import { requireRoom } from '../../stores/room.js';

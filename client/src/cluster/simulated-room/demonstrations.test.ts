@@ -9,13 +9,9 @@ import {
   suggestPolls,
 } from '../../features/polls/templates/index.js';
 import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
-import {
-  applyTraceEvent,
-  createPartitionFaults,
-  emptyNarration,
-  markNodeCrashed,
-  type Narration,
-} from '../../model/narration/index.js';
+import { createPartitionFaults } from '../../model/faults/partition-faults.js';
+import { emptyNarration } from '../../model/narration/empty-narration.js';
+import { applyTraceEvent, markNodeCrashed, type Narration } from '../../model/narration/narration.js';
 import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../../model/view-state/digests.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
@@ -37,10 +33,13 @@ beforeEach(() => {
   narrationState = { narration: emptyNarration, traced: 0 };
 });
 
+const protocolOf = ({ host }: SimulatedRoom) =>
+  getProtocolView(host.quorate.status().protocol ?? expect.fail('nothing is running'));
+
 function currentNarration(sim: SimulatedRoom): Narration {
   const { host } = sim;
   const events = host.quorate.trace(narrationState.traced).toSorted((a, b) => a.wallMs - b.wallMs);
-  const rules = getProtocolView(host.quorate.status().protocol ?? expect.fail('nothing is running')).trace;
+  const rules = protocolOf(sim).trace;
   const reported = events.reduce(
     (narration, event) =>
       applyTraceEvent(rules, narration, event, { atMs: event.wallMs, seenMs: event.wallMs }),
@@ -103,7 +102,7 @@ function waitForPoll(sim: SimulatedRoom, topic: PollTopic, slow: readonly string
   return waitForValue(sim, () => {
     const scene = {
       narration: currentNarration(sim),
-      protocol: sim.host.quorate.status().protocol,
+      protocol: protocolOf(sim),
       quorum: quorumOf(sim),
       electionTimeouts: new Map(quorumOf(sim).voters.map((node) => [node, 1] as const)),
       sendersInFlight: new Set<string>(),
@@ -119,7 +118,7 @@ function actualAnswer(sim: SimulatedRoom, question: SuggestedPoll): string | und
   const since = sim.clock.now();
   const scene = () => ({
     narration: currentNarration(sim),
-    protocol: sim.host.quorate.status().protocol,
+    protocol: protocolOf(sim),
     quorum: quorumOf(sim),
     byzantine: byzantineState(sim),
     watchedMs: sim.clock.now() - since,
@@ -181,7 +180,7 @@ test('the timeline describes a leader’s crash, the new election and the restar
   const electionTimeouts = new Map(quorumOf(sim).voters.map((node) => [node, 1] as const));
   const scene = {
     narration: currentNarration(sim),
-    protocol: 'raft',
+    protocol: protocolOf(sim),
     quorum: quorumOf(sim),
     electionTimeouts,
   };

@@ -5,9 +5,9 @@ import {
   waitForAgreement,
   waitForLeader,
 } from '../../../testing/simulated-room/room-helpers.js';
-import { findPrimaryDuringLoneViewChange } from '../../model/lone-view-change.js';
 import { findRejoinedVoters, restoreRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import { findPrimaryDuringLoneViewChange } from '../../protocols/pbft/lone-view-change.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 

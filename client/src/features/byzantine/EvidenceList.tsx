@@ -5,7 +5,7 @@ import {
   type EvidenceRow,
   parseEquivocationPosition,
 } from '../../model/faults/evidence.js';
-import { getProposalCommands } from '../../model/narration/index.js';
+import { getProposalCommands } from '../../model/narration/proposals.js';
 import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';

@@ -1,7 +1,7 @@
 import { signal, useSignal } from '@preact/signals';
 import type { CommandCost } from '../../model/commands/costs.js';
-import { getSimulatedCommandCost } from '../../model/simulated-costs.js';
-import { protocolName } from '../../screens/parts/protocol-names.js';
+import { lookUpCost } from '../../model/commands/costs.js';
+import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { formatNumber } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
@@ -104,12 +104,12 @@ export function CostsPanel() {
             </tr>
           </thead>
           {rows.map(({ protocol: name, nodes, isViaFollower, cost }) => {
-            const simulated = getSimulatedCommandCost(name, nodes, isViaFollower);
+            const simulated = lookUpCost(getProtocolView(name).costs ?? {}, nodes, isViaFollower);
             return (
               <tbody key={`${name} ${nodes} ${isViaFollower}`}>
                 <tr>
                   <th scope="row">
-                    {text.of(protocolName(name), nodes)}
+                    {text.of(getProtocolName(name), nodes)}
                     {isViaFollower && <span class="muted"> {text.elsewhere}</span>}
                   </th>
                   <Figures cost={cost} />

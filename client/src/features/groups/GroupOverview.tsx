@@ -2,15 +2,12 @@ import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
 import { canControl, requireControl } from '../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
-import { getPaxosNodeStates } from '../../model/narration/index.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
+import { logText } from '../../protocols/common/log/text.js';
+import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { GroupRing } from '../../screens/cluster/GroupRing.js';
 import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
-import { PaxosOutcome } from '../../screens/parts/PaxosOutcome.js';
-import { protocolName } from '../../screens/parts/protocol-names.js';
-import { getProtocolStrings, getProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { formatSpeed } from '../../screens/parts/SpeedSlider.js';
-import { getProtocolProfile } from '../../screens/protocol-profiles.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import {
   useCluster,
@@ -64,7 +61,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
           </button>
           {group.own && <small>{text.yours}</small>}
         </h2>
-        <p>{protocolName(group.protocol)}</p>
+        <p>{getProtocolName(group.protocol)}</p>
       </header>
       <div class="group-diagram">
         <GroupRing members={members} faults={group.faults} />
@@ -93,7 +90,9 @@ type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMemb
  */
 function GroupState({ group, members }: Props) {
   const roster = useRoster();
-  const text = getProtocolStrings(getProtocolProfile(group.protocol)).groups;
+  const text = runStrings.value.groups;
+  const protocol = getProtocolView(group.protocol);
+  const { wording } = protocol.text.value;
   const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
   const problems = <GroupFaults group={group} members={members} />;
   const kind = findManifest(group.protocol)?.kind;
@@ -108,7 +107,9 @@ function GroupState({ group, members }: Props) {
           </>
         ) : (
           <p class="outcome">
-            <PaxosOutcome nodeStates={getPaxosNodeStates(members)} />
+            {protocol.decision && (
+              <Sentence text={protocol.decision.describe(members, (node) => roster.nameOf(node))} />
+            )}
           </p>
         )}
         <p class="muted">
@@ -118,17 +119,18 @@ function GroupState({ group, members }: Props) {
     );
   }
   const { leader, epoch, lastIndex, commitIndex } = stateOf(group, members);
-  const progress = text.committed(commitIndex, lastIndex);
-  const labels = getProtocolTerms(getProtocolProfile(group.protocol)).myNode;
+  const progress = wording.groupCommitted(commitIndex, lastIndex);
   return (
     <>
       <p>
         {leader === null ? (
-          text.noLeader(epoch === 0 ? '' : labels.epoch(epoch))
+          wording.groupNoLeader(epoch === 0 ? '' : wording.epochLabel(epoch))
         ) : (
           <>
             <CrownIcon epoch={epoch} />{' '}
-            <Sentence text={text.leads(markUpNodeName(roster.nameOf(leader)), labels.epoch(epoch))} />
+            <Sentence
+              text={wording.groupLeader(markUpNodeName(roster.nameOf(leader)), wording.epochLabel(epoch))}
+            />
           </>
         )}
       </p>
@@ -162,7 +164,7 @@ function GroupDivergence({ group }: Pick<Props, 'group'>) {
   const who = first.nodes.map((id) => markUpNodeName(roster.nameOf(id)));
   return (
     <p class="divergent">
-      ≠ <Sentence text={runStrings.value.divergence.entry(first.position, who)} />
+      ≠ <Sentence text={logText.value.table.storeDiffers(first.position, who)} />
     </p>
   );
 }

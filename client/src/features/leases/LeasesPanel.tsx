@@ -1,7 +1,7 @@
 import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-state/lease-spans.js';
-import { NodeRowHeader } from '../../screens/cluster/NodeRowHeader.js';
-import { useClusterMembers } from '../../screens/members.js';
+import { NodeRowHeader } from '../../protocols/common/NodeRowHeader.js';
+import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
@@ -18,7 +18,8 @@ const passedShare = 0.6;
 export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
   const viewStore = useViewStore();
   const text = runStrings.value.leases;
-  const members = useClusterMembers();
+  const run = useDisplayedRun();
+  const { members } = run;
   const leader = findCurrentLeader(viewStore.panels.value);
   usePeriodicRerender(100);
   const spansOf = members.map(({ node }) => node?.leases ?? noLeases);
@@ -65,7 +66,7 @@ export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: num
           <tbody>
             {members.map((member, i) => (
               <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
-                <NodeRowHeader member={member} isLeader={member.id === leader} />
+                <NodeRowHeader run={run} member={member} isLeader={member.id === leader} />
                 <td class="lease-track" style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
                   {bars('granted', spansOf[i]?.granted ?? [])}
                   {bars('held', spansOf[i]?.held ?? [])}

@@ -1,4 +1,4 @@
-import { convertTimelinePositionToTime } from '../../model/narration/index.js';
+import { convertTimelinePositionToTime } from '../../model/timeline/timeline-position.js';
 import type { SlotProps } from '../../screens/feature.js';
 import {
   useCluster,

@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { isNextMessageOnLink } from '../../model/view-state/flights.js';
 import type { DrawnMessage } from '../../screens/draw/message-markers.js';
 import type { SlotProps } from '../../screens/feature.js';
-import { useProtocolTerms } from '../../screens/parts/protocol-terms.js';
+import { getRunText } from '../../screens/run-protocol.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
@@ -72,7 +72,7 @@ function MessageChoice({ message, height, close }: Props) {
   const playground = usePlayground();
   const text = runStrings.value.branches.message;
   const { flight, at } = message;
-  const kind = useProtocolTerms().kinds?.[flight.info.kind] ?? flight.info.kind;
+  const kind = getRunText(useCluster()).messageNames?.[flight.info.kind] ?? flight.info.kind;
   const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   const description = text.between(kind, name(flight.from), name(flight.to));
   const disabledReason = isNextMessageOnLink(viewStore.panels.value, flight)

@@ -1,7 +1,7 @@
-import type { Narration, TimelineEvent } from '../../model/narration/index.js';
+import type { Narration } from '../../model/narration/narration.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { getTimelineEventLabel } from '../../screens/cluster/Timeline.js';
-import { getProtocolStrings } from '../../screens/parts/protocol-terms.js';
-import { getRunProfile } from '../../screens/protocol-profiles.js';
+import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
@@ -106,7 +106,8 @@ function descriptionsOf(
   narration: Narration,
   timelineEvent: TimelineEvent,
 ): readonly (string | null)[] {
-  const text = getProtocolStrings(getRunProfile(stores.cluster)).branches.comparison;
+  const text = runStrings.value.branches.comparison;
+  const { branchCommitted } = getRunText(stores.cluster).wording;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),
     ...last,
@@ -118,6 +119,6 @@ function descriptionsOf(
   const known = entries.slice(0, entries.indexOf(timelineEvent.entry) + 1).slice(-timelineEvent.count);
   return row(
     timelineEvent.count,
-    known.map((entry) => text.committed(redact(entry.text))),
+    known.map((entry) => branchCommitted(redact(entry.text))),
   );
 }

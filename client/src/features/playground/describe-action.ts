@@ -1,7 +1,7 @@
+import { isProtocolName } from '@quorate/shared/core';
 import type { ClusterAction, ClusterBranch } from '../../cluster/cluster.js';
-import { protocolName } from '../../screens/parts/protocol-names.js';
-import { getProtocolTerms } from '../../screens/parts/protocol-terms.js';
-import { getRunProfile } from '../../screens/protocol-profiles.js';
+import { getProtocolName } from '../../protocols/registry.js';
+import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
 import { runStrings } from '../../strings/index.js';
@@ -46,8 +46,11 @@ export function describeAction(
     case 'faults.remove':
     case 'faults.clear':
       return text.noFault;
-    case 'start':
-      return text.starts(protocolName(String(fieldOf(first, 'protocol'))));
+    case 'start': {
+      // The action may come from a link, so the name is not trusted.
+      const protocol = String(fieldOf(first, 'protocol'));
+      return text.starts(isProtocolName(protocol) ? getProtocolName(protocol) : protocol);
+    }
     case 'step':
       return describeStep(stores, first) ?? text.other;
     case 'faults.add':
@@ -74,7 +77,7 @@ function describeStep({ cluster, roster }: Stores<'cluster' | 'roster'>, step: u
   const kind = fieldOf(step, 'kind');
   const message =
     typeof kind === 'string'
-      ? (getProtocolTerms(getRunProfile(cluster)).kinds?.[kind] ?? kind.slice(0, maxLabelLength))
+      ? (getRunText(cluster).messageNames?.[kind] ?? kind.slice(0, maxLabelLength))
       : text.message;
   return text[how](message, roster.nameOf(from), node);
 }

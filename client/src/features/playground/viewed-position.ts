@@ -1,5 +1,8 @@
 import { effect } from '@preact/signals';
-import { convertTimelinePositionToTime, convertTimeToTimelinePosition } from '../../model/narration/index.js';
+import {
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+} from '../../model/timeline/timeline-position.js';
 import type { Stores } from '../../stores/index.js';
 import type { ViewStore } from '../../stores/view-store.js';
 

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
-import { emptyNarration } from '../../model/narration/index.js';
+import { emptyNarration } from '../../model/narration/empty-narration.js';
 import type { Stores } from '../../stores/index.js';
 import { submitPresetMessages } from './close-poll.js';
 

@@ -1,6 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
-import { isNonRelayingProtocol } from '../../model/narration/index.js';
+import { getRunProtocol } from '../../screens/run-protocol.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import type { Stores } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
@@ -30,7 +30,7 @@ const followUpActions: {
   'agreement-holds': (stores) => submitPresetMessages(stores, 2),
   // Without relaying, the only remaining event that matters is the sender's restart.
   'will-deliver': (stores, [sender]) => {
-    if (isNonRelayingProtocol(stores.cluster.status.value.protocol))
+    if (getRunProtocol(stores.cluster).isNeverRelayed === true)
       stores.commands.act(() => requireControl(stores.cluster).restart(sender));
   },
 };

@@ -1,9 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
 import { getProtocolKind } from '../../cluster/cluster.js';
+import { findPartitions } from '../../model/faults/network-partitions.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
-import { findPartitions } from '../../model/narration/index.js';
-import { getRunProfile } from '../../screens/protocol-profiles.js';
 import { getQuorumConfig } from '../../screens/quorum.js';
+import { getRunProtocol } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { getByzantineKnowledge } from './byzantine-knowledge.js';
 import { type PollSuggestionInput } from './templates/index.js';
@@ -20,7 +20,7 @@ export function getPollContext(
   const nowMs = viewStore.displayedClusterMs();
   const electionTimeouts = new Map<NodeId, number>();
   for (const [id, node] of view.nodes) {
-    const timer = findNextTimer(node, getRunProfile(cluster).arcTimer);
+    const timer = findNextTimer(node, getRunProtocol(cluster).diagram.arcTimer);
     // Only in log-based protocols do the timers predict the next leader.
     if (timer !== null && getProtocolKind(cluster) === 'log')
       electionTimeouts.set(id, Math.max(0, timer.dueMs - nowMs));
@@ -39,7 +39,7 @@ export function getPollContext(
   );
   const partitions = findPartitions(topology, quorum);
   const isStuck = partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum);
-  const { protocol } = cluster.status.value;
+  const protocol = getRunProtocol(cluster);
   return {
     narration,
     protocol,

@@ -1,5 +1,6 @@
 import type { PollInfo } from '../../api/types.js';
 import { isEntryRetried } from '../../model/narration/narration.js';
+import { logText } from '../../protocols/common/log/text.js';
 import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
 import type { HeadlineText } from '../../screens/feature.js';
 import type { Stores } from '../../stores/index.js';
@@ -37,7 +38,7 @@ export function describePoll(
   const parts = [
     alarm?.isViolation === true ? alarm.text : '',
     explainPollResult(stores, question),
-    isRetryShown(stores.viewStore, question) ? runStrings.value.narration.retried : '',
+    isRetryShown(stores.viewStore, question) ? logText.value.headline.retried : '',
     all === 0 ? '' : text.correctCount(last[correctChoice] ?? 0, all),
     first === null ? '' : text.correctBeforeDiscussion(first[correctChoice] ?? 0),
   ];

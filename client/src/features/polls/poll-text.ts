@@ -1,6 +1,6 @@
 import type { PollInfo, PollInput } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
-import { getRunProfile } from '../../screens/protocol-profiles.js';
+import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
 import { markUpNodeName, type PollTopicText, runStrings } from '../../strings/index.js';
@@ -37,7 +37,7 @@ export function getPollText(
   return {
     before: words?.before(named) ?? '',
     ask: words?.ask(named) ?? redact(about[0] ?? ''),
-    hint: words?.hint?.(getRunProfile(cluster).terminology) ?? '',
+    hint: (topic === 'next-leader' ? getRunText(cluster).leaderPoll?.hint : words?.hint) ?? '',
     choices: choices.map((choice, i) => ({
       letter: getChoiceLetter(i),
       text: textOf(choice),
@@ -52,13 +52,13 @@ export function explainPollResult({ cluster, roster }: Stores<'cluster' | 'roste
   const choice = choices[correctChoice ?? -1];
   if (choice === undefined) return '';
   const text = markUpNodeName(roster.tab(choice) === undefined ? redact(choice) : roster.nameOf(choice));
-  const { terminology } = getRunProfile(cluster);
+  const comparesLogs = getRunProtocol(cluster).election?.comparesLogs === true;
   return (
     topicOf(cluster, topic)?.why({
       choice,
       text,
-      protocol: terminology,
-      lacking: findOutdatedElectionLoser(roster, poll, choice),
+      winnerWhy: getRunText(cluster).leaderPoll?.winnerWhy(text) ?? '',
+      lacking: comparesLogs ? findOutdatedElectionLoser(roster, poll, choice) : null,
     }) ?? ''
   );
 }
@@ -89,10 +89,9 @@ function findOutdatedElectionLoser(
  * not match.
  */
 function topicOf(cluster: Cluster, topic: string): PollTopicText | undefined {
-  const profile = getRunProfile(cluster);
-  const { polls, variants } = runStrings.value;
+  const { polls } = runStrings.value;
   const shared = Object.hasOwn(polls.topics, topic) ? polls.topics[topic] : undefined;
-  return shared && { ...shared, ...variants[profile.terminology]?.pollTopics?.[topic] };
+  return shared && { ...shared, ...getRunText(cluster).polls?.[topic] };
 }
 
 /** Returns the letter of the choice at an index: A for 0, B for 1, and so on. */

@@ -1,10 +1,10 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { RecordedFailure } from '../../cluster/recordings/index.js';
+import { getProtocolName } from '../../protocols/registry.js';
 import { getPageActions } from '../../screens/actions/page-actions.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
 import { Overlay } from '../../screens/parts/Overlay.js';
-import { protocolName } from '../../screens/parts/protocol-names.js';
 import { PreferenceButtons } from '../../screens/parts/TopBar.js';
 import { type Stores, StoresProvider, useNavigation, useTimeline, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
@@ -44,7 +44,7 @@ export function RecordedPage({ runs }: Props) {
         <span class="brand">Quorate</span>
         {recorded !== null && (
           <span class="chip run">
-            <strong>{protocolName(recorded.protocol)}</strong>{' '}
+            <strong>{getProtocolName(recorded.protocol)}</strong>{' '}
             <span>{runStrings.value.bar.voters(recorded.voters.length)}</span>
           </span>
         )}

@@ -3,7 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import type { StartOptions } from '../../api/types.js';
 import type { SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../cluster/simulated-room/virtual-tab.js';
-import { createLinkCutFaults } from '../../model/narration/index.js';
+import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 import type { AttemptDecidingEvent } from './challenge.js';
 
 /* Helpers for setting up challenges and inspecting their simulated rooms. */

@@ -1,4 +1,4 @@
-import { createLinkCutFaults } from '../../model/narration/index.js';
+import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
 import type { Challenge } from './challenge.js';
 import {
   findLastCrash,

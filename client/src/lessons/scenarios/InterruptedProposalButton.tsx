@@ -1,5 +1,5 @@
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
-import { getPaxosNodeStates } from '../../model/narration/index.js';
+import { getPaxosNodeStates } from '../../protocols/paxos/ballots.js';
 import { useClusterMembers } from '../../screens/members.js';
 import {
   useCluster,
@@ -25,7 +25,7 @@ export function InterruptedProposalButton() {
   const viewStore = useViewStore();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.ballots;
+  const text = runStrings.value.cluster;
   const { voters } = cluster.status.value;
   const self = roster.self?.id ?? '';
   const isBegun = getPaxosNodeStates(useClusterMembers()).some(({ promised }) => promised > 0);

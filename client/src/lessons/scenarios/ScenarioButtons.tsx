@@ -2,14 +2,13 @@ import { getProtocolKind, getRunId, requireControl, toleratesByzantine } from '.
 import { submitPresetMessages } from '../../features/polls/close-poll.js';
 import { newPoll, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
+import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findCurrentLeader, isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
-import { createPartitionFaults } from '../../model/narration/index.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect.js';
 import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
-import { getProtocolStrings, useProtocolTerms } from '../../screens/parts/protocol-terms.js';
 import { SignalingButton } from '../../screens/parts/SignalingButton.js';
-import { getRunProfile } from '../../screens/protocol-profiles.js';
+import { getRunText } from '../../screens/run-protocol.js';
 import {
   useCluster,
   useCommands,
@@ -46,12 +45,12 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
   const roster = useRoster();
   const commands = useCommands();
   const stores = { cluster, room, connection, viewStore, roster, commands };
-  const text = getProtocolStrings(getRunProfile(cluster)).cluster;
-  const terms = useProtocolTerms();
+  const text = runStrings.value.cluster;
+  const { wording } = getRunText(cluster);
   const leader = findCurrentLeader(viewStore.panels.value);
   const voters = props.members.map((member) => member.id);
   const hostOnly = commands.controlsDisabledReason();
-  const noLeader = hostOnly ?? (leader === null ? terms.noLeader : null);
+  const noLeader = hostOnly ?? (leader === null ? wording.noLeaderNow : null);
   const noCut = noLeader ?? (voters.length < 3 ? text.tooFew : null);
   /**
    * Starts a scripted fault scenario. The run then pauses whenever the class can be polled about what happens
@@ -96,7 +95,7 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
           disabledReason={noLeader}
           onClick={() => leader !== null && startScenario('crash', () => crash(leader))}
         >
-          {terms.crashLeader}
+          {wording.crashLeader}
         </Button>
       )}
       <PauseConditionSelect />
@@ -104,12 +103,12 @@ function LeaderScenarioButtons(props: { readonly members: readonly ClusterMember
         <ActionButton action={newPoll} />
         {getProtocolKind(cluster) === 'decision' && <InterruptedProposalButton />}
         <Button disabledReason={noCut} onClick={() => cut(withLeader)}>
-          {text.partitionMinority}
+          {wording.partitionMinority}
         </Button>
         <Button disabledReason={noCut} onClick={() => leader !== null && cut([leader])}>
-          {terms.isolateLeader}
+          {wording.isolateLeader}
         </Button>
-        {getRunProfile(cluster).terminology === 'raft' && (
+        {cluster.status.value.protocol === 'raft' && (
           <Button disabledReason={noCut} onClick={() => commands.act(() => startSplitVoteScenario(stores))}>
             {text.splitVote}
           </Button>

@@ -2,7 +2,7 @@ import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getPollContext } from '../../features/polls/poll-context.js';
 import { pauseForScenarioPolls, waitForCondition } from '../../features/polls/scenario-pauses.js';
 import { createBidirectionalFaults } from '../../model/faults/node-faults.js';
-import { findLeaders } from '../../model/narration/index.js';
+import { findLeaders } from '../../model/narration/current-state.js';
 import type { Stores } from '../../stores/index.js';
 
 /**

@@ -2,7 +2,8 @@ import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { pickSubmittingNode } from '../../features/polls/close-poll.js';
 import { pauseForScenarioPolls, waitForCondition } from '../../features/polls/scenario-pauses.js';
 import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
-import { createPartitionFaults, findLeaders } from '../../model/narration/index.js';
+import { createPartitionFaults } from '../../model/faults/partition-faults.js';
+import { findLeaders } from '../../model/narration/current-state.js';
 import type { Stores } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 

@@ -121,3 +121,22 @@ function medianOf(commands: readonly Command[], asked: number, writes: number): 
     delays: median(({ delays }) => delays),
   };
 }
+
+type CostFigures = readonly [messages: number, bytes: number, writes: number, delays: number];
+
+/** The simulator's cost of one command by the number of voters, as listed in docs/costs.md. */
+export type CostTable = {
+  readonly [voters: number]: readonly [atLeader: CostFigures, viaFollower: CostFigures];
+};
+
+/** Returns the cost that a table lists for a configuration, or undefined if it lists none. */
+export function lookUpCost(
+  table: CostTable,
+  voters: number,
+  isViaFollower: boolean,
+): CommandCost | undefined {
+  const figures = table[voters]?.[isViaFollower ? 1 : 0];
+  if (figures === undefined) return undefined;
+  const [messages, bytes, writes, delays] = figures;
+  return { messages, bytes, writes, delays };
+}

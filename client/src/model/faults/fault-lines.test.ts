@@ -1,7 +1,7 @@
 import { type FaultInput, parseFault } from '@quorate/shared/faults';
 import { expect, test } from 'vitest';
-import { createPartitionFaults } from '../narration/index.js';
 import { groupFaultsForDisplay } from './fault-lines.js';
+import { createPartitionFaults } from './partition-faults.js';
 
 const shown = (...faults: readonly FaultInput[]): readonly string[] =>
   groupFaultsForDisplay(faults.map((fault, i) => ({ id: `${i}`, fault: parseFault(fault), touched: 1 }))).map(

@@ -1,6 +1,6 @@
 import { getEpochAtIndex, type Index } from '@quorate/shared/core';
 import type { NodeSummary } from '../../api/types.js';
-import { hasLogEntry } from '../narration/index.js';
+import { hasLogEntry } from '../narration/command-entry.js';
 
 /** The latest status summary that each node has sent to all tabs, keyed by node id. */
 type Summaries = { readonly [node: string]: NodeSummary };

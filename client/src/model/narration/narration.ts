@@ -48,6 +48,11 @@ export type TrackedBroadcast = {
   readonly deliveredBy: ReadonlySet<NodeId>;
 };
 
+/** A note from a node's trace, with the time at which this tab saw it. */
+export type KeptNote = Pick<Extract<TraceEvent, { readonly type: 'note' }>, 'node' | 'code' | 'data'> & {
+  readonly seenMs: number;
+};
+
 /**
  * A summary of what has happened in a run, derived from the trace. It is immutable, and updates reuse the
  * parts that do not change.
@@ -61,17 +66,10 @@ export type Narration = {
   readonly uncommitted: ReadonlyMap<string, CommandLogEntry>;
   /** The most recently committed entries, keyed by log index. */
   readonly committed: ReadonlyMap<Index, CommandLogEntry>;
-  /** PBFT: the proposals that replicas have accepted from a primary. */
+  /** The proposals that nodes have accepted from a leader, if the protocol reports them. */
   readonly proposals: AcceptedProposals;
-  /** The nodes that voted in each election, keyed by candidate and term. */
-  readonly votes: ReadonlyMap<string, ReadonlySet<NodeId>>;
-  /**
-   * Raft: the target of the latest leadership transfer (the node that received TimeoutNow), and the term in
-   * which it became a candidate.
-   */
-  readonly transfer: { readonly node: NodeId; readonly epoch: Epoch } | null;
-  /** Raft: the leader that last stepped down because it had lost contact with a quorum. */
-  readonly stepDown: { readonly node: NodeId; readonly seenMs: number } | null;
+  /** The most recent notes that the protocol has chosen to keep with `withNote`, oldest first. */
+  readonly notes: readonly KeptNote[];
   /**
    * For each node that has served a read under its leader lease, the highest index known to be committed at
    * its latest such read. It is used to detect stale reads.
@@ -86,7 +84,7 @@ export type Narration = {
 /** Maximum number of uncommitted entries to track. The oldest are evicted first. */
 const maxUncommitted = 64;
 const maxCommitted = 512;
-const maxElections = 32;
+const maxNotes = 256;
 
 export function isActingAsLeader({ isUp, hasLeaderRole }: NodeStateForNarration): boolean {
   return isUp && hasLeaderRole;
@@ -142,8 +140,6 @@ function applyCommonEvent(
         createTimelineEventForCutLinks(narration, cut, when),
       );
     }
-    case 'note':
-      return applyNote(narration, event, when);
     default:
       return narration;
   }
@@ -249,12 +245,12 @@ function detectOverwrites(
   if (before === null || now === null) return narration;
   let next = narration;
   for (const entry of narration.uncommitted.values()) {
-    // Nothing is lost if the same request is already committed, after a client's retry or a Multi-Paxos
-    // re-proposal.
+    // Nothing is lost if the same request is already committed, after a client's retry or a new
+    // leader's proposal of it.
     const isAlreadyCommitted = [...narration.committed.values()].some((other) => isSameRequest(other, entry));
     if (isAlreadyCommitted || hasLogEntry(before, entry) !== true || hasLogEntry(now, entry) !== false)
       continue;
-    // Multi-Paxos accepts the same command again under a higher ballot, which overwrites nothing.
+    // A node may accept the same command again under a higher ballot, which overwrites nothing.
     const isAcceptedAgain = [...narration.uncommitted.values()].some(
       (other) =>
         other.index === entry.index && isSameRequest(other, entry) && hasLogEntry(now, other) === true,
@@ -356,40 +352,13 @@ function isCommittedEntry({ members }: Narration, entry: CommandLogEntry): boole
   return false;
 }
 
-function applyNote(
+/** Returns the narration with a note added to `notes`, from which a protocol can explain later states. */
+export function withNote(
   narration: Narration,
-  event: Extract<TraceEvent, { readonly type: 'note' }>,
-  when: EventTime,
+  { node, code, data }: Extract<TraceEvent, { readonly type: 'note' }>,
+  { seenMs }: EventTime,
 ): Narration {
-  switch (event.code) {
-    case 'vote-granted':
-      return applyVote(narration, event.node, event.data);
-    case 'timeout-now':
-      return { ...narration, transfer: { node: event.node, epoch: Number(event.data['term']) + 1 } };
-    case 'stepped-down':
-      return event.data['reason'] === 'no-quorum'
-        ? { ...narration, stepDown: { node: event.node, seenMs: when.seenMs } }
-        : narration;
-    case 'read-by-lease': {
-      const committed = Math.max(0, ...narration.committed.keys());
-      if (narration.leaseReads.get(event.node) === committed) return narration;
-      return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
-    }
-    default:
-      return narration;
-  }
-}
-
-function applyVote(
-  narration: Narration,
-  voter: NodeId,
-  { to, term }: { readonly [key: string]: unknown },
-): Narration {
-  const election = `${String(to)}/${String(term)}`;
-  const votes = new Map(narration.votes);
-  votes.set(election, new Set([...(votes.get(election) ?? []), voter]));
-  evictOldest(votes, maxElections);
-  return { ...narration, votes };
+  return { ...narration, notes: [...narration.notes, { node, code, data, seenMs }].slice(-maxNotes) };
 }
 
 function withMember(

@@ -2,10 +2,10 @@ import type { Observation } from '@quorate/shared/core';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
+import { computePbftPrepareProgress } from '../../protocols/pbft/prepare-progress.js';
 import { protocolViews } from '../../protocols/registry.js';
 import { emptyNarration } from './empty-narration.js';
 import { applyTraceEvent, type Narration } from './narration.js';
-import { computePbftPrepareProgress } from './prepare-progress.js';
 import { addProposal, findEquivocation } from './proposals.js';
 
 type Event = Extract<TraceEvent, { readonly type: 'proposed' }>;
@@ -92,7 +92,7 @@ test('the PREPARE count shown for a pending command is the lowest that any repli
     ]);
     return { ...withProposals, members };
   };
-  expect(computePbftPrepareProgress(at(2))).toMatchObject([{ command: { text: 'tea' }, prepareCount: 2 }]);
+  expect(computePbftPrepareProgress(at(2))).toMatchObject([{ command: { text: 'tea' }, votes: 2 }]);
   expect(computePbftPrepareProgress(at(3))).toEqual([]);
 });
 

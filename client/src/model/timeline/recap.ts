@@ -1,9 +1,9 @@
-import { areSameLinks } from '../narration/cuts.js';
 import {
   doesEventStillDescribeCluster,
   findLeaders,
   findNodesStillAffectedByEvent,
-} from '../narration/headline.js';
+} from '../narration/current-state.js';
+import { areSameLinks } from '../narration/cuts.js';
 import type { Narration } from '../narration/narration.js';
 import type { TimelineEvent } from './timeline-events.js';
 

@@ -7,7 +7,7 @@ import {
   serverInstanceName,
 } from '@quorate/shared/core';
 import type { RunningTimer, TraceEvent } from '@quorate/shared/trace';
-import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/index.js';
+import { applyTraceEvent, markNodeCrashed, markNodeReachableAgain } from '../narration/narration.js';
 import type { TraceRules } from '../trace-rules.js';
 import { isBackgroundProcess } from './auxiliary.js';
 import {

@@ -1,6 +1,4 @@
-import { broadcastTraceRules } from '../common/broadcast/trace-rules.js';
-import type { ProtocolView } from '../protocol-view.js';
+import { createBroadcastView } from '../common/broadcast/view.js';
+import { bestEffortText } from './text.js';
 
-export const bestEffortView: ProtocolView = {
-  trace: broadcastTraceRules,
-};
+export const bestEffortView = createBroadcastView({ text: bestEffortText, isNeverRelayed: true });

@@ -1,11 +1,16 @@
-import { broadcastTraceRules } from '../common/broadcast/trace-rules.js';
+import { createBroadcastView } from '../common/broadcast/view.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { getOverlayLinks, getPassiveView } from './overlay.js';
+import { gossipText } from './text.js';
 
 export const gossipView: ProtocolView = {
-  trace: {
-    ...broadcastTraceRules,
-    // The sender's own copies are round 0, and have travelled one hop on arrival.
-    identifyCopy: ({ summary: { message, round } }) =>
-      typeof message === 'string' && typeof round === 'number' ? { message, hops: round + 1 } : null,
-  },
+  ...createBroadcastView({
+    text: gossipText,
+    trace: {
+      // The sender's own copies are round 0, and have travelled one hop on arrival.
+      identifyCopy: ({ summary: { message, round } }) =>
+        typeof message === 'string' && typeof round === 'number' ? { message, hops: round + 1 } : null,
+    },
+  }),
+  overlay: { getLinks: getOverlayLinks, getPassiveView },
 };

@@ -1,11 +1,89 @@
+import { plainDiagram } from '../../model/layout/diagram-style.js';
+import type { Narration } from '../../model/narration/narration.js';
+import { ballotNotesText } from '../common/ballots.text.js';
+import { followDrivingNode } from '../common/consensus.js';
+import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
+import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { multiPaxosText } from './text.js';
+
+function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null {
+  const found = findNodesInRole(narration, 'preparing');
+  // A ballot has one proposer.
+  return found && { ...found, nodes: found.nodes.slice(0, 1), step: 'phase-1', overridesLeader: 'never' };
+}
 
 export const multiPaxosView: ProtocolView = {
-  trace: {
-    leaderRole: 'leading',
-    mergeRules: {
-      'note:promised': { kind: 'reports', keys: ['to', 'ballot'] },
-      'note:ballot-refused': { kind: 'reports', keys: ['to', 'ballot'] },
+  ...createLogView({
+    text: multiPaxosText,
+    sharedText: ballotNotesText,
+    trace: {
+      leaderRole: 'leading',
+      mergeRules: {
+        'note:promised': { kind: 'reports', keys: ['to', 'ballot'] },
+        'note:ballot-refused': { kind: 'reports', keys: ['to', 'ballot'] },
+      },
     },
+    diagram: {
+      ...plainDiagram,
+      shapes: {
+        Prepare: 'vote',
+        Promise: 'vote',
+        Refused: 'vote',
+        Accept: 'proposal',
+        Accepted: 'circle',
+        Fetch: 'request',
+        Learn: 'flag',
+        Snapshot: 'snapshot',
+        ClientRequests: 'request',
+        ClientResponses: 'request',
+      },
+      epochlessKinds: ['Fetch', 'Learn'],
+      electionKinds: ['Prepare', 'Promise'],
+      legend: [
+        { label: 'Prepare', kind: 'Prepare' },
+        { label: 'Promise', kind: 'Promise', answer: 'yes' },
+        { label: 'Accept', kind: 'Accept', entries: 1 },
+        { label: 'Accepted', kind: 'Accepted', answer: 'yes' },
+        { label: 'Heartbeat', kind: 'Heartbeat' },
+        { label: 'Learn', kind: 'Learn', entries: 1 },
+      ],
+    },
+    election: { hasTimeout: true, comparesLogs: false },
+    headline: { findLeaderChange },
+  }),
+  phase: followDrivingNode([['leading'], ['preparing']], ({ role, leader }) => {
+    if (role === 'preparing') return 'phase-1';
+    return leader === null ? null : 'phase-2';
+  }),
+  costs: {
+    3: [
+      [4, 360, 6, 2],
+      [6, 694, 6, 4],
+    ],
+    4: [
+      [6, 540, 8, 2],
+      [8, 874, 8, 4],
+    ],
+    5: [
+      [8, 720, 10, 2],
+      [10, 1054, 10, 4],
+    ],
+    6: [
+      [10, 900, 12, 2],
+      [12, 1235, 12, 4],
+    ],
+    7: [
+      [12, 1091, 14, 2],
+      [14, 1428, 14, 4],
+    ],
+    8: [
+      [14, 1274, 16, 2],
+      [16, 1610, 16, 4],
+    ],
+    9: [
+      [16, 1456, 18, 2],
+      [18, 1793, 18, 4],
+    ],
   },
 };

@@ -1,6 +1,70 @@
+import { computed } from '@preact/signals';
+import { plainDiagram } from '../../model/layout/diagram-style.js';
+import { ballotNotesText } from '../common/ballots.text.js';
+import { describeVoter, followDrivingNode } from '../common/consensus.js';
+import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { BallotsPanel, OwnBallots } from './BallotsPanel.js';
+import { getPaxosNodeState } from './ballots.js';
+import { describeOutcome, describePaxos, summariseBallots } from './describe.js';
+import { findChosenValue, findRivalValues } from './headline.js';
+import { paxosText } from './text.js';
 import { paxosTraceRules } from './trace-rules.js';
 
+const { ofNode, ofCluster } = followDrivingNode([['preparing', 'proposing']], (observation) => {
+  if (getPaxosNodeState(observation).chosen !== null) return 'chosen';
+  if (observation.role === 'preparing') return 'phase-1';
+  return observation.role === 'proposing' ? 'phase-2' : null;
+});
+
 export const paxosView: ProtocolView = {
+  text: computed(() => combineText(paxosText.value, ballotNotesText.value)),
   trace: paxosTraceRules,
+  diagram: {
+    ...plainDiagram,
+    arcTimer: 'ballot',
+    phases: { Prepare: 'epoch', Accept: 'epoch' },
+    shapes: {
+      Prepare: 'vote',
+      Promise: 'vote',
+      Refused: 'vote',
+      Accept: 'proposal',
+      Accepted: 'circle',
+      Chosen: 'flag',
+      Ask: 'request',
+      Propose: 'request',
+    },
+    epochlessKinds: ['Ask', 'Propose'],
+    electionKinds: ['Prepare', 'Promise'],
+    legend: [
+      { label: 'Prepare', kind: 'Prepare' },
+      { label: 'Promise', kind: 'Promise', answer: 'yes' },
+      { label: 'Refused', kind: 'Refused', answer: 'no' },
+      { label: 'Accept', kind: 'Accept', entries: 1 },
+      { label: 'Accepted', kind: 'Accepted', entries: 1 },
+      { label: 'Chosen', kind: 'Chosen', entries: 1 },
+      { label: 'Ask', kind: 'Ask', isMinor: true },
+    ],
+  },
+  describeRun: describePaxos,
+  describeNode: (member) => ({
+    ...describeVoter(paxosText.value, member),
+    summary: summariseBallots(member),
+  }),
+  tableColumnsOf: (observation) => {
+    const { promised, accepted } = getPaxosNodeState(observation);
+    return [observation.epoch, promised, accepted?.ballot ?? 0];
+  },
+  Results: BallotsPanel,
+  OwnState: OwnBallots,
+  phase: {
+    ofNode,
+    ofCluster: (running) =>
+      running.some((each) => ofNode(each) === 'chosen') ? 'chosen' : ofCluster(running),
+  },
+  decision: {
+    describe: describeOutcome,
+    findChosenValue: (narration) => findChosenValue(narration)?.text ?? null,
+    findRivalValues,
+  },
 };

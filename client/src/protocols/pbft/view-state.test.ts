@@ -1,11 +1,11 @@
 import { emptyLogObservation, type Observation, type SequenceNumberPhase } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
+import { epochColourIndex, messageColourIndex } from '../../model/layout/diagram-style.js';
 import { findCurrentLeader, findNextTimer, getNodeAppearance } from '../../model/layout/node-appearance.js';
 import { applyEventsToViewState, newNodeView } from '../../model/view-state/reduce.js';
 import { emptyViewState } from '../../model/view-state/state.js';
-import { epochColourIndex, getProtocolProfile, messageColourIndex } from '../../screens/protocol-profiles.js';
-import { protocolViews } from '../registry.js';
+import { getProtocolView, protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };
 
@@ -58,12 +58,12 @@ describe('display of PBFT views', () => {
   });
 
   it('colours messages by their view number, starting with view 0', () => {
-    const pbft = getProtocolProfile('pbft');
+    const pbft = getProtocolView('pbft').diagram;
     const message = { epoch: 0, entries: 0, summary: {} };
     expect([
       epochColourIndex(pbft, 0),
-      epochColourIndex(getProtocolProfile('raft'), 0),
-      epochColourIndex(getProtocolProfile('raft'), 1),
+      epochColourIndex(getProtocolView('raft').diagram, 0),
+      epochColourIndex(getProtocolView('raft').diagram, 1),
     ]).toEqual([1, 0, 1]);
     expect(messageColourIndex(pbft, { ...message, kind: 'Prepare' })).toBe(1);
     expect(messageColourIndex(pbft, { ...message, kind: 'Checkpoint' })).toBe(0);
@@ -72,8 +72,8 @@ describe('display of PBFT views', () => {
   it('draws the view-change timer as the countdown arc around a node, even if another timer expires sooner', () => {
     const timers = { status: { setMs: 0, dueMs: 5 }, view: { setMs: 0, dueMs: 9 } };
     const node = { ...newNodeView('a', 1), timers };
-    expect(findNextTimer(node, getProtocolProfile('pbft').arcTimer)?.name).toBe('view');
-    expect(findNextTimer(node, getProtocolProfile('raft').arcTimer)?.name).toBe('status');
+    expect(findNextTimer(node, getProtocolView('pbft').diagram.arcTimer)?.name).toBe('view');
+    expect(findNextTimer(node, getProtocolView('raft').diagram.arcTimer)?.name).toBe('status');
   });
 });
 

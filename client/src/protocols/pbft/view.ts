@@ -1,19 +1,136 @@
+import { plainDiagram } from '../../model/layout/diagram-style.js';
+import type { Narration } from '../../model/narration/narration.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { describeVoter } from '../common/consensus.js';
+import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
+import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { findBlockingSequenceNumber } from './blocking-sequence.js';
+import { LoneViewChangeNote } from './LoneViewChangeNote.js';
+import { findPrimaryDuringLoneViewChange } from './lone-view-change.js';
+import { PreparedLogView } from './PreparedLogView.js';
+import { getClusterPhase, getReplicaPhase, isViewChanging } from './phases.js';
+import { computePbftPrepareProgress } from './prepare-progress.js';
+import { OwnSequences, SequencesPanel } from './SequencesPanel.js';
 import { logPhaseChange } from './slot-progress.js';
+import { pbftText, sequencesText } from './text.js';
+
+function findLeaderChange(narration: Narration): LeaderChange<'view-change'> | null {
+  const found = findNodesInRole(narration, 'view-change');
+  const running = [...narration.members.values()].flatMap(({ isUp, observation }) =>
+    isUp ? (observation ?? []) : [],
+  );
+  // A Byzantine or partitioned primary still reports itself as the primary while it is being replaced.
+  return (
+    found && { ...found, step: 'view-change', overridesLeader: isViewChanging(running) ? 'always' : 'never' }
+  );
+}
 
 export const pbftView: ProtocolView = {
-  trace: {
-    leaderRole: 'primary',
-    loggedRoles: ['primary', 'backup'],
-    mergeRules: {
-      'role:backup': { kind: 'followers', keys: ['leader'] },
-      'note:view-change': { kind: 'reports', keys: ['view', 'reason'] },
-      'note:view-entered': { kind: 'reports', keys: ['view'] },
-      'note:checkpoint-stable': { kind: 'reports', keys: ['sequence'] },
-      'slot:pre-prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
-      'slot:prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
-      'slot:executed': { kind: 'reports', keys: ['sequence', 'digest'] },
+  ...createLogView({
+    text: pbftText,
+    trace: {
+      leaderRole: 'primary',
+      loggedRoles: ['primary', 'backup'],
+      mergeRules: {
+        'role:backup': { kind: 'followers', keys: ['leader'] },
+        'note:view-change': { kind: 'reports', keys: ['view', 'reason'] },
+        'note:view-entered': { kind: 'reports', keys: ['view'] },
+        'note:checkpoint-stable': { kind: 'reports', keys: ['sequence'] },
+        'slot:pre-prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
+        'slot:prepared': { kind: 'reports', keys: ['sequence', 'digest'] },
+        'slot:executed': { kind: 'reports', keys: ['sequence', 'digest'] },
+      },
+      logStateChange: logPhaseChange,
     },
-    logStateChange: logPhaseChange,
+    diagram: {
+      ...plainDiagram,
+      firstEpoch: 0,
+      arcTimer: 'view',
+      phases: {
+        PrePrepare: 'sequence',
+        Prepare: 'sequence',
+        Commit: 'sequence',
+        ViewChange: 'epoch',
+        NewView: 'epoch',
+      },
+      shapes: {
+        Request: 'request',
+        Read: 'request',
+        Reply: 'request',
+        ReadReply: 'request',
+        PrePrepare: 'proposal',
+        Batch: 'proposal',
+        Prepare: 'square',
+        Commit: 'circle',
+        Checkpoint: 'flag',
+        ViewChange: 'vote',
+        NewView: 'triangle',
+        State: 'snapshot',
+      },
+      epochlessKinds: ['Request', 'Read', 'Checkpoint', 'Batch', 'Fetch', 'State'],
+      electionKinds: ['ViewChange', 'NewView'],
+      legend: [
+        { label: 'PrePrepare', kind: 'PrePrepare', entries: 1 },
+        { label: 'Prepare', kind: 'Prepare' },
+        { label: 'Commit', kind: 'Commit' },
+        { label: 'ViewChange', kind: 'ViewChange' },
+        { label: 'NewView', kind: 'NewView' },
+        { label: 'Checkpoint', kind: 'Checkpoint', isMinor: true },
+        { label: 'Request', kind: 'Request', isMinor: true },
+        { label: 'Reply', kind: 'Reply', answer: 'yes', isMinor: true },
+        { label: 'Status', kind: 'Status', isMinor: true },
+      ],
+    },
+    election: { hasTimeout: false, comparesLogs: false },
+    headline: { findLeaderChange, findCommandsInVoting: computePbftPrepareProgress },
+    explainHeadline: ({ quorum: { needed } }, headline) =>
+      headline.kind === 'voting'
+        ? sequencesText.value.agreeWhy(Math.min(headline.votes, needed), needed)
+        : null,
+  }),
+  describeNode: (member, state, nodes) => {
+    const missing = findBlockingSequenceNumber(state, nodes, member.id);
+    return {
+      ...describeVoter(pbftText.value, member),
+      isRoleImplied: member.node?.observation?.role === 'backup',
+      remark: missing === null ? undefined : sequencesText.value.lacksShort(missing),
+    };
+  },
+  tableColumnsOf: ({ epoch, slots }) => [epoch, slots?.low ?? 0, slots?.executed ?? 0, slots?.high ?? 0],
+  Results: SequencesPanel,
+  History: PreparedLogView,
+  OwnState: OwnSequences,
+  Notice: LoneViewChangeNote,
+  explainStalledElection: ({ status, nameOf }, node) => {
+    const primary = findPrimaryDuringLoneViewChange(status.voters, status.nodes, node);
+    return primary === null ? null : sequencesText.value.ownLoneViewChange(markUpNodeName(nameOf(primary)));
+  },
+  phase: { ofNode: getReplicaPhase, ofCluster: getClusterPhase },
+  costs: {
+    4: [
+      [27, 4979, 8, 4],
+      [28, 5191, 8, 5],
+    ],
+    5: [
+      [44, 8048, 10, 4],
+      [45, 8237, 10, 5],
+    ],
+    6: [
+      [65, 11780, 12, 4],
+      [66, 11969, 12, 5],
+    ],
+    7: [
+      [90, 16200, 14, 4],
+      [91, 16389, 14, 5],
+    ],
+    8: [
+      [119, 21399, 16, 4],
+      [120, 21617, 16, 5],
+    ],
+    9: [
+      [152, 27256, 18, 4],
+      [153, 27446, 18, 5],
+    ],
   },
 };

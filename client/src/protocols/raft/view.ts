@@ -1,17 +1,82 @@
+import { plainDiagram } from '../../model/layout/diagram-style.js';
+import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { explainStepDown, keepElectionNotes, raftHeadlineRules } from './narration.js';
+import { raftText } from './text.js';
 
 export const raftView: ProtocolView = {
-  trace: {
-    leaderRole: 'leader',
-    loggedRoles: ['follower', 'pre-candidate', 'candidate', 'leader'],
-    mergeRules: {
-      'role:follower': { kind: 'followers', keys: ['leader'] },
-      'role:pre-candidate': { kind: 'retries', keys: ['epoch'] },
-      'note:pre-vote-not-won': { kind: 'retries', keys: ['term'] },
-      'note:vote-granted': { kind: 'responses', keys: ['to', 'term', 'reason'] },
-      'note:vote-refused': { kind: 'responses', keys: ['to', 'term', 'reason'] },
-      'note:pre-vote-granted': { kind: 'responses', keys: ['to', 'term', 'reason'] },
-      'note:pre-vote-refused': { kind: 'responses', keys: ['to', 'term', 'reason'] },
+  ...createLogView({
+    text: raftText,
+    trace: {
+      leaderRole: 'leader',
+      loggedRoles: ['follower', 'pre-candidate', 'candidate', 'leader'],
+      mergeRules: {
+        'role:follower': { kind: 'followers', keys: ['leader'] },
+        'role:pre-candidate': { kind: 'retries', keys: ['epoch'] },
+        'note:pre-vote-not-won': { kind: 'retries', keys: ['term'] },
+        'note:vote-granted': { kind: 'responses', keys: ['to', 'term', 'reason'] },
+        'note:vote-refused': { kind: 'responses', keys: ['to', 'term', 'reason'] },
+        'note:pre-vote-granted': { kind: 'responses', keys: ['to', 'term', 'reason'] },
+        'note:pre-vote-refused': { kind: 'responses', keys: ['to', 'term', 'reason'] },
+      },
+      narrate: keepElectionNotes,
     },
+    diagram: {
+      ...plainDiagram,
+      shapes: {
+        RequestPreVote: 'vote',
+        RequestPreVoteResponse: 'vote',
+        RequestVote: 'vote',
+        RequestVoteResponse: 'vote',
+        InstallSnapshot: 'snapshot',
+        InstallSnapshotResponse: 'snapshot',
+        ClientRequests: 'request',
+        ClientResponses: 'request',
+      },
+      electionKinds: ['RequestPreVote', 'RequestVote', 'TimeoutNow'],
+      legend: [
+        { label: 'entries', kind: 'entries', entries: 3 },
+        { label: 'empty', kind: 'entries' },
+        { label: 'vote', kind: 'RequestVote' },
+        { label: 'yes', kind: 'entries', answer: 'yes' },
+        { label: 'no', kind: 'entries', answer: 'no' },
+      ],
+    },
+    election: { hasTimeout: true, comparesLogs: true },
+    headline: raftHeadlineRules,
+    explainHeadline: explainStepDown,
+    impliedRole: 'follower',
+  }),
+  // The inspector already shows the term.
+  hiddenFields: ['currentTerm'],
+  costs: {
+    3: [
+      [4, 538, 3, 2],
+      [6, 872, 3, 4],
+    ],
+    4: [
+      [6, 807, 4, 2],
+      [8, 1141, 4, 4],
+    ],
+    5: [
+      [8, 1076, 5, 2],
+      [10, 1417, 5, 4],
+    ],
+    6: [
+      [10, 1355, 6, 2],
+      [12, 1691, 6, 4],
+    ],
+    7: [
+      [12, 1626, 7, 2],
+      [14, 1962, 7, 4],
+    ],
+    8: [
+      [14, 1897, 8, 2],
+      [16, 2233, 8, 4],
+    ],
+    9: [
+      [16, 2168, 9, 2],
+      [18, 2504, 9, 4],
+    ],
   },
 };

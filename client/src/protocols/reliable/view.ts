@@ -1,9 +1,9 @@
-import { broadcastTraceRules } from '../common/broadcast/trace-rules.js';
-import type { ProtocolView } from '../protocol-view.js';
+import { createBroadcastView } from '../common/broadcast/view.js';
+import { reliableText } from './text.js';
 
-export const reliableView: ProtocolView = {
+export const reliableView = createBroadcastView({
+  text: reliableText,
   trace: {
-    ...broadcastTraceRules,
     mergeRules: {
       'note:node-suspected': { kind: 'reports', keys: ['node', 'isReported'] },
       'note:node-trusted': { kind: 'reports', keys: ['node'] },
@@ -11,4 +11,4 @@ export const reliableView: ProtocolView = {
       'note:relays-for-suspected': { kind: 'reports', keys: ['origin'] },
     },
   },
-};
+});

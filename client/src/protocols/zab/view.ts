@@ -1,13 +1,105 @@
+import { plainDiagram } from '../../model/layout/diagram-style.js';
+import type { Narration } from '../../model/narration/narration.js';
+import { followDrivingNode } from '../common/consensus.js';
+import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
+import { createLogView } from '../common/log/view.js';
 import type { ProtocolView } from '../protocol-view.js';
+import { zabText } from './text.js';
+
+function findLeaderChange(narration: Narration): LeaderChange<'discovery' | 'synchronization'> | null {
+  const found = findNodesInRole(narration, 'prospective-leader');
+  // An epoch has one prospective leader.
+  const node = found?.nodes[0];
+  if (found === null || node === undefined) return null;
+  const phase = narration.members.get(node)?.observation?.detail['phase'];
+  const step = phase === 'synchronization' ? phase : 'discovery';
+  return { step, nodes: [node], epoch: found.epoch, overridesLeader: 'never' };
+}
 
 export const zabView: ProtocolView = {
-  trace: {
-    leaderRole: 'leading',
-    mergeRules: {
-      'note:looking': { kind: 'reports', keys: ['reason'] },
-      'note:votes-for': { kind: 'reports', keys: ['to', 'zxid'] },
-      'note:epoch-promised': { kind: 'reports', keys: ['to', 'term'] },
-      'note:epoch-adopted': { kind: 'reports', keys: ['leader', 'epoch'] },
+  ...createLogView({
+    text: zabText,
+    trace: {
+      leaderRole: 'leading',
+      mergeRules: {
+        'note:looking': { kind: 'reports', keys: ['reason'] },
+        'note:votes-for': { kind: 'reports', keys: ['to', 'zxid'] },
+        'note:epoch-promised': { kind: 'reports', keys: ['to', 'term'] },
+        'note:epoch-adopted': { kind: 'reports', keys: ['leader', 'epoch'] },
+      },
     },
+    diagram: {
+      ...plainDiagram,
+      shapes: {
+        Notification: 'vote',
+        FollowerInfo: 'triangle',
+        LeaderInfo: 'triangle',
+        AckEpoch: 'triangle',
+        Diff: 'flag',
+        Trunc: 'flag',
+        Snap: 'snapshot',
+        NewLeader: 'flag',
+        Propose: 'proposal',
+        Ack: 'square',
+        Commit: 'circle',
+        ClientRequests: 'request',
+        ClientResponses: 'request',
+      },
+      epochlessKinds: ['Notification'],
+      electionKinds: [
+        'Notification',
+        'FollowerInfo',
+        'LeaderInfo',
+        'AckEpoch',
+        'Diff',
+        'Trunc',
+        'Snap',
+        'NewLeader',
+      ],
+      legend: [
+        { label: 'Propose', kind: 'Propose', entries: 1 },
+        { label: 'Ack', kind: 'Ack', answer: 'yes' },
+        { label: 'Commit', kind: 'Commit' },
+        { label: 'Notification', kind: 'Notification' },
+        { label: 'LeaderInfo', kind: 'LeaderInfo' },
+        { label: 'Diff', kind: 'Diff' },
+        { label: 'Ping', kind: 'Ping' },
+      ],
+    },
+    election: { hasTimeout: false, comparesLogs: true },
+    headline: { findLeaderChange },
+  }),
+  phase: followDrivingNode([['leading'], ['prospective-leader'], ['looking']], ({ detail: { phase } }) =>
+    typeof phase === 'string' ? phase : null,
+  ),
+  costs: {
+    3: [
+      [4, 430, 3, 2],
+      [6, 764, 3, 4],
+    ],
+    4: [
+      [6, 651, 4, 2],
+      [8, 987, 4, 4],
+    ],
+    5: [
+      [8, 868, 5, 2],
+      [10, 1204, 5, 4],
+    ],
+    6: [
+      [10, 1085, 6, 2],
+      [12, 1436, 6, 4],
+    ],
+    7: [
+      [12, 1320, 7, 2],
+      [14, 1659, 7, 4],
+    ],
+    8: [
+      [14, 1540, 8, 2],
+      [16, 1879, 8, 4],
+    ],
+    9: [
+      [16, 1760, 9, 2],
+      [18, 2099, 9, 4],
+    ],
   },
 };

@@ -1,3 +1,4 @@
+import { defaultProtocolName } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { divideTabsIntoGroups, maxGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
@@ -60,7 +61,7 @@ export class RoomGroupsApi implements GroupsApi {
     given: GroupOptions = {},
   ): Promise<readonly string[]> {
     const { room, document } = this.#access.requireControl();
-    const { protocol = 'raft', options } = given;
+    const { protocol = defaultProtocolName, options } = given;
     const found = requireProtocol(protocol);
     const lists = resolveGroups(room, document, how, found.voters.min);
     if (listActiveRuns(document).length + lists.length > maxGroups)

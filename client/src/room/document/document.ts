@@ -58,7 +58,10 @@ export const RevealedByzantineStrategySchema = v.object({
 });
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
-  protocol: v.picklist(protocolNames),
+  protocol: v.picklist(
+    protocolNames,
+    ({ received }) => `this version of Quorate has no protocol named ${received}`,
+  ),
   /**
    * The number of the group (a subset of the room's tabs) that this run belongs to. Null if the run covers
    * the whole room.

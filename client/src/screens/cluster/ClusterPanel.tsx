@@ -17,11 +17,10 @@ import type { DrawnMessage } from '../draw/message-markers.js';
 import { isTrafficDense, paintRingAnimations } from '../draw/message-markers.js';
 import { Slot } from '../feature.js';
 import { type ClusterMember, useClusterMembers } from '../members.js';
-import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunProtocol, getRunText } from '../run-protocol.js';
+import { useDisplayedRun } from '../use-displayed-run.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
-import { LoneViewChangeNote } from './LoneViewChangeNote.js';
 import { PlaybackIndicator } from './PlaybackIndicator.js';
 import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './RejoinedVotersNotice.js';
 import { RingDiagram } from './RingDiagram.js';
@@ -36,7 +35,7 @@ export function ClusterPanel() {
   const text = runStrings.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const all = useClusterMembers();
-  // In single-decree Paxos, show only the voters, because learners would take up their space.
+  // If the protocol chooses a single value, show only the voters, because learners would take up their space.
   const isShown = ({ id }: ClusterMember): boolean =>
     getProtocolKind(cluster) !== 'decision' || cluster.status.value.voters.includes(id);
   const members = all.filter(isShown);
@@ -64,7 +63,7 @@ export function ClusterPanel() {
     <section class="panel cluster" aria-label={text.cluster.title}>
       <h2 class="visually-hidden">{text.cluster.title}</h2>
       <UnsafeRecoveryWarning />
-      <LoneViewChangeNote members={members} />
+      <ProtocolNotice />
       <RejoinedVotersNotice />
       <Slot name="aboveDiagram" />
       <div
@@ -85,7 +84,7 @@ export function ClusterPanel() {
                   ring,
                   places,
                   colours: getCurrentPalette(),
-                  profile: getRunProfile(cluster),
+                  style: getRunProtocol(cluster).diagram,
                   isReducedMotion: reducedMotion.value,
                   // Omit the reason in the projector view, where it is too small to read.
                   lostText: (reason) => (navigation.isProjector ? '' : text.cluster.lost[reason]),
@@ -106,15 +105,19 @@ export function ClusterPanel() {
           <p>
             {isTrafficDense(view)
               ? `${text.cluster.perSecond(view.traffic.perSecond)}, ${text.cluster.summarised}`
-              : getProtocolKind(cluster) === 'broadcast'
-                ? text.cluster.noteBroadcast
-                : getProtocolTerms(getRunProfile(cluster)).note}
+              : getRunText(cluster).diagramNote}
           </p>
         )}
       </footer>
       <ClusterTable members={members} />
     </section>
   );
+}
+
+function ProtocolNotice() {
+  const { Notice } = getRunProtocol(useCluster());
+  const run = useDisplayedRun();
+  return Notice === undefined ? null : <Notice run={run} />;
 }
 
 /** Lays out a single ring or, if the network is partitioned, one ring per partition. */

@@ -1,22 +1,21 @@
 import { useCluster } from '../../stores/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { type ClusterMember, describeMemberState } from '../members.js';
-import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunProtocol, getRunText } from '../run-protocol.js';
 
 /** A visually hidden table of the cluster's nodes, for screen readers. */
 export function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
   const cluster = useCluster();
   const text = runStrings.value;
-  const profile = getRunProfile(cluster);
-  const terms = getProtocolTerms(profile);
+  const { tableColumnsOf } = getRunProtocol(cluster);
+  const { columns, roles } = getRunText(cluster);
   return (
     <div class="visually-hidden">
       <table>
         <caption>{text.cluster.asTable}</caption>
         <thead>
           <tr>
-            {terms.columns.map((column) => (
+            {columns.map((column) => (
               <th key={column} scope="col">
                 {column}
               </th>
@@ -26,13 +25,13 @@ export function ClusterTable(props: { readonly members: readonly ClusterMember[]
         <tbody>
           {props.members.map((member) => {
             const observation = member.node?.observation ?? null;
-            const numbers = observation === null ? [] : profile.tableColumnsOf(observation);
+            const numbers = observation === null ? [] : tableColumnsOf(observation);
             const role = observation?.role ?? '';
             return (
               <tr key={member.id}>
                 <th scope="row">{member.name}</th>
-                <td>{text.roles[role] ?? role}</td>
-                {terms.columns.slice(2, -1).map((column, i) => (
+                <td>{roles[role] ?? role}</td>
+                {columns.slice(2, -1).map((column, i) => (
                   <td key={column}>{formatNumber(numbers[i] ?? 0)}</td>
                 ))}
                 <td>{describeMemberState(member)}</td>

@@ -1,10 +1,11 @@
+import { epochColourIndex } from '../../model/layout/diagram-style.js';
 import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
+import { runStrings } from '../../strings/run-strings.js';
 import { elideCommonPrefix } from '../../ui/abbreviate.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
-import { getProtocolStrings } from '../parts/protocol-terms.js';
-import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
 import { UserText } from '../redaction/UserText.js';
+import { getRunProtocol, getRunText } from '../run-protocol.js';
 
 /** The number of recent commands to display. */
 const maxShown = 12;
@@ -14,14 +15,15 @@ export function CommittedCommands() {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const roster = useRoster();
-  const text = getProtocolStrings(getRunProfile(cluster)).narration;
+  const text = runStrings.value.narration;
+  const { committedSoFar } = getRunText(cluster).wording;
   const { committed } = viewStore.panels.value.narration;
   const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);
   const texts = inOrder.map((entry) => entry.text);
   return (
-    <section class="committed-commands" aria-label={text.committedSoFar}>
+    <section class="committed-commands" aria-label={committedSoFar}>
       <h3>
-        {text.committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
+        {committedSoFar} {committed.size > 0 && <small>{text.commandCount(committed.size)}</small>}
       </h3>
       {inOrder.length === 0 ? (
         <p class="empty">{text.nothingCommitted}</p>
@@ -32,7 +34,9 @@ export function CommittedCommands() {
               key={entry.index}
               style={{
                 order: -place,
-                '--epoch': getEpochColourCssVar(epochColourIndex(getRunProfile(cluster), entry.epoch)),
+                '--epoch': getEpochColourCssVar(
+                  epochColourIndex(getRunProtocol(cluster).diagram, entry.epoch),
+                ),
               }}
             >
               <strong title={redact(entry.text)}>

@@ -1,10 +1,12 @@
 import type { EventLogItem } from '../../model/view-state/state.js';
-import { useRoster, useTimeline, useViewStore } from '../../stores/index.js';
+import { useCluster, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
 import type { TraceJump } from '../../stores/timeline.js';
-import { formatNumber, markUpNodeName, noteSentences, runStrings } from '../../strings/index.js';
+import { formatNumber, markUpNodeName, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
+import type { EventSentenceFormatters } from '../../ui/text/sentence.js';
 import { Slot } from '../feature.js';
+import { getRunText } from '../run-protocol.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 
@@ -16,6 +18,7 @@ export function EventLogPanel() {
   const roster = useRoster();
   const timeline = useTimeline();
   const text = runStrings.value.events;
+  const { events } = getRunText(useCluster());
   const view = viewStore.panels.value;
   const jump = timeline.jumpedTo.value;
   // A recording of a simulation runs at full speed, so show milliseconds, as its transcript does.
@@ -34,7 +37,7 @@ export function EventLogPanel() {
           <li key={item.key} class={isAt(item, jump) ? 'jumped' : ''}>
             <time>{(Math.max(0, item.atMs) / 1000).toFixed(digits)} s</time>
             <span>
-              <Sentence text={describeEventLogItem(item, (id) => roster.nameOf(id))} />
+              <Sentence text={describeEventLogItem(item, events, (id) => roster.nameOf(id))} />
               {isRepeated(item) && <small> {text.times(item.count)}</small>}
             </span>
           </li>
@@ -54,14 +57,17 @@ function isAt({ node, atMs, lastMs }: EventLogItem, jump: TraceJump | null): boo
  * Returns the localised sentence for an event log item. An item with an unknown code is shown as its raw code
  * and data.
  */
-export function describeEventLogItem(item: EventLogItem, nameOf: (id: string) => string): string {
-  const { sentences: description, unknown } = runStrings.value.events;
+function describeEventLogItem(
+  item: EventLogItem,
+  protocolSentences: EventSentenceFormatters,
+  nameOf: (id: string) => string,
+): string {
+  const { sentences, unknown } = runStrings.value.events;
   const name = (id: string): string => markUpNodeName(nameOf(id));
   const me = name(item.node);
-  const code = item.code.startsWith('note:') ? item.code.slice('note:'.length) : null;
-  const sentence = code === null ? description[item.code] : noteSentences.value[code];
+  const sentence = protocolSentences[item.code] ?? sentences[item.code];
   const { value } = item.data;
-  // In Paxos notes, `value` is user-written text and must be redacted.
+  // A note's `value` is user-written text and must be redacted.
   const data = typeof value === 'string' ? { ...item.data, value: redact(value) } : item.data;
   if (sentence !== undefined) return sentence(me, data, name);
   const fields = Object.entries(data)
@@ -70,7 +76,7 @@ export function describeEventLogItem(item: EventLogItem, nameOf: (id: string) =>
         `${key} ${typeof value === 'number' ? formatNumber(value) : nameIfNode(value, nameOf)}`,
     )
     .join(', ');
-  return unknown(me, code ?? item.code, fields);
+  return unknown(me, item.code.replace(/^note:/, ''), fields);
 }
 
 function nameIfNode(value: string | boolean | null, nameOf: (id: string) => string): string {

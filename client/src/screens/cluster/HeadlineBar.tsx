@@ -1,18 +1,10 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
-import {
-  type CommandLogEntry,
-  computeHeadline,
-  computeReplayRange,
-  findLeaders,
-  findRecentlySteppedDownLeader,
-  type Headline,
-  headlineDisplayDurationMs,
-} from '../../model/narration/index.js';
+import { findLeaders, headlineDisplayDurationMs } from '../../model/narration/current-state.js';
+import { computeReplayRange } from '../../model/timeline/timeline-position.js';
+import { eventText } from '../../protocols/common/text.js';
 import { type Stores, useCluster, useRoster, useStores, useViewStore } from '../../stores/index.js';
-import type { Roster } from '../../stores/roster.js';
 import { markUpNodeName, parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { quoteUserText } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { ActionButton } from '../actions/action.js';
@@ -20,16 +12,11 @@ import { goToNow, stepBack } from '../actions/run-actions.js';
 import type { HeadlineText } from '../feature.js';
 import { features, Slot } from '../feature.js';
 import { useClusterMembers } from '../members.js';
-import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
 import { getQuorumConfig } from '../quorum.js';
 import { UserText } from '../redaction/UserText.js';
-import { describeBroadcast } from './describe-broadcast.js';
-import { describeEquivocation } from './describe-equivocation.js';
+import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
 import { describePartition } from './describe-partition.js';
-import { describePaxos } from './describe-paxos.js';
 import { describeViolation } from './describe-violation.js';
-import { explainCommit } from './explain-commit.js';
 import { isPollPending } from './poll-pause.js';
 import { Timeline } from './Timeline.js';
 import { useAlarmHeadline } from './use-alarm.js';
@@ -138,13 +125,13 @@ function usePartitionHeadline(): HeadlineText | null {
   const viewStore = useViewStore();
   const roster = useRoster();
   const partitions = usePartitions(useClusterMembers());
-  const text = getProtocolStrings(getRunProfile(cluster)).narration;
+  const text = runStrings.value.narration;
   // Broadcast protocols have neither quorums nor a leader.
   if (getProtocolKind(cluster) === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {
-      text: text.noQuorum,
+      text: eventText.value.noQuorum,
       why: runStrings.value.partitions.noQuorumWhy(getQuorumConfig({ cluster, roster }).needed, largest),
     };
   }
@@ -153,7 +140,7 @@ function usePartitionHeadline(): HeadlineText | null {
   if (leader === undefined || others.length > 0 || partition === undefined || partition.hasQuorum)
     return null;
   return {
-    text: text.leaderInMinority(
+    text: getRunText(cluster).wording.leaderInMinority(
       markUpNodeName(roster.nameOf(leader)),
       partition.up,
       getQuorumConfig({ cluster, roster }).voters.length,
@@ -181,144 +168,5 @@ export function describeCurrentState(
   const isRecentCut =
     last?.kind === 'cut' && viewStore.localNowMs() - last.seenMs < headlineDisplayDurationMs;
   const cut = isRecentCut ? describePartition(stores, last.links) : null;
-  if (cut !== null) return cut;
-  switch (getProtocolKind(cluster)) {
-    case 'log':
-      return describeLogProtocol(stores);
-    case 'decision':
-      return describePaxos(stores);
-    case 'broadcast':
-      return describeBroadcast(stores);
-  }
-}
-
-/**
- * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
- * crashed on purpose.
- */
-function areTabsAbsent(roster: Roster, nodes: readonly string[]): boolean {
-  const { tabs } = roster;
-  return nodes.every((node) => tabs.find(({ id }) => id === node)?.presence === 'crashed');
-}
-
-function describeLogProtocol(
-  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
-): HeadlineText | null {
-  const { viewStore, roster } = stores;
-  const { narration } = viewStore.panels.value;
-  const nowMs = viewStore.localNowMs();
-  const headline = computeHeadline(narration, getQuorumConfig(stores), nowMs);
-  if (headline === null) return null;
-  const description = describeHeadline(stores, headline);
-  const steppedDown = findRecentlySteppedDownLeader(narration, nowMs);
-  // Without this explanation, a leader in a minority would seem to become a follower for no reason.
-  return steppedDown !== null && ['elected', 'leaderless', 'succession'].includes(headline.kind)
-    ? {
-        ...description,
-        why: runStrings.value.narration.steppedDown(markUpNodeName(roster.nameOf(steppedDown))),
-      }
-    : description;
-}
-
-function describeTwoLeaders(
-  { cluster, viewStore, roster }: Stores<'cluster' | 'viewStore' | 'roster'>,
-  node: string,
-  stale: string,
-): HeadlineText {
-  const text = getProtocolStrings(getRunProfile(cluster)).narration;
-  const [newer, older] = [markUpNodeName(roster.nameOf(node)), markUpNodeName(roster.nameOf(stale))];
-  // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be reported as
-  // down.
-  if (roster.tabs.find(({ id }) => id === stale)?.link === 'silent')
-    return { text: text.elected(newer), why: text.previousLeaderSilent(older) };
-  const { members } = viewStore.panels.value.narration;
-  const epochOf = (id: string): string =>
-    `${getProtocolTerms(getRunProfile(cluster)).epoch} ${members.get(id)?.epoch ?? 0}`;
-  return {
-    text: text.twoLeaders(newer, older),
-    why: text.twoLeadersWhy(older, epochOf(stale), epochOf(node)),
-  };
-}
-
-function describeLeaderless(
-  { cluster, roster }: Stores<'cluster' | 'roster'>,
-  crashed: string | null,
-): HeadlineText {
-  const { narration: text, offline } = getProtocolStrings(getRunProfile(cluster));
-  const why = text.noLeaderWhy[getRunProfile(cluster).terminology] ?? '';
-  if (crashed === null) return { text: text.noLeader, why };
-  const describe = areTabsAbsent(roster, [crashed]) ? offline.leader : text.leaderCrashed;
-  return { text: describe(markUpNodeName(roster.nameOf(crashed))), why };
-}
-
-function describeHeadline(
-  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
-  headline: Headline,
-): HeadlineText {
-  const { cluster, viewStore, roster } = stores;
-  const { narration: text, offline } = getProtocolStrings(getRunProfile(cluster));
-  const quorum = getQuorumConfig(stores);
-  const { needed } = quorum;
-  const of = quorum.voters.length;
-  const name = (node: string): string => markUpNodeName(roster.nameOf(node));
-  const authorAndText = ({ author, text: words }: CommandLogEntry): [string, string] => [
-    name(author),
-    quoteUserText(words),
-  ];
-  const { terminology } = getRunProfile(cluster);
-  switch (headline.kind) {
-    case 'elected': {
-      const leader = name(headline.node);
-      const why = text.electedWhy[terminology]?.(leader, headline.epoch, headline.votes, of) ?? '';
-      return { text: text.elected(leader), why };
-    }
-    case 'two-leaders':
-      return describeTwoLeaders(stores, headline.node, headline.stale);
-    case 'succession':
-      return {
-        text: text.succession[headline.step](headline.nodes.map(name)),
-        why: text.successionWhy[headline.step](headline.epoch, needed, of),
-      };
-    case 'no-quorum':
-      return headline.up === 0
-        ? { text: text.allDown, why: text.allDownWhy(viewStore.panels.value.narration.committed.size) }
-        : { text: text.noQuorum, why: text.noQuorumWhy(headline.up, of, needed) };
-    case 'candidate':
-      return {
-        text: text.candidates(headline.nodes.map(name)),
-        why: text.candidatesWhy(headline.epoch, needed, of),
-      };
-    case 'leaderless':
-      return describeLeaderless(stores, headline.crashed);
-    case 'uncommitted':
-      return {
-        text: text.notCommitted(...authorAndText(headline.entry)),
-        why: text.notCommittedWhy(headline.holders, of, needed),
-      };
-    case 'preparing': {
-      const { entry, prepareCount } = headline;
-      return {
-        text: text.notCommitted(name(entry.author), quoteUserText(entry.text)),
-        why: text.agreeWhy(Math.min(prepareCount, needed), needed),
-      };
-    }
-    case 'equivocation':
-      return describeEquivocation(stores, headline);
-    case 'committed': {
-      const { entry, count, holders, isRetry } = headline;
-      const why = count === 1 ? explainCommit(stores, holders) : text.committedInARow(count);
-      return { text: text.committed(...authorAndText(entry)), why: isRetry ? text.committedOnRetry : why };
-    }
-    case 'overwritten':
-      return {
-        text: text.overwritten(name(headline.node), quoteUserText(headline.entry.text)),
-        why: headline.isRetried ? `${text.overwrittenWhy} ${text.retried}` : text.overwrittenWhy,
-      };
-    case 'crashed': {
-      const crashed = areTabsAbsent(roster, headline.nodes) ? offline.nodes : text.crashed;
-      return { text: crashed(headline.nodes.map(name)), why: text.upWhy(headline.up, of, needed) };
-    }
-    case 'restarted':
-      return { text: text.restarted(headline.nodes.map(name)), why: text.restartedWhy };
-  }
+  return cut ?? getRunProtocol(cluster).describeRun(getNarratedRun(stores));
 }

@@ -16,9 +16,7 @@ import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { Slot } from '../feature.js';
-import { protocolName } from '../parts/protocol-names.js';
-import { getProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunText } from '../run-protocol.js';
 import { getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 
@@ -123,14 +121,9 @@ function describeExceededTolerance(
   { excluded, byzantineTolerated: tolerated }: SafetyReport,
   cluster: Cluster,
 ): string | null {
-  const { voters, protocol } = cluster.status.value;
+  const { voters } = cluster.status.value;
   if (excluded.length <= tolerated) return null;
-  return runStrings.value.safety.tooMany(
-    excluded.length,
-    voters.length,
-    protocolName(protocol ?? ''),
-    tolerated,
-  );
+  return runStrings.value.safety.tooMany(excluded.length, voters.length, getRunText(cluster).name, tolerated);
 }
 
 type InvariantProps = {
@@ -246,7 +239,7 @@ function reasonOf(
   const speakers = sides.map(({ nodes }) => nodes.map(name));
   const [first = [], second = []] = speakers;
   const me = name(one.event.node);
-  const { epoch } = getProtocolTerms(getRunProfile(cluster));
+  const { epoch } = getRunText(cluster).wording;
   switch (kind) {
     case 'leads':
       return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);

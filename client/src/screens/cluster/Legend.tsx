@@ -1,58 +1,31 @@
 import { getLinkPathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
-import { getProtocolKind } from '../../cluster/cluster.js';
-import type { OverlayLink } from '../../model/overlay.js';
+import type { OverlayLink } from '../../model/layout/diagram-style.js';
 import { useCluster, useNavigation } from '../../stores/index.js';
 import { runStrings, strings } from '../../strings/index.js';
+import { ByzantineIcon } from '../../ui/byzantine-marks.js';
 import { useClusterMembers } from '../members.js';
-import { ByzantineIcon } from '../parts/byzantine-marks.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunProtocol } from '../run-protocol.js';
 import { usePassiveView } from './passive-view.js';
-
-const base = { epoch: 0, entries: 0, summary: {} };
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {
   const cluster = useCluster();
   const navigation = useNavigation();
-  const kind = getProtocolKind(cluster);
-  const profile = getRunProfile(cluster);
-  const { isProjector } = navigation;
-  const terms = useProtocolTerms();
-  if (kind === 'broadcast') return <BroadcastLegend />;
-  return (
-    <ul class="legend">
-      {profile.legend
-        .filter(({ isMinor }) => !(isProjector && isMinor))
-        .map(({ text, info }) => (
-          <li key={text}>
-            <MessageMarker info={info} isExample />
-            {terms.legend[text] ?? text}
-          </li>
-        ))}
-      <Lost />
-      <ByzantineItem />
-      <IndirectLinkItems />
-    </ul>
-  );
-}
-
-function BroadcastLegend() {
-  const cluster = useCluster();
+  const { diagram, overlay, text } = getRunProtocol(cluster);
   const { legend } = runStrings.value.cluster;
   return (
     <ul class="legend">
-      <li>
-        <MessageMarker info={{ ...base, kind: 'entries', entries: 1 }} isExample />
-        {legend.broadcast}
-      </li>
-      <li>
-        <MessageMarker info={{ ...base, kind: 'entries' }} isExample />
-        {legend.control}
-      </li>
-      {cluster.status.value.protocol === 'gossip' && (
+      {diagram.legend
+        .filter(({ isMinor }) => !(navigation.isProjector && isMinor))
+        .map(({ label, isMinor: _, ...message }) => (
+          <li key={label}>
+            <MessageMarker info={{ epoch: 0, entries: 0, summary: {}, ...message }} isExample />
+            {text.value.legend[label] ?? label}
+          </li>
+        ))}
+      {overlay !== undefined && (
         <>
           <li>
             <LinkMark look="eager" />

@@ -1,4 +1,5 @@
 import { countMissingEvents } from '../../model/view-state/trace-counts.js';
+import { deliveriesText } from '../../protocols/common/broadcast/text.js';
 import { useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 
@@ -13,7 +14,7 @@ export function MissingEventsNote() {
     <p class="missing-events" title={text.hint}>
       {events > 0 && text.events(events)}
       {events > 0 && reports > 0 && ' · '}
-      {reports > 0 && <strong>{text.verdict}</strong>}
+      {reports > 0 && <strong>{deliveriesText.value.incomplete}</strong>}
     </p>
   );
 }

@@ -1,20 +1,19 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
+import { deliveriesText } from '../../protocols/common/broadcast/text.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { formatNumber, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import type { ClusterMember } from '../members.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
-/** The state field to omit from the list, because the term is already displayed separately. */
-const redundantField = 'currentTerm';
 
 /** Lists every field of the state that a node's protocol reports. */
 export function NodeStateFields(props: { readonly member: ClusterMember }) {
   const cluster = useCluster();
   const roster = useRoster();
   const text = runStrings.value.inspector;
-  const terms = useProtocolTerms();
+  const { hiddenFields = [] } = props.member.protocol;
+  const { fields, fieldValues, indices, wording } = props.member.protocol.text.value;
   const observation = props.member.node?.observation ?? null;
   if (observation === null) return null;
   const nameIfNode = (value: string | number | boolean | null): string => {
@@ -26,28 +25,22 @@ export function NodeStateFields(props: { readonly member: ClusterMember }) {
       ? tokens.map((id) => roster.nameOf(id)).join(', ')
       : redact(value);
   };
-  const names = {
-    ...runStrings.value.sequences.detail,
-    ...runStrings.value.broadcastDetail,
-    ...text.detail,
-    ...(getProtocolKind(cluster) === 'decision' ? runStrings.value.ballots.detail : {}),
-  };
   const known = (name: string, value: string | number | boolean | null): string | undefined =>
-    runStrings.value.sequences.values[name]?.[String(value)];
-  const details = Object.entries(observation.detail).filter(([name]) => name !== redundantField);
+    fieldValues?.[name]?.[String(value)];
+  const details = Object.entries(observation.detail).filter(([name]) => !hiddenFields.includes(name));
   // A broadcast protocol keys its per-sender counts by node id, so replace the id with a name.
   const named = (name: string): string => {
     const origin = /^delivered of (\S+)$/.exec(name)?.[1];
-    return origin === undefined ? name : runStrings.value.deliveries.deliveredFrom(roster.nameOf(origin));
+    return origin === undefined ? name : deliveriesText.value.deliveredFrom(roster.nameOf(origin));
   };
   const detailRows = details.map(
-    ([name, value]) => [names[name] ?? named(name), known(name, value) ?? nameIfNode(value)] as const,
+    ([name, value]) => [fields[name] ?? named(name), known(name, value) ?? nameIfNode(value)] as const,
   );
   const ofLog: readonly (readonly [string, string])[] = [
-    [terms.epoch, formatNumber(observation.epoch)],
-    [terms.leader, nameIfNode(observation.leader)],
+    [wording.epoch, formatNumber(observation.epoch)],
+    [wording.leader, nameIfNode(observation.leader)],
     ...indexNames.flatMap((index): readonly (readonly [string, string])[] => {
-      const name = terms.indices[index];
+      const name = indices?.[index];
       return name === undefined ? [] : [[name, formatNumber(observation[index])]];
     }),
     ...detailRows,

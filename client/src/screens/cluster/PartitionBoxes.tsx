@@ -1,7 +1,7 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
+import type { NetworkPartition } from '../../model/faults/network-partitions.js';
 import type { Box } from '../../model/layout/geometry.js';
 import { hasTwoLineTitle, titleLineHeightEm } from '../../model/layout/partition-layout.js';
-import type { NetworkPartition } from '../../model/narration/index.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';

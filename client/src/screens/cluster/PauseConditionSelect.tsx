@@ -3,8 +3,7 @@ import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
 import { useCluster, useCommands } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
-import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunText } from '../run-protocol.js';
 
 const violationOption = 'break';
 /** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */
@@ -65,9 +64,8 @@ export function PauseConditionSelect() {
  * vote`.
  */
 export function describePauseCondition(cluster: Cluster, milestone: PauseTrigger): string {
-  const text = getProtocolStrings(getRunProfile(cluster)).step;
-  if (milestone === 'vote') return getProtocolTerms(getRunProfile(cluster)).voteBreakpoint;
-  return milestone === 'commit' && getProtocolKind(cluster) === 'decision'
-    ? text.valueLearned
-    : text.milestones[milestone];
+  const { pauseAtCandidacy, pauseAtVote, pauseAtLead, pauseAtCommit } = getRunText(cluster).wording;
+  return { candidacy: pauseAtCandidacy, vote: pauseAtVote, lead: pauseAtLead, commit: pauseAtCommit }[
+    milestone
+  ];
 }

@@ -10,7 +10,7 @@ import { formatNumber, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
+import { getRunText } from '../run-protocol.js';
 
 /** The number of digits of a digest to show, the same as in the table of PBFT sequence numbers. */
 const digitsShown = 4;
@@ -66,10 +66,10 @@ function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirs
   const roster = useRoster();
   const { id, info, from, to } = props.flight;
   const sender = roster.nameOf(from);
-  const { kinds, myNode } = useProtocolTerms();
-  const kind = kinds?.[info.kind] ?? info.kind;
+  const { messageNames, wording } = getRunText(useCluster());
+  const kind = messageNames?.[info.kind] ?? info.kind;
   const { ballot } = info.summary;
-  const payload = typeof ballot === 'number' ? myNode.epoch(ballot) : describePayload(info);
+  const payload = typeof ballot === 'number' ? wording.epochLabel(ballot) : describePayload(info);
   const about = [sender, payload].filter((part) => part !== '').join(' · ');
   return (
     <StepItem
@@ -162,6 +162,7 @@ function Timers(props: { readonly node: string }) {
   const viewStore = useViewStore();
   usePeriodicRerender(200);
   const text = runStrings.value;
+  const labels = getRunText(useCluster()).timers;
   const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = viewStore.displayedClusterMs();
   // Show durations in real time, as the user experiences them.
@@ -175,8 +176,8 @@ function Timers(props: { readonly node: string }) {
           <StepItem
             class="running"
             key={name}
-            title={text.timers[name] ?? name}
-            does={text.step.fire(text.timers[name] ?? name)}
+            title={labels[name] ?? name}
+            does={text.step.fire(labels[name] ?? name)}
             disabledReason={null}
             next={{ node: props.node, fire: name }}
           >
@@ -190,7 +191,7 @@ function Timers(props: { readonly node: string }) {
                 transform="rotate(-90)"
               />
             </svg>
-            <span class="kind clip">{text.timers[name] ?? name}</span>
+            <span class="kind clip">{labels[name] ?? name}</span>
             <span class="about clip">
               {text.inspector.left(text.common.ms(leftMs / timeScale), text.common.ms(allMs / timeScale))}
             </span>

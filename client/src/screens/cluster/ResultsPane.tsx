@@ -1,5 +1,6 @@
 import { getProtocolKind } from '../../cluster/cluster.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
+import { DeliveriesPanel } from '../../protocols/common/broadcast/DeliveriesPanel.js';
 import type { Stores } from '../../stores/index.js';
 import { useCluster, useNavigation, useRoom, useRoster, useStores } from '../../stores/index.js';
 import { canTypeFreely } from '../../stores/room.js';
@@ -10,13 +11,9 @@ import { getAvailablePanels } from '../feature.js';
 import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../parts/MessageControls.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
-import { getRunProfile } from '../protocol-profiles.js';
-import { BallotsPanel } from './BallotsPanel.js';
+import { getRunProtocol } from '../run-protocol.js';
+import { useDisplayedRun } from '../use-displayed-run.js';
 import { CommittedCommands } from './CommittedCommands.js';
-import { DeliveriesPanel } from './DeliveriesPanel.js';
-import { LogsPanel } from './LogsPanel.js';
-import { MergedLogView } from './MergedLogView.js';
-import { PbftSequencesPanel } from './Sequences.js';
 import { findAgreementViolation } from './violation.js';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
@@ -88,28 +85,30 @@ export function ProtocolResults() {
 }
 
 function NodeStates() {
-  const cluster = useCluster();
-  if (getProtocolKind(cluster) === 'broadcast') return <DeliveriesPanel />;
-  switch (getRunProfile(cluster).stateKind) {
-    case 'log':
-      return <LogsPanel />;
-    case 'slots':
-      return <PbftSequencesPanel />;
-    case 'ballots':
-      return <BallotsPanel />;
-  }
+  const { Results } = getRunProtocol(useCluster());
+  return <Results run={useDisplayedRun()} />;
+}
+
+function MergedLog() {
+  const { History } = getRunProtocol(useCluster());
+  const run = useDisplayedRun();
+  return History === undefined ? null : <History run={run} />;
+}
+
+function Deliveries() {
+  return <DeliveriesPanel run={useDisplayedRun()} />;
 }
 
 const mergedLogView: Panel = {
   name: 'history',
   label: () => runStrings.value.results.history,
-  Content: MergedLogView,
+  Content: MergedLog,
 };
 const nodesView: Panel = { name: 'nodes', label: () => runStrings.value.results.nodes, Content: NodeStates };
 const deliveriesView: Panel = {
   name: 'deliveries',
   label: () => runStrings.value.results.deliveries,
-  Content: DeliveriesPanel,
+  Content: Deliveries,
 };
 
 /** Returns the views that the results pane can show for the current run. The first is the default. */
@@ -118,6 +117,7 @@ function getViews(stores: Stores): readonly Panel[] {
   const view = stores.viewStore.panels.value;
   // There is no single merged log once Byzantine nodes have made the stores diverge.
   const isOne =
+    getRunProtocol(stores.cluster).History !== undefined &&
     findFirstDivergence(view.stores, stores.roster.nodes.value) === null &&
     findAgreementViolation(stores) === null;
   return [

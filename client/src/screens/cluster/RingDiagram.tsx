@@ -2,7 +2,9 @@ import { affectsLink } from '@quorate/shared/faults';
 import type { ComponentChildren } from 'preact';
 import { getLinkPathBetween } from '../../api/link-path.js';
 import type { LinkPath } from '../../api/types.js';
+import type { NetworkPartition } from '../../model/faults/network-partitions.js';
 import type { LinkFaultKind } from '../../model/faults/node-faults.js';
+import { linkKey, type OverlayLink } from '../../model/layout/diagram-style.js';
 import {
   type Box,
   computeLabelOffset,
@@ -13,15 +15,12 @@ import {
   pointAlongLink,
   pointTowards,
 } from '../../model/layout/geometry.js';
-import type { NetworkPartition } from '../../model/narration/index.js';
-import { getOverlayLinks, linkKey, type OverlayLink } from '../../model/overlay.js';
 import { useNavigation, useRoom, useSelection, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { fitTextLines, fitTextParts } from '../../ui/fit-text.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { type ClusterMember, describeMemberState } from '../members.js';
 import { isMemberDown, NodeCircleSymbols } from '../parts/NodeCircleSymbols.js';
-import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
 import { usePassiveView } from './passive-view.js';
 
@@ -65,7 +64,7 @@ function Links(props: Props) {
   const viewStore = useViewStore();
   const faults = viewStore.faults.value;
   const { members, ring, partitions = [] } = props;
-  const overlay = getOverlayLinks(members);
+  const overlay = members[0]?.protocol.overlay?.getLinks(members) ?? null;
   const partitionOf = (id: string): number => partitions.findIndex(({ nodes }) => nodes.includes(id));
   const links = members.flatMap((a, i) =>
     members.slice(i + 1).map((b, j) => {
@@ -103,7 +102,7 @@ function Link(props: {
   readonly disc: number;
   readonly marks: readonly LinkFaultKind[];
   /**
-   * How to draw this link under a gossip protocol: `eager` if it carries full messages, `lazy` if it only
+   * How to draw this link in an overlay: `eager` if it carries full messages, `lazy` if it only
    * announces them, `none` if it is unused. Empty for other protocols.
    */
   readonly look: OverlayLink | 'none' | '';
@@ -152,7 +151,7 @@ function Link(props: {
 }
 
 /**
- * Draws a dot on each node in the selected node's passive view (the backup gossip peers that it has no link
+ * Draws a dot on each node in the selected node's passive view (the backup peers that it has no link
  * to). The dot faces the selected node.
  */
 function PassiveView({ members, ring }: Props) {
@@ -192,12 +191,12 @@ function Disc(props: DiscProps) {
   const [does = '', ...more] = describeMemberState(member).split(' · ');
   // Only the leader's label explains the epoch number that every disc shows.
   const epoch =
-    member.look === 'leader' ? [getProtocolTerms(member.profile).myNode.epoch(member.number)] : [];
+    member.look === 'leader' ? [member.protocol.text.value.wording.epochLabel(member.number)] : [];
   const state = [does, ...epoch, ...more].join(' · ');
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG cannot contain a button element
     <g
-      class={`disc ${member.look} ${member.membershipRole} ${isPending(member) ? 'pending' : ''} ${member.byzantineStrategies === null ? '' : 'byzantine'}`}
+      class={`disc ${member.look} ${member.membershipRole} ${member.isPending ? 'pending' : ''} ${member.byzantineStrategies === null ? '' : 'byzantine'}`}
       transform={`translate(${at.x} ${at.y})`}
       role="button"
       tabindex={0}
@@ -223,15 +222,6 @@ function Disc(props: DiscProps) {
       )}
     </g>
   );
-}
-
-/**
- * Returns whether a node is drawn as waiting: it is a candidate that is collecting votes, or it has not yet
- * delivered the latest broadcast.
- */
-function isPending(member: ClusterMember): boolean {
-  if (member.hasDelivered !== null) return !member.hasDelivered && !isMemberDown(member);
-  return member.node?.observation?.votesNeeded !== undefined;
 }
 
 /**

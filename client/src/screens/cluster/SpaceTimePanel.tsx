@@ -1,17 +1,17 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import type { TrackedMessage } from '../../model/view-state/state.js';
+import type { ProtocolText } from '../../protocols/protocol-text.js';
 import { useCluster, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
 import type { RenderFrame } from '../../stores/view-store.js';
-import { type ProtocolText, runStrings } from '../../strings/index.js';
+import { runStrings } from '../../strings/index.js';
 import { Canvas } from '../../ui/Canvas.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getCurrentPalette } from '../../ui/theme.js';
 import { useSize } from '../../ui/useSize.js';
 import { computeMessageLineSampling, MessageLineCache } from '../draw/lines.js';
 import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../draw/space-time-diagram.js';
-import { getProtocolTerms } from '../parts/protocol-terms.js';
 import { formatSpeed } from '../parts/SpeedSlider.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunProtocol, getRunText } from '../run-protocol.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 
@@ -28,7 +28,7 @@ export function SpaceTimePanel() {
   const [lines, setLines] = useState(0);
   const { clock } = viewStore.panels.value;
   const nodes = roster.nodes.value;
-  const terms = getProtocolTerms(getRunProfile(cluster));
+  const { messageNames, legend } = getRunText(cluster);
   const { step } = computeMessageLineSampling(lines);
   const nameOf = (id: string): string => roster.nameOf(id);
   const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {
@@ -49,10 +49,10 @@ export function SpaceTimePanel() {
         nowText: clusterMs < frame.clusterMs ? '' : text.time.now,
         mark: jump,
         pointer: pointer.current,
-        describeMessage: (flight) => flightText(flight, nameOf, terms.kinds),
+        describeMessage: (flight) => flightText(flight, nameOf, messageNames),
         crashText: text.look.crashed,
-        profile: getRunProfile(cluster),
-        phaseText: (kind) => terms.legend[kind] ?? kind,
+        style: getRunProtocol(cluster).diagram,
+        phaseText: (kind) => legend[kind] ?? kind,
       },
     );
     if (Math.abs(drawn - lines) > lines * 0.2) setLines(drawn);
@@ -89,7 +89,7 @@ export function SpaceTimePanel() {
 function flightText(
   flight: TrackedMessage,
   nameOf: (id: string) => string,
-  kinds: ProtocolText['kinds'],
+  kinds: ProtocolText['messageNames'],
 ): string {
   const { info } = flight;
   const text = runStrings.peek();

@@ -1,11 +1,12 @@
 import type { Cluster } from '../../cluster/cluster.js';
+import { epochColourIndex } from '../../model/layout/diagram-style.js';
+import { computeLeadershipSpans, type LeadershipSpan } from '../../model/timeline/leadership-spans.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import {
-  computeLeadershipSpans,
   convertTimelinePositionToTime,
   convertTimeToTimelinePosition,
-  type LeadershipSpan,
-  type TimelineEvent,
-} from '../../model/narration/index.js';
+} from '../../model/timeline/timeline-position.js';
+import { getEventLabel } from '../../protocols/common/describe-event.js';
 import {
   type Stores,
   useCluster,
@@ -15,11 +16,9 @@ import {
   useViewStore,
 } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
-import { redact } from '../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { Slot } from '../feature.js';
-import { getProtocolStrings } from '../parts/protocol-terms.js';
-import { epochColourIndex, getRunProfile } from '../protocol-profiles.js';
+import { getRunProtocol, getRunText } from '../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
 
 /** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
@@ -101,37 +100,9 @@ export function getTimelineEventLabel(
   timelineEvent: TimelineEvent | undefined,
 ): string {
   const { cluster, roster } = stores;
-  const text = getProtocolStrings(getRunProfile(cluster)).narration.timeline;
-  const ofDecision = runStrings.value.paxosNarration.timeline;
   if (timelineEvent === undefined) return '';
-  switch (timelineEvent.kind) {
-    case 'committed':
-      return timelineEvent.count === 1
-        ? redact(timelineEvent.entry.text)
-        : text.commands(timelineEvent.count);
-    case 'overwritten':
-      return text.overwritten(redact(timelineEvent.entry.text));
-    case 'prepare':
-      return ofDecision.prepares(roster.nameOf(timelineEvent.node));
-    case 'proposes':
-      return timelineEvent.isBound
-        ? ofDecision.bound(redact(timelineEvent.value))
-        : ofDecision.proposes(redact(timelineEvent.value));
-    case 'chosen':
-      return ofDecision.chosen(redact(timelineEvent.value));
-    case 'equivocation':
-      return text.equivocation;
-    case 'crashed':
-      return text.crashed(timelineEvent.nodes.map((node) => roster.nameOf(node)));
-    case 'cut':
-      return getPartitionLabel(stores, timelineEvent.links);
-    case 'broadcast':
-      return timelineEvent.count === 1 ? redact(timelineEvent.text) : text.commands(timelineEvent.count);
-    case 'delivered-by-all':
-      return runStrings.value.broadcastNarration.allDeliveredShort(redact(timelineEvent.text));
-    default:
-      return text[timelineEvent.kind](roster.nameOf(timelineEvent.node));
-  }
+  if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
+  return getEventLabel({ text: getRunText(cluster), nameOf: (node) => roster.nameOf(node) }, timelineEvent);
 }
 
 /**
@@ -150,7 +121,7 @@ function lanesOf(
       const colour =
         epoch === undefined
           ? 'var(--line)'
-          : getEpochColourCssVar(epochColourIndex(getRunProfile(cluster), epoch));
+          : getEpochColourCssVar(epochColourIndex(getRunProtocol(cluster).diagram, epoch));
       return `${colour} ${percent(from)} ${percent(to)}`;
     });
     return `linear-gradient(to right, ${stops.join(', ')})`;

@@ -1,4 +1,4 @@
-import { type CutLinks, classifyPartition } from '../../model/narration/index.js';
+import { type CutLinks, classifyPartition } from '../../model/narration/cuts.js';
 import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';

@@ -1,5 +1,5 @@
 import type { TraceViolation } from '@quorate/shared/check';
-import { getProposalCommands } from '../../model/narration/index.js';
+import { getProposalCommands } from '../../model/narration/proposals.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';

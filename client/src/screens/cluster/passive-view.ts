@@ -1,10 +1,9 @@
 import type { NodeId } from '@quorate/shared/core';
-import { getPassiveView } from '../../model/overlay.js';
 import { useSelection } from '../../stores/index.js';
 import type { ClusterMember } from '../members.js';
 
 /**
- * Returns the selected node's name and passive view (its backup gossip peers). Returns null if no node is
+ * Returns the selected node's name and passive view (its backup peers in an overlay). Returns null if no node is
  * selected or it has no such peers.
  */
 export function usePassiveView(
@@ -13,6 +12,6 @@ export function usePassiveView(
   const selection = useSelection();
   const chosen = members.find(({ id }) => id === selection.inspectedNode.value);
   if (chosen === undefined) return null;
-  const nodes = getPassiveView(chosen);
-  return nodes.size === 0 ? null : { name: chosen.name, nodes };
+  const nodes = chosen.protocol.overlay?.getPassiveView(chosen);
+  return nodes === undefined || nodes.size === 0 ? null : { name: chosen.name, nodes };
 }

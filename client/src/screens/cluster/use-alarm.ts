@@ -1,8 +1,9 @@
 import { useRef } from 'preact/hooks';
+import { describeEquivocation } from '../../protocols/common/describe-event.js';
 import { useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
+import { getNarratedRun } from '../run-protocol.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
-import { describeEquivocation } from './describe-equivocation.js';
 import { explainViolation } from './InvariantsPanel.js';
 
 /** How long the headline reports a new invariant violation or new evidence of equivocation, in ms. */
@@ -33,7 +34,7 @@ export function useAlarmHeadline(): { readonly text: string; readonly why: strin
     (timelineEvent) => timelineEvent.kind === 'equivocation' && accused.includes(timelineEvent.node),
   );
   if (first === undefined && equivocation?.kind === 'equivocation')
-    return describeEquivocation(stores, equivocation);
+    return describeEquivocation(getNarratedRun(stores), equivocation);
   if (first === undefined || safety === null)
     return { text: `${describeAccusedNodes(stores).description}.`, why: text.byzantineWhy };
   return {

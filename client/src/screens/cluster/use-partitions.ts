@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
+import { findPartitions, type NetworkPartition } from '../../model/faults/network-partitions.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
-import { findPartitions, type NetworkPartition } from '../../model/narration/index.js';
 import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import type { ClusterMember } from '../members.js';
 import { getQuorumConfig } from '../quorum.js';

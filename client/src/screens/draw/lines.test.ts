@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TrackedMessage } from '../../model/view-state/state.js';
-import { getProtocolProfile } from '../protocol-profiles.js';
+import { getProtocolView } from '../../protocols/registry.js';
 import { computeMessageLineSampling, isMessageSampled, MessageLineCache } from './lines.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
@@ -52,7 +52,7 @@ test('does not redraw a completed message’s line while the diagram only scroll
   const scene = {
     width: 50,
     nodes: ['a', 'b'],
-    profile: getProtocolProfile('raft'),
+    style: getProtocolView('raft').diagram,
     colours,
   } as unknown as SpaceTimeScene;
   let completed = [flight(1, 900), flight(2, 950)];

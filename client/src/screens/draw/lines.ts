@@ -1,6 +1,6 @@
+import { getMessageShape, messageColourIndex } from '../../model/layout/diagram-style.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
 import { epochColour } from '../../ui/theme.js';
-import { getMessageShape, messageColourIndex } from '../protocol-profiles.js';
 import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
 /** Above this number of message lines, the lines fade, down to `minOpacity`. */
@@ -59,14 +59,14 @@ export class MessageLineCache {
     if (strip === null || height <= 0 || completed.length === 0) return;
     const scale = context.getTransform().a;
     const pxPerMs = height / (axes.toMs - axes.fromMs);
-    const { width, colours, profile, nodes } = scene;
+    const { width, colours, style, nodes } = scene;
     const looks = [
       width,
       height,
       scale,
       pxPerMs.toFixed(6),
       colours,
-      profile,
+      style,
       nodes.join(),
       thinning.step,
       thinning.opacity,
@@ -128,10 +128,10 @@ export function paintMessageLine(
   const { x0, y0, x1, y1 } = found;
   // Draw heartbeats and their responses faintly, because they are the most numerous and least informative
   // lines.
-  const { profile } = scene;
+  const { style } = scene;
   const { kind, entries } = flight.info;
-  const isQuiet = entries === 0 && getMessageShape(profile, kind) === 'entries';
-  context.strokeStyle = epochColour(scene.colours, messageColourIndex(profile, flight.info));
+  const isQuiet = entries === 0 && getMessageShape(style, kind) === 'entries';
+  context.strokeStyle = epochColour(scene.colours, messageColourIndex(style, flight.info));
   context.globalAlpha = (isQuiet ? 0.42 : 0.95) * opacity;
   context.lineWidth = entries > 0 ? 2 : 1.2;
   strokeLine(context, x0, y0, x1, y1);

@@ -1,17 +1,17 @@
+import {
+  type DiagramStyle,
+  getMessageShape,
+  type MessageShape,
+  messageColourIndex,
+} from '../../model/layout/diagram-style.js';
 import type { RingLayout } from '../../model/layout/geometry.js';
 import { type Box, type Point, pointAlongLink } from '../../model/layout/geometry.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
-import { didMessageContributeToEvent } from '../../model/message-relevance.js';
+import { didMessageContributeToEvent } from '../../model/timeline/message-relevance.js';
 import { isBackgroundProcess } from '../../model/view-state/auxiliary.js';
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import type { RenderFrame } from '../../stores/view-store.js';
 import { epochColour, type Palette } from '../../ui/theme.js';
-import {
-  getMessageShape,
-  type MessageShape,
-  messageColourIndex,
-  type ProtocolDisplayProfile,
-} from '../protocol-profiles.js';
 import { paintDropLabel } from './drop-labels.js';
 import { isMessageSampled } from './lines.js';
 
@@ -42,7 +42,7 @@ export type RingScene = {
   readonly isReducedMotion: boolean;
   readonly lostText: (reason: NonNullable<TrackedMessage['reason']>) => string;
   readonly fontPx: number;
-  readonly profile: ProtocolDisplayProfile;
+  readonly style: DiagramStyle;
 };
 
 /** A message and the position at which it was drawn. */
@@ -86,8 +86,8 @@ export function paintRingAnimations(
   return drawn;
 }
 
-function opacityOf(flight: TrackedMessage, { view, outcome }: RenderFrame, { profile }: RingScene): number {
-  if (outcome !== null && !didMessageContributeToEvent(outcome, flight, view.completed, profile))
+function opacityOf(flight: TrackedMessage, { view, outcome }: RenderFrame, { style }: RingScene): number {
+  if (outcome !== null && !didMessageContributeToEvent(outcome, flight, view.completed, style))
     return unrelatedOpacity;
   return isBackgroundProcess(flight.instance) ? auxiliaryOpacity : 1;
 }
@@ -143,7 +143,7 @@ function paintTimers(context: CanvasRenderingContext2D, frame: RenderFrame, scen
   const timers = [...scene.places].flatMap(([id, at]) => {
     const node = frame.view.nodes.get(id);
     const isShown = node?.nodeState === 'running' && node.observation?.leader !== node.id;
-    const timer = isShown ? findNextTimer(node, scene.profile.arcTimer) : null;
+    const timer = isShown ? findNextTimer(node, scene.style.arcTimer) : null;
     return timer === null ? [] : [{ ...timer, at }];
   });
   // All arcs share one scale, so that the node with the shortest arc times out first.
@@ -182,7 +182,7 @@ function paintFlight(
   const rim = scene.ring.disc * 1.3;
   const way = isLost ? Math.min(1, share) * 0.55 : scene.isReducedMotion ? 0.5 : share;
   const at = pointAlongLink(from, to, rim, way);
-  const colour = epochColour(scene.colours, messageColourIndex(scene.profile, flight.info));
+  const colour = epochColour(scene.colours, messageColourIndex(scene.style, flight.info));
   if (isLost && share >= 1) {
     paintLost(context, flight, at, 2 - share, scene);
     return;
@@ -201,7 +201,7 @@ function paintFlight(
   paintMessageMarker(
     context,
     flight.info,
-    getMessageShape(scene.profile, flight.info.kind),
+    getMessageShape(scene.style, flight.info.kind),
     { at, angle: Math.atan2(to.y - from.y, to.x - from.x), size },
     {
       colour,

@@ -1,9 +1,9 @@
+import { type DiagramStyle, epochColourIndex, messageColourIndex } from '../../model/layout/diagram-style.js';
 import { findPhasesInRange, type ProtocolPhase } from '../../model/layout/phases.js';
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import type { RenderFrame } from '../../stores/view-store.js';
 import { fontFamily } from '../../ui/font.js';
 import { epochColour, type Palette } from '../../ui/theme.js';
-import { epochColourIndex, messageColourIndex, type ProtocolDisplayProfile } from '../protocol-profiles.js';
 import {
   computeMessageLineSampling,
   findNearestMessage,
@@ -40,7 +40,7 @@ export type SpaceTimeScene = {
   readonly pointer: { readonly x: number; readonly y: number } | null;
   readonly describeMessage: (flight: TrackedMessage) => string;
   readonly crashText: string;
-  readonly profile: ProtocolDisplayProfile;
+  readonly style: DiagramStyle;
   readonly phaseText: (kind: string) => string;
   /** An event to highlight, given by its node and cluster time. */
   readonly mark?: { readonly node: string; readonly atMs: number } | null;
@@ -72,7 +72,7 @@ export function paintSpaceTimeDiagram(
 ): number {
   const axes = axesOf(frame, scene);
   paintGrid(context, axes, scene);
-  paintPhases(context, phasesIn(frame.view, scene.profile, axes), axes, scene);
+  paintPhases(context, phasesIn(frame.view, scene.style, axes), axes, scene);
   paintColumns(context, frame.view, axes, scene);
   const flights = inWindow(frame.view, axes);
   const thinning = computeMessageLineSampling(flights.length);
@@ -117,7 +117,7 @@ function axesOf(frame: RenderFrame, scene: SpaceTimeScene): SpaceTimeAxes {
   const { width, height, nodes, fontPx } = scene;
   const left = fontPx * 5.2;
   // Leave room on the right for phase labels.
-  const right = fontPx * (hasPhases(scene.profile) ? 7 : 3.4);
+  const right = fontPx * (hasPhases(scene.style) ? 7 : 3.4);
   const top = fontPx * 2;
   const bottom = height - fontPx * 1.5;
   const toMs = frame.clusterMs;
@@ -171,16 +171,12 @@ function roundStep(ms: number): number {
   return power * (digit >= 7 ? 10 : digit >= 3.5 ? 5 : digit >= 1.5 ? 2 : 1);
 }
 
-function hasPhases({ phases }: ProtocolDisplayProfile): boolean {
+function hasPhases({ phases }: DiagramStyle): boolean {
   return Object.keys(phases).length > 0;
 }
 
-function phasesIn(
-  view: ViewState,
-  profile: ProtocolDisplayProfile,
-  axes: SpaceTimeAxes,
-): readonly ProtocolPhase[] {
-  return hasPhases(profile) ? findPhasesInRange(inWindow(view, axes), profile.phases, axes) : [];
+function phasesIn(view: ViewState, style: DiagramStyle, axes: SpaceTimeAxes): readonly ProtocolPhase[] {
+  return hasPhases(style) ? findPhasesInRange(inWindow(view, axes), style.phases, axes) : [];
 }
 
 /**
@@ -241,9 +237,7 @@ function paintColumns(
       if (until < axes.fromMs) continue;
       const y0 = axes.y(Math.max(span.atMs, axes.fromMs));
       context.strokeStyle =
-        span.epoch === null
-          ? colours.faint
-          : epochColour(colours, epochColourIndex(scene.profile, span.epoch));
+        span.epoch === null ? colours.faint : epochColour(colours, epochColourIndex(scene.style, span.epoch));
       context.lineWidth = span.epoch === null ? 1.5 : 4;
       context.setLineDash(span.epoch === null ? [2, 5] : []);
       strokeLine(context, x, y0, x, axes.y(until));
@@ -330,7 +324,7 @@ function paintLabel(
   const x = Math.min(scene.width - half - 4, Math.max(half + 4, pointer.x));
   const y = Math.max(axes.top + 8, pointer.y - fontPx * 1.4);
   context.fillStyle = colours.background;
-  context.strokeStyle = epochColour(colours, messageColourIndex(scene.profile, flight.info));
+  context.strokeStyle = epochColour(colours, messageColourIndex(scene.style, flight.info));
   context.lineWidth = 1;
   context.beginPath();
   context.roundRect(x - half, y - fontPx * 0.8, half * 2, fontPx * 1.6, fontPx * 0.8);

@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import { findManifest } from '@quorate/shared/manifest';
+import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import {
@@ -8,6 +8,7 @@ import {
   getMinVoterCount,
   moveOwnTabToEnd,
 } from '../../model/membership/voters.js';
+import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import {
   type Stores,
   useCluster,
@@ -21,9 +22,8 @@ import { getGroups, getHostName, isSpectator, requireRoom } from '../../stores/r
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Slot } from '../feature.js';
-import { protocolDescription, protocolName } from '../parts/protocol-names.js';
 import { SpeedSlider } from '../parts/SpeedSlider.js';
-import { getProtocolProfile, offeredProtocols } from '../protocol-profiles.js';
+import { getRunText } from '../run-protocol.js';
 import { findGroupPlanProblem } from './group-choice.js';
 import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
 import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
@@ -84,24 +84,25 @@ function Protocols(props: { readonly chosen: string | null }) {
   const cluster = useCluster();
   return (
     <div class="protocols">
-      {offeredProtocols.map((name) => (
+      {listProtocolNames().map((name) => (
         <button
           key={name}
           type="button"
           class="protocol"
-          title={protocolDescription(name)}
+          title={getProtocolView(name).text.value.description}
           aria-pressed={name === props.chosen}
           aria-disabled={isRunActive(cluster) || !canControl(cluster)}
           onClick={() => {
             if (!isRunActive(cluster) && canControl(cluster)) chooseProtocol(name);
           }}
         >
-          {protocolName(name)}
+          {getProtocolName(name)}
         </button>
       ))}
       {props.chosen !== null && (
         <p>
-          <strong>{protocolName(props.chosen)}</strong> — {protocolDescription(props.chosen)}
+          <strong>{getProtocolName(props.chosen)}</strong> —{' '}
+          {getProtocolView(props.chosen).text.value.description}
         </p>
       )}
     </div>
@@ -115,7 +116,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
   const text = { ...strings.value, lobby: getLobbyText({ cluster, room }) };
   const { voters, plan, next } = props;
   const pace = isRunActive(cluster) ? cluster.status.value.pace : chosenTimeScale.value;
-  const kind = findManifest(props.protocol)?.kind ?? 'log';
+  const kind = findManifest(props.protocol)?.kind;
   const toleratesNoByzantine =
     voters.length > 1 && computeFaultTolerance(props.protocol, voters.length).byzantineNodes === 0;
   return (
@@ -149,7 +150,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
           }}
         />
       )}
-      {kind === 'log' && getProtocolProfile(props.protocol).hasElections && (
+      {getProtocolView(props.protocol).election?.hasTimeout === true && (
         <p class="muted">{text.lobby.electionTakes(text.common.ms(electionMs / pace))}</p>
       )}
     </div>
@@ -216,7 +217,7 @@ function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
   const commands = useCommands();
   const navigation = useNavigation();
   const text = strings.value;
-  const name = protocolName(protocol);
+  const name = getProtocolName(protocol);
   const begin = (): Promise<unknown> =>
     plan === null
       ? requireControl(cluster).start({ protocol, voters: moveOwnTabToEnd(voters, roster.self?.id) })
@@ -256,7 +257,7 @@ function runningText({ cluster, room }: Stores<'cluster' | 'room'>): string {
   const groups = getGroups(room);
   const text = strings.value;
   if (groups.length > 0) return text.groups.running(groups.length);
-  return text.lobby.running(protocolName(cluster.status.value.protocol ?? ''));
+  return text.lobby.running(getRunText(cluster).name);
 }
 
 /** Returns why a run cannot start now, or null if it can. */
@@ -270,7 +271,7 @@ function startDisabledReason(
   if (!canControl(cluster)) return text.willStart(getHostName(room));
   const problem = findVoterSelectionProblem(voters, protocol);
   if (problem === null) return null;
-  const few = text.votersFew(protocolName(protocol), getMinVoterCount(protocol));
+  const few = text.votersFew(getProtocolName(protocol), getMinVoterCount(protocol));
   return { none: text.votersNone, few, many: text.votersMany }[problem];
 }
 

@@ -1,4 +1,5 @@
 import { signal } from '@preact/signals';
+import { defaultProtocolName } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
@@ -10,7 +11,7 @@ const picked = signal<string | null>(null);
 
 /** The protocol to run next: the one picked since the page was opened, or else the one that ran last. */
 export function getChosenProtocol(room: RoomSignals | null): string {
-  return picked.value ?? getRoomInfo(room)?.lastProtocol ?? 'raft';
+  return picked.value ?? getRoomInfo(room)?.lastProtocol ?? defaultProtocolName;
 }
 
 /**

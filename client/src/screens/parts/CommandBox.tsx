@@ -9,8 +9,7 @@ import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { commandFieldId } from '../../ui/TextLineInput.js';
-import { getRunProfile } from '../protocol-profiles.js';
-import { getProtocolTerms } from './protocol-terms.js';
+import { getRunText } from '../run-protocol.js';
 
 /**
  * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.
@@ -96,9 +95,7 @@ function outcomeText(
   const text = runStrings.value.command;
   if (outcome.type === 'waiting') {
     const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
-    return waitReason === 'no-leader'
-      ? getProtocolTerms(getRunProfile(cluster)).waitsForLeader
-      : text.pending[waitReason];
+    return waitReason === 'no-leader' ? getRunText(cluster).wording.waitsForLeader : text.pending[waitReason];
   }
   if (outcome.type === 'error') return outcome.message;
   const { result } = outcome;

@@ -1,11 +1,14 @@
 import { useEffect } from 'preact/hooks';
-import { createRecapForLateJoiner } from '../../model/narration/index.js';
+import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { describeEvent } from '../../protocols/common/describe-event.js';
 import { useCluster, useRoom, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { describeTimelineEvent } from '../cluster/describe-timeline-event.js';
+import { describePartition } from '../cluster/describe-partition.js';
 import { useIsPageReplaced } from '../feature.js';
+import { getNarratedRun } from '../run-protocol.js';
 
 /** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
 export function LateJoinRecap() {
@@ -34,13 +37,18 @@ function Headlines(props: { readonly joinedMs: number }) {
     return () => document.removeEventListener('click', dismiss);
   }, [cluster]);
   if (timelineEvents.length === 0) return null;
+  const stores = { cluster, room, viewStore, roster };
+  const describe = (event: TimelineEvent): string =>
+    event.kind === 'cut'
+      ? (describePartition(stores, event.links)?.text ?? text.timeline.connected)
+      : describeEvent(getNarratedRun(stores), event);
   return (
     <section class="prompt recap" aria-label={text.recap}>
       <h2>{text.recap}</h2>
       <ol>
         {timelineEvents.map((timelineEvent) => (
           <li key={timelineEvent.kind}>
-            <Sentence text={describeTimelineEvent({ cluster, room, roster }, timelineEvent)} />
+            <Sentence text={describe(timelineEvent)} />
           </li>
         ))}
       </ol>

@@ -21,13 +21,11 @@ import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { explainCommit } from '../cluster/explain-commit.js';
 import { isPollPending } from '../cluster/poll-pause.js';
-import { getRunProfile } from '../protocol-profiles.js';
 import { getQuorumConfig } from '../quorum.js';
 import { UserText } from '../redaction/UserText.js';
+import { getRunText } from '../run-protocol.js';
 import { findOwnPartition } from './own-partition.js';
-import { getProtocolStrings } from './protocol-terms.js';
 
 /**
  * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster
@@ -176,7 +174,8 @@ export function describeMessageStatus(
   { text: sent, outcome }: SentMessage,
 ): MessageStatus {
   const { cluster, roster } = stores;
-  const { submit: text, propose } = getProtocolStrings(getRunProfile(cluster));
+  const { submit: text, propose } = runStrings.value;
+  const { wording, guarantee = '' } = getRunText(cluster);
   const status = cluster.status.value;
   const message = markUpNodeName(redact(sent));
   switch (outcome.type) {
@@ -190,20 +189,24 @@ export function describeMessageStatus(
       return { title: choiceText(roster, sent, outcome.choice), why: text.chosenWhy, isDone: true };
     case 'sent': {
       if (getProtocolKind(cluster) === 'broadcast') {
-        const why = isPollPending(stores) ? '' : (text.guarantees[status.protocol ?? ''] ?? '');
+        const why = isPollPending(stores) ? '' : guarantee;
         return { title: text.broadcast(message), why, isDone: false };
       }
       const { voters, needed } = getQuorumConfig(stores);
       // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
       const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));
-      return { title: text.committed(message), why: explainCommit(stores, holders), isDone: true };
+      return {
+        title: wording.ownCommitted(message),
+        why: wording.committedWhy(holders, voters.length, needed),
+        isDone: true,
+      };
     }
   }
 }
 
 function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: string): string {
   const { cluster, viewStore, roster } = stores;
-  const { pendingWhy, noReply, replyPending } = getProtocolStrings(getRunProfile(cluster)).submit;
+  const { pendingWhy, noReply, replyPending } = getRunText(cluster).wording;
   const last = viewStore.now.value.narration.events.at(-1);
   const isCommitted =
     last?.kind === 'committed' && last.entry.author === roster.self?.id && last.entry.text === sent;
@@ -213,7 +216,7 @@ function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: stri
   return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
 }
 
-/** Describes the value that Paxos chose and who proposed it. `own` is the value that this user proposed. */
+/** Describes the value that was chosen and who proposed it. `own` is the value that this user proposed. */
 function choiceText(roster: Roster, own: string, choice: ChosenValue): string {
   const text = runStrings.value.propose;
   const value = formatValueText(choice.value);

@@ -1,9 +1,10 @@
 import type { MessageDisplayInfo } from '@quorate/shared/core';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { getMessageShape, messageColourIndex } from '../../model/layout/diagram-style.js';
 import { useCluster } from '../../stores/index.js';
 import { epochColour, getCurrentPalette, theme } from '../../ui/theme.js';
 import { paintMessageMarker } from '../draw/message-markers.js';
-import { getMessageShape, getRunProfile, messageColourIndex } from '../protocol-profiles.js';
+import { getRunProtocol } from '../run-protocol.js';
 
 const box = { width: 30, height: 20 };
 
@@ -13,8 +14,8 @@ const box = { width: 30, height: 20 };
  */
 export function MessageMarker(props: { readonly info: MessageDisplayInfo; readonly isExample?: boolean }) {
   const cluster = useCluster();
-  const profile = getRunProfile(cluster);
-  const tint = props.isExample === true ? 0 : messageColourIndex(profile, props.info);
+  const style = getRunProtocol(cluster).diagram;
+  const tint = props.isExample === true ? 0 : messageColourIndex(style, props.info);
   const ref = useRef<HTMLCanvasElement>(null);
   const { kind, epoch, entries, answer } = props.info;
   const shown = theme.value;
@@ -36,7 +37,7 @@ export function MessageMarker(props: { readonly info: MessageDisplayInfo; readon
       summary: {},
       ...(answer === undefined ? {} : { answer }),
     };
-    const shape = getMessageShape(profile, kind);
+    const shape = getMessageShape(style, kind);
     paintMessageMarker(
       context,
       info,
@@ -44,6 +45,6 @@ export function MessageMarker(props: { readonly info: MessageDisplayInfo; readon
       { at: { x: box.width / 2, y: box.height / 2 }, angle: 0, size: 7.5 },
       ink,
     );
-  }, [kind, epoch, tint, entries, answer, shown, profile]);
+  }, [kind, epoch, tint, entries, answer, shown, style]);
   return <canvas ref={ref} class="mark" width={box.width * 2} height={box.height * 2} />;
 }

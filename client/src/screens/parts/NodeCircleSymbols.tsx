@@ -1,8 +1,8 @@
+import { ByzantineNodeMarks } from '../../ui/byzantine-marks.js';
 import { rootFontPx } from '../../ui/font.js';
 import { crownPath } from '../../ui/icons.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import type { ClusterMember } from '../members.js';
-import { ByzantineNodeMarks } from './byzantine-marks.js';
 
 type Props = { readonly member: ClusterMember; readonly disc: number };
 

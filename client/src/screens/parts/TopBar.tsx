@@ -25,9 +25,8 @@ import {
   toggleRoomCode,
   toggleShortcutHelp,
 } from '../actions/page-actions.js';
-import { useIsPageReplaced } from '../feature.js';
+import { Slot, useIsPageReplaced } from '../feature.js';
 import { useInvite } from './invite.js';
-import { protocolName } from './protocol-names.js';
 import { RejectedUpdatesBadge } from './RejectedUpdatesBadge.js';
 import { SpeedSlider } from './SpeedSlider.js';
 
@@ -113,7 +112,9 @@ function RunChip() {
   ];
   return (
     <span class="chip run">
-      <strong>{protocolName(status.protocol)}</strong>
+      <strong>
+        <Slot name="protocolName" />
+      </strong>
       {what
         .filter((part) => part !== '')
         .map((part, i) => (

@@ -1,16 +1,12 @@
-import type { Observation } from '@quorate/shared/core';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/useTransientText.js';
-import { OwnPaxosState } from '../cluster/BallotsPanel.js';
-import { DeliveriesPanel } from '../cluster/DeliveriesPanel.js';
 import { GroupRing } from '../cluster/GroupRing.js';
 import { PendingEventsList } from '../cluster/PendingEvents.js';
 import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
-import { OwnPbftSequences } from '../cluster/Sequences.js';
 import { Slot } from '../feature.js';
 import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
 import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
@@ -18,9 +14,7 @@ import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../pa
 import { NodeFaultControls } from '../parts/NodeFaultControls.js';
 import { OwnPhaseIndicator } from '../parts/PhaseIndicator.js';
 import { ProtocolInput } from '../parts/ProtocolInput.js';
-import { useProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
-import { OwnCommands } from './OwnCommands.js';
+import { useDisplayedRun } from '../use-displayed-run.js';
 import { RoleCard } from './RoleCard.js';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
@@ -117,43 +111,28 @@ function MessageSection() {
 
 /** Shows the state of the user's own node and the messages and timers that it is waiting for. */
 function OwnNode(props: { readonly member: ClusterMember }) {
-  const cluster = useCluster();
-  const texts = useProtocolTerms().myNode;
-  const observation = props.member.node?.observation ?? null;
+  const run = useDisplayedRun();
+  const { id, node, protocol } = props.member;
+  const { roleCard } = run.text;
+  const observation = node?.observation ?? null;
   if (observation === null) return null;
+  const state = <protocol.OwnState run={run} node={id} observation={observation} />;
   return (
     <>
-      {getProtocolKind(cluster) === 'broadcast' ? (
-        <DeliveriesPanel />
+      {roleCard === undefined ? (
+        state
       ) : (
-        <section class="panel" aria-label={texts.stateTitle}>
+        <section class="panel" aria-label={roleCard.stateTitle}>
           <header>
-            <h2>{texts.stateTitle}</h2>
-            <p>{texts.summary(observation)}</p>
+            <h2>{roleCard.stateTitle}</h2>
+            <p>{roleCard.summary(observation)}</p>
           </header>
-          <OwnState node={props.member.id} observation={observation} />
+          {state}
         </section>
       )}
       <OwnInbox member={props.member} />
     </>
   );
-}
-
-/** Shows this node's log, PBFT sequence numbers or Paxos ballots, depending on the protocol. */
-function OwnState(props: { readonly node: string; readonly observation: Observation }) {
-  const cluster = useCluster();
-  const text = runStrings.value;
-  const profile = getRunProfile(cluster);
-  const { slots, lastIndex } = props.observation;
-  if (profile.stateKind === 'ballots') return <OwnPaxosState observation={props.observation} />;
-  if (slots !== undefined)
-    return slots.last === 0 ? (
-      <p class="empty">{text.sequences.empty}</p>
-    ) : (
-      <OwnPbftSequences slots={slots} />
-    );
-  if (lastIndex === 0) return <p class="empty">{text.logs.empty}</p>;
-  return <OwnCommands node={props.node} observation={props.observation} />;
 }
 
 function OwnInbox(props: { readonly member: ClusterMember }) {

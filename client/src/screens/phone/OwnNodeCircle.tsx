@@ -6,7 +6,7 @@ import { getCurrentPalette } from '../../ui/theme.js';
 import { RingDiagram } from '../cluster/RingDiagram.js';
 import { paintRingAnimations } from '../draw/message-markers.js';
 import type { ClusterMember } from '../members.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getRunProtocol } from '../run-protocol.js';
 
 const size = { width: 124, height: 140 };
 
@@ -31,7 +31,7 @@ export function OwnNodeCircle(props: { readonly member: ClusterMember }) {
             ring,
             places: new Map([[member.id, place]]),
             colours: getCurrentPalette(),
-            profile: getRunProfile(cluster),
+            style: getRunProtocol(cluster).diagram,
             isReducedMotion: reducedMotion.value,
             lostText: () => '',
             fontPx: 14,

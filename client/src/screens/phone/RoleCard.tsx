@@ -1,9 +1,9 @@
 import { findLeader, majority, type Observation } from '@quorate/shared/core';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
-import { findPrimaryDuringLoneViewChange } from '../../model/lone-view-change.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
 import { isTabRunning } from '../../model/membership/waiting.js';
+import type { RoleCardText } from '../../protocols/protocol-text.js';
 import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';
 import type { ViewStore } from '../../stores/view-store.js';
@@ -12,8 +12,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import type { ClusterMember } from '../members.js';
 import { findOwnPartition } from '../parts/own-partition.js';
-import { getProtocolStrings, getProtocolTerms } from '../parts/protocol-terms.js';
-import { getRunProfile } from '../protocol-profiles.js';
+import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
 import { OwnNodeCircle } from './OwnNodeCircle.js';
 
 /** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
@@ -62,29 +61,32 @@ function roleTextOf(
   if (getGroups(room).length > 0 && getOwnGroup(room) === undefined)
     return only(groups.outside, groups.outsideText);
   const observation = member?.node?.observation ?? null;
-  // Broadcast protocols have neither a leader nor votes.
-  if (getProtocolKind(cluster) === 'broadcast') return only(text.member, text.memberText);
-  if (member === undefined || observation === null) return nonVoterRoleText(stores);
-  return serverRoleText(stores, member, observation);
+  const { roleCard } = getRunText(cluster);
+  // A protocol without a leader or votes has no roles to describe.
+  if (roleCard === undefined) return only(text.member, text.memberText);
+  if (member === undefined || observation === null) return nonVoterRoleText(stores, roleCard);
+  return serverRoleText(stores, roleCard, member, observation);
 }
 
 /** Describes the leader that this tab's commands reach and, during a partition, which side this tab is on. */
 function describeLeader(stores: Stores<'cluster' | 'viewStore' | 'roster'>): string {
   const { cluster, roster } = stores;
-  const { submit, narration } = getProtocolStrings(getRunProfile(cluster));
+  const { submit } = runStrings.value;
+  const { wording } = getRunText(cluster);
   const { leader, nodes, voters } = cluster.status.value;
   const isUp = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabRunning(tab));
   const own = findOwnPartition(stores);
   const name = (id: string): string => markUpNodeName(roster.nameOf(id));
-  if (own === undefined) return leader === null ? submit.noLeader : narration.elected(name(leader));
+  if (own === undefined)
+    return leader === null ? wording.commandsWaitForLeader : wording.elected(name(leader));
   const there = own.nodes.filter(isUp);
   const led = findLeader(there.flatMap((id) => (nodes[id] ? [[id, nodes[id].observation]] : [])));
   const side = submit.partition(
-    led === null ? submit.leaderless : submit.ledBy(name(led)),
+    led === null ? wording.leaderlessPartition : submit.ledBy(name(led)),
     own.up,
     voters.length,
   );
-  return own.hasQuorum ? side : `${side} ${submit.noQuorum}`;
+  return own.hasQuorum ? side : `${side} ${wording.ownNoQuorum}`;
 }
 
 /** Says which side of a network partition the user's own node is on. Renders nothing without a partition. */
@@ -99,11 +101,13 @@ function OwnPartitionNote() {
 }
 
 /** Returns the role text for a client or a non-voting server. */
-function nonVoterRoleText(stores: Stores<'cluster' | 'viewStore' | 'roster'>): RoleText {
+function nonVoterRoleText(
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
+  { electionTitles, roleDescriptions }: RoleCardText,
+): RoleText {
   const { cluster, roster } = stores;
   const text = runStrings.value.myNode;
   const { nodes } = cluster.status.value;
-  const { electionTitles, roleDescriptions } = getProtocolTerms(getRunProfile(cluster)).myNode;
   const role = nodes[roster.self?.id ?? '']?.observation.role ?? '';
   return {
     title: electionTitles[role] ?? text.client,
@@ -124,33 +128,30 @@ function lostVote({ cluster, roster }: Stores<'cluster' | 'roster'>): boolean {
 }
 
 function serverRoleText(
-  { cluster, viewStore, roster }: Stores<'cluster' | 'viewStore' | 'roster'>,
+  stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>,
+  terms: RoleCardText,
   member: ClusterMember,
   observation: Observation,
 ): RoleText {
   const { myNode: text, common } = runStrings.value;
-  const terms = getProtocolTerms(getRunProfile(cluster)).myNode;
+  const { cluster, viewStore, roster } = stores;
+  const { epochLabel } = getRunText(cluster).wording;
   const { role, epoch, leader, votes, votesNeeded } = observation;
-  const timer = findNextTimer(member.node, getRunProfile(cluster).arcTimer);
+  const timer = findNextTimer(member.node, getRunProtocol(cluster).diagram.arcTimer);
   // Use a non-breaking space between the number and its unit.
   const left = timer === null ? null : common.ms(realMs(viewStore, timer.dueMs)).replace(' ', '\u00a0');
   const isLed = leader !== null && leader !== member.id;
   const name = leader === null ? '' : markUpNodeName(roster.nameOf(leader));
-  const of = isLed ? terms.ofEpoch(name, epoch) : terms.epoch(epoch);
+  const of = isLed ? terms.ofEpoch(name, epoch) : epochLabel(epoch);
   const part = terms.roleDescriptions[role] ?? '';
   if (member.membershipRole === 'learner')
     return { title: text.learner, of: isLed ? of : '', part: text.learnerText, next: '' };
   if (votes !== undefined) {
     const { yes, needed } = voteTallyOf(observation, member.id, cluster.status.value.voters.length);
     const then = votesNeeded === undefined || left === null ? undefined : terms.ifNoLeader?.(left);
-    const { voters, nodes } = cluster.status.value;
-    const primary = findPrimaryDuringLoneViewChange(voters, nodes, member.id);
-    const alone =
-      primary === null
-        ? null
-        : runStrings.value.divergence.ownLoneViewChange(markUpNodeName(roster.nameOf(primary)));
-    const next = [terms.votesSoFar(yes, needed), alone ?? then ?? []].flat().join(' ');
-    return { title: terms.electionTitles[role] ?? role, of: terms.epoch(epoch), part: '', next };
+    const stalled = member.protocol.explainStalledElection?.(getNarratedRun(stores), member.id);
+    const next = [terms.votesSoFar(yes, needed), stalled ?? then ?? []].flat().join(' ');
+    return { title: terms.electionTitles[role] ?? role, of: epochLabel(epoch), part: '', next };
   }
   const title =
     leader === member.id ? terms.lead : isLed ? terms.follow : (terms.electionTitles[role] ?? terms.follow);

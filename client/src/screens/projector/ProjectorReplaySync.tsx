@@ -1,6 +1,6 @@
 import { computed, effect, untracked } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { convertTimelinePositionToTime } from '../../model/narration/index.js';
+import { convertTimelinePositionToTime } from '../../model/timeline/timeline-position.js';
 import { type Stores, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 

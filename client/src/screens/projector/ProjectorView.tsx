@@ -1,3 +1,4 @@
+import { getProtocolName } from '../../protocols/registry.js';
 import { useCluster, useNavigation } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { ClusterPanel } from '../cluster/ClusterPanel.js';
@@ -8,7 +9,7 @@ import { ProtocolResults } from '../cluster/ResultsPane.js';
 import { Slot } from '../feature.js';
 import { formatRoomCode, useInvite } from '../parts/invite.js';
 import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
-import { protocolName } from '../parts/protocol-names.js';
+import { getRunProtocol } from '../run-protocol.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
 
 /**
@@ -20,6 +21,7 @@ export function ProjectorView() {
   const navigation = useNavigation();
   const invite = useInvite();
   const { protocol } = cluster.status.value;
+  const { History, phase } = getRunProtocol(cluster);
   if (navigation.view.value === 'lobby') return <ProjectorLobby />;
   return (
     <main class="projector">
@@ -28,7 +30,11 @@ export function ProjectorView() {
         <div class="projector-panes" inert>
           <ClusterPanel />
           <div class="panel results-pane">
-            {protocol === 'raft' ? <h2>{runStrings.value.narration.history}</h2> : <ClusterPhaseIndicator />}
+            {History !== undefined && phase === undefined ? (
+              <h2>{runStrings.value.narration.history}</h2>
+            ) : (
+              <ClusterPhaseIndicator />
+            )}
             <ProtocolResults />
             <Legend />
           </div>
@@ -40,7 +46,7 @@ export function ProjectorView() {
           {invite.address} <strong>{formatRoomCode(invite.code)}</strong>
         </p>
         <PlaybackIndicator />
-        {protocol !== null && <p>{protocolName(protocol)}</p>}
+        {protocol !== null && <p>{getProtocolName(protocol)}</p>}
       </footer>
     </main>
   );

@@ -9,9 +9,8 @@ const tables = Object.entries(textFiles).flatMap(([file, exports]) =>
   ),
 );
 
-/** Lists the key path of every entry in a table. PBFT's message names are skipped: only Korean has them. */
+/** Lists the key path of every entry in a table. */
 function keyPaths(value: unknown, path: string): readonly string[] {
-  if (/pbft.*\/kinds$/.test(path)) return [];
   if (typeof value !== 'object' || value === null) return [path];
   return Object.entries(value).flatMap(([key, each]) => keyPaths(each, `${path}/${key}`));
 }

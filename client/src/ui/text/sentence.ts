@@ -11,6 +11,13 @@ export type NodeNameLookup = (node: string) => string;
 export type EventSentenceFormatter = (me: string, data: EventFields, name: NodeNameLookup) => string;
 export type EventSentenceFormatters = { readonly [code: string]: EventSentenceFormatter };
 
+/** Types a table of sentences so that a translation needs every code and may use every argument. */
+export function defineSentences<Code extends string>(
+  sentences: Record<Code, EventSentenceFormatter>,
+): Readonly<Record<Code, EventSentenceFormatter>> {
+  return sentences;
+}
+
 // Shared, because constructing a formatter takes longer than rendering a panel.
 const format = new Intl.NumberFormat('en-US', { maximumFractionDigits: 0 });
 

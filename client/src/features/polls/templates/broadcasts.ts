@@ -1,4 +1,3 @@
-import { isNonRelayingProtocol } from '../../../model/narration/broadcast.js';
 import { findChoiceIndex, type PollTemplates } from './poll-template.js';
 
 /**
@@ -33,7 +32,7 @@ export const broadcastPollTemplates = {
       if (broadcast === undefined || sender === undefined) return null;
       const isBack = sender.isUp && sender.incarnation > broadcast.incarnation;
       if (broadcast.deliveredBy.has(node)) return findChoiceIndex(choices, isBack ? 'if-restarted' : 'yes');
-      if (!isNonRelayingProtocol(protocol)) return null;
+      if (protocol.isNeverRelayed !== true) return null;
       return watchedMs >= (isBack ? restartWaitMs : senderGoneWaitMs) ? findChoiceIndex(choices, 'no') : null;
     },
   },

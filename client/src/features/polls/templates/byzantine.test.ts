@@ -2,6 +2,7 @@ import { emptyLogObservation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import { emptyNarration } from '../../../model/narration/empty-narration.js';
 import type { Narration } from '../../../model/narration/narration.js';
+import { getProtocolView } from '../../../protocols/registry.js';
 import {
   countColludersNeededToBreakSafety,
   findCorrectPollChoice,
@@ -48,7 +49,7 @@ function narrationWith(commandCount: number, up: readonly string[] = nodes): Nar
 
 function ask(topic: PollTopic, byzantine: KnownByzantineNodes) {
   const scene = {
-    protocol: 'pbft',
+    protocol: getProtocolView('pbft'),
     narration: narrationWith(1),
     quorum,
     electionTimeouts: new Map(),
@@ -60,7 +61,7 @@ function ask(topic: PollTopic, byzantine: KnownByzantineNodes) {
     ? undefined
     : (narration: Narration, watchedMs: number, now = byzantine) => {
         const right = findCorrectPollChoice(question, {
-          protocol: 'pbft',
+          protocol: getProtocolView('pbft'),
           narration,
           quorum,
           byzantine: now,

@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findLeaders, type QuorumConfig } from '../../../model/narration/headline.js';
+import { findLeaders, type QuorumConfig } from '../../../model/narration/current-state.js';
 import type { Narration } from '../../../model/narration/narration.js';
-import { computePbftPrepareProgress } from '../../../model/narration/prepare-progress.js';
 import { countRunningVoters, lastCommittedIndex } from './lookups.js';
 import {
   findChoiceIndex,
@@ -85,13 +84,13 @@ export const byzantinePollTemplates = {
    * messages without the class knowing.
    */
   'next-commits': {
-    offer: ({ narration, byzantine }) => {
+    offer: ({ narration, protocol, byzantine }) => {
       const [leader] = findLeaders(narration);
       const epoch = narration.members.get(leader ?? '')?.epoch;
       if (
         secretNodesWith(byzantine, 'silent').length === 0 ||
         epoch === undefined ||
-        computePbftPrepareProgress(narration).length > 0
+        (protocol.headline?.findCommandsInVoting?.(narration) ?? []).length > 0
       )
         return null;
       return {

@@ -1,4 +1,4 @@
-import { findLeaders } from '../../../model/narration/headline.js';
+import { findLeaders } from '../../../model/narration/current-state.js';
 import { isActingAsLeader } from '../../../model/narration/narration.js';
 import { countRunningVoters, filterNodesByState, findLastCommandMissingFromNode } from './lookups.js';
 import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
@@ -40,10 +40,9 @@ export const electionPollTemplates = {
       const isEven = up.every(
         (node) => findLastCommandMissingFromNode(narration, { ...quorum, voters: up }, node) === null,
       );
-      // ZAB elects the node with the most complete log. If all logs are equal, students cannot predict the
-      // winner.
-      if (protocol === 'zab' && isEven) return null;
-      // PBFT backups run their view-change timer only while a request is pending.
+      // If only the logs decide and they are all equal, students cannot predict the winner.
+      if (protocol.election?.comparesLogs === true && !protocol.election.hasTimeout && isEven) return null;
+      // Some protocols run their timer only while a request is pending.
       return !up.some((node) => electionTimeouts.has(node))
         ? null
         : { about: [last.node, String(last.epoch)], choices: [...up, 'nobody'] };

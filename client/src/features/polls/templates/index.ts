@@ -1,10 +1,10 @@
 import type { PollInput, PollNodeState } from '../../../api/types.js';
 import { broadcastPollTemplates } from './broadcasts.js';
 import { byzantinePollTemplates } from './byzantine.js';
+import { decisionPollTemplates } from './decisions.js';
 import { electionPollTemplates } from './elections.js';
 import { logPollTemplates } from './logs.js';
 import { findLastCommandMissingFromNode, findUndeliveredBroadcast } from './lookups.js';
-import { paxosPollTemplates } from './paxos.js';
 import type { PollOutcome, PollResolutionInput, PollSuggestionInput, PollTemplate } from './poll-template.js';
 import { staleReadPollTemplates } from './reads.js';
 
@@ -33,7 +33,7 @@ const templates: { readonly [topic in PollTopic]: PollTemplate } = {
   ...electionPollTemplates,
   ...byzantinePollTemplates,
   ...logPollTemplates,
-  ...paxosPollTemplates,
+  ...decisionPollTemplates,
   ...broadcastPollTemplates,
   ...staleReadPollTemplates,
 };

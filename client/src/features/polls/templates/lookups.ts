@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { type CommandLogEntry, hasLogEntry, isSameRequest } from '../../../model/narration/command-entry.js';
-import type { QuorumConfig } from '../../../model/narration/headline.js';
+import type { QuorumConfig } from '../../../model/narration/current-state.js';
 import type { Narration, NodeStateForNarration } from '../../../model/narration/narration.js';
 
 /**

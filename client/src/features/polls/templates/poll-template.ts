@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { PollInput } from '../../../api/types.js';
-import type { QuorumConfig } from '../../../model/narration/headline.js';
+import type { QuorumConfig } from '../../../model/narration/current-state.js';
 import type { Narration } from '../../../model/narration/narration.js';
+import type { ProtocolView } from '../../../protocols/protocol-view.js';
 
 /** This tab's knowledge of the Byzantine nodes in a run, beyond what their traces show. */
 export type KnownByzantineNodes = {
@@ -23,8 +24,7 @@ export type KnownByzantineNodes = {
 /** The state of a running cluster, used to decide which multiple-choice polls to suggest to the teacher. */
 export type PollSuggestionInput = {
   readonly narration: Narration;
-  /** The name of the running protocol. */
-  readonly protocol: string | null;
+  readonly protocol: ProtocolView;
   readonly quorum: QuorumConfig;
   /** The time left on each node's election timeout, in ms. */
   readonly electionTimeouts: ReadonlyMap<NodeId, number>;

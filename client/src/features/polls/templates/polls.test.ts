@@ -6,8 +6,8 @@ import {
   simulatedRunId,
 } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
+import { findLeaders } from '../../../model/narration/current-state.js';
 import { emptyNarration } from '../../../model/narration/empty-narration.js';
-import { findLeaders } from '../../../model/narration/headline.js';
 import { applyTraceEvent, markNodeCrashed, type Narration } from '../../../model/narration/narration.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { findCorrectPollChoice, type PollTopic, type SuggestedPoll, suggestPolls } from './index.js';
@@ -70,7 +70,12 @@ test.each([
           const electionTimeouts = new Map(name === 'pbft' ? [] : voters.map((node) => [node, 1] as const));
           for (const [topic, { question, atMs: askedAtMs }] of open) {
             const watchedMs = slower * (atMs - askedAtMs);
-            const right = findCorrectPollChoice(question, { narration, protocol: name, quorum, watchedMs });
+            const right = findCorrectPollChoice(question, {
+              narration,
+              protocol: getProtocolView(name),
+              quorum,
+              watchedMs,
+            });
             if (right === null) continue;
             open.delete(topic);
             const nodes = new Map(
@@ -85,7 +90,7 @@ test.each([
           }
           for (const question of suggestPolls({
             narration,
-            protocol: name,
+            protocol: getProtocolView(name),
             quorum,
             electionTimeouts,
             sendersInFlight: new Set(),
@@ -105,7 +110,12 @@ test.each([
         const watchedMs = slower * (endMs - atMs);
         // No trace event reports that nothing happened, so only elapsed time resolves such a poll.
         const isResolved =
-          findCorrectPollChoice(question, { narration, protocol: name, quorum, watchedMs }) !== null;
+          findCorrectPollChoice(question, {
+            narration,
+            protocol: getProtocolView(name),
+            quorum,
+            watchedMs,
+          }) !== null;
         if (!isGone && !isResolved && !isStuck && endMs - atMs > soonMs)
           expect({ seed, topic, atMs }).toBe('answered');
       }
@@ -148,7 +158,7 @@ test('a poll about one client request is not resolved by a different request wit
   const answer = (...decided: ReturnType<typeof committedEntry>[]) =>
     findCorrectPollChoice(question, {
       narration: { ...emptyNarration, committed: new Map(decided) },
-      protocol: 'raft',
+      protocol: getProtocolView('raft'),
       quorum,
       watchedMs: 0,
     });
@@ -171,7 +181,7 @@ test('the correct answer to the stale-read poll follows from whether the read re
     };
     return findCorrectPollChoice(question, {
       narration,
-      protocol: 'multi-paxos',
+      protocol: getProtocolView('multi-paxos'),
       quorum: { voters: [], needed: 1 },
       watchedMs,
     });

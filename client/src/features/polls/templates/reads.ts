@@ -1,5 +1,5 @@
 import { hasLogEntry } from '../../../model/narration/command-entry.js';
-import { findLeaders } from '../../../model/narration/headline.js';
+import { findLeaders } from '../../../model/narration/current-state.js';
 import { findChoiceIndex, type PollTemplates, pollNoProgressTimeoutMs } from './poll-template.js';
 
 /** Poll templates about the result of a read. */

@@ -1,6 +1,5 @@
-import { NodeRowHeader } from '../../../screens/cluster/NodeRowHeader.js';
-import { useClusterMembers } from '../../../screens/members.js';
-import { useViewStore } from '../../../stores/index.js';
+import { NodeRowHeader } from '../../../protocols/common/NodeRowHeader.js';
+import { useDisplayedRun } from '../../../screens/use-displayed-run.js';
 import { runStrings } from '../../../strings/index.js';
 
 /** The number of columns that fit on a phone. */
@@ -11,10 +10,10 @@ const maxColumns = 4;
  * correct nodes disagree.
  */
 export function DeliveredCommands() {
-  const viewStore = useViewStore();
-  const { deliveries } = viewStore.panels.value;
+  const run = useDisplayedRun();
+  const { deliveries } = run.state;
   const text = runStrings.value.challenges;
-  const rows = useClusterMembers().map((member) => ({
+  const rows = run.members.map((member) => ({
     member,
     commands: deliveries.get(member.id)?.shown.map(({ preview }) => preview) ?? [],
   }));
@@ -33,7 +32,7 @@ export function DeliveredCommands() {
           <tbody>
             {rows.map(({ member, commands }) => (
               <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
-                <NodeRowHeader member={member} isLeader={member.look === 'leader'} />
+                <NodeRowHeader run={run} member={member} isLeader={member.look === 'leader'} />
                 {positions.slice(first, first + maxColumns).map((position) => (
                   <td key={position}>
                     {commands[position] !== undefined &&

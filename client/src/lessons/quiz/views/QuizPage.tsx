@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { protocolName } from '../../../screens/parts/protocol-names.js';
+import { getProtocolName } from '../../../protocols/registry.js';
 import { LanguageAndThemeButtons } from '../../../screens/parts/TopBar.js';
 import { runStrings } from '../../../strings/index.js';
 import { Tabs } from '../../../ui/Tabs.js';
@@ -40,7 +40,7 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
         <span class="brand">Quorate</span>
         <Tabs
           label={text.title}
-          of={protocols.map((each) => [each, protocolName(each)])}
+          of={protocols.map((each) => [each, getProtocolName(each)])}
           shown={protocol}
           show={(next) => next !== protocol && setRun({ protocol: next, seed, answers: [] })}
           arePages

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { protocolName } from '../../../screens/parts/protocol-names.js';
+import { getProtocolName } from '../../../protocols/registry.js';
 import { runStrings } from '../../../strings/index.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import type { QuizQuestion } from '../index.js';
@@ -21,7 +21,7 @@ export function QuizResult({ stops, answers, children }: Props) {
   const text = runStrings.value.quiz;
   const wrong = stops.filter(({ answer }, i) => answers[i] !== answer);
   const rules = [...new Set(wrong.map(describeProtocolRule))];
-  const name = protocolName(stops[0]?.protocol ?? '');
+  const name = getProtocolName(stops[0]?.protocol ?? '');
   return (
     <>
       <h1>{text.result(stops.length - wrong.length, stops.length, name)}</h1>

@@ -1,4 +1,4 @@
-import { protocolName } from '../../../screens/parts/protocol-names.js';
+import { getProtocolName } from '../../../protocols/registry.js';
 import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import type { QuizQuestion } from '../index.js';
 
@@ -61,7 +61,7 @@ export function getChoiceLabels(stop: QuizQuestion): { readonly [answer: string]
 /** Returns feedback that states the protocol's correct response and whether the student chose it. */
 export function describeCorrectAnswer(stop: QuizQuestion, isRight: boolean): string {
   const feedback = runStrings.value.quiz[isRight ? 'right' : 'wrong'];
-  const name = protocolName(stop.protocol);
+  const name = getProtocolName(stop.protocol);
   return stop.rule === 'propose' ? feedback.word(name, stop.answer) : feedback[stop.answer](name);
 }
 

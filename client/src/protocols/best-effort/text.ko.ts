@@ -1,0 +1,16 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { formatEventField, getNodeNameFromField } from '../../ui/text/sentence.js';
+import type { bestEffortText } from './text.js';
+
+export const bestEffort: typeof bestEffortText.value = {
+  name: '최선 노력 브로드캐스트',
+  description: '송신자가 다운되지 않으면 모든 노드에 전달됩니다',
+  guarantee: '내 노드가 각 노드에 직접 보냅니다. 도중에 다운되면 일부 노드에는 끝내 전달되지 않습니다.',
+  spreadsWhy: (by) => `${appendKoreanParticle(by, '이/가')} 모든 노드에 직접 보냅니다.`,
+  senderCrashedWhy: '이미 전송 중인 메시지만 도착할 수 있습니다.',
+  neverDeliveredWhy: '최선 노력(best-effort) 브로드캐스트에서는 받은 노드가 중계하지 않습니다.',
+  events: {
+    'note:broadcast-dropped': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'to', name)}에게 보낼 ${formatEventField(d, 'sequence')}번 메시지의 재전송을 중단했습니다: ACK를 받지 못한 메시지가 너무 많습니다.`,
+  },
+};

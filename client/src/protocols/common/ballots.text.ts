@@ -1,0 +1,23 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import {
+  defineSentences,
+  formatEventField,
+  getNodeNameFromField,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { SharedText } from '../protocol-text.js';
+
+/** The event log sentences for the phase 1 that Paxos and Multi-Paxos share. */
+export const ballotNotesText = defineText('ballotNotes', {
+  events: defineSentences({
+    'note:ballot-begun': (me, d) =>
+      `Phase 1: ${me} sent Prepare for ballot ${formatEventField(d, 'ballot')}.`,
+    'note:promised': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} promised ${getNodeNameFromField(d, 'to', name)} to reject ballots below ${formatEventField(d, 'ballot')}.`,
+    'note:ballot-refused': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} rejected ${getNodeNameFromField(d, 'to', name)}’s ballot ${formatEventField(d, 'ballot')}, having promised ballot ${formatEventField(d, 'promised')}.`,
+    'note:no-ballot-left': (me) =>
+      `${me} can’t propose: a Byzantine node used the highest possible ballot. Start a new run.`,
+  }),
+} satisfies SharedText);

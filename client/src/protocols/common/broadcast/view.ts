@@ -1,0 +1,112 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
+import type { Observation } from '@quorate/shared/core';
+import { plainDiagram } from '../../../model/layout/diagram-style.js';
+import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
+import type { Member } from '../../../model/membership/member.js';
+import type { ViewState } from '../../../model/view-state/state.js';
+import { quoteUserText } from '../../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
+import { combineText, type OwnText } from '../../protocol-text.js';
+import type { ExplainedSentence, NarratedRun, NodeStatus, ProtocolView } from '../../protocol-view.js';
+import { eventText } from '../text.js';
+import { DeliveriesPanel } from './DeliveriesPanel.js';
+import { computeBroadcastHeadline } from './headline.js';
+import { broadcastFamilyText, broadcastText, deliveriesText } from './text.js';
+import { trackDeliveries } from './track-deliveries.js';
+
+/**
+ * Delay in ms between a broadcaster's crash and the headline that explains the consequences. It leaves time
+ * to pause and poll the class first.
+ */
+const explanationDelayMs = 3_000;
+
+/** The text that a broadcast protocol must define. */
+export type BroadcastText = Omit<OwnText, 'diagramNote' | 'columns' | 'stateTitle'> & {
+  readonly guarantee: string;
+  /** Explains how a message from `sender` spreads. */
+  readonly spreadsWhy: (sender: string) => string;
+  /** Explains what becomes of a message whose sender has crashed. */
+  readonly senderCrashedWhy: string;
+  /** Explains why some nodes will never deliver a message, if that differs from `senderCrashedWhy`. */
+  readonly neverDeliveredWhy?: string;
+};
+
+/** Returns the view of a broadcast protocol. Spread the result to add or replace parts of it. */
+export function createBroadcastView(
+  options: Partial<Pick<ProtocolView, 'trace' | 'isNeverRelayed'>> & {
+    readonly text: ReadonlySignal<BroadcastText>;
+  },
+): ProtocolView {
+  const { text, trace, isNeverRelayed = false } = options;
+  return {
+    text: computed(() => {
+      const family = broadcastFamilyText.value;
+      return combineText({ ...family, stateTitle: deliveriesText.value.title, ...text.value }, family);
+    }),
+    trace: { narrate: trackDeliveries, ...trace },
+    diagram: {
+      ...plainDiagram,
+      legend: [
+        { label: 'broadcast', kind: 'entries', entries: 1 },
+        { label: 'control', kind: 'entries' },
+      ],
+    },
+    isNeverRelayed,
+    describeRun: (run) => describeBroadcast(run, text.value, isNeverRelayed),
+    describeNode: describeReceiver,
+    tableColumnsOf: (observation) => [countDeliveries(observation)],
+    Results: DeliveriesPanel,
+    OwnState: DeliveriesPanel,
+  };
+}
+
+function countDeliveries(observation: Observation | null | undefined): number {
+  return Number(observation?.detail['delivered'] ?? 0);
+}
+
+/** Describes a node by how many messages it has delivered, and whether they include the latest. */
+function describeReceiver({ id, node, look }: Member, { narration }: ViewState): NodeStatus {
+  const number = countDeliveries(node?.observation);
+  const latest = [...narration.broadcasts.values()].at(-1);
+  if (latest === undefined)
+    return {
+      number,
+      isPending: false,
+      role: node?.observation ? broadcastFamilyText.value.roles.member : '',
+    };
+  const hasDelivered = latest.deliveredBy.has(id);
+  const role = broadcastText.value[hasDelivered ? 'delivered' : 'notDelivered'];
+  return { number, isPending: !hasDelivered && isNodeShownAsRunning(look), role };
+}
+
+function describeBroadcast(run: NarratedRun, own: BroadcastText, isNeverRelayed: boolean): ExplainedSentence {
+  const text = broadcastText.value;
+  const { narration, flights } = run.state;
+  const headline = computeBroadcastHeadline(narration, { isNeverRelayed, inFlight: flights }, run.nowMs);
+  const name = (node: string): string => markUpNodeName(run.nameOf(node));
+  switch (headline.kind) {
+    case 'idle':
+      return { text: text.nothing, why: text.nothingWhy };
+    case 'crashed':
+    case 'restarted':
+      return { text: eventText.value[headline.kind](headline.nodes.map(name)), why: text.upWhy(headline.up) };
+  }
+  const { has, of } = headline;
+  const [by, message] = [name(headline.origin), quoteUserText(headline.text)];
+  const crash = narration.events.findLast(({ kind }) => kind === 'crashed');
+  const mayExplain = run.nowMs - (crash?.seenMs ?? 0) >= explanationDelayMs;
+  const leftBehindWhy = mayExplain ? own.senderCrashedWhy : '';
+  switch (headline.kind) {
+    case 'spreading':
+      return headline.isSenderDown
+        ? { text: text.senderCrashed(by, message, has, of), why: leftBehindWhy }
+        : { text: text.spreads(message, has, of), why: own.spreadsWhy(by) };
+    case 'delivered-by-all':
+      return { text: text.allDelivered(message), why: text.allDeliveredWhy(by, of) };
+    case 'partially-delivered':
+      return {
+        text: text.crashedMidBroadcast(by, message, has, of - has),
+        why: mayExplain ? (own.neverDeliveredWhy ?? own.senderCrashedWhy) : '',
+      };
+  }
+}

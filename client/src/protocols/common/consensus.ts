@@ -1,0 +1,38 @@
+import type { Observation } from '@quorate/shared/core';
+import type { Member } from '../../model/membership/member.js';
+import type { OwnText, Wording } from '../protocol-text.js';
+import type { NodeStatus, ProtocolView } from '../protocol-view.js';
+
+/** The text that every consensus protocol must define. */
+export type ConsensusText = OwnText &
+  Required<Pick<OwnText, 'roles' | 'legend' | 'indices' | 'roleCard'>> & {
+    readonly wording: Pick<Wording, 'epochLabel'>;
+    /** The label of a node that has `yes` of the `needed` votes for a new epoch. */
+    readonly electionStatus?: (role: string, epoch: number, yes: number, needed: number) => string;
+  };
+
+/** Describes a node by its epoch and role and, while it collects votes, by their count. */
+export function describeVoter(text: ConsensusText, { node }: Member): NodeStatus {
+  const { role = '', epoch = 0, votes = {}, votesNeeded }: Partial<Observation> = node?.observation ?? {};
+  const name = text.roles[role] ?? role;
+  if (votesNeeded === undefined) return { number: epoch, isPending: false, role: name };
+  const yes = Object.values(votes).filter((vote) => vote === 'yes').length;
+  const status = text.electionStatus?.(name, epoch, yes, votesNeeded) ?? `${name} · ${yes}/${votesNeeded}`;
+  return { number: epoch, isPending: true, role: status };
+}
+
+/**
+ * Returns a protocol's `phase` for a cluster that is in the phase of the node that drives it, because other
+ * nodes may be partitioned or out of date. `drivingRoles` lists the candidates for that node, best first.
+ */
+export function followDrivingNode(
+  drivingRoles: readonly (readonly string[])[],
+  ofNode: (observation: Observation) => string | null,
+): NonNullable<ProtocolView['phase']> {
+  const ofCluster = (running: readonly Observation[]): string | null => {
+    const newestFirst = running.toSorted((a, b) => b.epoch - a.epoch);
+    const [driver] = drivingRoles.flatMap((roles) => newestFirst.filter(({ role }) => roles.includes(role)));
+    return driver === undefined ? null : ofNode(driver);
+  };
+  return { ofNode, ofCluster };
+}

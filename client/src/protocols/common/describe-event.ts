@@ -1,0 +1,101 @@
+import type { ReceivedProposal } from '../../model/narration/proposals.js';
+import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
+import { quoteUserText, redact } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
+import { eventText } from './text.js';
+
+/** A timeline event that concerns nodes or commands. The screens describe the network's events themselves. */
+export type NodeEvent = Exclude<TimelineEvent, { readonly kind: 'cut' }>;
+
+/** Returns a label of two or three words for a timeline event. */
+export function getEventLabel(
+  { text: { wording }, nameOf }: Pick<NarratedRun, 'text' | 'nameOf'>,
+  event: NodeEvent,
+): string {
+  const text = eventText.value.labels;
+  switch (event.kind) {
+    case 'elected':
+      return wording.electedLabel(nameOf(event.node));
+    case 'crashed':
+      return text.crashed(event.nodes.map(nameOf));
+    case 'restarted':
+      return text.restarted(nameOf(event.node));
+    case 'committed':
+      return event.count === 1 ? redact(event.entry.text) : text.commands(event.count);
+    case 'overwritten':
+      return text.overwritten(redact(event.entry.text));
+    case 'equivocation':
+      return text.equivocation;
+    case 'prepare':
+      return text.prepares(nameOf(event.node));
+    case 'proposes':
+      return text[event.isBound ? 'bound' : 'proposes'](redact(event.value));
+    case 'chosen':
+      return text.chosen(redact(event.value));
+    case 'broadcast':
+      return event.count === 1 ? redact(event.text) : text.commands(event.count);
+    case 'delivered-by-all':
+      return text.deliveredByAll(redact(event.text));
+  }
+}
+
+/** Describes a timeline event in one sentence, in the same words as its headline. */
+export function describeEvent(run: NarratedRun, event: NodeEvent): string {
+  const text = eventText.value;
+  const { wording } = run.text;
+  const name = (node: string): string => markUpNodeName(run.nameOf(node));
+  switch (event.kind) {
+    case 'elected':
+      return wording.elected(name(event.node));
+    case 'crashed':
+      return text.crashed(event.nodes.map(name));
+    case 'restarted':
+      return text.restarted([name(event.node)]);
+    case 'committed':
+      return wording.committed(name(event.entry.author), quoteUserText(event.entry.text));
+    case 'overwritten':
+      return text.overwritten(name(event.node), quoteUserText(event.entry.text));
+    case 'equivocation':
+      return describeEquivocation(run, event).text;
+    case 'prepare':
+      return text.prepares(name(event.node));
+    case 'proposes':
+      return text[event.isBound ? 'bound' : 'proposes'](name(event.node), quoteUserText(event.value));
+    case 'chosen':
+      return text.chosen(quoteUserText(event.value));
+    case 'broadcast':
+    case 'delivered-by-all':
+      return text.broadcast(name(event.node), quoteUserText(event.text));
+  }
+}
+
+/**
+ * Returns a headline that describes the conflicting proposals that a leader sent to two nodes. It names the
+ * leader only if it is publicly known to be Byzantine.
+ */
+export function describeEquivocation(
+  run: NarratedRun,
+  {
+    node,
+    proposals,
+  }: { readonly node: string; readonly proposals: readonly [ReceivedProposal, ReceivedProposal] },
+): ExplainedSentence {
+  const text = eventText.value;
+  const [first, second] = proposals;
+  const name = (id: string): string => markUpNodeName(run.nameOf(id));
+  const quoteCommand = ({ command }: ReceivedProposal): string | null =>
+    command === null ? null : quoteUserText(command.text);
+  const byzantineName = run.isKnownByzantine(node) ? name(node) : null;
+  return {
+    text: text.equivocation(
+      byzantineName,
+      name(first.to),
+      quoteCommand(first) ?? '',
+      name(second.to),
+      quoteCommand(second),
+    ),
+    // Naming the leader's duty would identify the Byzantine node.
+    why: byzantineName === null ? text.equivocationUnnamedWhy : text.equivocationWhy,
+  };
+}

@@ -1,0 +1,117 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { SubmittedCommand } from '../../../model/narration/command-entry.js';
+import { quoteUserText } from '../../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
+import type { OwnText } from '../../protocol-text.js';
+import type { ExplainedSentence, NarratedRun } from '../../protocol-view.js';
+import type { ConsensusText } from '../consensus.js';
+import { describeEquivocation } from '../describe-event.js';
+import { eventText } from '../text.js';
+import type { Headline } from './headline.js';
+import { logText } from './text.js';
+
+/** The text that a replicated log must define. `Step` names the steps of its leader change. */
+export type LogText<Step extends string> = ConsensusText &
+  Required<Pick<OwnText, 'leaderPoll'>> & {
+    /** Explains how a node became leader. `votes` counts only the votes that this tab has seen. */
+    readonly electedWhy: (node: string, epoch: number, votes: number, of: number) => string;
+    /** Explains how the next leader will be found. */
+    readonly noLeaderWhy: string;
+    readonly leaderChanges: {
+      readonly [step in Step]: {
+        readonly text: (names: readonly string[]) => string;
+        readonly why: (epoch: number, needed: number, of: number) => string;
+      };
+    };
+  };
+
+/** Puts the headline of a replicated log into words. */
+export function describeHeadline<Step extends string>(
+  run: NarratedRun,
+  own: LogText<Step>,
+  headline: Headline<Step>,
+): ExplainedSentence {
+  const [events, text, { wording }] = [eventText.value, logText.value.headline, run.text];
+  const { needed } = run.quorum;
+  const of = run.quorum.voters.length;
+  const name = (node: string): string => markUpNodeName(run.nameOf(node));
+  const quote = ({ author, text: command }: SubmittedCommand) =>
+    [name(author), quoteUserText(command)] as const;
+  switch (headline.kind) {
+    case 'elected': {
+      const leader = name(headline.node);
+      return {
+        text: wording.elected(leader),
+        why: own.electedWhy(leader, headline.epoch, headline.votes, of),
+      };
+    }
+    case 'two-leaders':
+      return describeTwoLeaders(run, headline.node, headline.stale);
+    case 'leader-change': {
+      const step = own.leaderChanges[headline.step];
+      return { text: step.text(headline.nodes.map(name)), why: step.why(headline.epoch, needed, of) };
+    }
+    case 'no-quorum':
+      return headline.up === 0
+        ? { text: text.allDown, why: wording.allDownWhy(run.state.narration.committed.size) }
+        : { text: events.noQuorum, why: events.noQuorumWhy(headline.up, of, needed) };
+    case 'leaderless':
+      return { text: describeLostLeader(run, headline.crashed), why: own.noLeaderWhy };
+    case 'uncommitted':
+    case 'voting': {
+      const count = headline.kind === 'voting' ? headline.votes : headline.holders;
+      return {
+        text: wording.notCommitted(...quote(headline.entry)),
+        why: wording.notCommittedWhy(count, of, needed),
+      };
+    }
+    case 'equivocation':
+      return describeEquivocation(run, headline);
+    case 'committed': {
+      const { entry, count, holders, isRetry } = headline;
+      const why = count === 1 ? wording.committedWhy(holders, of, needed) : wording.committedInARow(count);
+      return { text: wording.committed(...quote(entry)), why: isRetry ? wording.committedOnRetry : why };
+    }
+    case 'overwritten':
+      return {
+        text: events.overwritten(name(headline.node), quoteUserText(headline.entry.text)),
+        why: headline.isRetried ? `${wording.overwrittenWhy} ${text.retried}` : wording.overwrittenWhy,
+      };
+    case 'crashed': {
+      const crashed = areTabsAbsent(run, headline.nodes) ? text.offline : events.crashed;
+      return { text: crashed(headline.nodes.map(name)), why: events.upWhy(headline.up, of, needed) };
+    }
+    case 'restarted':
+      return { text: events.restarted(headline.nodes.map(name)), why: text.restartedWhy };
+  }
+}
+
+function describeTwoLeaders(run: NarratedRun, node: NodeId, stale: NodeId): ExplainedSentence {
+  const { wording } = run.text;
+  const [newer, older] = [markUpNodeName(run.nameOf(node)), markUpNodeName(run.nameOf(stale))];
+  // A stale leader with a silent link is probably a locked phone. It is inactive and will soon be reported as
+  // down.
+  if (run.tabOf(stale)?.link === 'silent')
+    return { text: wording.elected(newer), why: wording.previousLeaderSilent(older) };
+  const epochOf = (id: NodeId): string =>
+    `${wording.epoch} ${run.state.narration.members.get(id)?.epoch ?? 0}`;
+  return {
+    text: wording.twoLeaders(newer, older),
+    why: logText.value.headline.twoLeadersWhy(older, epochOf(stale), epochOf(node)),
+  };
+}
+
+function describeLostLeader(run: NarratedRun, crashed: NodeId | null): string {
+  const { wording } = run.text;
+  if (crashed === null) return wording.noLeader;
+  const describe = areTabsAbsent(run, [crashed]) ? wording.leaderOffline : wording.leaderCrashed;
+  return describe(markUpNodeName(run.nameOf(crashed)));
+}
+
+/**
+ * Returns whether all these nodes' tabs are absent, for example closed or on a locked phone, instead of
+ * crashed on purpose.
+ */
+function areTabsAbsent(run: NarratedRun, nodes: readonly NodeId[]): boolean {
+  return nodes.every((node) => run.tabOf(node)?.presence === 'crashed');
+}

@@ -1,0 +1,118 @@
+import { type Observation, serverInstanceName } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { expect, test } from 'vitest';
+import { headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
+import { emptyNarration } from '../../../model/narration/empty-narration.js';
+import {
+  applyTraceEvent,
+  markNodeCrashed,
+  type Narration,
+  type NodeStateForNarration,
+} from '../../../model/narration/narration.js';
+import { findRecentlySteppedDownLeader, raftHeadlineRules } from '../../raft/narration.js';
+import { protocolViews } from '../../registry.js';
+import { computeHeadline } from './headline.js';
+
+const voters = ['n1', 'n2', 'n3'];
+const quorum = { voters, needed: 2 };
+const lateMs = 60_000;
+
+function narrationOf(members: {
+  readonly [node: string]: readonly [role: string, epoch: number];
+}): Narration {
+  const all = Object.entries(members).map(([node, [role, epoch]]): [string, NodeStateForNarration] => [
+    node,
+    { incarnation: 1, isUp: true, role, hasLeaderRole: role === 'leader', epoch, observation: null },
+  ]);
+  return { ...emptyNarration, members: new Map(all) };
+}
+
+test('the headline reports an election instead of the old leader once there is a candidate in a newer term', () => {
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['candidate', 7], n3: ['follower', 7] });
+  expect(computeHeadline(raftHeadlineRules, narration, quorum, lateMs)).toMatchObject({
+    kind: 'leader-change',
+    step: 'election',
+    nodes: ['n2'],
+    epoch: 7,
+  });
+});
+
+test('the headline does not report the crash of a node that is no longer a voter', () => {
+  const narration = narrationOf({
+    n1: ['leader', 5],
+    n2: ['follower', 5],
+    n3: ['follower', 5],
+    n4: ['follower', 5],
+  });
+  const gone = markNodeCrashed(narration, 'n4', { atMs: 0, seenMs: 0 });
+  expect(
+    computeHeadline(raftHeadlineRules, gone, { voters: [...voters, 'n4'], needed: 3 }, lateMs)?.kind,
+  ).toBe('crashed');
+  expect(computeHeadline(raftHeadlineRules, gone, quorum, lateMs)?.kind).toBe('elected');
+});
+
+test("the headline keeps reporting an overwritten entry for a few seconds, even if the client's retry commits at once", () => {
+  const observation = { firstIndex: 1, lastIndex: 0, commitIndex: 0 } as Observation;
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
+  const n3 = { incarnation: 1, isUp: true, role: 'follower', hasLeaderRole: false, epoch: 5, observation };
+  const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 4, seenMs: 0 };
+  const withOverwrite: Narration = {
+    ...narration,
+    members: new Map(narration.members).set('n3', n3),
+    events: [
+      { kind: 'overwritten', atMs: 0, seenMs: lateMs, node: 'n3', entry },
+      { kind: 'committed', atMs: 1, seenMs: lateMs + 100, count: 1, entry: { ...entry, index: 4, epoch: 5 } },
+    ],
+  };
+  expect(computeHeadline(raftHeadlineRules, withOverwrite, quorum, lateMs + 1_000)?.kind).toBe('overwritten');
+  expect(
+    computeHeadline(raftHeadlineRules, withOverwrite, quorum, lateMs + headlineDisplayDurationMs)?.kind,
+  ).toBe('committed');
+});
+
+test('the headline for a committed entry never says that fewer than a quorum of nodes store it', () => {
+  const narration = narrationOf({ n1: ['leader', 5], n2: ['follower', 5], n3: ['follower', 5] });
+  const entry = { author: 'n3', text: 'pizza', request: '1/1', index: 3, epoch: 5, seenMs: 0 };
+  const events: Narration['events'] = [{ kind: 'committed', atMs: 0, seenMs: 0, count: 1, entry }];
+  expect(computeHeadline(raftHeadlineRules, { ...narration, events }, quorum, lateMs)).toMatchObject({
+    kind: 'committed',
+    holders: 2,
+  });
+});
+
+test.each([
+  ['raft', 'pre-candidate', 'pre-vote'],
+  ['multi-paxos', 'preparing', 'phase-1'],
+  ['zab', 'prospective-leader', 'discovery'],
+  ['pbft', 'view-change', 'view-change'],
+] as const)(
+  '%s: while there is no leader, a node in the role `%s` makes the headline report the election step `%s`',
+  (name, role, step) => {
+    const rules = protocolViews[name].headline ?? expect.fail('no headline rules');
+    const others = { n2: [role, 6], n3: ['follower', 5] } as const;
+    const headline = computeHeadline(rules, narrationOf(others), quorum, lateMs);
+    expect(headline).toMatchObject({ kind: 'leader-change', step, nodes: ['n2'], epoch: 6 });
+    expect(computeHeadline(rules, narrationOf({ n1: ['leader', 5], ...others }), quorum, lateMs)?.kind).toBe(
+      'elected',
+    );
+  },
+);
+
+function withNote(narration: Narration, node: string, code: string, data: object): Narration {
+  const note = { type: 'note', instance: serverInstanceName, node, code, data } as TraceEvent;
+  return applyTraceEvent(protocolViews.raft.trace, narration, note, { atMs: 0, seenMs: 0 });
+}
+
+test('the headline does not say that a candidate timed out if leadership was transferred to it', () => {
+  const inTerm = (term: number): Narration =>
+    withNote(narrationOf({ n1: ['follower', 5], n2: ['candidate', term] }), 'n2', 'timeout-now', { term: 5 });
+  expect(computeHeadline(raftHeadlineRules, inTerm(6), quorum, lateMs)).toMatchObject({ step: 'transfer' });
+  expect(computeHeadline(raftHeadlineRules, inTerm(7), quorum, lateMs)).toMatchObject({ step: 'election' });
+});
+
+test('the headline reports a leader that has recently stepped down for lack of a quorum (CheckQuorum)', () => {
+  const after = (reason: string): Narration => withNote(emptyNarration, 'n1', 'stepped-down', { reason });
+  expect(findRecentlySteppedDownLeader(after('no-quorum'), 1_000)).toBe('n1');
+  expect(findRecentlySteppedDownLeader(after('no-quorum'), headlineDisplayDurationMs)).toBeNull();
+  expect(findRecentlySteppedDownLeader(after('higher-term'), 1_000)).toBeNull();
+});

@@ -1,0 +1,78 @@
+import { appendKoreanParticle } from '../../../ui/text/josa.js';
+import { summarizeNames } from '../../../ui/text/names.ko.js';
+import { formatEntryRange } from '../../../ui/text/ranges.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  formatRangeFromFields,
+  getNodeNameFromField,
+  getNodeNamesFromField,
+} from '../../../ui/text/sentence.js';
+import type { logFamilyText, logText } from './text.js';
+
+export const logFamily: typeof logFamilyText.value = {
+  fields: {
+    durableIndex: '디스크에 쓴 인덱스',
+    snapshotIndex: '스냅샷 인덱스',
+    pendingRequests: '대기 중인 요청',
+  },
+  roles: {
+    client: '클라이언트',
+  },
+  timers: {
+    election: '선거 타임아웃',
+    heartbeat: '다음 하트비트',
+    retry: '재시도',
+  },
+  events: {
+    'note:committed': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(formatRangeFromFields(d, 'first', 'last', formatEntryRange), '을/를')} 커밋했습니다: 정족수만큼 복제되었습니다(${summarizeNames(getNodeNamesFromField(d, 'holders', name))}).`,
+    'note:read-by-lease': (me, d, name) => {
+      const client = getNodeNameFromField(d, 'client', name);
+      return `${appendKoreanParticle(me, '이/가')} 정족수 확인 없이 리스로 ${client === me ? '자기 클라이언트' : client}의 읽기에 응답했습니다(${formatEventField(d, 'index')}번 엔트리 기준).`;
+    },
+  },
+};
+
+export const log: typeof logText.value = {
+  headline: {
+    twoLeadersWhy: (stale, older, newer) =>
+      `${appendKoreanParticle(stale, '은/는')} 아직 ${older}에 머물러 있어 ${appendKoreanParticle(newer, '을/를')} 모릅니다.`,
+    allDown: '모든 노드가 다운되었습니다.',
+    retried: '클라이언트가 같은 명령을 새 엔트리로 재시도했습니다.',
+    restartedWhy: '디스크에서 로그를 복구하고, 놓친 엔트리는 다른 노드에서 받습니다.',
+    offline: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 오프라인이 되었습니다.`,
+  },
+  merged: {
+    continues: '이어짐',
+    at: (names) => names.join(', '),
+    onDisk: (names) => `디스크에만: ${names.join(', ')}`,
+    catchingUp: (names) => `따라잡는 중: ${names.join(', ')}`,
+    internalEntries: (count) => `리더 선출이나 세션 등의 내부 엔트리 ${formatNumber(count)}개`,
+    emptyLog: '로그에 아직 명령이 없습니다.',
+    noCommands: '보여 줄 명령이 없습니다. 리더 선출과 클라이언트 세션도 로그 엔트리를 만듭니다.',
+    history: '복제 로그',
+  },
+  table: {
+    promised: (ballot) => `≥ ${formatNumber(ballot)}`,
+    promisedLong: (ballot) => `${formatNumber(ballot)}보다 작은 제안 번호는 거절하기로 약속했습니다`,
+    promises: '≥ 약속한 제안 번호',
+    applied: '적용됨',
+    matches: '일치 인덱스',
+    next: '다음 인덱스',
+    own: '이 탭의 명령',
+    entry: (index, epoch) => `${formatNumber(index)}번 엔트리, ${epoch}`,
+    held: (n, of) => `로그 ${formatNumber(of)}개 중 ${formatNumber(n)}개에 있음`,
+    command: (command) => `${command}(이 탭의 명령)`,
+    unknown: '이 탭의 명령이 아님',
+    choose: '인덱스를 누르면 그 엔트리를 추적합니다.',
+    follow: (index) => `${formatNumber(index)}번 엔트리 추적`,
+    empty: '아직 엔트리가 없습니다.',
+    fold: (first, last) => `${formatEntryRange(first, last)} 접힘`,
+    compacted: '스냅샷에 있음',
+    cell: (index, epoch, state) => `${index}번 엔트리, ${epoch}, ${state}`,
+    storeDiffers: (index, who) =>
+      `${formatNumber(index)}번 엔트리부터 ${summarizeNames(who)}의 저장소가 다릅니다.`,
+    storeDiffersHere: '이 엔트리를 적용한 저장소가 다수와 다름',
+  },
+};

@@ -1,0 +1,72 @@
+import { computed, type ReadonlySignal } from '@preact/signals';
+import { leaseReadTraceCode } from '@quorate/shared/protocols/common/log';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { Narration } from '../../../model/narration/narration.js';
+import type { TraceRules } from '../../../model/trace-rules.js';
+import { combineText, type SharedText } from '../../protocol-text.js';
+import type { NarratedRun, ProtocolView } from '../../protocol-view.js';
+import { describeVoter } from '../consensus.js';
+import { describeHeadline, type LogText } from './describe.js';
+import { computeHeadline, type Headline, type HeadlineRules } from './headline.js';
+import { LogsPanel } from './LogsPanel.js';
+import { MergedLogView } from './MergedLogView.js';
+import { OwnCommands } from './OwnCommands.js';
+import { logFamilyText } from './text.js';
+
+/** The parts of its view that every replicated log must define. */
+type LogViewOptions<Step extends string> = Pick<ProtocolView, 'diagram'> &
+  Required<Pick<ProtocolView, 'election'>> & {
+    readonly text: ReadonlySignal<LogText<Step>>;
+    readonly trace: TraceRules & { readonly leaderRole: string };
+    readonly headline: HeadlineRules<Step>;
+    /** Returns an explanation that replaces the usual one for this headline, or null. */
+    readonly explainHeadline?: (run: NarratedRun, headline: Headline<Step>) => string | null;
+    /** Text that the protocol shares with another one, beyond that of all replicated logs. */
+    readonly sharedText?: ReadonlySignal<SharedText>;
+    /** The role that the label of a partitioned node omits. */
+    readonly impliedRole?: string;
+  };
+
+/** Returns the view of a leader-based replicated log. Spread the result to add or replace parts of it. */
+export function createLogView<Step extends string>(options: LogViewOptions<Step>): ProtocolView {
+  const { text, trace, diagram, election, headline, explainHeadline, sharedText, impliedRole } = options;
+  return {
+    text: computed(() => combineText(text.value, logFamilyText.value, sharedText?.value ?? {})),
+    trace: {
+      ...trace,
+      narrate: (before, event, when) => {
+        const narration = trackLeaseReads(before, event);
+        return trace.narrate?.(narration, event, when) ?? narration;
+      },
+    },
+    diagram,
+    election,
+    headline,
+    describeRun: (run) => {
+      const current = computeHeadline(headline, run.state.narration, run.quorum, run.nowMs);
+      if (current === null) return null;
+      const usual = describeHeadline(run, text.value, current);
+      return { ...usual, why: explainHeadline?.(run, current) ?? usual.why };
+    },
+    describeNode: (member) => ({
+      ...describeVoter(text.value, member),
+      isRoleImplied: impliedRole !== undefined && member.node?.observation?.role === impliedRole,
+    }),
+    tableColumnsOf: ({ epoch, lastIndex, commitIndex, appliedIndex }) => [
+      epoch,
+      lastIndex,
+      commitIndex,
+      appliedIndex,
+    ],
+    Results: LogsPanel,
+    History: MergedLogView,
+    OwnState: OwnCommands,
+  };
+}
+
+function trackLeaseReads(narration: Narration, event: TraceEvent): Narration {
+  if (event.type !== 'note' || event.code !== leaseReadTraceCode) return narration;
+  const committed = Math.max(0, ...narration.committed.keys());
+  if (narration.leaseReads.get(event.node) === committed) return narration;
+  return { ...narration, leaseReads: new Map(narration.leaseReads).set(event.node, committed) };
+}

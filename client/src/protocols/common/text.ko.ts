@@ -1,0 +1,115 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatNumber } from '../../ui/text/sentence.js';
+import type { eventText, wordingText } from './text.js';
+
+function shortNames(names: readonly string[]): string {
+  return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
+}
+
+export const wording: typeof wordingText.value = {
+  leader: '리더',
+  staleLeader: '이전 리더',
+  crashLeader: '리더 다운시키기',
+  isolateLeader: '리더 고립시키기',
+  noLeaderNow: '지금은 리더가 없습니다.',
+  waitsForLeader: '대기: 아직 리더 없음',
+  epoch: '에포크',
+  epochLabel: (epoch) => `에포크 ${epoch}`,
+  electedLabel: (node) => `${node} 리더`,
+  elected: (node) => `${appendKoreanParticle(node, '이/가')} 리더입니다.`,
+  twoLeaders: (node, stale) => `새 리더는 ${node}인데, ${stale}도 아직 리더로 동작합니다.`,
+  previousLeaderSilent: (stale) => `이전 리더 ${appendKoreanParticle(stale, '은/는')} 응답이 없습니다.`,
+  leaderInMinority: (leader, up, of) =>
+    `리더 ${appendKoreanParticle(leader, '은/는')} 다른 노드 ${of - 1}개 중 ${up - 1}개에만 연결됩니다.`,
+  noLeader: '리더가 없습니다.',
+  leaderCrashed: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
+  leaderOffline: (node) => `리더 ${appendKoreanParticle(node, '이/가')} 오프라인이 되었습니다.`,
+  commandsWaitForLeader: '리더가 없습니다. 명령은 리더가 선출될 때까지 대기합니다.',
+  leaderlessPartition: '리더가 없는',
+  groupLeader: (name, epoch) => `리더 ${name}, ${epoch}`,
+  groupNoLeader: (epoch) => (epoch === '' ? '아직 리더 없음' : `리더 없음, ${epoch}`),
+  partitionMinority: '리더를 소수 파티션에 두기',
+
+  committedSoFar: '지금까지 커밋된 명령',
+  uncommitted: '커밋 전',
+  uncommittedCount: (count) => `커밋 전 엔트리 ${formatNumber(count)}개`,
+  committedLabel: '커밋됨',
+  allDownWhy: (words) =>
+    words === 0 ? '' : `커밋된 명령 ${formatNumber(words)}개는 디스크에 남아 있습니다.`,
+  notCommitted: (author, word) =>
+    `${author}의 ${appendKoreanParticle(`“${word}”`, '은/는')} 아직 커밋 전입니다.`,
+  notCommittedWhy: (holders, of, needed) =>
+    holders < needed
+      ? `로그 ${of}개 중 ${holders}개에 있습니다. 커밋하려면 정족수인 ${needed}개에 복제해야 합니다.`
+      : `로그 ${of}개 중 ${holders}개에 있지만, 리더가 아직 정족수를 확인하지 못했습니다.`,
+  committed: (author, word) => `${author}의 ${appendKoreanParticle(`“${word}”`, '이/가')} 커밋되었습니다.`,
+  committedWhy: (holders, of, _needed) =>
+    `로그 ${of}개 중 ${holders}개에 있습니다. 정족수만큼 복제되어 노드가 다운되어도 남습니다.`,
+  committedOnRetry: '처음 엔트리는 덮어쓰였지만, 클라이언트가 재시도한 새 엔트리가 커밋되었습니다.',
+  committedInARow: (count) => `${formatNumber(count)}건 연속 커밋되었습니다.`,
+  overwrittenWhy: '커밋되지 않은 엔트리여서 새 리더가 덮어썼습니다.',
+  pendingWhy: {
+    paused: '클러스터가 일시정지되었습니다.',
+    'no-majority': '동작 중인 노드가 정족수(quorum)에 못 미칩니다.',
+    'no-leader': '리더가 선출되면 커밋할 수 있습니다.',
+  },
+  replyPending: '커밋되었지만 응답이 아직 오지 않았습니다.',
+  noReply: (needed, of) => `아직 응답이 없습니다. 커밋하려면 정족수(${of}개 중 ${needed}개)가 필요합니다.`,
+  ownCommitted: (word) => `내 명령 ${appendKoreanParticle(word, '이/가')} 커밋되었습니다.`,
+  ownNoQuorum: '정족수에 못 미쳐 명령이 커밋되지 않습니다.',
+  groupCommitted: (committed, last) =>
+    committed === last
+      ? `커밋 ${formatNumber(committed)}`
+      : `${formatNumber(last)}개 중 ${formatNumber(committed)}개 커밋`,
+  solidEntry: '실선: 커밋됨',
+  dashedEntry: '점선: 커밋 전',
+  committedEntry: '커밋됨',
+  uncommittedEntry: '커밋 전',
+  branchCommitted: (word) => `“${word}” 커밋됨`,
+
+  pauseAtCandidacy: '선거가 시작될 때',
+  pauseAtLead: '리더가 선출될 때',
+  pauseAtCommit: '명령이 커밋될 때',
+  pauseAtVote: '후보가 표를 받을 때',
+};
+
+export const timelineEvents: typeof eventText.value = {
+  labels: {
+    crashed: (names) => `${shortNames(names)} 다운`,
+    restarted: (node) => `${node} 재시작`,
+    commands: (count) => `명령 ${formatNumber(count)}개`,
+    overwritten: (word) => `${word} 덮어쓰임`,
+    equivocation: '모순된 메시지',
+    prepares: (node) => `${node} 준비 요청`,
+    proposes: (value) => `${value} 제안됨`,
+    bound: (value) => `${value} 이어받음`,
+    chosen: (value) => `${value} 선택됨`,
+    deliveredByAll: (text) => `${text} 전달 완료`,
+  },
+  crashed: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 다운되었습니다.`,
+  restarted: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 재시작했습니다.`,
+  upWhy: (up, of, needed) => `노드 ${of}개 중 ${up}개가 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
+  noQuorum: '정족수 미달로 진행할 수 없습니다.',
+  noQuorumWhy: (up, of, needed) =>
+    `노드 ${of}개 중 ${up}개만 동작 중입니다. 정족수(quorum)는 ${needed}개입니다.`,
+  overwritten: (node, word) =>
+    `${node}의 로그에서 ${appendKoreanParticle(`“${word}”`, '이/가')} 덮어쓰였습니다.`,
+  equivocation: (who, to, word, other, otherWord) => {
+    const sender = appendKoreanParticle(who ?? '한 노드', '이/가');
+    return otherWord === null
+      ? `${sender} ${appendKoreanParticle(`“${word}”`, '을/를')} ${to}에게는 보내고 ${other}에게는 보내지 않았습니다.`
+      : `${sender} ${to}에게는 “${word}”, ${other}에게는 “${otherWord}”부터 보냈습니다.`;
+  },
+  equivocationWhy:
+    '프라이머리는 모두에게 같은 순서를 보내야 합니다. 모순된 메시지(equivocation)는 비잔틴 장애입니다.',
+  equivocationUnnamedWhy: '비잔틴 장애: 두 레플리카가 같은 순번에 서로 다른 요청을 수락했습니다.',
+  prepares: (node) => `1단계: ${appendKoreanParticle(node, '이/가')} Prepare를 보냅니다.`,
+  proposes: (node, value) =>
+    `2단계: ${appendKoreanParticle(node, '이/가')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안합니다.`,
+  bound: (node, value) =>
+    `2단계: ${appendKoreanParticle(node, '은/는')} ${appendKoreanParticle(`“${value}”`, '을/를')} 제안해야 합니다.`,
+  chosen: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
+  broadcast: (by, text) =>
+    `${appendKoreanParticle(by, '이/가')} ${appendKoreanParticle(`“${text}”`, '을/를')} 브로드캐스트했습니다.`,
+};

@@ -1,0 +1,121 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
+
+/** Joins up to two node names into one string. A longer list becomes a count of nodes. */
+function shortNames(names: readonly string[]): string {
+  return names.length > 2 ? `${formatNumber(names.length)} nodes` : names.join(', ');
+}
+
+/** The general terms for leaders and commits. A protocol overrides those for which it has its own. */
+export const wordingText = defineText('wording', {
+  leader: 'leader',
+  staleLeader: 'stale leader',
+  crashLeader: 'Crash the leader',
+  isolateLeader: 'Isolate the leader',
+  noLeaderNow: 'There is no leader.',
+  waitsForLeader: 'pending: no leader yet',
+  epoch: 'epoch',
+  epochLabel: (epoch: number) => `epoch ${epoch}`,
+  electedLabel: (node: string) => `${node} leads`,
+  elected: (node: string) => `${node} is the leader.`,
+  twoLeaders: (node: string, stale: string) => `${node} is the leader. ${stale} is a stale leader.`,
+  previousLeaderSilent: (stale: string) => `The previous leader, ${stale}, is not responding.`,
+  leaderInMinority: (leader: string, up: number, of: number) =>
+    `The leader, ${leader}, reaches only ${up - 1} of ${of - 1} other nodes.`,
+  noLeader: 'There is no leader.',
+  leaderCrashed: (node: string) => `The leader, ${node}, has crashed.`,
+  leaderOffline: (node: string) => `The leader, ${node}, went offline.`,
+  commandsWaitForLeader: 'There is no leader. Your commands wait until there is one.',
+  leaderlessPartition: 'a partition with no leader',
+  groupLeader: (name: string, epoch: string) => `leader ${name}, ${epoch}`,
+  groupNoLeader: (epoch: string) => (epoch === '' ? 'no leader yet' : `no leader, ${epoch}`),
+  partitionMinority: 'Partition the leader into a minority',
+
+  committedSoFar: 'Committed so far',
+  /** The label for log entries that are not yet committed. */
+  uncommitted: 'uncommitted',
+  uncommittedCount: (count: number) => `${formatNumber(count)} uncommitted`,
+  committedLabel: 'committed',
+  allDownWhy: (words: number) =>
+    words === 0
+      ? ''
+      : `${formatCount(words, 'committed command is', 'committed commands are')} safe on disk.`,
+  notCommitted: (author: string, word: string) => `${author}’s “${word}” is uncommitted.`,
+  notCommittedWhy: (holders: number, of: number, needed: number) =>
+    holders < needed
+      ? `It is in ${holders} of ${of} logs. Committing it needs a quorum of ${needed}.`
+      : `It is in ${holders} of ${of} logs, but the leader has not confirmed a quorum yet.`,
+  committed: (author: string, word: string) => `${author}’s “${word}” is committed.`,
+  committedWhy: (holders: number, of: number, _needed: number) =>
+    `It is in ${holders} of ${of} logs. A quorum has stored it, so it survives crashes.`,
+  committedOnRetry: 'Its first entry was overwritten. The client retried, and the new entry was committed.',
+  committedInARow: (count: number) => `${formatCount(count, 'command')} committed in a row.`,
+  overwrittenWhy: 'That entry was uncommitted, so the new leader overwrote it.',
+  pendingWhy: {
+    paused: 'The cluster is paused.',
+    'no-majority': 'Too few nodes are up to form a quorum.',
+    'no-leader': 'It can commit once there is a leader.',
+  },
+  replyPending: 'It is committed, but the reply has not arrived yet.',
+  noReply: (needed: number, of: number) => `No reply yet. Committing needs a quorum: ${needed} of ${of}.`,
+  ownCommitted: (word: string) => `Your ${word} is committed.`,
+  ownNoQuorum: 'Without a quorum, your commands can’t commit.',
+  groupCommitted: (committed: number, last: number) =>
+    committed === last
+      ? `${formatNumber(committed)} committed`
+      : `${formatNumber(committed)} of ${formatNumber(last)} committed`,
+  solidEntry: 'solid: committed',
+  dashedEntry: 'dashed: uncommitted',
+  committedEntry: 'committed',
+  uncommittedEntry: 'uncommitted',
+  branchCommitted: (word: string) => `“${word}” is committed`,
+
+  pauseAtCandidacy: 'an election starts',
+  pauseAtLead: 'a leader is elected',
+  pauseAtCommit: 'a command commits',
+  pauseAtVote: 'a candidate receives a vote',
+});
+
+/** Labels and sentences for timeline events. Callers pass names and commands already marked up. */
+export const eventText = defineText('timelineEvents', {
+  labels: {
+    crashed: (names: readonly string[]) => `${shortNames(names)} crashed`,
+    restarted: (node: string) => `${node} restarted`,
+    commands: (count: number) => formatCount(count, 'command'),
+    overwritten: (word: string) => `${word} overwritten`,
+    equivocation: 'equivocation',
+    prepares: (node: string) => `${node} prepares`,
+    proposes: (value: string) => `${value} proposed`,
+    bound: (value: string) => `${value} adopted`,
+    chosen: (value: string) => `${value} chosen`,
+    /** Short label for the timeline. */
+    deliveredByAll: (text: string) => `${text} delivered`,
+  },
+  crashed: (names: readonly string[]) =>
+    `${summarizeNames(names)} ${pluralize(names.length, 'has', 'have')} crashed.`,
+  restarted: (names: readonly string[]) => `${summarizeNames(names)} restarted.`,
+  upWhy: (up: number, of: number, needed: number) =>
+    `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
+  noQuorum: 'No quorum: the cluster is blocked.',
+  noQuorumWhy: (up: number, of: number, needed: number) =>
+    `${up} of ${of} nodes ${pluralize(up, 'is', 'are')} up. The quorum is ${needed}.`,
+  overwritten: (node: string, word: string) => `“${word}” is overwritten in ${node}’s log.`,
+  /**
+   * Headline for a node that sent conflicting commands to two nodes. The sender, `who`, is null while its
+   * identity is secret. `otherWord` is null if the second node received nothing.
+   */
+  equivocation: (who: string | null, to: string, word: string, other: string, otherWord: string | null) =>
+    otherWord === null
+      ? `${who ?? 'A node'} sent “${word}” to ${to}, but not to ${other}.`
+      : `${who ?? 'A node'} sent ${to} “${word}” first, but ${other} “${otherWord}” first.`,
+  equivocationWhy:
+    'The primary must send every replica the same order. This Byzantine fault is equivocation.',
+  equivocationUnnamedWhy:
+    'A Byzantine fault: two replicas accepted different requests for one sequence number.',
+  prepares: (node: string) => `Phase 1: ${node} sends Prepare.`,
+  proposes: (node: string, value: string) => `Phase 2: ${node} proposes “${value}”.`,
+  bound: (node: string, value: string) => `Phase 2: ${node} must propose “${value}”.`,
+  chosen: (value: string) => `“${value}” is chosen.`,
+  broadcast: (by: string, text: string) => `${by} broadcast “${text}”.`,
+});

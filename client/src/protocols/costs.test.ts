@@ -1,0 +1,25 @@
+import { listProtocolNames } from '@quorate/shared/manifest';
+import { measureSingleCommandCost } from '@quorate/shared/simulator';
+import { describe, expect, test } from 'vitest';
+import { lookUpCost } from '../model/commands/costs.js';
+import { getProtocolView } from './registry.js';
+
+/** Relative tolerance for message sizes, which grow as a cluster's counters gain digits. */
+const byteTolerance = 0.03;
+
+describe.each(listProtocolNames('log'))('the table of simulated costs for %s', (protocol) => {
+  test.each([
+    [4, 'leader'],
+    [4, 'other'],
+    [9, 'leader'],
+    [9, 'other'],
+  ] as const)(
+    'matches the simulator’s measurement with %i nodes and the client at the %s node',
+    async (nodes, client) => {
+      const { messages, bytes, writes, delays } = await measureSingleCommandCost(protocol, nodes, client);
+      const tabulated = lookUpCost(getProtocolView(protocol).costs ?? {}, nodes, client === 'other');
+      expect(tabulated).toMatchObject({ messages, writes, delays });
+      expect(Math.abs((tabulated?.bytes ?? 0) / bytes - 1)).toBeLessThan(byteTolerance);
+    },
+  );
+});

@@ -1,0 +1,18 @@
+import { computed } from '@preact/signals';
+import { plainDiagram } from '../model/layout/diagram-style.js';
+import { combineText } from './protocol-text.js';
+import type { ProtocolView } from './protocol-view.js';
+
+/** The view of a cluster that has not run any protocol yet. It draws nothing. */
+export const idleView: ProtocolView = {
+  text: computed(() =>
+    combineText({ name: '', description: '', diagramNote: '', columns: [], stateTitle: '' }),
+  ),
+  trace: {},
+  diagram: plainDiagram,
+  describeRun: () => null,
+  describeNode: () => ({ number: 0, isPending: false, role: '' }),
+  tableColumnsOf: () => [],
+  Results: () => null,
+  OwnState: () => null,
+};

@@ -1,0 +1,132 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import {
+  defineSentences,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  pluralize,
+} from '../../ui/text/sentence.js';
+import type { LogText } from '../common/log/describe.js';
+
+/** Text for Multi-Paxos. A value is chosen as soon as a quorum accepts it, so an open slot is "accepted". */
+export const multiPaxosText = defineText('multiPaxos', {
+  name: 'Multi-Paxos',
+  description: 'a replicated log, with one Paxos instance per slot',
+  diagramNote: 'number and colour: ballot',
+  columns: ['Node', 'Role', 'Ballot', 'Last', 'Chosen', 'Applied', 'State'],
+  stateTitle: 'Slots',
+  indices: { lastIndex: 'last slot', commitIndex: 'chosen', appliedIndex: 'applied' },
+  legend: {
+    Prepare: 'Prepare',
+    Promise: 'Promise',
+    Accept: 'Accept',
+    Accepted: 'Accepted',
+    Heartbeat: 'heartbeat',
+    Learn: 'Learn',
+  },
+  roles: {
+    preparing: 'phase 1: prepare',
+    acceptor: 'acceptor',
+    leading: 'leader',
+  },
+  roleCard: {
+    lead: 'You are the leader',
+    follow: 'You are an acceptor',
+    electionTitles: { preparing: 'You are in phase 1 (prepare)' },
+    roleDescriptions: {
+      leading: 'You assign each command a slot and ask the acceptors to accept it (phase 2).',
+      acceptor: 'You accept the leader’s proposals. A slot’s value is chosen once a quorum accepts it.',
+    },
+    stateTitle: 'My slots',
+    summary: ({ commitIndex }) => `${formatCount(commitIndex, 'slot', 'slots')} chosen`,
+    ofEpoch: (leader, epoch) => `leader ${leader}, ballot ${epoch}`,
+    ifSilent: (leader, time) => `With no heartbeat from ${leader} in ${time}, you start a new ballot.`,
+    ifNoLeader: (time) => `With no leader in ${time}, you start a new ballot.`,
+    ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
+    votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'promise')}. The quorum is ${needed}.`,
+  },
+  phases: {
+    'phase-1': 'phase 1: prepare',
+    'phase-2': 'phase 2: accept',
+  },
+  wording: {
+    epoch: 'ballot',
+    pauseAtVote: 'a proposer receives a promise',
+    epochLabel: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
+    committedSoFar: 'Chosen so far',
+    uncommitted: 'accepted',
+    uncommittedCount: (count) => `${formatNumber(count)} not known to be chosen`,
+    committedLabel: 'chosen',
+    allDownWhy: (count) =>
+      count === 0 ? '' : `${formatCount(count, 'chosen command is', 'chosen commands are')} safe on disk.`,
+    notCommitted: (author, command) => `Phase 2: ${author}’s “${command}” is proposed.`,
+    notCommittedWhy: (holders, of, needed) =>
+      holders < needed
+        ? `${holders} of ${of} acceptors ${pluralize(holders, 'has', 'have')} accepted it. The quorum is ${needed}.`
+        : `${holders} of ${of} acceptors have accepted it, but the leader has not learned that yet.`,
+    committed: (author, command) => `${author}’s “${command}” is chosen.`,
+    committedWhy: () => 'A quorum accepted it in phase 2, so no other value can be chosen for its slot.',
+    committedOnRetry:
+      'Another value took its first slot. The client retried, and it was chosen for a later one.',
+    committedInARow: (count) => `${formatCount(count, 'command')} chosen in a row.`,
+    overwrittenWhy: 'It was not chosen for that slot, so a higher ballot replaced it.',
+    pendingWhy: {
+      paused: 'The cluster is paused.',
+      'no-majority': 'Too few nodes are up to form a quorum.',
+      'no-leader': 'It can be chosen once a leader completes phase 1.',
+    },
+    replyPending: 'It is chosen, but the reply has not arrived yet.',
+    noReply: (needed, of) => `No reply yet. It is chosen once a quorum accepts it: ${needed} of ${of}.`,
+    ownCommitted: (command) => `Your ${command} is chosen.`,
+    ownNoQuorum: 'Without a quorum, your commands can’t be chosen.',
+    groupCommitted: (chosen, last) =>
+      `${formatNumber(chosen)}${chosen === last ? '' : ` of ${formatNumber(last)}`} chosen`,
+    solidEntry: 'solid: chosen',
+    dashedEntry: 'dashed: accepted',
+    committedEntry: 'chosen',
+    uncommittedEntry: 'accepted',
+    pauseAtCommit: 'a command is chosen',
+    branchCommitted: (command) => `“${command}” is chosen`,
+  },
+  electedWhy: (_: string, epoch: number) =>
+    `Phase 1 is complete: a quorum promised to reject ballots below ${formatNumber(epoch)}.`,
+  noLeaderWhy: 'The first node to time out starts phase 1 (prepare) with a higher ballot.',
+  leaderChanges: {
+    'phase-1': {
+      text: (names: readonly string[]) => `Phase 1: ${summarizeNames(names)} sends Prepare.`,
+      why: (ballot: number, needed: number, of: number) =>
+        `Ballot ${formatNumber(ballot)} needs promises from a quorum: ${needed} of ${of}.`,
+    },
+  },
+  leaderPoll: {
+    hint: 'The ring is the election timeout. The first node to time out tries to become leader.',
+    winnerWhy: (node: string) => `${node} got promises from a quorum in phase 1.`,
+  },
+  polls: {
+    'which-entry-commits': {
+      before: () => 'Two nodes act as leader, and each has proposed a command.',
+      ask: () => 'Which command is chosen first?',
+      why: () => 'A quorum accepted it.',
+    },
+    'is-overwritten': { why: () => 'It was not chosen for that slot, so a higher ballot replaced it.' },
+    'retry-outcome': {
+      why: ({ choice }): string =>
+        choice === 'lost' ? 'No retry by its client was chosen.' : 'The client got no reply, so it retried.',
+    },
+    'when-committed': {
+      ask: () => 'When is it chosen?',
+      choices: { now: 'immediately', 'after-restart': 'when a node restarts', never: 'never' },
+      why: ({ choice }): string =>
+        ({
+          now: 'The running nodes formed a quorum.',
+          'after-restart': 'A quorum is up again.',
+          never: 'A quorum is up again, but it has not chosen that command.',
+        })[choice] ?? '',
+    },
+  },
+  events: defineSentences({
+    'note:ballot-won': (me, d) =>
+      `${me} completed phase 1 and is the leader: a quorum promised ballot ${formatEventField(d, 'ballot')} for all later slots.`,
+  }),
+} satisfies LogText<'phase-1'>);

@@ -1,0 +1,93 @@
+import type { NodeId } from '@quorate/shared/core';
+import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
+import type { Member } from '../../model/membership/member.js';
+import { quoteUserText, redact } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { eventText } from '../common/text.js';
+import type { ExplainedSentence, NarratedRun } from '../protocol-view.js';
+import { computePaxosProgress, getPaxosNodeState, getPaxosNodeStates } from './ballots.js';
+import { computePaxosHeadline } from './headline.js';
+import { ballotsText } from './text.js';
+
+/** Returns the current headline and its explanation. */
+export function describePaxos(run: NarratedRun): ExplainedSentence {
+  const [events, text] = [eventText.value, ballotsText.value.headline];
+  const headline = computePaxosHeadline(run.state.narration, run.quorum, run.nowMs);
+  const { of, needed } = headline;
+  const name = (node: string): string => markUpNodeName(run.nameOf(node));
+  switch (headline.kind) {
+    case 'idle':
+      return { text: text.nothing, why: text.nothingWhy };
+    case 'no-quorum':
+      return { text: text.noQuorum, why: events.noQuorumWhy(headline.up, of, needed) };
+    case 'prepare': {
+      const { node, ballot, promises, preempted } = headline;
+      return {
+        text:
+          preempted === null ? events.prepares(name(node)) : text.preparesHigher(name(node), name(preempted)),
+        why: text.preparesWhy(promises, of, ballot),
+      };
+    }
+    case 'proposes': {
+      const { node, isBound, votes } = headline;
+      const value = quoteUserText(headline.value);
+      return isBound
+        ? { text: events.bound(name(node), value), why: text.boundWhy(votes, of) }
+        : { text: events.proposes(name(node), value), why: text.proposesWhy(votes, of, needed) };
+    }
+    case 'accepted':
+      return {
+        text: text.accepted(quoteUserText(headline.value)),
+        why: text.acceptedWhy,
+      };
+    case 'chosen':
+      return { text: events.chosen(quoteUserText(headline.value)), why: text.chosenWhy(headline.votes, of) };
+    case 'crashed':
+    case 'restarted': {
+      const { kind, nodes, up, chosen } = headline;
+      return {
+        text: events[kind](nodes.map(name)),
+        why: chosen === null ? events.upWhy(up, of, needed) : text.stays(quoteUserText(chosen)),
+      };
+    }
+  }
+}
+
+/** Describes in one sentence how close the nodes are to choosing a value, according to their reports. */
+export function describeOutcome(members: readonly Member[], nameOf: (node: NodeId) => string): string {
+  const text = ballotsText.value;
+  const nodeStates = getPaxosNodeStates(members);
+  const progress = computePaxosProgress(nodeStates);
+  switch (progress.kind) {
+    case 'nothing':
+      return text.nothing;
+    case 'accepted': {
+      const { value, votes, ballot, isReproposed } = progress;
+      const quorum = Math.max(...nodeStates.map((node) => node.quorum));
+      if (votes >= quorum) return text.notLearned(redact(value.text), votes, ballot);
+      return (isReproposed ? text.again : text.progress)(redact(value.text), votes, quorum, ballot);
+    }
+    case 'chosen': {
+      const [one, other] = progress.values;
+      if (one !== undefined && other !== undefined)
+        return text.conflict(redact(one.text), redact(other.text));
+      return one === undefined
+        ? ''
+        : text.isChosen(
+            redact(one.text),
+            markUpNodeName(nameOf(one.by)),
+            progress.learnerCount,
+            nodeStates.length,
+          );
+    }
+  }
+}
+
+/** Describes what a running acceptor has promised and accepted, or what another node has learned. */
+export function summariseBallots({ node, look }: Member): string | undefined {
+  if (!node?.observation || !isNodeShownAsRunning(look)) return undefined;
+  const text = ballotsText.value;
+  const { isAcceptor, promised, accepted, chosen } = getPaxosNodeState(node.observation);
+  if (!isAcceptor) return chosen === null ? undefined : text.learned(redact(chosen.text));
+  return promised === 0 ? undefined : text.state(promised, accepted && redact(accepted.value.text));
+}

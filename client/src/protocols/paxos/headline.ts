@@ -1,0 +1,176 @@
+import type { NodeId } from '@quorate/shared/core';
+import {
+  type CrashedOrRestartedNodes,
+  findNodesStillAffectedByEvent,
+  headlineDisplayDurationMs,
+  type QuorumConfig,
+} from '../../model/narration/current-state.js';
+import type { Narration } from '../../model/narration/narration.js';
+import type { RivalValues } from '../protocol-view.js';
+import {
+  getPaxosNodeState,
+  isSamePaxosValue,
+  type PaxosNodeState,
+  type ReportedPaxosValue,
+} from './ballots.js';
+
+/** The progress of the highest ballot or, if no node is proposing, the value accepted so far (if any). */
+type BallotProgress =
+  | { readonly kind: 'idle' }
+  /**
+   * A proposer is in Paxos phase 1 (prepare). `preempted` is the proposer whose lower ballot the acceptors
+   * now reject, if any.
+   */
+  | {
+      readonly kind: 'prepare';
+      readonly node: NodeId;
+      readonly ballot: number;
+      readonly promises: number;
+      readonly preempted: NodeId | null;
+    }
+  /**
+   * A proposer is in Paxos phase 2 (accept). `isBound` means that an acceptor had already accepted this
+   * value, so the proposer had to adopt it.
+   */
+  | {
+      readonly kind: 'proposes';
+      readonly node: NodeId;
+      readonly ballot: number;
+      readonly value: string;
+      readonly isBound: boolean;
+      readonly votes: number;
+    }
+  | { readonly kind: 'accepted'; readonly value: string };
+
+/**
+ * The data for the one-sentence status shown on screen for single-decree Paxos. `of` is the number of
+ * acceptors and `needed` is the quorum size. All other counts include running nodes only.
+ */
+export type PaxosHeadline = { readonly of: number; readonly needed: number } & (
+  | BallotProgress
+  | { readonly kind: 'no-quorum'; readonly up: number }
+  | { readonly kind: 'chosen'; readonly value: string; readonly by: NodeId; readonly votes: number }
+  | (CrashedOrRestartedNodes & { readonly up: number; readonly chosen: string | null })
+);
+
+type Acceptor = { readonly node: NodeId; readonly isUp: boolean; readonly ballots: PaxosNodeState | null };
+
+/**
+ * Returns the headline for single-decree Paxos. In order of priority, it reports a recent crash or restart,
+ * the chosen value, the lack of a quorum, or the progress of the highest ballot. `nowMs` is on this tab's
+ * clock.
+ */
+export function computePaxosHeadline(
+  narration: Narration,
+  quorum: QuorumConfig,
+  nowMs: number,
+): PaxosHeadline {
+  const acceptors = acceptorsOf(narration, quorum);
+  const up = acceptors.filter(({ isUp }) => isUp).length;
+  const needed = acceptors.find(({ ballots }) => ballots !== null)?.ballots?.quorum ?? quorum.needed;
+  const counts = { of: acceptors.length, needed };
+  const accepted = findRunningAcceptors(narration, quorum).flatMap(({ ballots }) => ballots.accepted ?? []);
+  const chosen = findChosenValue(narration);
+  const state = chosen === null ? ballotProgressOf(narration, quorum) : null;
+  const last = narration.events.at(-1);
+  const statusChange =
+    nowMs - (last?.seenMs ?? 0) < headlineDisplayDurationMs
+      ? findNodesStillAffectedByEvent(narration, last)
+      : null;
+  // A value that a crashed proposer left accepted but not chosen matters more than the crash itself.
+  if (statusChange !== null && (up >= needed || chosen !== null) && state?.kind !== 'accepted')
+    return { ...counts, ...statusChange, up, chosen: chosen?.text ?? null };
+  if (chosen !== null) {
+    const { text: value, by } = chosen;
+    // A majority accepted the value, even if some of those acceptors are down now.
+    const votes = Math.max(needed, accepted.filter((each) => isSamePaxosValue(each.value, chosen)).length);
+    return { ...counts, kind: 'chosen', value, by, votes };
+  }
+  return up < needed || state === null ? { ...counts, kind: 'no-quorum', up } : { ...counts, ...state };
+}
+
+function ballotProgressOf(narration: Narration, quorum: QuorumConfig): BallotProgress {
+  const running = findRunningAcceptors(narration, quorum);
+  const accepted = running.flatMap(({ ballots }) => ballots.accepted ?? []);
+  const votesUnder = (ballot: number): number => accepted.filter((each) => each.ballot === ballot).length;
+  const [newest, older] = proposersOf(narration);
+  if (newest === undefined) {
+    const [highest] = accepted.sort((a, b) => b.ballot - a.ballot);
+    if (highest === undefined) return { kind: 'idle' };
+    return { kind: 'accepted', value: highest.value.text };
+  }
+  const { node, ballot, role } = newest;
+  const proposal = narration.events.findLast(
+    (event) => event.kind === 'proposes' && event.node === node && event.epoch === ballot,
+  );
+  if (role === 'proposing' && proposal?.kind === 'proposes') {
+    const { value, isBound } = proposal;
+    return { kind: 'proposes', node, ballot, value, isBound, votes: votesUnder(ballot) };
+  }
+  const promises = running.filter(({ ballots }) => ballots.promised === ballot).length;
+  return { kind: 'prepare', node, ballot, promises, preempted: older?.node ?? null };
+}
+
+/** Returns the chosen value if any node, running or crashed, has learned it. Returns null otherwise. */
+export function findChosenValue({ members }: Pick<Narration, 'members'>): ReportedPaxosValue | null {
+  for (const { observation } of members.values()) {
+    const chosen = observation === null ? null : getPaxosNodeState(observation).chosen;
+    if (chosen !== null) return chosen;
+  }
+  return null;
+}
+
+/** Returns the voters that act as acceptors, which excludes proposer-only nodes. */
+function acceptorsOf({ members }: Narration, { voters }: QuorumConfig): readonly Acceptor[] {
+  return voters.flatMap((node) => {
+    const member = members.get(node);
+    const ballots = member?.observation == null ? null : getPaxosNodeState(member.observation);
+    return ballots?.isAcceptor === false ? [] : [{ node, isUp: member?.isUp ?? false, ballots }];
+  });
+}
+
+/** Returns the running acceptors that have reported their Paxos state. */
+export function findRunningAcceptors(
+  narration: Narration,
+  quorum: QuorumConfig,
+): readonly { readonly node: NodeId; readonly ballots: PaxosNodeState }[] {
+  return acceptorsOf(narration, quorum).flatMap(({ node, isUp, ballots }) =>
+    isUp && ballots !== null ? [{ node, ballots }] : [],
+  );
+}
+
+type Proposer = { readonly node: NodeId; readonly role: string; readonly ballot: number };
+
+/** Returns the running proposers that have a ballot in progress, highest ballot first. */
+function proposersOf({ members }: Narration): readonly Proposer[] {
+  return [...members]
+    .filter(([, { isUp, role }]) => isUp && (role === 'preparing' || role === 'proposing'))
+    .map(([node, { role, epoch }]) => ({ node, role, ballot: epoch }))
+    .sort((a, b) => b.ballot - a.ballot);
+}
+
+/**
+ * Returns a value that an acceptor accepted before its proposer crashed, together with the value that another
+ * node wants to propose. Exactly a quorum must be running, so that the new proposer is certain to learn of the
+ * first value.
+ */
+export function findRivalValues(narration: Narration, quorum: QuorumConfig): RivalValues | null {
+  const running = findRunningAcceptors(narration, quorum);
+  const [held] = running
+    .flatMap(({ node, ballots: { accepted, quorum: needed } }) =>
+      accepted !== null && needed === running.length ? [{ node, ...accepted }] : [],
+    )
+    .sort((a, b) => b.ballot - a.ballot);
+  if (held === undefined || findChosenValue(narration) !== null) return null;
+  const { text: value, by } = held.value;
+  const members = [...narration.members].filter(([, { isUp }]) => isUp);
+  // Once a proposer is in phase 2, the screen already shows the answer.
+  if (members.some(([node, { role }]) => node === by || role === 'proposing')) return null;
+  const rivals = members.flatMap(([node, { observation }]) => {
+    const wanted = observation?.detail['wanted'];
+    return typeof wanted === 'string' && wanted !== value ? [{ node, wanted }] : [];
+  });
+  const [rival] = rivals;
+  if (rival === undefined) return null;
+  return { accepted: value, acceptor: held.node, wanted: rival.wanted, proposer: rival.node };
+}

@@ -1,0 +1,144 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { ballotsText, paxosText } from './text.js';
+
+export const paxos: typeof paxosText.value = {
+  name: 'Paxos',
+  description: '두 단계를 거쳐 값 하나에 합의합니다',
+  diagramNote: '숫자와 색: 제안 번호(ballot)',
+  columns: ['노드', '역할', '제안 번호', '약속', '수락', '상태'],
+  stateTitle: '제안 번호',
+  indices: {},
+  legend: {
+    Prepare: 'Prepare',
+    Promise: 'Promise',
+    Accept: 'Accept',
+    Accepted: 'Accepted',
+    Refused: '거절',
+    Chosen: 'Chosen',
+    Ask: '조회',
+  },
+  roles: {
+    acceptor: '수락자',
+    proposer: '제안자',
+    learner: '학습자',
+    preparing: '1단계: 준비',
+    proposing: '2단계: 수락 요청',
+  },
+  roleCard: {
+    lead: '값을 제안하는 중입니다',
+    follow: '내 노드는 수락자입니다',
+    electionTitles: {
+      preparing: '1단계(준비)를 진행 중입니다',
+      proposing: '2단계(수락 요청)를 진행 중입니다',
+      proposer: '내 노드는 제안자입니다',
+      learner: '내 노드는 학습자입니다',
+    },
+    roleDescriptions: {
+      acceptor:
+        '더 큰 제안 번호에 약속하지 않았다면 제안을 수락합니다. 정족수(quorum) 이상이 수락한 값이 선택됩니다.',
+      proposer: '값을 제안할 수 있습니다. 1단계에서 이미 수락된 값을 발견하면 그 값을 제안해야 합니다.',
+      learner: '투표는 하지 않습니다. 값을 보낼 수 있고, 어느 값이 선택되었는지 학습합니다.',
+    },
+    stateTitle: '내 제안 번호',
+    summary: () => '',
+    ofEpoch: (leader, epoch) => `제안자 ${leader}, 제안 번호 ${epoch}`,
+    ifNoLeader: (time) => `${time} 뒤에 다시 시도합니다.`,
+    votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개의 응답을 받았습니다.`,
+  },
+  timers: {
+    ballot: '제안 타이머',
+    ask: '조회 타이머',
+    forward: '포워딩 타이머',
+    request: '요청 타임아웃',
+  },
+  fields: {
+    promised: '약속한 제안 번호',
+    accepted: '수락한 제안 번호',
+    acceptedValue: '수락한 값',
+    acceptedBy: '수락한 값의 제안자',
+    acceptedDigest: '수락한 값의 다이제스트',
+    chosenValue: '선택된 값',
+    chosenBy: '선택된 값의 제안자',
+    chosenDigest: '선택된 값의 다이제스트',
+    quorum: '정족수',
+    wanted: '제안하려는 값',
+  },
+  phases: {
+    'phase-1': '1단계: 준비',
+    'phase-2': '2단계: 수락',
+    chosen: '선택됨',
+  },
+  wording: {
+    leader: '제안자',
+    staleLeader: '밀려난 제안자',
+    crashLeader: '제안자 다운시키기',
+    isolateLeader: '제안자 고립시키기',
+    noLeaderNow: '지금은 제안 중인 노드가 없습니다.',
+    epoch: '제안 번호',
+    pauseAtVote: '제안자가 응답을 받을 때',
+    epochLabel: (epoch) => (epoch === 0 ? '' : `제안 번호 ${epoch}`),
+    pauseAtCommit: '노드가 선택된 값을 학습할 때',
+  },
+  events: {
+    'note:value-free': (me, d) =>
+      `2단계: 제안 번호 ${formatEventField(d, 'ballot')}의 약속에 수락된 값이 없어 ${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안합니다.`,
+    'note:value-bound': (me, d, name) =>
+      `2단계: ${appendKoreanParticle(me, '은/는')} 제안 번호 ${formatEventField(d, 'ballot')}에서 ${getNodeNameFromField(d, 'by', name)}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 제안해야 합니다. 제안 번호 ${formatEventField(d, 'earlier')}에서 이미 수락된 값입니다.`,
+    'note:pre-empted': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '을/를')} 포기했습니다: ${getNodeNameFromField(d, 'from', name) === me ? '자신이' : appendKoreanParticle(getNodeNameFromField(d, 'from', name), '이/가')} 이미 ${formatEventField(d, 'promised')}번에 약속했습니다.`,
+    'note:accepted': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 제안 번호 ${formatEventField(d, 'ballot')}에서 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '을/를')} 수락했습니다.`,
+    'note:chosen': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'by', name)}의 ${appendKoreanParticle(`“${formatEventField(d, 'value')}”`, '이/가')} 선택되었음을 학습했습니다.`,
+  },
+};
+
+export const paxosBallots: typeof ballotsText.value = {
+  promised: '약속',
+  accepted: '수락',
+  chosen: '학습한 값',
+  state: (promised, accepted) =>
+    accepted === null
+      ? `${formatNumber(promised)}번 약속`
+      : `${accepted} 수락 · ${formatNumber(promised)}번 약속`,
+  learned: (value) => `${value} 학습`,
+  nothingChosen: '아직 선택된 값 없음',
+  nothing: '아직 수락된 값이 없습니다.',
+  progress: (value, votes, quorum, ballot) =>
+    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
+  again: (value, votes, quorum, ballot) =>
+    `“${value}”: 이미 선택되었을 수 있어 다시 제안합니다. 제안 번호 ${formatNumber(ballot)}에서 정족수 ${quorum}개 중 ${votes}개가 수락했습니다.`,
+  notLearned: (value, votes, ballot) =>
+    `“${value}”: 제안 번호 ${formatNumber(ballot)}에서 ${votes}개가 수락해 선택되었지만, 아직 학습한 노드가 없습니다.`,
+  isChosen: (value, by, known, all) =>
+    `${appendKoreanParticle(by, '이/가')} 제안한 ${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다. ${known === all ? '모든 노드가' : `노드 ${all}개 중 ${known}개가`} 학습했습니다.`,
+  conflict: (one, other) => `노드들이 서로 다른 값을 학습했습니다: “${one}”, “${other}”.`,
+  of: (value, by) => `“${value}”, ${by}의 제안`,
+  headline: {
+    nothing: '아직 선택된 값이 없습니다.',
+    nothingWhy: '어느 노드든 값을 제안할 수 있습니다. 하나만 선택(chosen)되고, 그 뒤로는 바뀌지 않습니다.',
+    noQuorum: '정족수 미달로 값을 선택할 수 없습니다.',
+    preparesHigher: (node, older) =>
+      `1단계: ${appendKoreanParticle(node, '이/가')} ${older}보다 큰 제안 번호로 준비합니다.`,
+    preparesWhy: (promises, of, ballot) =>
+      `수락자 ${of}개 중 ${promises}개가 ${formatNumber(ballot)}보다 작은 제안 번호(ballot)는 거절하기로 약속했습니다.`,
+    proposesWhy: (votes, of, needed) =>
+      votes < needed
+        ? `수락자 ${of}개 중 ${votes}개가 수락(accept)했습니다. 정족수는 ${needed}개입니다.`
+        : `수락자 ${of}개 중 ${votes}개가 수락해 정족수를 채웠지만, 아직 이를 학습한 노드는 없습니다.`,
+    boundWhy: (votes, of) =>
+      `약속에 담겨 온 값이라 이미 선택되었을 수 있습니다. 지금 ${of}개 중 ${votes}개가 수락했습니다.`,
+    accepted: (value) => `${appendKoreanParticle(`“${value}”`, '을/를')} 수락한 노드가 있습니다.`,
+    acceptedWhy: '지금은 제안자가 없습니다. 다음 제안자는 1단계에서 이미 수락된 값이 있는지부터 확인합니다.',
+    chosenWhy: (votes, of) =>
+      `${of}개 중 ${votes}개가 수락해 정족수를 채웠습니다. 이후 어떤 제안도 이 값을 바꾸지 못합니다.`,
+    stays: (value) => `선택된 값 ${appendKoreanParticle(`“${value}”`, '은/는')} 그대로입니다.`,
+  },
+};

@@ -1,0 +1,155 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import {
+  defineSentences,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getReportingNodeNames,
+  pluralize,
+} from '../../ui/text/sentence.js';
+import type { ConsensusText } from '../common/consensus.js';
+
+/** Text for single-decree Paxos. */
+export const paxosText = defineText('paxos', {
+  name: 'Paxos',
+  description: 'consensus on a single value, in two phases',
+  diagramNote: 'number and colour: ballot',
+  columns: ['Node', 'Role', 'Ballot', 'Promised', 'Accepted', 'State'],
+  stateTitle: 'Ballots',
+  indices: {},
+  legend: {
+    Prepare: 'Prepare',
+    Promise: 'Promise',
+    Accept: 'Accept',
+    Accepted: 'Accepted',
+    Refused: 'rejected',
+    Chosen: 'Chosen',
+    Ask: 'query',
+  },
+  roles: {
+    acceptor: 'acceptor',
+    proposer: 'proposer',
+    learner: 'learner',
+    preparing: 'phase 1: prepare',
+    proposing: 'phase 2: accept',
+  },
+  roleCard: {
+    lead: 'You are proposing a value',
+    follow: 'You are an acceptor',
+    electionTitles: {
+      preparing: 'You are in phase 1 (prepare)',
+      proposing: 'You are in phase 2 (accept)',
+      proposer: 'You are a proposer',
+      learner: 'You are a learner',
+    },
+    roleDescriptions: {
+      acceptor:
+        'You accept a proposal unless you promised a higher ballot. A value is chosen once a quorum accepts it.',
+      proposer: 'You can propose a value. If phase 1 finds an accepted value, you must propose that one.',
+      learner: 'You don’t vote. You can submit a value, and you learn which one is chosen.',
+    },
+    stateTitle: 'My ballots',
+    summary: () => '',
+    ofEpoch: (leader, epoch) => `proposer ${leader}, ballot ${epoch}`,
+    ifNoLeader: (time) => `You retry in ${time}.`,
+    votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'reply', 'replies')}. The quorum is ${needed}.`,
+  },
+  timers: {
+    ballot: 'ballot timer',
+    ask: 'query timer',
+    forward: 'forward timer',
+    request: 'request timeout',
+  },
+  /** Labels for Paxos's state fields in the inspector. */
+  fields: {
+    promised: 'promised ballot',
+    accepted: 'accepted ballot',
+    acceptedValue: 'accepted value',
+    acceptedBy: 'accepted value’s proposer',
+    acceptedDigest: 'accepted digest',
+    chosenValue: 'chosen value',
+    chosenBy: 'chosen value’s proposer',
+    chosenDigest: 'chosen digest',
+    quorum: 'quorum',
+    wanted: 'own value',
+  },
+  phases: {
+    'phase-1': 'phase 1: prepare',
+    'phase-2': 'phase 2: accept',
+    chosen: 'chosen',
+  },
+  wording: {
+    leader: 'proposer',
+    staleLeader: 'preempted proposer',
+    crashLeader: 'Crash the proposer',
+    isolateLeader: 'Isolate the proposer',
+    noLeaderNow: 'No node is proposing.',
+    epoch: 'ballot',
+    pauseAtVote: 'a proposer receives a reply',
+    epochLabel: (epoch) => (epoch === 0 ? '' : `ballot ${epoch}`),
+    pauseAtCommit: 'a node learns the chosen value',
+  },
+  events: defineSentences({
+    'note:value-free': (me, d) =>
+      `Phase 2: no promise for ballot ${formatEventField(d, 'ballot')} reported an accepted value, so ${me} is free to propose “${formatEventField(d, 'value')}”.`,
+    'note:value-bound': (me, d, name) =>
+      `Phase 2: ${me} must propose ${getNodeNameFromField(d, 'by', name)}’s “${formatEventField(d, 'value')}” in ballot ${formatEventField(d, 'ballot')}, because it was accepted in ballot ${formatEventField(d, 'earlier')}.`,
+    'note:pre-empted': (me, d, name) =>
+      `${me} abandoned ballot ${formatEventField(d, 'ballot')}: ${getNodeNameFromField(d, 'from', name) === me ? 'it has itself' : `${getNodeNameFromField(d, 'from', name)} has`} promised ballot ${formatEventField(d, 'promised')}.`,
+    'note:accepted': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} accepted “${formatEventField(d, 'value')}” in ballot ${formatEventField(d, 'ballot')}.`,
+    'note:chosen': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} learned that ${getNodeNameFromField(d, 'by', name)}’s “${formatEventField(d, 'value')}” is chosen.`,
+  }),
+} satisfies ConsensusText);
+
+/** Text for the table of ballots and for the headline. */
+export const ballotsText = defineText('paxosBallots', {
+  promised: 'promised',
+  accepted: 'accepted',
+  chosen: 'learned',
+  /**
+   * Formats the label under a node in the cluster diagram: the ballot that it has promised and the value that
+   * it has accepted.
+   */
+  state: (promised: number, accepted: string | null) =>
+    accepted === null
+      ? `promised ${formatNumber(promised)}`
+      : `accepted ${accepted} · promised ${formatNumber(promised)}`,
+  learned: (value: string) => `learned ${value}`,
+  nothingChosen: 'Nothing chosen yet',
+  nothing: 'No value has been accepted yet.',
+  progress: (value: string, votes: number, quorum: number, ballot: number) =>
+    `“${value}” has ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}. The quorum is ${quorum}.`,
+  again: (value: string, votes: number, quorum: number, ballot: number) =>
+    `“${value}” is proposed again because it may already be chosen. It has ${votes} of the ${quorum} acceptances needed in ballot ${formatNumber(ballot)}.`,
+  notLearned: (value: string, votes: number, ballot: number) =>
+    `“${value}” is chosen, with ${formatCount(votes, 'acceptance')} in ballot ${formatNumber(ballot)}, but no node has learned that yet.`,
+  isChosen: (value: string, by: string, known: number, all: number) =>
+    `${by}’s “${value}” is chosen. ${known === all ? 'Every node has' : `${known} of ${all} nodes ${pluralize(known, 'has', 'have')}`} learned it.`,
+  conflict: (one: string, other: string) =>
+    `Nodes have learned two different values: “${one}” and “${other}”.`,
+  of: (value: string, by: string) => `“${value}”, proposed by ${by}`,
+  headline: {
+    nothing: 'No value is chosen yet.',
+    nothingWhy: 'Any node may propose a value. Only one is chosen, and it never changes.',
+    noQuorum: 'No quorum: nothing can be chosen.',
+    preparesHigher: (node: string, older: string) =>
+      `Phase 1: ${node} prepares a higher ballot than ${older}.`,
+    preparesWhy: (promises: number, of: number, ballot: number) =>
+      `${promises} of ${of} acceptors ${pluralize(promises, 'has', 'have')} promised to reject ballots below ${formatNumber(ballot)}.`,
+    proposesWhy: (votes: number, of: number, needed: number) =>
+      votes < needed
+        ? `${votes} of ${of} acceptors ${pluralize(votes, 'has', 'have')} accepted it. The quorum is ${needed}.`
+        : `${votes} of ${of} acceptors have accepted it: a quorum, but no node has learned that yet.`,
+    boundWhy: (votes: number, of: number) =>
+      `A promise reported it as accepted, so it may already be chosen. Accepted now by ${votes} of ${of}.`,
+    accepted: (value: string) => `“${value}” has been accepted.`,
+    acceptedWhy: 'No proposer is active. In phase 1, the next one asks a quorum what it has accepted.',
+    chosenWhy: (votes: number, of: number) =>
+      `A quorum (${votes} of ${of}) accepted it. Later proposals can’t change it.`,
+    stays: (value: string) => `“${value}” remains chosen.`,
+  },
+});

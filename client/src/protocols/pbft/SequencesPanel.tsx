@@ -1,0 +1,364 @@
+import type { Observation, SequenceWindowProgress } from '@quorate/shared/core';
+import { epochColourIndex } from '../../model/layout/diagram-style.js';
+import { computeLogColumns, type LogColumn } from '../../model/layout/log-strip.js';
+import { findCurrentLeader } from '../../model/layout/node-appearance.js';
+import type { Member } from '../../model/membership/member.js';
+import { findDivergentNodes, type NodeDigests } from '../../model/view-state/digests.js';
+import { rootFontPx } from '../../ui/font.js';
+import { QuorumBar } from '../../ui/QuorumBar.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { useSize } from '../../ui/useSize.js';
+import {
+  type DivergenceByColumn,
+  DivergenceSummary,
+  findDivergenceByColumn,
+} from '../common/DivergenceSummary.js';
+import { NodeRowHeader } from '../common/NodeRowHeader.js';
+import type { OwnStateProps, PanelProps } from '../protocol-view.js';
+import { findBlockingSequenceNumber } from './blocking-sequence.js';
+import {
+  findSkippedSequenceNumber,
+  getDisplayedSequenceNumberRange,
+  getPbftSequenceTableCell,
+  type PbftSequenceTableCell,
+} from './slots.js';
+import { sequencesText } from './text.js';
+import './sequences.css';
+
+/** The width of one sequence number's column, in em. */
+const columnEm = 3.9;
+const namesEm = 9;
+/** Rows shorter than this many em use the compact style. */
+const compactRowEm = 2.55;
+
+/**
+ * Shows each PBFT replica's sequence numbers in its own row, with their phases and their prepare and commit
+ * counts.
+ */
+export function SequencesPanel({ run }: PanelProps) {
+  const text = sequencesText.value;
+  const title = run.text.stateTitle;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const { members } = run;
+  const leader = findCurrentLeader(run.state);
+  // Ignore stopped nodes, so that their old watermarks do not hold back the displayed range.
+  const slots = members.flatMap(({ node }) =>
+    node?.nodeState === 'running' ? slotsOf(node.observation) : [],
+  );
+  const columns = useColumns(size.width, slots, namesEm);
+  const divergence = findDivergentBatchesBySequence(columns, run.state.batches, members);
+  const fontPx = rootFontPx();
+  const rowPx = Math.min(
+    4 * fontPx,
+    Math.max(2.2 * fontPx, (size.height - 3 * fontPx) / Math.max(1, members.length)),
+  );
+  return (
+    <section class="panel logs tall" aria-label={title}>
+      <header>
+        <h2>{title}</h2>
+        <SequenceLegend
+          quorum={slots[0]?.quorum ?? 0}
+          isTentative={slots.some(({ shown }) => shown.some(({ phase }) => phase === 'tentative'))}
+        />
+      </header>
+      <div class="strips" ref={ref}>
+        {columns.length === 0 && <p class="empty">{text.empty}</p>}
+        {columns.length > 0 && (
+          <table
+            class={rowPx < compactRowEm * fontPx ? 'sequences compact' : 'sequences'}
+            style={{ '--row': `${rowPx}px` }}
+          >
+            <Head columns={columns} divergence={divergence} hasNames />
+            <tbody>
+              {members.map((member) => (
+                <Row
+                  run={run}
+                  key={member.id}
+                  member={member}
+                  columns={columns}
+                  divergence={divergence}
+                  isLeader={member.id === leader}
+                />
+              ))}
+            </tbody>
+          </table>
+        )}
+      </div>
+      <BlockedReplicaLine run={run} otherwise={<Watermarks slots={slots} />} />
+    </section>
+  );
+}
+
+/** Shows one replica's sequence numbers, for the phone screen. */
+export function OwnSequences({ run, observation: { slots } }: OwnStateProps) {
+  if (slots === undefined || slots.last === 0) return <p class="empty">{sequencesText.value.empty}</p>;
+  return <OwnRow run={run} slots={slots} />;
+}
+
+function OwnRow(props: PanelProps & { readonly slots: SequenceWindowProgress }) {
+  const { run } = props;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const columns = useColumns(size.width, [props.slots], 0);
+  const lacked = findSkippedSequenceNumber(props.slots);
+  return (
+    <div class="strips own" ref={ref}>
+      <table class="sequences">
+        <Head columns={columns} />
+        <tbody>
+          <tr>
+            {columns.map((column) => (
+              <CellView run={run} key={keyOf(column)} column={column} slots={props.slots} />
+            ))}
+          </tr>
+        </tbody>
+      </table>
+      {lacked !== null && <p class="entry-line">{sequencesText.value.youLack(lacked)}</p>}
+    </div>
+  );
+}
+
+function slotsOf(observation: Observation | null): readonly SequenceWindowProgress[] {
+  return observation?.slots === undefined ? [] : [observation.slots];
+}
+
+function useColumns(
+  width: number,
+  slots: readonly SequenceWindowProgress[],
+  names: number,
+): readonly LogColumn[] {
+  const room = Math.max(3, Math.floor(width / rootFontPx() / columnEm - names / columnEm));
+  const { first, last } = getDisplayedSequenceNumberRange(slots, room);
+  return computeLogColumns(last, room, first);
+}
+
+function keyOf(column: LogColumn): string {
+  return column.kind === 'fold' ? 'fold' : String(column.index);
+}
+
+function SequenceLegend(props: { readonly quorum: number; readonly isTentative: boolean }) {
+  const text = sequencesText.value;
+  return (
+    <ul class="legend">
+      {props.quorum > 0 && <li>{text.bars(props.quorum)}</li>}
+      <li>{text.solid}</li>
+      <li>
+        <span class="tick">✓</span> {text.executed}
+      </li>
+      {props.isTentative && (
+        <li>
+          <span class="tick">≈</span> {text.tentative}
+        </li>
+      )}
+    </ul>
+  );
+}
+
+/**
+ * A line of text that names the first PBFT replica that is stuck at an uncommitted sequence number. If none
+ * is stuck, it reports where the replicas' batches first differ.
+ */
+function BlockedReplicaLine(props: PanelProps & { readonly otherwise: preact.JSX.Element }) {
+  const { run } = props;
+  const text = sequencesText.value;
+  const nodes = ids(run.members);
+  for (const { id, name } of run.members) {
+    const missing = findBlockingSequenceNumber(run.state, nodes, id);
+    if (missing === null) continue;
+    return (
+      <p class="entry-line" role="status">
+        <Sentence text={text.lacks(markUpNodeName(name), missing)} />
+      </p>
+    );
+  }
+  const describe = run.isAgreementViolated() ? text.diverged : text.batch;
+  return (
+    <DivergenceSummary
+      run={run}
+      digests={run.state.batches}
+      describe={describe}
+      otherwise={props.otherwise}
+    />
+  );
+}
+
+/** Returns, for each displayed sequence number, the replicas whose batch differs from the majority's. */
+function findDivergentBatchesBySequence(
+  columns: readonly LogColumn[],
+  batches: NodeDigests,
+  members: readonly Member[],
+): DivergenceByColumn {
+  return findDivergenceByColumn(columns, (sequence) => {
+    // Byzantine replicas would make one correct replica look like the odd one out. If correct replicas differ, neither side is right.
+    const correct = ids(
+      members.filter(
+        ({ id, byzantineStrategies }) => byzantineStrategies === null && batches.get(id)?.has(sequence),
+      ),
+    );
+    const isSplit =
+      members.some(({ byzantineStrategies }) => byzantineStrategies !== null) &&
+      findDivergentNodes(batches, correct, sequence).size > 0;
+    return isSplit ? new Set(correct) : findDivergentNodes(batches, ids(members), sequence);
+  });
+}
+
+function ids(members: readonly Member[]): readonly string[] {
+  return members.map(({ id }) => id);
+}
+
+/** Shows the newest stable checkpoint among the replicas and its high watermark. */
+function Watermarks(props: { readonly slots: readonly SequenceWindowProgress[] }) {
+  const newest = props.slots.toSorted((a, b) => b.low - a.low)[0];
+  return (
+    <p class="hint entry-line" role="status">
+      {newest === undefined ? '' : sequencesText.value.checkpoints(newest.low, newest.high)}
+    </p>
+  );
+}
+
+function Head(props: {
+  readonly columns: readonly LogColumn[];
+  readonly divergence?: DivergenceByColumn;
+  readonly hasNames?: boolean;
+}) {
+  const text = sequencesText.value;
+  return (
+    <thead>
+      <tr>
+        {props.hasNames === true && <td />}
+        {props.columns.map((column) =>
+          column.kind === 'fold' ? (
+            <th key="fold" class="fold" title={text.fold(column.first, column.last)}>
+              …
+            </th>
+          ) : (
+            <th
+              key={column.index}
+              scope="col"
+              class={props.divergence?.has(column.index) === true ? 'divergent' : ''}
+            >
+              {column.index}
+            </th>
+          ),
+        )}
+      </tr>
+    </thead>
+  );
+}
+
+function Row(
+  props: PanelProps & {
+    readonly member: Member;
+    readonly columns: readonly LogColumn[];
+    readonly divergence: DivergenceByColumn;
+    readonly isLeader: boolean;
+  },
+) {
+  const { run, member, columns } = props;
+  const slots = member.node?.observation?.slots;
+  const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
+  return (
+    <tr class={isGone ? 'gone' : ''}>
+      <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
+      {slots !== undefined &&
+        columns.map((column) => (
+          <CellView
+            run={run}
+            key={keyOf(column)}
+            column={column}
+            slots={slots}
+            isDivergent={
+              column.kind === 'index' && props.divergence.get(column.index)?.has(member.id) === true
+            }
+          />
+        ))}
+    </tr>
+  );
+}
+
+function CellView(
+  props: PanelProps & {
+    readonly column: LogColumn;
+    readonly slots: SequenceWindowProgress;
+    /** True if the majority of replicas have a different batch at this sequence number. */
+    readonly isDivergent?: boolean;
+  },
+) {
+  const { run, column, slots } = props;
+  const text = sequencesText.value;
+  if (column.kind === 'fold') {
+    return (
+      <td class="fold" title={text.fold(column.first, column.last)}>
+        <span class={slots.executed < column.last ? 'bars behind' : 'bars'} />
+      </td>
+    );
+  }
+  const { index } = column;
+  const cell = getPbftSequenceTableCell(slots, index);
+  // Draw the low watermark after its checkpoint, and the high watermark after the last acceptable sequence
+  // number.
+  const mark =
+    index === slots.low
+      ? { class: 'low', title: text.checkpointHere(slots.low) }
+      : index === slots.high
+        ? { class: 'high', title: text.windowEnds(slots.high) }
+        : null;
+  return (
+    <td>
+      <Slot run={run} cell={cell} quorum={slots.quorum} isDivergent={props.isDivergent === true} />
+      {mark !== null && <span class={`watermark ${mark.class}`} title={mark.title} />}
+    </td>
+  );
+}
+
+function Slot(
+  props: PanelProps & {
+    readonly cell: PbftSequenceTableCell;
+    readonly quorum: number;
+    readonly isDivergent: boolean;
+  },
+) {
+  const { run, cell, quorum, isDivergent } = props;
+  const text = sequencesText.value;
+  const mark = isDivergent && <span class="divergence-mark">≠</span>;
+  if (cell.kind !== 'slot') {
+    const isDone = cell.kind === 'stable' || cell.kind === 'executed';
+    const title = cell.kind === 'free' ? undefined : text[cell.kind];
+    return (
+      <span class={`slot ${cell.kind} ${isDivergent ? 'divergent' : ''}`} title={title}>
+        {mark}
+        {isDone && <span class="tick">✓</span>}
+      </span>
+    );
+  }
+  const { slot, isSolid } = cell;
+  const { sequence, phase, epoch, digest, isNull } = slot;
+  const about = text.cell(
+    sequence,
+    text.phases[phase] ?? phase,
+    epoch,
+    isNull ? text.nullRequest : text.digest(digest),
+  );
+  const counts = text.counts(slot.prepares, slot.commits, quorum);
+  const description = [about, counts, ...(isDivergent ? [sequencesText.value.batchHere] : [])].join('; ');
+  return (
+    <span
+      class={`slot ${isSolid ? 'solid' : 'open'} ${isDivergent ? 'divergent' : ''}`}
+      style={{ '--epoch': getEpochColourCssVar(epochColourIndex(run.diagram, epoch)) }}
+      role="img"
+      aria-label={description}
+      title={description}
+      data-phase={phase}
+    >
+      <span class="slot-head">
+        {mark}
+        <span class="digest">{isNull ? text.isNull : digest.slice(0, 4)}</span>
+        {phase === 'executed' && <span class="tick">✓</span>}
+        {phase === 'tentative' && <span class="tick">≈</span>}
+      </span>
+      <QuorumBar count={cell.prepares} of={quorum} />
+      <QuorumBar count={cell.commits} of={quorum} />
+    </span>
+  );
+}

@@ -1,0 +1,246 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getNodeNamesFromField,
+  getReasonText,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { pbftText, sequencesText } from './text.js';
+
+const viewChangeReasons: { readonly [reason: string]: string } = {
+  'request-not-executed': '요청이 타임아웃되었습니다',
+  'no-new-view': '이전 뷰가 제때 시작되지 않았습니다',
+  'others-left': '충분히 많은 레플리카가 뷰 변경을 요청했습니다',
+  'lone-view-change': '혼자 뷰를 떠난 레플리카의 응답이 필요합니다',
+  'new-view-refused': '이전 프라이머리가 잘못된 NEW-VIEW를 보냈습니다',
+};
+
+export const pbft: typeof pbftText.value = {
+  name: 'PBFT',
+  description: '노드 3f + 1개 중 f개가 비잔틴(Byzantine)이어도 로그를 복제합니다',
+  diagramNote: '숫자와 색: 뷰(view)',
+  columns: ['노드', '역할', '뷰', '하한 워터마크', '실행', '상한 워터마크', '상태'],
+  stateTitle: '순번',
+  indices: { appliedIndex: '실행한 명령' },
+  legend: {
+    PrePrepare: 'PRE-PREPARE',
+    Prepare: 'PREPARE',
+    Commit: 'COMMIT',
+    ViewChange: 'VIEW-CHANGE',
+    NewView: 'NEW-VIEW',
+    Checkpoint: '체크포인트',
+    Request: '요청',
+    Reply: '응답',
+    Status: '상태 알림·요청',
+  },
+  roles: {
+    primary: '프라이머리',
+    backup: '백업',
+    'view-change': '뷰 변경 중',
+  },
+  roleCard: {
+    lead: '내 노드는 프라이머리입니다',
+    follow: '내 노드는 백업입니다',
+    electionTitles: { 'view-change': '뷰 변경을 요청하는 중입니다' },
+    roleDescriptions: {
+      primary:
+        'PRE-PREPARE로 요청의 순서를 정합니다. 레플리카 3f\u00a0+\u00a01개는 비잔틴 노드 f개를 견딥니다.',
+      backup:
+        '프라이머리가 정한 순서를 PREPARE와 COMMIT으로 확인합니다. 레플리카가 3f\u00a0+\u00a01개면 정족수는 2f\u00a0+\u00a01개입니다.',
+    },
+    stateTitle: '내 순번',
+    summary: ({ slots }) =>
+      slots === undefined
+        ? ''
+        : `${formatNumber(slots.executed)}번까지 실행, 안정 체크포인트 ${formatNumber(slots.low)}, 상한 워터마크 ${formatNumber(slots.high)}`,
+    ofEpoch: (leader, epoch) => `프라이머리 ${leader}, 뷰 ${epoch}`,
+    ifSilent: (leader, time) =>
+      `${appendKoreanParticle(leader, '이/가')} ${time} 안에 요청을 처리하지 못하면 뷰 변경(view change)을 시작합니다.`,
+    ifNoLeader: (time) => `${time} 안에 새 뷰가 시작되지 않으면 그다음 뷰로 넘어갑니다.`,
+    votesSoFar: (yes, needed) => `VIEW-CHANGE가 정족수 ${needed}개 중 ${yes}개 모였습니다.`,
+  },
+  electionStatus: (_, epoch, yes, needed) =>
+    `뷰 ${appendKoreanParticle(String(epoch), '으로/로')} 변경 · ${yes}/${needed}`,
+  messageNames: {
+    Request: '요청',
+    Reply: '응답',
+    Read: '읽기',
+    ReadReply: '읽기 응답',
+    Checkpoint: '체크포인트',
+    Status: '상태 알림',
+    Fetch: '상태 요청',
+    State: '상태',
+    Batch: '배치',
+  },
+  timers: {
+    view: '뷰 변경 타이머',
+    status: '상태 알림',
+    fetch: '상태 요청',
+  },
+  fields: {
+    quorum: '정족수',
+    lowWatermark: '안정 체크포인트',
+    highWatermark: '상한 워터마크',
+    stableDigest: '체크포인트 다이제스트',
+    executed: '실행한 순번',
+    committed: '커밋된 순번',
+    tentative: '잠정 실행',
+    waiting: '대기 중인 요청',
+    viewTimer: '뷰 타이머 대기 대상',
+    fetching: '상태를 요청한 순번',
+  },
+  fieldValues: { viewTimer: { none: '없음', request: '요청의 실행', 'new-view': '새 뷰' } },
+  phases: {
+    'pre-prepare': 'pre-prepare',
+    prepare: 'prepare',
+    commit: 'commit',
+    'view-change': '뷰 변경',
+  },
+  wording: {
+    leader: '프라이머리',
+    staleLeader: '이전 프라이머리',
+    crashLeader: '프라이머리 다운시키기',
+    isolateLeader: '프라이머리 고립시키기',
+    noLeaderNow: '지금은 프라이머리가 없습니다.',
+    epoch: '뷰',
+    pauseAtVote: 'VIEW-CHANGE가 집계될 때',
+    waitsForLeader: '대기: 아직 프라이머리 없음',
+    epochLabel: (epoch) => `뷰 ${epoch}`,
+    electedLabel: (node) => `${node} 프라이머리`,
+    elected: (node) => `${appendKoreanParticle(node, '이/가')} 프라이머리입니다.`,
+    twoLeaders: (node, stale) => `새 프라이머리는 ${node}, 이전 프라이머리는 ${stale}입니다.`,
+    previousLeaderSilent: (stale) =>
+      `이전 프라이머리 ${appendKoreanParticle(stale, '은/는')} 응답이 없습니다.`,
+    leaderInMinority: (primary, up, of) =>
+      `프라이머리 ${appendKoreanParticle(primary, '은/는')} 백업 ${of - 1}개 중 ${up - 1}개와만 통신합니다.`,
+    noLeader: '프라이머리가 없습니다.',
+    leaderCrashed: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
+    leaderOffline: (node) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 오프라인이 되었습니다.`,
+    pendingWhy: {
+      paused: '클러스터가 일시정지되었습니다.',
+      'no-majority': '동작 중인 레플리카가 정족수(quorum)에 못 미칩니다.',
+      'no-leader': '뷰 변경으로 새 프라이머리가 정해지면 커밋할 수 있습니다.',
+    },
+    commandsWaitForLeader: '프라이머리가 없습니다. 명령은 뷰 변경이 끝날 때까지 대기합니다.',
+    leaderlessPartition: '프라이머리가 없는',
+    groupLeader: (name, view) => `프라이머리 ${name}, ${view}`,
+    groupNoLeader: (view) => (view === '' ? '아직 프라이머리 없음' : `프라이머리 없음, ${view}`),
+    partitionMinority: '프라이머리를 소수 파티션에 두기',
+    pauseAtLead: '새 뷰가 시작될 때',
+    committedWhy: (_holders, of, needed) =>
+      `정족수(${of}개 중 ${needed}개)를 채워 커밋되었습니다. 3f + 1개 중 비잔틴 노드 f개까지 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`,
+  },
+  electedWhy: (node, epoch, _, of) =>
+    epoch === 0
+      ? `뷰 0의 프라이머리입니다. 레플리카 3f + 1개는 비잔틴 노드 f개를 견딥니다(지금 f = ${Math.floor((of - 1) / 3)}).`
+      : `뷰 변경(view change)으로 ${appendKoreanParticle(node, '이/가')} 뷰 ${formatNumber(epoch)}의 프라이머리가 되었습니다.`,
+  noLeaderWhy: '대기 중인 요청이 타임아웃되면 뷰 변경(view change)으로 프라이머리를 바꿉니다.',
+  leaderChanges: {
+    'view-change': {
+      text: (names) => `뷰 변경: 레플리카 ${names.length}개가 프라이머리를 바꾸려 합니다.`,
+      why: (view, needed, of) =>
+        `정족수(${of}개 중 ${needed}개)의 VIEW-CHANGE가 모이면 NEW-VIEW로 뷰 ${appendKoreanParticle(formatNumber(view), '을/를')} 시작합니다.`,
+    },
+  },
+  leaderPoll: {
+    winnerWhy: (node) => `뷰 변경 때마다 프라이머리가 순서대로 바뀌는데, ${node}의 차례였습니다.`,
+  },
+  polls: {
+    'next-leader': {
+      before: ([node = '']) => `프라이머리 ${appendKoreanParticle(node, '이/가')} 다운되었습니다.`,
+      ask: () => '다음 프라이머리는 누구일까요?',
+      choices: { nobody: '정해지지 않는다' },
+    },
+  },
+  events: {
+    'role:primary': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'epoch')}의 프라이머리입니다.`,
+    'role:backup': (_, d, name) =>
+      `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: 뷰 ${formatEventField(d, 'epoch')}의 프라이머리는 ${name(formatEventField(d, 'leader'))}입니다.`,
+    'slot:pre-prepared': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 순번 ${formatEventField(d, 'sequence')}의 PRE-PREPARE를 수락했습니다(다이제스트 ${formatEventField(d, 'digest')}).`,
+    'slot:prepared': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '이/가')} prepared 상태가 되었습니다: 정족수인 ${formatEventField(d, 'quorum')}개가 다이제스트 ${formatEventField(d, 'digest')}에 동의합니다.`,
+    'slot:executed': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} COMMIT ${formatEventField(d, 'quorum')}개를 모아 순번 ${appendKoreanParticle(formatEventField(d, 'sequence'), '을/를')} 커밋하고 실행했습니다.`,
+    'note:view-change': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '으로/로')} 뷰 변경을 요청했습니다: ${getReasonText(viewChangeReasons, d)}.`,
+    'note:view-entered': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 뷰 ${formatEventField(d, 'view')}에 진입했습니다(이어받은 제안 ${formatNumber(Number(d['prePrepares']))}개).`,
+    'note:conflicting-pre-prepare': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}에서 서로 모순된 PRE-PREPARE 두 개를 받았습니다. 둘 다 뷰 ${formatEventField(d, 'view')}의 프라이머리가 서명했습니다.`,
+    'note:wrong-digest': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 제안을 거절했습니다: 다이제스트가 배치와 맞지 않습니다.`,
+    'note:batch-missing': (me, d) =>
+      `${appendKoreanParticle(me, '은/는')} 순번 ${formatEventField(d, 'sequence')}의 다이제스트만 있어 배치를 요청합니다.`,
+    'note:view-change-refused': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 VIEW-CHANGE를 거절했습니다: 증명(certificate)이 유효하지 않습니다.`,
+    'note:new-view-incomplete': (me, d, name) =>
+      `${appendKoreanParticle(me, '은/는')} 뷰 ${formatEventField(d, 'view')}에 대한 ${getNodeNameFromField(d, 'from', name)}의 NEW-VIEW를 아직 검증할 수 없습니다: 빠진 VIEW-CHANGE가 있습니다.`,
+    'note:new-view-refused': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 뷰 ${appendKoreanParticle(formatEventField(d, 'view'), '을/를')} 떠났습니다: 프라이머리의 NEW-VIEW가 증명(certificate)과 맞지 않습니다.`,
+    'note:checkpoint-stable': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))}에서 순번 ${formatEventField(d, 'sequence')}의 체크포인트가 안정(stable) 상태가 되었습니다: 정족수 이상이 같은 상태입니다.`,
+    'note:state-diverged': (me, d) =>
+      `순번 ${formatEventField(d, 'sequence')}에서 ${me}의 상태가 정족수를 이룬 노드들과 다릅니다: 비잔틴 노드가 f개를 넘습니다.`,
+    'note:state-requested': (me, d, name) =>
+      `뒤처진 ${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게 순번 ${formatEventField(d, 'sequence')}의 상태를 요청합니다.`,
+    'note:state-sent': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 순번 ${formatEventField(d, 'sequence')}의 상태를 ${getNodeNameFromField(d, 'to', name)}에게 보냈습니다.`,
+    'note:state-refused': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}에게서 받은 상태를 거절했습니다: 체크포인트 증명과 맞지 않습니다.`,
+    'note:request-refused': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 요청을 거절했습니다: 대기 중인 요청이 너무 많습니다.`,
+    'note:read-refused': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'client', name)}의 읽기를 거절했습니다: 대기 중인 읽기가 너무 많습니다.`,
+  },
+};
+
+export const pbftSequences: typeof sequencesText.value = {
+  bars: (quorum) => `PREPARE / COMMIT, 정족수 ${quorum}`,
+  solid: '실선: 커밋됨',
+  executed: '실행됨',
+  tentative: '잠정 실행',
+  empty: '아직 요청이 없습니다.',
+  checkpoints: (low, high) => `안정 체크포인트 ${formatNumber(low)}, 상한 워터마크 ${formatNumber(high)}`,
+  checkpointHere: (low) => `하한 워터마크: 순번 ${formatNumber(low)}의 체크포인트가 안정 상태입니다`,
+  windowEnds: (high) => `상한 워터마크: ${formatNumber(high)}보다 큰 순번은 받지 않습니다`,
+  isNull: 'null',
+  stable: '안정 체크포인트 안',
+  outside: '상한 워터마크 위',
+  unreported: '제안됨',
+  fold: (first, last) => `순번 ${formatNumber(first)}–${formatNumber(last)} 접힘`,
+  phases: {
+    'batch-missing': '배치 없음',
+    'pre-prepared': 'pre-prepared',
+    prepared: 'prepared',
+    committed: '커밋됨',
+    tentative: '잠정 실행됨',
+    executed: '실행됨',
+  },
+  cell: (sequence, phase, view, digest) =>
+    `순번 ${formatNumber(sequence)}: 뷰 ${formatNumber(view)}에서 ${phase}, ${digest}`,
+  nullRequest: '빈 요청(null)',
+  counts: (prepares, commits, quorum) => `PREPARE ${prepares} / ${quorum}, COMMIT ${commits} / ${quorum}`,
+  digest: (digest) => `다이제스트 ${digest}`,
+  agree: (agree, needed) => `정족수 ${needed} 중 ${agree}`,
+  agreeWhy: (agree, needed) =>
+    agree < needed
+      ? `prepare 단계: ${agree}개가 일치합니다. 비잔틴 노드가 있을 수 있어 정족수는 ${needed}개입니다.`
+      : `commit 단계: 정족수인 ${needed}개가 prepare를 마쳐 COMMIT을 주고받습니다.`,
+  batch: (sequence, who) => `순번 ${formatNumber(sequence)}에서 ${summarizeNames(who)}의 요청이 다릅니다.`,
+  diverged: (sequence) => `순번 ${formatNumber(sequence)}에서 레플리카들의 요청이 서로 다릅니다.`,
+  batchHere: '여기서 다른 레플리카와 다름',
+  lacks: (who, sequence) =>
+    `${appendKoreanParticle(who, '은/는')} 순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
+  youLack: (sequence) =>
+    `순번 ${appendKoreanParticle(formatNumber(sequence), '이/가')} 없어 다음 체크포인트나 뷰 변경을 기다립니다.`,
+  loneViewChange: (who) =>
+    `${appendKoreanParticle(summarizeNames(who), '이/가')} 시작한 뷰 변경이 정족수를 채우지 못했습니다. 프라이머리가 바뀌어야 다시 합류합니다.`,
+  ownLoneViewChange: (primary) =>
+    `다른 노드는 아직 ${appendKoreanParticle(primary, '을/를')} 따릅니다. 다음 뷰 변경 때 다시 합류합니다.`,
+  lacksShort: (sequence) => `${formatNumber(sequence)}번 없음`,
+};

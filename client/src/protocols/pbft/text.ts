@@ -1,0 +1,264 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import {
+  defineSentences,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getNodeNamesFromField,
+  getReasonText,
+  getReportingNodeNames,
+  pluralize,
+} from '../../ui/text/sentence.js';
+import type { LogText } from '../common/log/describe.js';
+
+const viewChangeReasons: { readonly [reason: string]: string } = {
+  'request-not-executed': 'a request timed out',
+  'no-new-view': 'the previous view did not start in time',
+  'others-left': 'enough other replicas have requested one',
+  'lone-view-change': 'a replica left the view alone, and its replies are needed',
+  'new-view-refused': 'the previous primary sent an invalid NEW-VIEW',
+};
+
+const carriedOver = (proposals: number): string =>
+  proposals === 0 ? 'no proposals carried over' : `${formatCount(proposals, 'proposal')} carried over`;
+
+/** Text for PBFT. */
+export const pbftText = defineText('pbft', {
+  name: 'PBFT',
+  description: 'a replicated log that tolerates f Byzantine nodes among 3f + 1',
+  diagramNote: 'number and colour: view',
+  columns: ['Node', 'Role', 'View', 'Low watermark', 'Executed', 'High watermark', 'State'],
+  stateTitle: 'Sequence numbers',
+  indices: { appliedIndex: 'commands executed' },
+  legend: {
+    PrePrepare: 'PRE-PREPARE',
+    Prepare: 'PREPARE',
+    Commit: 'COMMIT',
+    ViewChange: 'VIEW-CHANGE',
+    NewView: 'NEW-VIEW',
+    Checkpoint: 'CHECKPOINT',
+    Request: 'REQUEST',
+    Reply: 'REPLY',
+    Status: 'status, fetch',
+  },
+  roles: {
+    primary: 'primary',
+    backup: 'backup',
+    'view-change': 'view change',
+  },
+  roleCard: {
+    lead: 'You are the primary',
+    follow: 'You are a backup',
+    electionTitles: { 'view-change': 'You are requesting a view change' },
+    roleDescriptions: {
+      primary: 'You order requests with PRE-PREPARE. 3f\u00a0+\u00a01 replicas tolerate f Byzantine nodes.',
+      backup:
+        'You confirm the primary’s order with PREPARE and COMMIT. With 3f\u00a0+\u00a01 replicas, a quorum is 2f\u00a0+\u00a01.',
+    },
+    stateTitle: 'My sequence numbers',
+    summary: ({ slots }) =>
+      slots === undefined
+        ? ''
+        : `executed up to ${formatNumber(slots.executed)}, stable checkpoint ${formatNumber(slots.low)}, high watermark ${formatNumber(slots.high)}`,
+    ofEpoch: (leader, epoch) => `primary ${leader}, view ${epoch}`,
+    ifSilent: (leader, time) =>
+      `If ${leader} gets no request executed within ${time}, you start a view change.`,
+    ifNoLeader: (time) => `If the view does not start within ${time}, you move to the next one.`,
+    votesSoFar: (yes, needed) =>
+      `${formatCount(yes, 'VIEW-CHANGE message')} so far. The quorum is ${needed}.`,
+  },
+  electionStatus: (_, epoch, yes, needed) => `change to view ${epoch} · ${yes}/${needed}`,
+  messageNames: {
+    Request: 'Request',
+    Reply: 'Reply',
+    Read: 'Read',
+    ReadReply: 'ReadReply',
+    Checkpoint: 'Checkpoint',
+    Status: 'Status',
+    Fetch: 'Fetch',
+    State: 'State',
+    Batch: 'Batch',
+  },
+  timers: {
+    view: 'view change timer',
+    status: 'status timer',
+    fetch: 'state fetch',
+  },
+  /** Labels for PBFT's state fields in the inspector. `values` has labels for the values of some fields. */
+  fields: {
+    quorum: 'quorum',
+    lowWatermark: 'stable checkpoint',
+    highWatermark: 'high watermark',
+    stableDigest: 'checkpoint digest',
+    executed: 'executed up to',
+    committed: 'committed up to',
+    tentative: 'executed tentatively',
+    waiting: 'pending requests',
+    viewTimer: 'view timer waits for',
+    fetching: 'fetching state at',
+  },
+  fieldValues: {
+    viewTimer: { none: 'nothing', request: 'a request to be executed', 'new-view': 'the new view' },
+  },
+  phases: {
+    'pre-prepare': 'pre-prepare',
+    prepare: 'prepare',
+    commit: 'commit',
+    'view-change': 'view change',
+  },
+  wording: {
+    leader: 'primary',
+    staleLeader: 'stale primary',
+    crashLeader: 'Crash the primary',
+    isolateLeader: 'Isolate the primary',
+    noLeaderNow: 'There is no primary.',
+    epoch: 'view',
+    pauseAtVote: 'a VIEW-CHANGE is counted',
+    waitsForLeader: 'pending: no primary yet',
+    epochLabel: (epoch) => `view ${epoch}`,
+    electedLabel: (node) => `primary ${node}`,
+    elected: (node) => `${node} is the primary.`,
+    twoLeaders: (node, stale) => `${node} is the primary. ${stale} is a stale primary.`,
+    previousLeaderSilent: (stale) => `The previous primary, ${stale}, is not responding.`,
+    leaderInMinority: (primary, up, of) =>
+      `The primary, ${primary}, reaches only ${up - 1} of ${of - 1} backups.`,
+    noLeader: 'There is no primary.',
+    leaderCrashed: (node) => `The primary, ${node}, has crashed.`,
+    leaderOffline: (node) => `The primary, ${node}, went offline.`,
+    pendingWhy: {
+      paused: 'The cluster is paused.',
+      'no-majority': 'Too few replicas are up to form a quorum.',
+      'no-leader': 'It can commit after a view change installs a new primary.',
+    },
+    commandsWaitForLeader: 'There is no primary. Your commands wait for a view change.',
+    leaderlessPartition: 'a partition with no primary',
+    groupLeader: (name, view) => `primary ${name}, ${view}`,
+    groupNoLeader: (view) => (view === '' ? 'no primary yet' : `no primary, ${view}`),
+    partitionMinority: 'Partition the primary into a minority',
+    pauseAtLead: 'a new view starts',
+    committedWhy: (_holders, of, needed) =>
+      `A quorum (${needed} of ${of}) committed it. 3f + 1 replicas tolerate f Byzantine nodes; here f = ${Math.floor((of - 1) / 3)}.`,
+  },
+  electedWhy: (node: string, epoch: number, _: number, of: number) =>
+    epoch === 0
+      ? `It is the primary of view 0. 3f + 1 replicas tolerate f Byzantine nodes; here f = ${Math.floor((of - 1) / 3)}.`
+      : `A view change made ${node} the primary of view ${formatNumber(epoch)}.`,
+  noLeaderWhy: 'A view change replaces the primary when a pending request times out.',
+  leaderChanges: {
+    'view-change': {
+      text: (names: readonly string[]) =>
+        `View change: ${formatCount(names.length, 'replica wants', 'replicas want')} a new primary.`,
+      why: (view: number, needed: number, of: number) =>
+        `View ${formatNumber(view)} needs VIEW-CHANGE from a quorum (${needed} of ${of}), then a NEW-VIEW.`,
+    },
+  },
+  leaderPoll: {
+    winnerWhy: (node: string) => `Each view change rotates the primary, and ${node} was next.`,
+  },
+  polls: {
+    'next-leader': {
+      before: ([node]) => `The primary, ${node}, has crashed.`,
+      ask: () => 'Who is the next primary?',
+      choices: { nobody: 'no primary' },
+    },
+  },
+  events: defineSentences({
+    'role:primary': (me, d) => `${me} is the primary of view ${formatEventField(d, 'epoch')}.`,
+    'role:backup': (_, d, name) =>
+      `${summarizeNames(getNodeNamesFromField(d, 'nodes', name))}: ${name(formatEventField(d, 'leader'))} is the primary of view ${formatEventField(d, 'epoch')}.`,
+    'slot:pre-prepared': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} accepted the PRE-PREPARE for sequence number ${formatEventField(d, 'sequence')}, digest ${formatEventField(d, 'digest')}.`,
+    'slot:prepared': (me, d, name) =>
+      `Sequence number ${formatEventField(d, 'sequence')} is prepared on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum of ${formatEventField(d, 'quorum')} agrees on digest ${formatEventField(d, 'digest')}.`,
+    'slot:executed': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} committed and executed sequence number ${formatEventField(d, 'sequence')}, with ${formatCount(Number(d['quorum']), 'COMMIT')}.`,
+    'note:view-change': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} requested a view change to view ${formatEventField(d, 'view')}: ${getReasonText(viewChangeReasons, d)}.`,
+    'note:view-entered': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} entered view ${formatEventField(d, 'view')}, with ${carriedOver(Number(d['prePrepares']))}.`,
+    // These sentences do not name the primary, so that the class can work out which node is Byzantine.
+    'note:conflicting-pre-prepare': (me, d) =>
+      `${me} has two conflicting PRE-PREPAREs for sequence number ${formatEventField(d, 'sequence')}, both signed by the primary of view ${formatEventField(d, 'view')}.`,
+    'note:wrong-digest': (me, d, name) =>
+      `${me} rejected ${getNodeNameFromField(d, 'from', name)}’s proposal for sequence number ${formatEventField(d, 'sequence')}: the digest does not match the batch.`,
+    'note:batch-missing': (me, d) =>
+      `${me} has only the digest for sequence number ${formatEventField(d, 'sequence')} and requests the batch.`,
+    'note:view-change-refused': (me, d, name) =>
+      `${me} rejected ${getNodeNameFromField(d, 'from', name)}’s VIEW-CHANGE for view ${formatEventField(d, 'view')}: its certificates are invalid.`,
+    'note:new-view-incomplete': (me, d, name) =>
+      `${me} can’t verify ${getNodeNameFromField(d, 'from', name)}’s NEW-VIEW for view ${formatEventField(d, 'view')} yet: a VIEW-CHANGE is missing.`,
+    'note:new-view-refused': (me, d) =>
+      `${me} left view ${formatEventField(d, 'view')}: the primary’s NEW-VIEW contradicts the certificates.`,
+    'note:checkpoint-stable': (me, d, name) =>
+      `The checkpoint at sequence number ${formatEventField(d, 'sequence')} is stable on ${summarizeNames(getReportingNodeNames(me, d, name))}: a quorum has the same state.`,
+    'note:state-diverged': (me, d) =>
+      `${me}’s state at sequence number ${formatEventField(d, 'sequence')} differs from a quorum’s: more than f replicas are Byzantine.`,
+    'note:state-requested': (me, d, name) =>
+      `${me} is behind and requests the state at sequence number ${formatEventField(d, 'sequence')} from ${getNodeNameFromField(d, 'from', name)}.`,
+    'note:state-sent': (me, d, name) =>
+      `${me} sent the state at sequence number ${formatEventField(d, 'sequence')} to ${getNodeNameFromField(d, 'to', name)}.`,
+    'note:state-refused': (me, d, name) =>
+      `${me} rejected the state from ${getNodeNameFromField(d, 'from', name)}: it does not match the checkpoint’s proof.`,
+    'note:request-refused': (me, d, name) =>
+      `${me} rejected a request from ${getNodeNameFromField(d, 'client', name)}: too many are pending.`,
+    'note:read-refused': (me, d, name) =>
+      `${me} rejected a read from ${getNodeNameFromField(d, 'client', name)}: too many are pending.`,
+  }),
+} satisfies LogText<'view-change'>);
+
+/** Text about the progress of sequence numbers, and about replicas that wait to rejoin the others. */
+export const sequencesText = defineText('pbftSequences', {
+  bars: (quorum: number) => `PREPAREs / COMMITs, quorum ${quorum}`,
+  solid: 'solid: committed',
+  executed: 'executed',
+  tentative: 'tentative',
+  empty: 'No requests yet.',
+  checkpoints: (low: number, high: number) =>
+    `stable checkpoint ${formatNumber(low)}, high watermark ${formatNumber(high)}`,
+  checkpointHere: (low: number) => `low watermark: the checkpoint at ${formatNumber(low)} is stable`,
+  windowEnds: (high: number) => `high watermark: sequence numbers above ${formatNumber(high)} are rejected`,
+  isNull: 'null',
+  stable: 'in the stable checkpoint',
+  outside: 'above the high watermark',
+  unreported: 'proposed',
+  fold: (first: number, last: number) =>
+    `sequence numbers ${formatNumber(first)} to ${formatNumber(last)} collapsed`,
+  phases: {
+    'batch-missing': 'batch missing',
+    'pre-prepared': 'pre-prepared',
+    prepared: 'prepared',
+    committed: 'committed',
+    tentative: 'tentatively executed',
+    executed: 'executed',
+  },
+  cell: (sequence: number, phase: string, view: number, digest: string) =>
+    `sequence number ${formatNumber(sequence)}: ${phase} in view ${formatNumber(view)}, ${digest}`,
+  nullRequest: 'null request',
+  counts: (prepares: number, commits: number, quorum: number) =>
+    `PREPAREs ${prepares} / ${quorum}, COMMITs ${commits} / ${quorum}`,
+  digest: (digest: string) => `digest ${digest}`,
+  /**
+   * Formats the number of PBFT replicas that have sent matching messages, compared with the quorum size: `2
+   * of 3 needed`.
+   */
+  agree: (agree: number, needed: number) => `${agree} of ${needed} needed`,
+  agreeWhy: (agree: number, needed: number) =>
+    agree < needed
+      ? `Prepare phase: ${agree} matching. The quorum is ${needed}, because replicas may be Byzantine.`
+      : `Commit phase: a quorum of ${needed} has prepared it, and the replicas exchange COMMITs.`,
+  batch: (sequence: number, who: readonly string[]) =>
+    `At sequence number ${formatNumber(sequence)}, ${summarizeNames(who)} ${pluralize(who.length, 'has', 'have')} a different request.`,
+  diverged: (sequence: number) => `Replicas differ at sequence number ${formatNumber(sequence)}.`,
+  batchHere: 'differs from other replicas here',
+  lacks: (who: string, sequence: number) =>
+    `${who} is missing sequence number ${formatNumber(sequence)} and waits for the next checkpoint or view change.`,
+  youLack: (sequence: number) =>
+    `You are missing sequence number ${formatNumber(sequence)} until the next checkpoint or view change.`,
+  loneViewChange: (who: readonly string[]) =>
+    `${summarizeNames(who)} started a view change without a quorum, and can’t rejoin until the primary changes.`,
+  ownLoneViewChange: (primary: string) =>
+    `The others still follow ${primary}. You rejoin at the next view change.`,
+  lacksShort: (sequence: number) => `missing ${formatNumber(sequence)}`,
+});

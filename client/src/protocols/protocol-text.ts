@@ -1,0 +1,96 @@
+import type { Observation } from '@quorate/shared/core';
+import type { EventSentenceFormatters } from '../ui/text/sentence.js';
+import { wordingText } from './common/text.js';
+
+type Labels = { readonly [name: string]: string };
+
+/** The terms for leaders and commits, such as "leader" or "primary". */
+export type Wording = typeof wordingText.value;
+
+/** The tables that a family of protocols can share. A name without an entry is displayed as it is. */
+export type SharedText = {
+  /** Labels keyed by `Observation.role`. */
+  readonly roles?: Labels;
+  readonly timers?: Labels;
+  /** Labels keyed by the fields of `Observation.detail`. */
+  readonly fields?: Labels;
+  /** Labels keyed by the `label` of an item in `DiagramStyle.legend`. */
+  readonly legend?: Labels;
+  /** Sentences for the event log, keyed by an item's code, such as `note:promised` or `role:leader`. */
+  readonly events?: EventSentenceFormatters;
+  readonly diagramNote?: string;
+  readonly columns?: readonly string[];
+};
+
+/** The text in a protocol's own `text.ts`. */
+export type OwnText = SharedText & {
+  readonly name: string;
+  /** One line about the protocol's guarantees, for the lobby. */
+  readonly description: string;
+  /** Explains the number and colour of the nodes in the cluster diagram. */
+  readonly diagramNote: string;
+  /** The headings of the cluster table: the node, its role, its `tableColumnsOf` and its state. */
+  readonly columns: readonly string[];
+  /** The heading of the `Results` panel. */
+  readonly stateTitle: string;
+  readonly wording?: Partial<Wording>;
+  /** Translated names of message kinds. */
+  readonly messageNames?: Labels;
+  /** Labels for the values of some `fields`. */
+  readonly fieldValues?: { readonly [field: string]: Labels };
+  /** Labels for the log indices in the inspector. An index without a label is not shown. */
+  readonly indices?: { readonly [index in 'lastIndex' | 'commitIndex' | 'appliedIndex']?: string };
+  /** The names of the protocol's phases, in the order of its paper. */
+  readonly phases?: Labels;
+  readonly roleCard?: RoleCardText;
+  /** Says what becomes of a message that the user broadcasts. */
+  readonly guarantee?: string;
+  /** Text for the poll that asks who the next leader is. */
+  readonly leaderPoll?: { readonly hint?: string; readonly winnerWhy: (node: string) => string };
+  /** Overrides of the text of built-in polls, keyed by topic. */
+  readonly polls?: { readonly [topic: string]: PollWording };
+};
+
+/** Text that describes the role of the user's own node. `time` is the time left on its timer. */
+export type RoleCardText = {
+  readonly lead: string;
+  readonly follow: string;
+  /** Titles for the roles other than leader and follower. */
+  readonly electionTitles: Labels;
+  readonly roleDescriptions: Labels;
+  /** The heading of the `OwnState` panel, and the line beside it. */
+  readonly stateTitle: string;
+  readonly summary: (of: Observation) => string;
+  readonly ofEpoch: (leader: string, epoch: number) => string;
+  /** Says what a follower does if it receives nothing from `leader` in time. */
+  readonly ifSilent?: (leader: string, time: string) => string;
+  readonly ifNoLeader?: (time: string) => string;
+  readonly ifLeading?: (time: string) => string;
+  readonly votesSoFar: (yes: number, needed: number) => string;
+};
+
+type PollWording = {
+  readonly before?: (about: readonly string[]) => string;
+  readonly ask?: (about: readonly string[]) => string;
+  readonly choices?: Labels;
+  readonly why?: (outcome: { readonly choice: string }) => string;
+};
+
+/** All text of one protocol in one language. */
+export type ProtocolText = Omit<OwnText, 'wording'> & Required<SharedText> & { readonly wording: Wording };
+
+/** Combines a protocol's own text with the tables that it shares and with the general wording. */
+export function combineText(own: OwnText, ...shared: readonly SharedText[]): ProtocolText {
+  const layers = [...shared, own];
+  const merge = <Entry>(tableOf: (layer: SharedText) => { readonly [key: string]: Entry } | undefined) =>
+    Object.fromEntries(layers.flatMap((layer) => Object.entries(tableOf(layer) ?? {})));
+  return {
+    ...own,
+    roles: merge(({ roles }) => roles),
+    timers: merge(({ timers }) => timers),
+    fields: merge(({ fields }) => fields),
+    legend: merge(({ legend }) => legend),
+    events: merge(({ events }) => events),
+    wording: { ...wordingText.value, ...own.wording },
+  };
+}

@@ -1,0 +1,169 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatEntryRange } from '../../ui/text/ranges.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  formatRangeFromFields,
+  getNodeNameFromField,
+  getNodeNamesFromField,
+  getReasonText,
+  getRejectionReasonText,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { raftText } from './text.js';
+
+const voteRejections: { readonly [reason: string]: (to: string) => string } = {
+  'older-term': (to) => `${to}의 임기가 더 낮습니다`,
+  'already-voted': () => '이번 임기에 이미 투표했습니다',
+  'leader-active': () => '현재 리더가 아직 동작 중입니다',
+  'log-older': (to) => `${to}의 마지막 엔트리 임기가 더 낮습니다`,
+  'log-shorter': (to) => `${to}의 로그가 더 짧습니다`,
+};
+
+const steppedDown: { readonly [reason: string]: string } = {
+  'higher-term': '더 높은 임기를 확인했습니다',
+  'no-quorum': '응답하는 노드가 정족수 미만입니다(CheckQuorum)',
+  'clock-jumped': '시계가 건너뛰어 그사이 새 리더가 나왔을 수 있습니다',
+  removed: '더 이상 투표 노드가 아닙니다',
+};
+
+const roles: { readonly [role: string]: string } = {
+  leader: '리더',
+  candidate: '후보',
+  'pre-candidate': '예비 후보',
+};
+
+export const raft: typeof raftText.value = {
+  name: 'Raft',
+  description: '리더를 선출해 로그를 복제합니다',
+  diagramNote: '숫자와 색: 임기(term)',
+  columns: ['노드', '역할', '임기', '마지막', '커밋', '적용', '상태'],
+  stateTitle: '로그',
+  indices: { lastIndex: '마지막 인덱스', commitIndex: '커밋 인덱스', appliedIndex: '적용 인덱스' },
+  legend: {
+    entries: '로그 복제(AppendEntries)',
+    empty: '하트비트',
+    vote: '투표 요청(RequestVote)',
+    yes: '수락',
+    no: '거절',
+  },
+  roles: {
+    follower: '팔로워',
+    'pre-candidate': '예비 후보',
+    candidate: '후보',
+    leader: '리더',
+  },
+  roleCard: {
+    lead: '내 노드는 리더입니다',
+    follow: '내 노드는 팔로워입니다',
+    electionTitles: { candidate: '내 노드는 후보입니다', 'pre-candidate': '내 노드는 예비 후보입니다' },
+    roleDescriptions: {
+      leader: '명령을 로그에 추가하고 팔로워에 복제합니다. 정족수(quorum)만큼 복제된 엔트리를 커밋합니다.',
+      follower: '리더의 로그를 복제합니다. 엔트리가 정족수(quorum)만큼 복제되면 리더가 커밋합니다.',
+    },
+    stateTitle: '내 로그',
+    summary: ({ lastIndex, commitIndex }) =>
+      `엔트리 ${formatNumber(lastIndex)}개, 커밋 ${formatNumber(commitIndex)}개`,
+    ofEpoch: (leader, epoch) => `리더 ${leader}, 임기 ${epoch}`,
+    ifSilent: (leader, time) =>
+      `선거 타임아웃: ${time} 안에 ${leader}의 하트비트가 오지 않으면 선거를 시작합니다.`,
+    ifNoLeader: (time) => `선거 타임아웃: ${time} 안에 리더가 나오지 않으면 선거를 시작합니다.`,
+    ifLeading: (time) => `${time} 뒤에 다음 하트비트를 보냅니다.`,
+    votesSoFar: (yes, needed) => `정족수 ${needed}표 중 ${yes}표를 얻었습니다.`,
+  },
+  timers: {
+    commit: '커밋 알림',
+  },
+  fields: {
+    votedFor: '투표한 후보',
+  },
+  wording: {
+    epoch: '임기',
+    epochLabel: (epoch) => `임기 ${epoch}`,
+  },
+  electedWhy: (node, epoch, votes, of) =>
+    `${2 * votes > of ? `${of}표 중 ${votes}표로 ` : ''}임기(term) ${formatNumber(epoch)}의 리더가 된 ${appendKoreanParticle(node, '이/가')} 하트비트를 보냅니다.`,
+  noLeaderWhy: '하트비트가 없으면 선거 타임아웃(바깥 링)이 먼저 끝난 노드가 선거를 시작합니다.',
+  leaderChanges: {
+    'pre-vote': {
+      text: (names) =>
+        `${appendKoreanParticle(summarizeNames(names), '이/가')} 타임아웃되어 사전 투표를 시작했습니다.`,
+      why: (_, needed, of) =>
+        `선거 타임아웃 뒤 사전 투표(PreVote)에서 ${of}표 중 ${needed}표를 얻어야 후보가 됩니다.`,
+    },
+    transfer: {
+      text: (names) => `${appendKoreanParticle(summarizeNames(names), '이/가')} 후보가 되었습니다.`,
+      why: (term) => `임기(term) ${formatNumber(term)}의 리더를 맡기려고 리더가 TimeoutNow를 보냈습니다.`,
+    },
+    election: {
+      text: (names) =>
+        `${appendKoreanParticle(summarizeNames(names), '이/가')} 타임아웃되어 후보가 되었습니다.`,
+      why: (epoch, needed, of) =>
+        `임기(term) ${formatNumber(epoch)}에서 노드마다 한 표입니다. 후보는 정족수(${of}표 중 ${needed}표)를 얻어야 합니다.`,
+    },
+  },
+  steppedDown: (node) =>
+    `${appendKoreanParticle(node, '은/는')} 정족수와 통신하지 못해 리더에서 물러났습니다(CheckQuorum).`,
+  leaderPoll: {
+    hint: '바깥 링은 선거 타임아웃입니다. 먼저 타임아웃된 노드가 리더가 되려고 나섭니다.',
+    winnerWhy: (node) =>
+      `${appendKoreanParticle(node, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`,
+  },
+  events: {
+    'role:leader': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 리더가 되었습니다.`,
+    'role:candidate': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 후보가 되어 RequestVote를 보냈습니다.`,
+    'role:pre-candidate': (me) =>
+      `${appendKoreanParticle(me, '이/가')} 선거 타임아웃으로 사전 투표(PreVote)를 시작했습니다.`,
+    'role:follower': (_, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '은/는')} 임기 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(name(formatEventField(d, 'leader')), '을/를')} 따릅니다.`,
+    'note:vote-granted': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 임기 ${formatEventField(d, 'term')}에서 ${getNodeNameFromField(d, 'to', name)}에게 투표했습니다.`,
+    'note:vote-refused': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '은/는')} ${getNodeNameFromField(d, 'to', name)}에게 투표하지 않았습니다: ${getRejectionReasonText(voteRejections, d, name)}.`,
+    'note:pre-vote-granted': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 임기 ${formatEventField(d, 'term')}의 사전 투표에서 ${getNodeNameFromField(d, 'to', name)}에게 찬성했습니다.`,
+    'note:pre-vote-refused': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'to', name)}의 사전 투표를 거절했습니다: ${getRejectionReasonText(voteRejections, d, name)}.`,
+    'note:pre-vote-not-won': (me, d) =>
+      `${appendKoreanParticle(me, '은/는')} 사전 투표에서 정족수를 채우지 못해(찬성 ${formatEventField(d, 'yes')}, 반대 ${formatEventField(d, 'no')}) 임기 ${formatEventField(d, 'term')}에 머뭅니다.`,
+    'note:election-not-won': (me, d) =>
+      `${appendKoreanParticle(me, '은/는')} 임기 ${formatEventField(d, 'term')}의 선거에서 선출되지 못했습니다(찬성 ${formatEventField(d, 'yes')}, 반대 ${formatEventField(d, 'no')}).`,
+    'note:stepped-down': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} ${roles[formatEventField(d, 'was')] ?? formatEventField(d, 'was')}에서 물러났습니다: ${getReasonText(steppedDown, d)}.`,
+    'note:term-raised': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 메시지를 받고 임기를 ${appendKoreanParticle(formatEventField(d, 'term'), '으로/로')} 올렸습니다.`,
+    'note:second-leader': (me, d, name) =>
+      `임기 ${formatEventField(d, 'term')}의 리더는 ${me}인데 ${getNodeNameFromField(d, 'from', name)}도 리더라고 주장합니다.`,
+    'note:log-truncated': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 리더의 로그와 충돌하는 ${appendKoreanParticle(formatRangeFromFields(d, 'from', 'to', formatEntryRange), '을/를')} 삭제했습니다.`,
+    'note:append-rejected': (me, d, name) =>
+      `${getNodeNameFromField(d, 'from', name)}의 로그가 ${formatEventField(d, 'prevLogIndex')}번 엔트리에서 일치하지 않아 ${appendKoreanParticle(me, '이/가')} ${formatEventField(d, 'nextIndex')}번부터 AppendEntries를 다시 보냅니다.`,
+    'note:snapshot-sent': (me, d, name) =>
+      `${getNodeNameFromField(d, 'to', name)}에게 필요한 ${formatEventField(d, 'nextIndex')}번 엔트리가 ${me}의 로그에서 압축되어 스냅샷을 보냅니다(InstallSnapshot).`,
+    'note:learners-added': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'learners', name)), '을/를')} 학습자(learner)로 추가했습니다. 먼저 투표권 없이 로그를 따라잡습니다.`,
+    'note:learner-caught-up': (me, d, name) =>
+      `${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '이/가')} ${me}의 로그를 따라잡아 투표 노드가 될 수 있습니다.`,
+    'note:learner-too-slow': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getNodeNamesFromField(d, 'nodes', name)), '이/가')} 제때 따라잡지 못해 ${appendKoreanParticle(me, '이/가')} 멤버십 변경을 취소했습니다.`,
+    'note:joint-entered': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 공동 합의(joint consensus)를 시작했습니다: 이전 구성(${summarizeNames(getNodeNamesFromField(d, 'voters', name))})과 새 구성(${summarizeNames(getNodeNamesFromField(d, 'incoming', name))})의 과반수가 모두 필요합니다.`,
+    'note:configuration-entered': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 새 구성으로 전환했습니다. 투표 노드: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
+    'note:configuration-rolled-back': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} 멤버십 변경을 롤백했습니다. 투표 노드: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
+    'note:transfer-began': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'to', name)}에게 리더십을 이양합니다. 그동안 명령을 받지 않습니다.`,
+    'note:transfer-aborted': (me, d, name) =>
+      `${appendKoreanParticle(getNodeNameFromField(d, 'to', name), '이/가')} 제때 리더가 되지 못해 ${appendKoreanParticle(me, '이/가')} 리더로 남습니다.`,
+    'note:no-term-left': (me) =>
+      `${appendKoreanParticle(me, '은/는')} 후보가 될 수 없습니다. 비잔틴 노드가 임기를 최댓값까지 올렸습니다. 새로 시작하세요.`,
+    'note:timeout-now': (me, d, name) =>
+      `${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 TimeoutNow를 받아 바로 선거를 시작합니다.`,
+    'note:snapshot-stale': (me, d, name) =>
+      `${getNodeNameFromField(d, 'from', name)}의 스냅샷은 ${appendKoreanParticle(me, '이/가')} 이미 가진 내용입니다.`,
+  },
+};

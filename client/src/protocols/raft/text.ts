@@ -1,0 +1,176 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatEntryRange } from '../../ui/text/ranges.en.js';
+import {
+  defineSentences,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  formatRangeFromFields,
+  getNodeNameFromField,
+  getNodeNamesFromField,
+  getReasonText,
+  getRejectionReasonText,
+  getReportingNodeNames,
+  pluralize,
+} from '../../ui/text/sentence.js';
+import type { LogText } from '../common/log/describe.js';
+
+/** Text for each reason why a node rejects a vote request. `to` is the candidate's name. */
+const voteRejections: { readonly [reason: string]: (to: string) => string } = {
+  'older-term': (to) => `${to}’s term is stale`,
+  'already-voted': () => 'already voted in this term',
+  'leader-active': () => 'the current leader is still active',
+  'log-older': (to) => `${to}’s log ends in an older term`,
+  'log-shorter': (to) => `${to}’s log is shorter`,
+};
+
+const steppedDown: { readonly [reason: string]: string } = {
+  'higher-term': 'it saw a higher term',
+  'no-quorum': 'it lost contact with a quorum (CheckQuorum)',
+  'clock-jumped': 'its clock jumped, so there may be a new leader',
+  removed: 'it is no longer a voter',
+};
+
+const roles: { readonly [role: string]: string } = {
+  leader: 'leader',
+  candidate: 'candidate',
+  'pre-candidate': 'pre-candidate',
+};
+
+/** Text for Raft. */
+export const raftText = defineText('raft', {
+  name: 'Raft',
+  description: 'a replicated log with an elected leader',
+  diagramNote: 'number and colour: term',
+  columns: ['Node', 'Role', 'Term', 'Last', 'Committed', 'Applied', 'State'],
+  stateTitle: 'Logs',
+  indices: { lastIndex: 'lastLogIndex', commitIndex: 'commitIndex', appliedIndex: 'lastApplied' },
+  legend: {
+    entries: 'AppendEntries',
+    empty: 'heartbeat',
+    vote: 'RequestVote',
+    yes: 'accepted',
+    no: 'rejected',
+  },
+  roles: {
+    follower: 'follower',
+    'pre-candidate': 'pre-candidate',
+    candidate: 'candidate',
+    leader: 'leader',
+  },
+  roleCard: {
+    lead: 'You are the leader',
+    follow: 'You are a follower',
+    electionTitles: { candidate: 'You are a candidate', 'pre-candidate': 'You are a pre-candidate' },
+    roleDescriptions: {
+      leader:
+        'You append commands to your log and replicate it. You commit an entry once a quorum stores it.',
+      follower: 'You copy the leader’s log. The leader commits an entry once a quorum stores it.',
+    },
+    stateTitle: 'My log',
+    summary: ({ lastIndex, commitIndex }) =>
+      `${formatCount(lastIndex, 'entry', 'entries')}, ${formatNumber(commitIndex)} committed`,
+    ofEpoch: (leader, epoch) => `leader ${leader}, term ${epoch}`,
+    ifSilent: (leader, time) =>
+      `Election timeout: with no heartbeat from ${leader} in ${time}, you start an election.`,
+    ifNoLeader: (time) => `Election timeout: with no leader in ${time}, you start an election.`,
+    ifLeading: (time) => `Your next heartbeat is due in ${time}.`,
+    votesSoFar: (yes, needed) => `You have ${formatCount(yes, 'vote')}. The quorum is ${needed}.`,
+  },
+  timers: {
+    commit: 'commit notice',
+  },
+  fields: {
+    votedFor: 'votedFor',
+  },
+  wording: {
+    epoch: 'term',
+    epochLabel: (epoch) => `term ${epoch}`,
+  },
+  electedWhy: (node: string, epoch: number, votes: number, of: number) =>
+    `${node} won term ${formatNumber(epoch)}${2 * votes > of ? ` with ${votes} of ${of} votes` : ''} and now sends heartbeats.`,
+  noLeaderWhy: 'Without heartbeats, a node’s election timeout (its ring) expires and it starts an election.',
+  leaderChanges: {
+    'pre-vote': {
+      text: (names: readonly string[]) => `${summarizeNames(names)} timed out and started PreVote.`,
+      why: (_: number, needed: number, of: number) =>
+        `After its election timeout, a node needs ${needed} of ${of} pre-votes to become a candidate.`,
+    },
+    transfer: {
+      text: (names: readonly string[]) => `${summarizeNames(names)} became a candidate.`,
+      why: (term: number) =>
+        `The leader sent TimeoutNow to transfer leadership in term ${formatNumber(term)}.`,
+    },
+    election: {
+      text: (names: readonly string[]) =>
+        `${summarizeNames(names)} timed out and became ${pluralize(names.length, 'a candidate', 'candidates')}.`,
+      why: (epoch: number, needed: number, of: number) =>
+        `Each node has one vote in term ${formatNumber(epoch)}. A candidate needs a quorum: ${needed} of ${of}.`,
+    },
+  },
+  steppedDown: (node: string) => `${node} lost contact with a quorum and stepped down (CheckQuorum).`,
+  leaderPoll: {
+    hint: 'The ring is the election timeout. The first node to time out tries to become leader.',
+    winnerWhy: (node: string) => `${node} timed out, became a candidate and won a quorum of votes.`,
+  },
+  events: defineSentences({
+    'role:leader': (me, d) => `${me} became the leader of term ${formatEventField(d, 'epoch')}.`,
+    'role:candidate': (me, d) =>
+      `${me} became a candidate in term ${formatEventField(d, 'epoch')} and sent RequestVote.`,
+    'role:pre-candidate': (me) => `${me} timed out and started a trial election (PreVote).`,
+    'role:follower': (_, d, name) => {
+      const names = getNodeNamesFromField(d, 'nodes', name);
+      const follow = pluralize(names.length, 'follows', 'follow');
+      return `${summarizeNames(names)} ${follow} ${name(formatEventField(d, 'leader'))} in term ${formatEventField(d, 'epoch')}.`;
+    },
+    'note:vote-granted': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} voted for ${getNodeNameFromField(d, 'to', name)} in term ${formatEventField(d, 'term')}.`,
+    'note:vote-refused': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} did not vote for ${getNodeNameFromField(d, 'to', name)}: ${getRejectionReasonText(voteRejections, d, name)}.`,
+    'note:pre-vote-granted': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} granted ${getNodeNameFromField(d, 'to', name)} a pre-vote for term ${formatEventField(d, 'term')}.`,
+    'note:pre-vote-refused': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} denied ${getNodeNameFromField(d, 'to', name)} a pre-vote: ${getRejectionReasonText(voteRejections, d, name)}.`,
+    'note:pre-vote-not-won': (me, d) =>
+      `${me} lost the pre-vote (${formatEventField(d, 'yes')} for, ${formatEventField(d, 'no')} against) and stays in term ${formatEventField(d, 'term')}.`,
+    'note:election-not-won': (me, d) =>
+      `${me} did not win the election for term ${formatEventField(d, 'term')}: ${formatEventField(d, 'yes')} for, ${formatEventField(d, 'no')} against.`,
+    'note:stepped-down': (me, d) =>
+      `${me} stepped down as ${roles[formatEventField(d, 'was')] ?? formatEventField(d, 'was')}: ${getReasonText(steppedDown, d)}.`,
+    'note:term-raised': (me, d, name) =>
+      `${me} moved to term ${formatEventField(d, 'term')} after a message from ${getNodeNameFromField(d, 'from', name)}.`,
+    'note:second-leader': (me, d, name) =>
+      `${getNodeNameFromField(d, 'from', name)} claims to be the leader of term ${formatEventField(d, 'term')}, but ${me} is.`,
+    'note:log-truncated': (me, d) =>
+      `${me} removed ${formatRangeFromFields(d, 'from', 'to', formatEntryRange)} from its log, because of a conflict with the leader’s log.`,
+    'note:append-rejected': (me, d, name) =>
+      `${getNodeNameFromField(d, 'from', name)} rejected AppendEntries (no match at entry ${formatEventField(d, 'prevLogIndex')}), so ${me} retries from entry ${formatEventField(d, 'nextIndex')}.`,
+    'note:snapshot-sent': (me, d, name) =>
+      `${getNodeNameFromField(d, 'to', name)} needs entry ${formatEventField(d, 'nextIndex')}, which ${me} has compacted, so it gets a snapshot (InstallSnapshot).`,
+    'note:learners-added': (me, d, name) =>
+      `${me} added ${summarizeNames(getNodeNamesFromField(d, 'learners', name))} without a vote, to catch up first.`,
+    'note:learner-caught-up': (me, d, name) =>
+      `${getNodeNameFromField(d, 'node', name)} caught up with ${me}’s log and can become a voter.`,
+    'note:learner-too-slow': (me, d, name) =>
+      `${me} stopped waiting for ${summarizeNames(getNodeNamesFromField(d, 'nodes', name))} to catch up. The voters are unchanged.`,
+    'note:joint-entered': (me, d, name) =>
+      `${me} entered joint consensus: decisions need a majority of the old voters (${summarizeNames(getNodeNamesFromField(d, 'voters', name))}) and of the new (${summarizeNames(getNodeNamesFromField(d, 'incoming', name))}).`,
+    'note:configuration-entered': (me, d, name) =>
+      `${me} moved to the new configuration. Voters: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
+    'note:configuration-rolled-back': (me, d, name) =>
+      `${me} rolled back a membership change. Voters: ${summarizeNames(getNodeNamesFromField(d, 'voters', name))}.`,
+    'note:transfer-began': (me, d, name) =>
+      `${me} is transferring leadership to ${getNodeNameFromField(d, 'to', name)} and accepts no commands meanwhile.`,
+    'note:transfer-aborted': (me, d, name) =>
+      `The transfer to ${getNodeNameFromField(d, 'to', name)} timed out, so ${me} remains the leader.`,
+    'note:no-term-left': (me) =>
+      `${me} can’t become a candidate: a Byzantine node raised the term to its maximum. Start a new run.`,
+    'note:timeout-now': (me, d, name) =>
+      `${me} received TimeoutNow from ${getNodeNameFromField(d, 'from', name)} and starts an election immediately.`,
+    'note:snapshot-stale': (me, d, name) =>
+      `${me} already had everything in the snapshot from ${getNodeNameFromField(d, 'from', name)}.`,
+  }),
+} satisfies LogText<'pre-vote' | 'election' | 'transfer'> & {
+  readonly steppedDown: (node: string) => string;
+});

@@ -1,0 +1,34 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import { formatBroadcastRange } from '../../ui/text/ranges.ko.js';
+import {
+  formatEventField,
+  formatRangeFromFields,
+  getNodeNameFromField,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { reliableText } from './text.js';
+
+export const reliable: typeof reliableText.value = {
+  name: '신뢰성 브로드캐스트',
+  description: '모든 정상 노드에 전달되거나 어디에도 전달되지 않습니다',
+  guarantee: '정상 노드 하나에 전달되면 모든 정상 노드에 전달됩니다.',
+  spreadsWhy: (by) => `${appendKoreanParticle(by, '이/가')} 모든 노드에 직접 보냅니다.`,
+  senderCrashedWhy: '신뢰성(reliable) 브로드캐스트에서는 받은 노드가 나머지에 중계합니다.',
+  events: {
+    'note:relays-for-suspected': (me, d, name) =>
+      `${getNodeNameFromField(d, 'origin', name)}의 다운이 의심되어 ${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 그 메시지를 대신 중계합니다.`,
+    'note:broadcast-missed': (me, d, name) =>
+      `${getNodeNameFromField(d, 'origin', name)}의 메시지 ${formatRangeFromFields(d, 'first', 'last', formatBroadcastRange)}은 ${me}에게 전달될 수 없습니다: 다른 노드의 버퍼가 가득 차 이미 삭제되었습니다.`,
+    'note:node-suspected': (me, d, name) =>
+      d['isReported'] === true
+        ? `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}의 다운을 의심합니다: 다른 노드의 장애 감지기가 보고했습니다.`
+        : `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}의 다운을 의심합니다: 장애 감지기(failure detector)가 응답을 받지 못했습니다.`,
+    'note:node-trusted': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'node', name)}에 대한 의심을 해제했습니다.`,
+    'note:node-confirmed': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${appendKoreanParticle(getNodeNameFromField(d, 'node', name), '을/를')} 다운으로 판정했습니다: 제때 반박이 없었습니다.`,
+    'note:suspicion-refuted': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 인카네이션 ${appendKoreanParticle(formatEventField(d, 'incarnation'), '을/를')} 알려 다운 의심을 반박했습니다.`,
+  },
+};

@@ -1,0 +1,36 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import { formatBroadcastRange } from '../../ui/text/ranges.en.js';
+import {
+  defineSentences,
+  formatEventField,
+  formatRangeFromFields,
+  getNodeNameFromField,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { BroadcastText } from '../common/broadcast/view.js';
+
+/** Text for reliable broadcast and its failure detector. */
+export const reliableText = defineText('reliable', {
+  name: 'Reliable broadcast',
+  description: 'all correct nodes deliver, or none does',
+  guarantee: 'If one correct node delivers it, all correct nodes do.',
+  spreadsWhy: (by: string) => `${by} sends it directly to every node.`,
+  senderCrashedWhy: 'Any node that has delivered it relays it to the others.',
+  events: defineSentences({
+    'note:relays-for-suspected': (me, d, name) =>
+      `${getNodeNameFromField(d, 'origin', name)} may have crashed, so its broadcasts are relayed by ${summarizeNames(getReportingNodeNames(me, d, name))}.`,
+    'note:broadcast-missed': (me, d, name) =>
+      `${me} will never deliver ${getNodeNameFromField(d, 'origin', name)}’s ${formatRangeFromFields(d, 'first', 'last', formatBroadcastRange)}: the other nodes ran out of buffer space.`,
+    'note:node-suspected': (me, d, name) =>
+      d['isReported'] === true
+        ? `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}, based on another node’s failure detector.`
+        : `${getNodeNameFromField(d, 'node', name)} is suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}: the failure detector got no response.`,
+    'note:node-trusted': (me, d, name) =>
+      `${getNodeNameFromField(d, 'node', name)} is no longer suspected by ${summarizeNames(getReportingNodeNames(me, d, name))}.`,
+    'note:node-confirmed': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} declared ${getNodeNameFromField(d, 'node', name)} failed: the suspicion was not refuted in time.`,
+    'note:suspicion-refuted': (me, d) =>
+      `${me} refuted a suspicion by announcing incarnation ${formatEventField(d, 'incarnation')}.`,
+  }),
+} satisfies BroadcastText);

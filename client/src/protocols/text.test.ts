@@ -1,0 +1,51 @@
+import type { Observation } from '@quorate/shared/core';
+import { describe, expect, it } from 'vitest';
+import { logFamilyText } from './common/log/text.js';
+import { pbftText } from './pbft/text.js';
+import { pbft as pbftKo } from './pbft/text.ko.js';
+import { raftText } from './raft/text.js';
+import { raft as raftKo } from './raft/text.ko.js';
+import { zabText } from './zab/text.js';
+
+describe('protocol texts', () => {
+  it('say "its own client" when a node serves a lease read to itself', () => {
+    const read = (client: string): string =>
+      logFamilyText.value.events['note:read-by-lease']('Ada', { client, index: 7 }, (id) => id);
+    expect(read('Ada')).toBe(
+      'Ada used its lease to serve a read for its own client at entry 7, without a quorum.',
+    );
+    expect(read('Jun')).toBe('Ada used its lease to serve a read for Jun at entry 7, without a quorum.');
+  });
+
+  it('name the rejected candidate and every rejecting node in the sentence about a denied pre-vote', () => {
+    const data = { to: 'c', term: 7, reason: 'log-shorter', nodes: 'a b' };
+    expect(raftText.value.events['note:pre-vote-refused']('a', data, (id) => id)).toBe(
+      'a and b denied c a pre-vote: c’s log is shorter.',
+    );
+    expect(raftKo.events['note:pre-vote-refused']('a', data, (id) => id)).toContain('c의 로그가 더 짧습니다');
+  });
+
+  it('blame the previous primary, not the next one, for a view change caused by an invalid NEW-VIEW', () => {
+    const data = { view: 2, reason: 'new-view-refused' };
+    expect(pbftText.value.events['note:view-change']('Ada', data, (id) => id)).toBe(
+      'Ada requested a view change to view 2: the previous primary sent an invalid NEW-VIEW.',
+    );
+    expect(pbftKo.events['note:view-change']('Ada', data, (id) => id)).toContain(
+      '뷰 2로 뷰 변경을 요청했습니다: 이전 프라이머리가',
+    );
+  });
+
+  it('omit a Byzantine primary’s name from the sentences that describe its invalid messages', () => {
+    const data = { view: 2, sequence: 5, from: 'Eve' };
+    for (const code of ['note:conflicting-pre-prepare', 'note:new-view-refused'] as const) {
+      expect(pbftText.value.events[code]('Ada', data, (id) => id)).not.toContain('Eve');
+      expect(pbftKo.events[code]('Ada', data, (id) => id)).not.toContain('Eve');
+    }
+  });
+
+  it('use the singular for a count of one', () => {
+    const one = { lastIndex: 1, commitIndex: 1 } as Observation;
+    expect(raftText.value.roleCard.summary(one)).toBe('1 entry, 1 committed');
+    expect(zabText.value.roleCard.summary(one)).toBe('1 transaction, 1 committed');
+  });
+});

@@ -1,0 +1,134 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { summarizeNames } from '../../ui/text/names.ko.js';
+import {
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getReasonText,
+  getReportingNodeNames,
+} from '../../ui/text/sentence.js';
+import type { zabText } from './text.js';
+
+const reasons: { readonly [reason: string]: string } = {
+  started: '방금 시작함',
+  'leader-silent': '리더 타임아웃',
+  'leader-gone': '리더가 사라짐',
+  'leader-looking': '리더가 물러남',
+  'candidate-gone': '선출된 노드가 리더가 되지 못함',
+  'epoch-refused': '더 높은 에포크에 이미 약속함',
+  'no-quorum': '응답 정족수 미달',
+  'behind-followers': '팔로워의 히스토리가 더 최신임',
+  'later-epoch': '다른 노드가 더 높은 에포크에 약속함',
+};
+
+export const zab: typeof zabText.value = {
+  name: 'ZAB',
+  description: 'ZooKeeper의 원자적 브로드캐스트. 로그가 가장 최신인 노드가 리더가 됩니다',
+  diagramNote: '숫자와 색: 에포크(epoch)',
+  columns: ['노드', '역할', '에포크', '마지막', '커밋', '적용', '상태'],
+  stateTitle: '히스토리',
+  indices: { lastIndex: '마지막', commitIndex: '커밋', appliedIndex: '전달' },
+  legend: {
+    Propose: 'PROPOSAL',
+    Ack: 'ACK',
+    Commit: 'COMMIT',
+    Notification: '투표',
+    LeaderInfo: 'NEWEPOCH',
+    Diff: 'DIFF, NEWLEADER',
+    Ping: '하트비트',
+  },
+  roles: {
+    looking: '선출 중',
+    'prospective-leader': '예비 리더',
+    leading: '리더',
+    following: '팔로워',
+    observing: '옵저버',
+  },
+  roleCard: {
+    lead: '내 노드는 리더입니다',
+    follow: '내 노드는 팔로워입니다',
+    electionTitles: {
+      looking: '리더를 선출하는 중입니다',
+      'prospective-leader': '내 노드는 예비 리더입니다',
+      observing: '내 노드는 옵저버입니다',
+    },
+    roleDescriptions: {
+      leading: '브로드캐스트 단계: 트랜잭션의 순서를 정하고, ACK를 정족수(quorum)만큼 받으면 커밋합니다.',
+      following: '리더의 제안을 기록하고 ACK를 보냅니다. ACK가 정족수(quorum)만큼 모이면 커밋됩니다.',
+      observing: '커밋된 트랜잭션을 받아 읽기에 응답합니다. 정족수에는 포함되지 않습니다.',
+    },
+    stateTitle: '내 히스토리',
+    summary: ({ lastIndex, commitIndex }) =>
+      `트랜잭션 ${formatNumber(lastIndex)}개, 커밋 ${formatNumber(commitIndex)}개`,
+    ofEpoch: (leader, epoch) => `리더 ${leader}, 에포크 ${epoch}`,
+    votesSoFar: (yes, needed) => `정족수 ${needed}개 중 ${yes}개가 모였습니다.`,
+  },
+  phases: {
+    election: '선출',
+    discovery: '디스커버리',
+    synchronization: '동기화',
+    broadcast: '브로드캐스트',
+  },
+  wording: {
+    pauseAtVote: '예비 리더가 표나 ACK를 받을 때',
+    epochLabel: (epoch) => (epoch === 0 ? '' : `에포크 ${epoch}`),
+  },
+  electedWhy: (_, epoch) =>
+    `정족수 이상이 동기화를 마쳐 에포크(epoch) ${formatNumber(epoch)}의 브로드캐스트 단계가 시작되었습니다.`,
+  noLeaderWhy: '선출 단계에서는 히스토리(zxid)가 가장 최신인 노드에게 투표합니다.',
+  leaderChanges: {
+    discovery: {
+      text: (names) =>
+        `디스커버리 단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} 예비 리더입니다.`,
+      why: (_, needed, of) => `정족수(${of}개 중 ${needed}개)가 새 에포크(epoch)를 약속해야 합니다.`,
+    },
+    synchronization: {
+      text: (names) =>
+        `동기화 단계: ${appendKoreanParticle(summarizeNames(names), '이/가')} 히스토리를 보냅니다.`,
+      why: (epoch, needed, of) =>
+        `정족수(${of}개 중 ${needed}개)가 이 히스토리를 받아들이면 에포크 ${appendKoreanParticle(formatNumber(epoch), '이/가')} 시작됩니다.`,
+    },
+  },
+  leaderPoll: {
+    winnerWhy: (node) => `${node}보다 최신 zxid를 가진 노드가 없었습니다.`,
+  },
+  events: {
+    'note:looking': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 리더 선출을 시작했습니다: ${getReasonText(reasons, d)}.`,
+    'note:votes-for': (me, d, name) =>
+      `선출: ${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${getNodeNameFromField(d, 'to', name)}에게 투표했습니다(에포크 ${formatEventField(d, 'epoch')}, 마지막 zxid ${formatEventField(d, 'zxid')}).`,
+    'note:prospective-leader-elected': (me) =>
+      `${appendKoreanParticle(me, '이/가')} 예비 리더로 선출되어 디스커버리(discovery)를 시작합니다.`,
+    'note:epoch-promised': (me, d, name) =>
+      `디스커버리: ${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} ${formatEventField(d, 'term')}보다 낮은 에포크는 거절하겠다고 ${getNodeNameFromField(d, 'to', name)}에게 약속했습니다.`,
+    'note:epoch-refused': (me, d, name) =>
+      `디스커버리: ${appendKoreanParticle(me, '이/가')} ${getNodeNameFromField(d, 'from', name)}의 에포크 ${appendKoreanParticle(formatEventField(d, 'epoch'), '을/를')} 거절했습니다. 이미 에포크 ${formatEventField(d, 'accepted')}에 약속했습니다.`,
+    'note:synchronizes': (me, d, name) => {
+      const to = getNodeNameFromField(d, 'to', name);
+      const lacks = formatEventField(d, 'lacks');
+      switch (formatEventField(d, 'mode')) {
+        case 'TRUNC':
+          return `동기화(TRUNC): ${appendKoreanParticle(to, '은/는')} zxid ${formatEventField(d, 'keep')} 다음부터 삭제해야 합니다. ${me}에게 없는 트랜잭션입니다.${lacks === '0' ? '' : ` 새로 ${lacks}개를 받습니다.`}`;
+        case 'SNAP':
+          return `동기화(SNAP): ${appendKoreanParticle(to, '이/가')} 너무 뒤처져 ${appendKoreanParticle(me, '이/가')} 스냅샷을 보냅니다.`;
+        default:
+          return lacks === '0'
+            ? `동기화(DIFF): ${to}의 히스토리는 이미 ${appendKoreanParticle(me, '과/와')} 같습니다.`
+            : `동기화(DIFF): ${appendKoreanParticle(to, '은/는')} zxid ${formatEventField(d, 'keep')}까지 ${appendKoreanParticle(me, '과/와')} 같고, 트랜잭션 ${lacks}개를 받습니다.`;
+      }
+    },
+    'note:history-truncated': (me, d) => {
+      const [from, to, last] = [
+        formatEventField(d, 'from'),
+        formatEventField(d, 'to'),
+        formatEventField(d, 'last'),
+      ];
+      const dropped = from === to ? `${to}번` : `${from}–${to}번`;
+      return `${appendKoreanParticle(me, '이/가')} 커밋되지 않은 ${dropped} 엔트리를 삭제했습니다(마지막 zxid ${last}).`;
+    },
+    'note:epoch-adopted': (me, d, name) =>
+      `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 에포크 ${formatEventField(d, 'epoch')}에서 ${appendKoreanParticle(getNodeNameFromField(d, 'leader', name), '을/를')} 따릅니다.`,
+    'note:established': (me, d) =>
+      `${appendKoreanParticle(me, '이/가')} 에포크 ${formatEventField(d, 'epoch')}의 리더가 되었습니다: 정족수 이상이 동기화를 마쳐 브로드캐스트 단계를 시작합니다.`,
+  },
+};

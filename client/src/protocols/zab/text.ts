@@ -1,0 +1,141 @@
+import { defineText } from '../../ui/text/language.js';
+import { summarizeNames } from '../../ui/text/names.en.js';
+import {
+  defineSentences,
+  formatCount,
+  formatEventField,
+  formatNumber,
+  getNodeNameFromField,
+  getReasonText,
+  getReportingNodeNames,
+  pluralize,
+} from '../../ui/text/sentence.js';
+import type { LogText } from '../common/log/describe.js';
+
+/** Text for each reason why a ZAB node enters the election phase. */
+const reasons: { readonly [reason: string]: string } = {
+  started: 'just started',
+  'leader-silent': 'the leader timed out',
+  'leader-gone': 'the leader is gone',
+  'leader-looking': 'the leader stepped down',
+  'candidate-gone': 'the elected node did not become leader',
+  'epoch-refused': 'a later epoch was already promised',
+  'no-quorum': 'no quorum is responding',
+  'behind-followers': 'a follower has a newer history',
+  'later-epoch': 'another node has promised a later epoch',
+};
+
+/** Text for ZAB. */
+export const zabText = defineText('zab', {
+  name: 'ZAB',
+  description: 'ZooKeeper’s atomic broadcast: the most up-to-date node leads',
+  diagramNote: 'number and colour: epoch',
+  columns: ['Node', 'Role', 'Epoch', 'Last', 'Committed', 'Applied', 'State'],
+  stateTitle: 'Histories',
+  indices: { lastIndex: 'last', commitIndex: 'committed', appliedIndex: 'delivered' },
+  legend: {
+    Propose: 'PROPOSAL',
+    Ack: 'ACK',
+    Commit: 'COMMIT',
+    Notification: 'vote',
+    LeaderInfo: 'NEWEPOCH',
+    Diff: 'DIFF, NEWLEADER',
+    Ping: 'heartbeat',
+  },
+  roles: {
+    looking: 'election',
+    'prospective-leader': 'prospective leader',
+    leading: 'leader',
+    following: 'follower',
+    observing: 'observer',
+  },
+  roleCard: {
+    lead: 'You are the leader',
+    follow: 'You are a follower',
+    electionTitles: {
+      looking: 'You are electing a leader',
+      'prospective-leader': 'You are the prospective leader',
+      observing: 'You are an observer',
+    },
+    roleDescriptions: {
+      leading: 'Broadcast phase: you order the transactions, and commit each one that a quorum acknowledges.',
+      following: 'You log and acknowledge the leader’s proposals. A quorum of ACKs commits one.',
+      observing: 'You receive committed transactions and serve reads, but don’t count towards a quorum.',
+    },
+    stateTitle: 'My history',
+    summary: ({ lastIndex, commitIndex }) =>
+      `${formatCount(lastIndex, 'transaction', 'transactions')}, ${formatNumber(commitIndex)} committed`,
+    ofEpoch: (leader, epoch) => `leader ${leader}, epoch ${epoch}`,
+    votesSoFar: (yes, needed) => `You have ${yes} so far. The quorum is ${needed}.`,
+  },
+  phases: {
+    election: 'election',
+    discovery: 'discovery',
+    synchronization: 'synchronization',
+    broadcast: 'broadcast',
+  },
+  wording: {
+    pauseAtVote: 'a prospective leader receives a vote or acknowledgement',
+    epochLabel: (epoch) => (epoch === 0 ? '' : `epoch ${epoch}`),
+  },
+  electedWhy: (_: string, epoch: number) =>
+    `A quorum has synchronized with it. Epoch ${formatNumber(epoch)} is in the broadcast phase.`,
+  noLeaderWhy: 'In the election phase, nodes vote for the most up-to-date history.',
+  leaderChanges: {
+    discovery: {
+      text: (names: readonly string[]) => `Discovery: ${summarizeNames(names)} is the prospective leader.`,
+      why: (_: number, needed: number, of: number) =>
+        `A quorum (${needed} of ${of}) must promise it a new epoch.`,
+    },
+    synchronization: {
+      text: (names: readonly string[]) => `Synchronization: ${summarizeNames(names)} sends its history.`,
+      why: (epoch: number, needed: number, of: number) =>
+        `Epoch ${formatNumber(epoch)} starts once a quorum (${needed} of ${of}) has adopted that history.`,
+    },
+  },
+  leaderPoll: {
+    winnerWhy: (node: string) => `No voter had a newer zxid than ${node}.`,
+  },
+  events: defineSentences({
+    'note:looking': (me, d, name) =>
+      `${summarizeNames(getReportingNodeNames(me, d, name))} entered the election phase: ${getReasonText(reasons, d)}.`,
+    'note:votes-for': (me, d, name) =>
+      `Election: ${summarizeNames(getReportingNodeNames(me, d, name))} voted for ${getNodeNameFromField(d, 'to', name)} (epoch ${formatEventField(d, 'epoch')}, last zxid ${formatEventField(d, 'zxid')}).`,
+    'note:prospective-leader-elected': (me) =>
+      `${me} is the prospective leader and starts the discovery phase.`,
+    'note:epoch-promised': (me, d, name) =>
+      `Discovery: ${summarizeNames(getReportingNodeNames(me, d, name))} promised ${getNodeNameFromField(d, 'to', name)} to reject epochs below ${formatEventField(d, 'term')}.`,
+    'note:epoch-refused': (me, d, name) =>
+      `Discovery: ${me} rejected ${getNodeNameFromField(d, 'from', name)}’s epoch ${formatEventField(d, 'epoch')}, having promised epoch ${formatEventField(d, 'accepted')}.`,
+    'note:synchronizes': (me, d, name) => {
+      const to = getNodeNameFromField(d, 'to', name);
+      const lacks = formatCount(Number(d['lacks']), 'transaction');
+      switch (formatEventField(d, 'mode')) {
+        case 'TRUNC':
+          return `Synchronization (TRUNC): ${to} must drop its transactions after zxid ${formatEventField(d, 'keep')}, which ${me} does not have.${formatEventField(d, 'lacks') === '0' ? '' : ` It receives ${lacks}.`}`;
+        case 'SNAP':
+          return `Synchronization (SNAP): ${to} is too far behind, so ${me} sends a snapshot.`;
+        default:
+          return formatEventField(d, 'lacks') === '0'
+            ? `Synchronization (DIFF): ${to} already has ${me}’s whole history.`
+            : `Synchronization (DIFF): ${to} matches ${me} up to zxid ${formatEventField(d, 'keep')} and receives ${lacks}.`;
+      }
+    },
+    'note:history-truncated': (me, d) => {
+      const [from, to, last] = [
+        formatEventField(d, 'from'),
+        formatEventField(d, 'to'),
+        formatEventField(d, 'last'),
+      ];
+      return from === to
+        ? `${me} truncated uncommitted entry ${to} (zxid ${last}).`
+        : `${me} truncated uncommitted entries ${from} to ${to} (last zxid ${last}).`;
+    },
+    'note:epoch-adopted': (me, d, name) => {
+      const who = getReportingNodeNames(me, d, name);
+      return `${summarizeNames(who)} ${pluralize(who.length, 'follows', 'follow')} ${getNodeNameFromField(d, 'leader', name)} in epoch ${formatEventField(d, 'epoch')}.`;
+    },
+    'note:established': (me, d) =>
+      `${me} is the leader of epoch ${formatEventField(d, 'epoch')}: a quorum has synchronized, so the broadcast phase starts.`,
+  }),
+} satisfies LogText<'discovery' | 'synchronization'>);

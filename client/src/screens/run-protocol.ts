@@ -1,0 +1,44 @@
+import type { Cluster } from '../cluster/cluster.js';
+import { idleView } from '../protocols/idle-view.js';
+import type { ProtocolText } from '../protocols/protocol-text.js';
+import type { NarratedRun, ProtocolView } from '../protocols/protocol-view.js';
+import { getProtocolView } from '../protocols/registry.js';
+import type { Stores } from '../stores/index.js';
+import { getRoomInfo } from '../stores/room.js';
+import { getQuorumConfig } from './quorum.js';
+
+const lastShown = new WeakMap<Cluster, ProtocolView>();
+
+/** Returns the view of the cluster's protocol. A run stays on screen after it stops, and so does its view. */
+export function getRunProtocol(cluster: Cluster): ProtocolView {
+  const { protocol } = cluster.status.value;
+  if (protocol !== null) lastShown.set(cluster, getProtocolView(protocol));
+  return lastShown.get(cluster) ?? idleView;
+}
+
+/** Returns the text of the cluster's protocol in the current language. */
+export function getRunText(cluster: Cluster): ProtocolText {
+  return getRunProtocol(cluster).text.value;
+}
+
+/** Describes the displayed run to its protocol's narration. It reads signals. */
+export function getNarratedRun(stores: Stores<'cluster' | 'room' | 'viewStore' | 'roster'>): NarratedRun {
+  const { cluster, viewStore, roster } = stores;
+  return {
+    text: getRunText(cluster),
+    state: viewStore.panels.value,
+    nowMs: viewStore.localNowMs(),
+    quorum: getQuorumConfig(stores),
+    status: cluster.status.value,
+    nameOf: (node) => roster.nameOf(node),
+    tabOf: (node) => roster.tab(node),
+    isKnownByzantine: (node) => isKnownByzantine(stores, node),
+  };
+}
+
+/** Returns whether a node has been revealed as Byzantine, or was the answer to a poll that asked who is. */
+function isKnownByzantine({ cluster, room }: Stores<'cluster' | 'room'>, node: string): boolean {
+  const poll = getRoomInfo(room)?.poll;
+  const isAnswer = poll?.topic === 'who-is-byzantine' && poll.choices[poll.correctChoice ?? -1] === node;
+  return isAnswer || cluster.byzantineNodes.value.some((each) => each.node === node && each.revealed);
+}

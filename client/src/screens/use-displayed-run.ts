@@ -1,0 +1,42 @@
+import type { DisplayedRun } from '../protocols/protocol-view.js';
+import {
+  useCluster,
+  useCommands,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useSelection,
+  useViewStore,
+} from '../stores/index.js';
+import { isSpectator } from '../stores/room.js';
+import { findAgreementViolation } from './cluster/violation.js';
+import { useClusterMembers } from './members.js';
+import { BroadcastNumbersButton } from './parts/BroadcastNumbersButton.js';
+import { UserText } from './redaction/UserText.js';
+import { getNarratedRun, getRunProtocol } from './run-protocol.js';
+
+/** Returns what a protocol's panels need to know about the displayed run. */
+export function useDisplayedRun(): DisplayedRun {
+  const stores = { cluster: useCluster(), room: useRoom(), viewStore: useViewStore(), roster: useRoster() };
+  const { isProjector } = useNavigation();
+  const selection = useSelection();
+  return {
+    ...getNarratedRun(stores),
+    diagram: getRunProtocol(stores.cluster).diagram,
+    members: useClusterMembers(),
+    isPast: stores.viewStore.past.shown.value !== null,
+    isProjector,
+    isSpectator: isSpectator(stores.room),
+    ownNode: isProjector ? null : (stores.roster.self?.id ?? null),
+    ownCommands: useCommands().ownCommands.value,
+    isAgreementViolated: () => findAgreementViolation(stores) !== null,
+    inspectedNode: selection.inspectedNode.value,
+    toggleInspector: (node) => selection.toggleInspector(node),
+    selectedEntry: selection.chosenEntry.value,
+    selectEntry: (index) => {
+      selection.chosenEntry.value = index;
+    },
+    UserText,
+    BurstButton: BroadcastNumbersButton,
+  };
+}
