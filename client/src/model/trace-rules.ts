@@ -1,6 +1,6 @@
 import type { MessageDisplayInfo, Observation } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Narration } from './narration/narration.js';
+import type { Narration } from './narration/narration-state.js';
 import type { EventTime } from './timeline/timeline-events.js';
 import type { EventLogRules } from './view-state/event-log.js';
 import type { BroadcastCopy } from './view-state/spread-stats.js';

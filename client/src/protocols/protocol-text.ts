@@ -1,6 +1,7 @@
 import type { Observation } from '@quorate/shared/core';
 import type { EventSentenceFormatters } from '../ui/text/sentence.js';
-import { wordingText } from './common/text.js';
+import type { InvariantText } from './common/invariant-text.js';
+import { invariantsText, wordingText } from './common/text.js';
 
 type Labels = { readonly [name: string]: string };
 
@@ -18,6 +19,7 @@ export type SharedText = {
   readonly legend?: Labels;
   /** Sentences for the event log, keyed by an item's code, such as `note:promised` or `role:leader`. */
   readonly events?: EventSentenceFormatters;
+  readonly invariants?: { readonly [code: string]: InvariantText };
   readonly diagramNote?: string;
   readonly columns?: readonly string[];
 };
@@ -91,6 +93,7 @@ export function combineText(own: OwnText, ...shared: readonly SharedText[]): Pro
     fields: merge(({ fields }) => fields),
     legend: merge(({ legend }) => legend),
     events: merge(({ events }) => events),
+    invariants: { ...invariantsText.value, ...merge(({ invariants }) => invariants) },
     wording: { ...wordingText.value, ...own.wording },
   };
 }

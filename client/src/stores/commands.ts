@@ -145,7 +145,7 @@ export class CommandStore {
     );
   }
 
-  /** Broadcasts a message, or proposes it as the value in single-decree Paxos. */
+  /** Broadcasts a message, or proposes it if the protocol chooses a single value. */
   sendMessage(text: string): void {
     const first: SentMessage = { text, outcome: { type: 'waiting' } };
     const settle = (outcome: SentMessage['outcome']): void => {

@@ -51,7 +51,7 @@ export const byzantineEn = {
     'corrupt-checkpoint': 'Claims to have more messages than it does.',
   } as { readonly [strategy: string]: string },
   /**
-   * Descriptions of the Byzantine behaviours under single-decree Paxos. They override the general
+   * Descriptions of the Byzantine behaviours when a single value is chosen. They override the general
    * descriptions in `strategies`.
    */
   decisions: {

@@ -2,24 +2,6 @@ import { joinNames } from '../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../ui/text/sentence.js';
 import { evidenceEn } from './evidence.en.js';
 
-/**
- * Display names of invariants. An invariant that is not listed is shown as its code, with spaces for hyphens.
- */
-const names: { readonly [invariant: string]: string } = {
-  'one-prepared': 'One request per sequence number',
-  'one-vote-per-term': 'One vote per term',
-  'term-monotonic': 'Terms never decrease',
-  'commit-monotonic': 'Applied index never decreases',
-  'one-primary-per-view': 'One primary per view',
-  'view-monotonic': 'Views never decrease',
-  'one-value-per-ballot': 'One value per ballot',
-  'one-leader-per-epoch': 'One leader per epoch',
-  'one-promise-per-epoch': 'One promise per epoch',
-  'epochs-monotonic': 'Epochs never decrease',
-  fifo: 'FIFO order',
-  'fifo-order': 'FIFO order',
-};
-
 const reportsOf = (who: readonly string[]): string =>
   `${joinNames(
     who.map((name) => `${name}’s`),
@@ -27,7 +9,7 @@ const reportsOf = (who: readonly string[]): string =>
   )} reports`;
 
 /**
- * One of the two conflicting sides in a PBFT agreement violation: a set of replicas, and the commands that
+ * One of the two conflicting sides in an agreement violation: a set of replicas, and the commands that
  * they hold at the disputed sequence number.
  */
 type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
@@ -53,15 +35,6 @@ export const safetyEn = {
   },
   byzantineWhy: 'A correct node never sends conflicting messages (equivocation). Which node is it?',
   toNow: 'Back to now',
-  nameOf: (invariant: string): string => {
-    const words = names[invariant] ?? invariant.replaceAll('-', ' ');
-    return words.charAt(0).toUpperCase() + words.slice(1);
-  },
-  /**
-   * Returns the description of an invariant. Protocols describe their invariants in English, so this version
-   * needs no translation.
-   */
-  sentenceOf: (_invariant: string, english: string): string => english,
   verdicts: { holds: '(holds)', violated: '(violated)', unchecked: '(no data yet)' },
   allHold: (all: number) =>
     all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,

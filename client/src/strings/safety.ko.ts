@@ -3,54 +3,6 @@ import { formatNumber } from '../ui/text/sentence.js';
 import { evidenceKo } from './evidence.ko.js';
 import type { safetyEn } from './safety.en.js';
 
-const names: { readonly [invariant: string]: string } = {
-  'one-prepared': '순번당 요청 하나',
-  'election-safety': '선거 안전성',
-  'one-vote-per-term': '임기당 한 표',
-  'state-machine-safety': '상태 머신 안전성',
-  'commit-monotonic': '적용 인덱스 단조 증가',
-  'term-monotonic': '임기 단조 증가',
-  agreement: '일치성',
-  'executed-in-order': '순서대로 실행',
-  'one-primary-per-view': '뷰당 프라이머리 하나',
-  'view-monotonic': '뷰 단조 증가',
-  'no-duplication': '중복 없음',
-  'one-value-per-ballot': '제안 번호당 값 하나',
-  'one-value-chosen': '값 하나만 선택',
-  'promise-kept': '약속 준수',
-  'fresh-reads': '최신 읽기',
-  'one-leader-per-epoch': '에포크당 리더 하나',
-  'one-promise-per-epoch': '에포크당 약속 하나',
-  'epochs-monotonic': '에포크 단조 증가',
-  integrity: '무결성',
-  fifo: 'FIFO 순서',
-  'fifo-order': 'FIFO 순서',
-};
-
-const sentences: { readonly [invariant: string]: string } = {
-  'one-prepared': '한 뷰의 한 순번에서 prepared 상태가 되는 배치는 최대 하나입니다.',
-  'election-safety': '한 임기에 리더는 최대 하나입니다.',
-  'one-vote-per-term': '노드는 한 임기에 최대 한 후보에게 투표합니다.',
-  'state-machine-safety': '같은 인덱스에 서로 다른 명령을 적용하는 노드는 없습니다.',
-  'commit-monotonic': '노드가 동작하는 동안 적용 인덱스는 줄어들지 않습니다.',
-  'term-monotonic': '노드는 이전 임기로 돌아가지 않습니다.',
-  agreement: '두 노드가 같은 위치에서 서로 다른 명령을 실행하지 않습니다.',
-  'executed-in-order': '명령을 누락이나 중복 없이 순서대로 실행합니다.',
-  'one-primary-per-view': '한 뷰에 프라이머리는 최대 하나입니다.',
-  'view-monotonic': '레플리카는 이전 뷰로 돌아가지 않습니다.',
-  'one-value-per-ballot': '한 제안 번호로는 한 값만 제안됩니다.',
-  'one-value-chosen': '선택되는 값은 하나뿐입니다.',
-  'fresh-reads': '읽기에는 그 전에 커밋된 쓰기가 모두 반영됩니다.',
-  'promise-kept': '수락자는 약속한 것보다 번호가 작은 제안을 수락하지 않습니다.',
-  'one-leader-per-epoch': '한 에포크에 리더는 최대 하나입니다.',
-  'one-promise-per-epoch': '노드는 한 에포크를 한 리더에게만 약속합니다.',
-  'epochs-monotonic': '약속한 에포크와 현재 에포크는 줄어들지 않습니다.',
-  'no-duplication': '노드는 같은 메시지를 두 번 전달하지 않습니다.',
-  integrity: '브로드캐스트된 메시지만, 내용 그대로 전달됩니다.',
-  fifo: '보낸 순서대로 전달됩니다.',
-  'fifo-order': '보낸 순서대로 전달됩니다.',
-};
-
 /** Korean text for the safety panel, which shows whether each invariant holds. */
 export const safetyKo: typeof safetyEn = {
   title: '안전성',
@@ -67,8 +19,6 @@ export const safetyKo: typeof safetyEn = {
   },
   byzantineWhy: '정상 노드는 모순된 메시지(equivocation)를 보내지 않습니다. 어느 노드일까요?',
   toNow: '현재로',
-  nameOf: (invariant) => names[invariant] ?? invariant,
-  sentenceOf: (invariant, english) => sentences[invariant] ?? english,
   verdicts: { holds: '유지', violated: '위반', unchecked: '아직 판단 불가' },
   allHold: (all) => `불변식(invariant) ${all}개가 모두 유지됩니다`,
   someHold: (some, all) => `불변식 ${all}개 중 ${some}개가 유지되고, 나머지는 아직 판단할 수 없습니다`,

@@ -7,9 +7,10 @@ import {
   simulatedRunId,
 } from '@quorate/shared/simulator';
 import type { MessageId, TraceEvent } from '@quorate/shared/trace';
-import type { QuorumConfig } from '../../src/model/narration/current-state.js';
-import { emptyNarration } from '../../src/model/narration/empty-narration.js';
-import { applyTraceEvent, markNodeCrashed, type Narration } from '../../src/model/narration/narration.js';
+import type { QuorumConfig } from '../../src/model/membership/voters.js';
+import { applyTraceEvent, markNodeCrashed } from '../../src/model/narration/narration.js';
+import type { Narration } from '../../src/model/narration/narration-state.js';
+import { emptyNarration } from '../../src/model/narration/narration-state.js';
 import type { EventTime } from '../../src/model/timeline/timeline-events.js';
 import { getProtocolView } from '../../src/protocols/registry.js';
 

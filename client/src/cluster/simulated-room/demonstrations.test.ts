@@ -10,8 +10,9 @@ import {
 } from '../../features/polls/templates/index.js';
 import { createLeaseBreakingClockFault } from '../../model/faults/node-faults.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
-import { emptyNarration } from '../../model/narration/empty-narration.js';
-import { applyTraceEvent, markNodeCrashed, type Narration } from '../../model/narration/narration.js';
+import { applyTraceEvent, markNodeCrashed } from '../../model/narration/narration.js';
+import type { Narration } from '../../model/narration/narration-state.js';
+import { emptyNarration } from '../../model/narration/narration-state.js';
 import { addNodeDigests, findFirstDivergence, type NodeDigests } from '../../model/view-state/digests.js';
 import { getProtocolView } from '../../protocols/registry.js';
 import { createSimulatedRoom, type SimulatedRoom } from './simulated-room.js';

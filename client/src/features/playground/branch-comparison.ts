@@ -1,4 +1,4 @@
-import type { Narration } from '../../model/narration/narration.js';
+import type { Narration } from '../../model/narration/narration-state.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { getTimelineEventLabel } from '../../screens/cluster/Timeline.js';
 import { getRunText } from '../../screens/run-protocol.js';

@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
-import { emptyNarration } from '../../model/narration/empty-narration.js';
+import { emptyNarration } from '../../model/narration/narration-state.js';
 import type { Stores } from '../../stores/index.js';
 import { submitPresetMessages } from './close-poll.js';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { TabInfo } from '../../api/types.js';
-import { emptyNarration } from '../../model/narration/empty-narration.js';
+import { emptyNarration } from '../../model/narration/narration-state.js';
 import { findUnresponsiveNodes, isPollVoid } from './poll-validity.js';
 
 const awake = fakeTabInfo('ada', { browser: 'Safari/phone' });

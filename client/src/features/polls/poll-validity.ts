@@ -1,5 +1,5 @@
 import type { PollInfo, TabInfo } from '../../api/types.js';
-import type { Narration } from '../../model/narration/narration.js';
+import type { Narration } from '../../model/narration/narration-state.js';
 import type { PollTopic } from './templates/index.js';
 
 /** The poll topics whose answer depends on which nodes are running. */

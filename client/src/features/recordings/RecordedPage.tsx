@@ -1,12 +1,21 @@
 import type { ReadonlySignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { RecordedFailure } from '../../cluster/recordings/index.js';
+import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { getPageActions } from '../../screens/actions/page-actions.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
 import { Overlay } from '../../screens/parts/Overlay.js';
 import { PreferenceButtons } from '../../screens/parts/TopBar.js';
-import { type Stores, StoresProvider, useNavigation, useTimeline, useViewStore } from '../../stores/index.js';
+import { getRunText } from '../../screens/run-protocol.js';
+import {
+  type Stores,
+  StoresProvider,
+  useCluster,
+  useNavigation,
+  useTimeline,
+  useViewStore,
+} from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/file-drop.js';
@@ -93,16 +102,17 @@ function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
   const navigation = useNavigation();
   const timeline = useTimeline();
   const text = runStrings.value.recordings;
-  const { safety } = runStrings.value;
+  const { invariants } = getRunText(useCluster());
   const { invariant, description, reason, atMs } = failure;
+  const violated = invariant === null ? null : describeInvariant(invariants, { invariant, description });
   const isUnreported =
     invariant !== null &&
     viewStore.safety.value?.invariants.every(({ verdict }) => verdict !== 'violated') === true;
   return (
     <section class="failure-banner" role="alert">
       <div>
-        <h2>{invariant === null ? text.unexpected : text.violated(safety.nameOf(invariant))}</h2>
-        <p>{invariant === null ? description : safety.sentenceOf(invariant, description)}</p>
+        <h2>{violated === null ? text.unexpected : text.violated(violated.name)}</h2>
+        <p>{violated?.description ?? description}</p>
         <p class="muted">{reason}</p>
         {atMs === null && <p class="muted">{text.whole}</p>}
         {isUnreported && <p class="muted">{text.unreported}</p>}

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { affectsLink, type Fault } from '@quorate/shared/faults';
-import type { QuorumConfig } from '../narration/current-state.js';
+import type { QuorumConfig } from '../membership/voters.js';
 
 /** A group of nodes that can reach each other, directly or indirectly, but no node outside the group. */
 export type NetworkPartition = {

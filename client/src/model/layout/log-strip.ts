@@ -42,7 +42,7 @@ export function getLastReportedIndex({ lastIndex, accepted }: Observation): Inde
 }
 
 /**
- * Returns the cell for one index of a node's log. It includes Multi-Paxos values accepted beyond the end of
+ * Returns the cell for one index of a node's log. It includes values accepted beyond the end of
  * the log, which may have gaps before them.
  */
 export function getLogCell(observation: Observation, index: Index): LogCell {

@@ -39,7 +39,7 @@ export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
   if (tab?.link === 'silent' || tab?.link === 'closed' || tab?.link === 'backoff') return 'silent';
   const observation = node?.observation ?? null;
   if (observation === null) return known.isCut ? 'cut' : 'unknown';
-  // Do not compare the role's name, because PBFT calls its leader the primary.
+  // Do not compare the role's name, because each protocol has its own name for the leader.
   if (node !== undefined && isLeader(node.id, observation))
     return node.id === known.leader ? 'leader' : 'stale-leader';
   if (known.isCut) return 'cut';

@@ -1,6 +1,10 @@
+import type { NodeId } from '@quorate/shared/core';
 import { maxToleratedCrashes } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { NodeInfo } from '../../api/types.js';
+
+/** The voters of a run and the number of them that form a quorum. */
+export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed: number };
 
 export const minVoters = 3;
 export const maxVoters = 9;
@@ -82,7 +86,7 @@ export function findVoterSelectionProblem(
 }
 
 /**
- * Moves this tab to the end of the voter list, so that it is not PBFT's first primary. That keeps the host's
+ * Moves this tab to the end of the voter list, so that it is not the first primary. That keeps the host's
  * own node correct in scenarios that make the primary Byzantine.
  */
 export function moveOwnTabToEnd(voters: readonly string[], own: string | undefined): readonly string[] {

@@ -1,10 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TimelineEvent } from '../timeline/timeline-events.js';
 import { hasLogEntry } from './command-entry.js';
-import { isActingAsLeader, type Narration } from './narration.js';
-
-/** The voters of a run and the number of them that form a quorum. */
-export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed: number };
+import { isActingAsLeader } from './narration.js';
+import type { Narration } from './narration-state.js';
 
 /** A group of nodes that have crashed or restarted. */
 export type CrashedOrRestartedNodes = {

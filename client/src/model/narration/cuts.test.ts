@@ -1,9 +1,11 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { protocolViews } from '../../protocols/registry.js';
-import { type CutLinks, classifyPartition } from './cuts.js';
-import { emptyNarration } from './empty-narration.js';
-import { applyTraceEvent, type Narration } from './narration.js';
+import type { CutLinks } from '../timeline/timeline-events.js';
+import { classifyPartition } from './cuts.js';
+import { applyTraceEvent } from './narration.js';
+import type { Narration } from './narration-state.js';
+import { emptyNarration } from './narration-state.js';
 
 const voters = ['a', 'b', 'c', 'd', 'e'];
 

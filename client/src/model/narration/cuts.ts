@@ -1,17 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
-import type { TraceEvent } from '@quorate/shared/trace';
 import { findConnectedComponents } from '../faults/network-partitions.js';
-import type { EventTime, TimelineEvent } from '../timeline/timeline-events.js';
-import type { Narration } from './narration.js';
-
-/** A list of directed links that are cut. */
-export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];
-
-/** The cut links that each node last reported, with the incarnation that made the report. */
-export type CutLinksByReportingNode = ReadonlyMap<
-  NodeId,
-  { readonly incarnation: number; readonly links: CutLinks }
->;
+import type { CutLinks, EventTime, TimelineEvent } from '../timeline/timeline-events.js';
+import type { Narration } from './narration-state.js';
 
 /**
  * Returns the set of cut links that a majority of the running nodes report, or null if no majority agrees.

@@ -4,8 +4,9 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { computePbftPrepareProgress } from '../../protocols/pbft/prepare-progress.js';
 import { protocolViews } from '../../protocols/registry.js';
-import { emptyNarration } from './empty-narration.js';
-import { applyTraceEvent, type Narration } from './narration.js';
+import { applyTraceEvent } from './narration.js';
+import type { Narration } from './narration-state.js';
+import { emptyNarration } from './narration-state.js';
 import { addProposal, findEquivocation } from './proposals.js';
 
 type Event = Extract<TraceEvent, { readonly type: 'proposed' }>;

@@ -3,14 +3,14 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { isSameRequest, type SubmittedCommand, summarizeCommand } from './command-entry.js';
 
 /**
- * A PBFT proposal for one sequence number, with the replicas that accepted it. A correct primary sends the
+ * A proposal for one sequence number, with the replicas that accepted it. A correct primary sends the
  * same proposal to all replicas.
  */
 export type AcceptedProposal = {
   readonly sequence: number;
   readonly epoch: Epoch;
   readonly digest: string;
-  /** The first few commands of the proposed batch. Empty for PBFT's null request (a no-op). */
+  /** The first few commands of the proposed batch. Empty for the null request (a no-op). */
   readonly commands: readonly SubmittedCommand[];
   readonly acceptedBy: ReadonlySet<NodeId>;
   /** When this tab first saw the proposal, on its own clock. */
@@ -76,7 +76,7 @@ function conflictsIn(proposals: readonly AcceptedProposal[]): readonly (readonly
 }
 
 /**
- * Returns the text of each command in a PBFT proposal. Returns an empty list for the null request (a no-op),
+ * Returns the text of each command in a proposal. Returns an empty list for the null request (a no-op),
  * and null if the proposal is unknown.
  */
 export function getProposalCommands(

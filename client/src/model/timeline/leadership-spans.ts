@@ -3,7 +3,7 @@ import { convertTimeToTimelinePosition } from './timeline-position.js';
 
 /**
  * A stretch of the UI's timeline during which the leaders do not change. `epochs` lists their epochs, newest
- * first; there are two while an old leader is unaware of its successor. For single-decree Paxos, it holds the
+ * first; there are two while an old leader is unaware of its successor. If there are ballots but no leader, it holds the
  * highest ballot so far.
  */
 export type LeadershipSpan = {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { emptyNarration } from '../narration/empty-narration.js';
+import { emptyNarration } from '../narration/narration-state.js';
 import { createRecapForLateJoiner } from './recap.js';
 import type { TimelineEvent } from './timeline-events.js';
 

@@ -4,7 +4,7 @@ import {
   findNodesStillAffectedByEvent,
 } from '../narration/current-state.js';
 import { areSameLinks } from '../narration/cuts.js';
-import type { Narration } from '../narration/narration.js';
+import type { Narration } from '../narration/narration-state.js';
 import type { TimelineEvent } from './timeline-events.js';
 
 /**

@@ -1,7 +1,10 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
 import type { CommandLogEntry } from '../narration/command-entry.js';
-import type { CutLinks } from '../narration/cuts.js';
 import type { ReceivedProposal } from '../narration/proposals.js';
+
+/** A list of directed links that are cut. */
+export type CutLinks = Extract<TraceEvent, { readonly type: 'cuts' }>['links'];
 
 /** The time of an event, in cluster time (`atMs`) and on this tab's own clock (`seenMs`). */
 export type EventTime = { readonly atMs: number; readonly seenMs: number };
@@ -28,10 +31,10 @@ export type TimelineEvent = EventTime &
     | { readonly kind: 'committed'; readonly entry: CommandLogEntry; readonly count: number }
     /** `node` discarded an uncommitted entry, which another entry has replaced or will replace. */
     | { readonly kind: 'overwritten'; readonly entry: CommandLogEntry; readonly node: NodeId }
-    /** Paxos: `node` started a new ballot. */
+    /** `node` started a new ballot. */
     | { readonly kind: 'prepare'; readonly node: NodeId; readonly epoch: number }
     /**
-     * Paxos: `node` proposed a value. If `isBound`, it had to adopt a previously accepted value instead of
+     * `node` proposed a value. If `isBound`, it had to adopt a previously accepted value instead of
      * its own.
      */
     | {
@@ -41,7 +44,7 @@ export type TimelineEvent = EventTime &
         readonly value: string;
         readonly isBound: boolean;
       }
-    /** Paxos: the value that `node` originally proposed was chosen. */
+    /** The value that `node` originally proposed was chosen. */
     | { readonly kind: 'chosen'; readonly node: NodeId; readonly epoch: number; readonly value: string }
     /** The leader of this epoch equivocated: it sent conflicting proposals to two nodes. */
     | {

@@ -2,7 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 
 /**
  * The hashes by which nodes' states are compared, keyed by node and position. A hash covers either the node's
- * store after a log index or its PBFT batch at a sequence number.
+ * store after a log index or its batch at a sequence number.
  */
 export type NodeDigests = ReadonlyMap<NodeId, ReadonlyMap<number, string>>;
 

@@ -1,7 +1,7 @@
 import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
 import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
-import { emptyNarration } from '../narration/empty-narration.js';
-import type { Narration } from '../narration/narration.js';
+import type { Narration } from '../narration/narration-state.js';
+import { emptyNarration } from '../narration/narration-state.js';
 import { createDisplayClock, type DisplayClock } from './clock.js';
 import type { DeliveriesByNode } from './deliveries.js';
 import type { NodeDigests } from './digests.js';

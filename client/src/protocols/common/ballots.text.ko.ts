@@ -1,9 +1,20 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatEventField, getNodeNameFromField, getReportingNodeNames } from '../../ui/text/sentence.js';
-import type { ballotNotesText } from './ballots.text.js';
+import type { ballotFamilyText } from './ballots.text.js';
 
-export const ballotNotes: typeof ballotNotesText.value = {
+export const ballotFamily: typeof ballotFamilyText.value = {
+  invariants: {
+    'one-value-per-ballot': {
+      name: '제안 번호당 값 하나',
+      description: '한 제안 번호로는 한 값만 제안됩니다.',
+    },
+    'one-value-chosen': { name: '값 하나만 선택', description: '선택되는 값은 하나뿐입니다.' },
+    'promise-kept': {
+      name: '약속 준수',
+      description: '수락자는 약속한 것보다 번호가 작은 제안을 수락하지 않습니다.',
+    },
+  },
   events: {
     'note:ballot-begun': (me, d) =>
       `1단계: ${appendKoreanParticle(me, '이/가')} 제안 번호 ${appendKoreanParticle(formatEventField(d, 'ballot'), '으로/로')} Prepare를 보냈습니다.`,

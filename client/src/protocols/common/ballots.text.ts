@@ -7,9 +7,15 @@ import {
   getReportingNodeNames,
 } from '../../ui/text/sentence.js';
 import type { SharedText } from '../protocol-text.js';
+import { nameInvariants } from './invariant-text.js';
 
-/** The event log sentences for the phase 1 that Paxos and Multi-Paxos share. */
-export const ballotNotesText = defineText('ballotNotes', {
+/** The invariants and event log sentences that Paxos and Multi-Paxos share. */
+export const ballotFamilyText = defineText('ballotFamily', {
+  invariants: nameInvariants({
+    'one-value-per-ballot': 'One value per ballot',
+    'one-value-chosen': 'One value chosen',
+    'promise-kept': 'Promise kept',
+  }),
   events: defineSentences({
     'note:ballot-begun': (me, d) =>
       `Phase 1: ${me} sent Prepare for ballot ${formatEventField(d, 'ballot')}.`,

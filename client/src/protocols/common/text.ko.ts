@@ -1,7 +1,7 @@
 import { appendKoreanParticle } from '../../ui/text/josa.js';
 import { summarizeNames } from '../../ui/text/names.ko.js';
 import { formatNumber } from '../../ui/text/sentence.js';
-import type { eventText, wordingText } from './text.js';
+import type { eventText, invariantsText, wordingText } from './text.js';
 
 function shortNames(names: readonly string[]): string {
   return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
@@ -112,4 +112,17 @@ export const timelineEvents: typeof eventText.value = {
   chosen: (value) => `${appendKoreanParticle(`“${value}”`, '이/가')} 선택되었습니다.`,
   broadcast: (by, text) =>
     `${appendKoreanParticle(by, '이/가')} ${appendKoreanParticle(`“${text}”`, '을/를')} 브로드캐스트했습니다.`,
+};
+
+export const invariants: typeof invariantsText.value = {
+  'commit-monotonic': {
+    name: '적용 인덱스 단조 증가',
+    description: '노드가 동작하는 동안 적용 인덱스는 줄어들지 않습니다.',
+  },
+  agreement: { name: '일치성', description: '두 노드가 같은 위치에서 서로 다른 명령을 실행하지 않습니다.' },
+  'no-duplication': { name: '중복 없음', description: '노드는 같은 메시지를 두 번 전달하지 않습니다.' },
+  'fresh-reads': { name: '최신 읽기', description: '읽기에는 그 전에 커밋된 쓰기가 모두 반영됩니다.' },
+  integrity: { name: '무결성', description: '브로드캐스트된 메시지만, 내용 그대로 전달됩니다.' },
+  fifo: { name: 'FIFO 순서', description: '보낸 순서대로 전달됩니다.' },
+  'fifo-order': { name: 'FIFO 순서', description: '보낸 순서대로 전달됩니다.' },
 };

@@ -1,6 +1,7 @@
 import { defineText } from '../../ui/text/language.js';
 import { summarizeNames } from '../../ui/text/names.en.js';
 import { formatCount, formatNumber, pluralize } from '../../ui/text/sentence.js';
+import { nameInvariants } from './invariant-text.js';
 
 /** Joins up to two node names into one string. A longer list becomes a count of nodes. */
 function shortNames(names: readonly string[]): string {
@@ -119,3 +120,17 @@ export const eventText = defineText('timelineEvents', {
   chosen: (value: string) => `“${value}” is chosen.`,
   broadcast: (by: string, text: string) => `${by} broadcast “${text}”.`,
 });
+
+/** The invariants that several families of protocols have. */
+export const invariantsText = defineText(
+  'invariants',
+  nameInvariants({
+    'commit-monotonic': 'Applied index never decreases',
+    agreement: 'Agreement',
+    'no-duplication': 'No duplication',
+    'fresh-reads': 'Fresh reads',
+    integrity: 'Integrity',
+    fifo: 'FIFO order',
+    'fifo-order': 'FIFO order',
+  }),
+);

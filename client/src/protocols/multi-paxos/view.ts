@@ -1,6 +1,6 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
-import type { Narration } from '../../model/narration/narration.js';
-import { ballotNotesText } from '../common/ballots.text.js';
+import type { Narration } from '../../model/narration/narration-state.js';
+import { ballotFamilyText } from '../common/ballots.text.js';
 import { followDrivingNode } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';
@@ -16,7 +16,7 @@ function findLeaderChange(narration: Narration): LeaderChange<'phase-1'> | null 
 export const multiPaxosView: ProtocolView = {
   ...createLogView({
     text: multiPaxosText,
-    sharedText: ballotNotesText,
+    sharedText: ballotFamilyText,
     trace: {
       leaderRole: 'leading',
       mergeRules: {

@@ -1,11 +1,11 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { QuorumConfig } from '../../model/membership/voters.js';
 import {
   type CrashedOrRestartedNodes,
   findNodesStillAffectedByEvent,
   headlineDisplayDurationMs,
-  type QuorumConfig,
 } from '../../model/narration/current-state.js';
-import type { Narration } from '../../model/narration/narration.js';
+import type { Narration } from '../../model/narration/narration-state.js';
 import type { RivalValues } from '../protocol-view.js';
 import {
   getPaxosNodeState,

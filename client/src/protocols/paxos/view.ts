@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
 import { plainDiagram } from '../../model/layout/diagram-style.js';
-import { ballotNotesText } from '../common/ballots.text.js';
+import { ballotFamilyText } from '../common/ballots.text.js';
 import { describeVoter, followDrivingNode } from '../common/consensus.js';
 import { combineText } from '../protocol-text.js';
 import type { ProtocolView } from '../protocol-view.js';
@@ -18,7 +18,7 @@ const { ofNode, ofCluster } = followDrivingNode([['preparing', 'proposing']], (o
 });
 
 export const paxosView: ProtocolView = {
-  text: computed(() => combineText(paxosText.value, ballotNotesText.value)),
+  text: computed(() => combineText(paxosText.value, ballotFamilyText.value)),
   trace: paxosTraceRules,
   diagram: {
     ...plainDiagram,

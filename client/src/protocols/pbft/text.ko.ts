@@ -155,6 +155,21 @@ export const pbft: typeof pbftText.value = {
       choices: { nobody: '정해지지 않는다' },
     },
   },
+  invariants: {
+    'one-prepared': {
+      name: '순번당 요청 하나',
+      description: '한 뷰의 한 순번에서 prepared 상태가 되는 배치는 최대 하나입니다.',
+    },
+    'executed-in-order': {
+      name: '순서대로 실행',
+      description: '명령을 누락이나 중복 없이 순서대로 실행합니다.',
+    },
+    'one-primary-per-view': {
+      name: '뷰당 프라이머리 하나',
+      description: '한 뷰에 프라이머리는 최대 하나입니다.',
+    },
+    'view-monotonic': { name: '뷰 단조 증가', description: '레플리카는 이전 뷰로 돌아가지 않습니다.' },
+  },
   events: {
     'role:primary': (me, d) =>
       `${appendKoreanParticle(me, '이/가')} 뷰 ${formatEventField(d, 'epoch')}의 프라이머리입니다.`,

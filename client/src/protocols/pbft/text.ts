@@ -11,6 +11,7 @@ import {
   getReportingNodeNames,
   pluralize,
 } from '../../ui/text/sentence.js';
+import { nameInvariants } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
 const viewChangeReasons: { readonly [reason: string]: string } = {
@@ -164,6 +165,12 @@ export const pbftText = defineText('pbft', {
       choices: { nobody: 'no primary' },
     },
   },
+  invariants: nameInvariants({
+    'one-prepared': 'One request per sequence number',
+    'executed-in-order': 'Executed in order',
+    'one-primary-per-view': 'One primary per view',
+    'view-monotonic': 'Views never decrease',
+  }),
   events: defineSentences({
     'role:primary': (me, d) => `${me} is the primary of view ${formatEventField(d, 'epoch')}.`,
     'role:backup': (_, d, name) =>

@@ -1,7 +1,8 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { headlineDisplayDurationMs } from '../../model/narration/current-state.js';
-import { type Narration, withNote } from '../../model/narration/narration.js';
+import { withNote } from '../../model/narration/narration.js';
+import type { Narration } from '../../model/narration/narration-state.js';
 import type { EventTime } from '../../model/timeline/timeline-events.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { findNodesInRole, type Headline, type HeadlineRules } from '../common/log/headline.js';

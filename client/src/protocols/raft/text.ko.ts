@@ -110,6 +110,18 @@ export const raft: typeof raftText.value = {
     winnerWhy: (node) =>
       `${appendKoreanParticle(node, '이/가')} 타임아웃되어 후보가 되었고, 정족수만큼 표를 얻었습니다.`,
   },
+  invariants: {
+    'election-safety': { name: '선거 안전성', description: '한 임기에 리더는 최대 하나입니다.' },
+    'one-vote-per-term': {
+      name: '임기당 한 표',
+      description: '노드는 한 임기에 최대 한 후보에게 투표합니다.',
+    },
+    'state-machine-safety': {
+      name: '상태 머신 안전성',
+      description: '같은 인덱스에 서로 다른 명령을 적용하는 노드는 없습니다.',
+    },
+    'term-monotonic': { name: '임기 단조 증가', description: '노드는 이전 임기로 돌아가지 않습니다.' },
+  },
   events: {
     'role:leader': (me, d) =>
       `${appendKoreanParticle(me, '이/가')} 임기 ${formatEventField(d, 'epoch')}의 리더가 되었습니다.`,

@@ -14,6 +14,7 @@ import {
   getReportingNodeNames,
   pluralize,
 } from '../../ui/text/sentence.js';
+import { nameInvariants } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
 /** Text for each reason why a node rejects a vote request. `to` is the candidate's name. */
@@ -114,6 +115,12 @@ export const raftText = defineText('raft', {
     hint: 'The ring is the election timeout. The first node to time out tries to become leader.',
     winnerWhy: (node: string) => `${node} timed out, became a candidate and won a quorum of votes.`,
   },
+  invariants: nameInvariants({
+    'election-safety': 'Election safety',
+    'one-vote-per-term': 'One vote per term',
+    'state-machine-safety': 'State machine safety',
+    'term-monotonic': 'Terms never decrease',
+  }),
   events: defineSentences({
     'role:leader': (me, d) => `${me} became the leader of term ${formatEventField(d, 'epoch')}.`,
     'role:candidate': (me, d) =>

@@ -92,6 +92,20 @@ export const zab: typeof zabText.value = {
   leaderPoll: {
     winnerWhy: (node) => `${node}보다 최신 zxid를 가진 노드가 없었습니다.`,
   },
+  invariants: {
+    'one-leader-per-epoch': {
+      name: '에포크당 리더 하나',
+      description: '한 에포크에 리더는 최대 하나입니다.',
+    },
+    'one-promise-per-epoch': {
+      name: '에포크당 약속 하나',
+      description: '노드는 한 에포크를 한 리더에게만 약속합니다.',
+    },
+    'epochs-monotonic': {
+      name: '에포크 단조 증가',
+      description: '약속한 에포크와 현재 에포크는 줄어들지 않습니다.',
+    },
+  },
   events: {
     'note:looking': (me, d, name) =>
       `${appendKoreanParticle(summarizeNames(getReportingNodeNames(me, d, name)), '이/가')} 리더 선출을 시작했습니다: ${getReasonText(reasons, d)}.`,

@@ -10,6 +10,7 @@ import {
   getReportingNodeNames,
   pluralize,
 } from '../../ui/text/sentence.js';
+import { nameInvariants } from '../common/invariant-text.js';
 import type { LogText } from '../common/log/describe.js';
 
 /** Text for each reason why a ZAB node enters the election phase. */
@@ -96,6 +97,11 @@ export const zabText = defineText('zab', {
   leaderPoll: {
     winnerWhy: (node: string) => `No voter had a newer zxid than ${node}.`,
   },
+  invariants: nameInvariants({
+    'one-leader-per-epoch': 'One leader per epoch',
+    'one-promise-per-epoch': 'One promise per epoch',
+    'epochs-monotonic': 'Epochs never decrease',
+  }),
   events: defineSentences({
     'note:looking': (me, d, name) =>
       `${summarizeNames(getReportingNodeNames(me, d, name))} entered the election phase: ${getReasonText(reasons, d)}.`,

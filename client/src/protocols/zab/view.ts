@@ -1,5 +1,5 @@
 import { plainDiagram } from '../../model/layout/diagram-style.js';
-import type { Narration } from '../../model/narration/narration.js';
+import type { Narration } from '../../model/narration/narration-state.js';
 import { followDrivingNode } from '../common/consensus.js';
 import { findNodesInRole, type LeaderChange } from '../common/log/headline.js';
 import { createLogView } from '../common/log/view.js';

@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { SafetyReport } from '../../api/types.js';
 import type { Cluster } from '../../cluster/cluster.js';
 import { eventToLocalTime, localToClusterTime } from '../../model/view-state/clock.js';
+import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import {
   type Stores,
   useCluster,
@@ -65,7 +66,7 @@ export function InvariantsPanel() {
         {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
           <li key={result.invariant}>
             <Verdict invariant={result} />
-            <p class="muted">{text.sentenceOf(result.invariant, result.description)}</p>
+            <p class="muted">{describeInvariant(getRunText(cluster).invariants, result).description}</p>
           </li>
         ))}
       </ul>
@@ -144,11 +145,12 @@ function ViolatedInvariant(props: InvariantProps) {
 
 function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
   const text = runStrings.value.safety;
-  const { invariant, verdict, description } = props.invariant;
+  const { verdict, description } = props.invariant;
+  const { name } = describeInvariant(getRunText(useCluster()).invariants, props.invariant);
   return (
     <span class={`verdict ${verdict}`}>
-      <span aria-hidden="true">{glyphs[verdict]}</span>{' '}
-      <strong title={description}>{text.nameOf(invariant)}</strong> {text.verdicts[verdict]}
+      <span aria-hidden="true">{glyphs[verdict]}</span> <strong title={description}>{name}</strong>{' '}
+      {text.verdicts[verdict]}
       {props.children}
     </span>
   );

@@ -12,7 +12,7 @@ import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
 import { MessageMarker } from '../parts/MessageMarker.js';
 import { getRunText } from '../run-protocol.js';
 
-/** The number of digits of a digest to show, the same as in the table of PBFT sequence numbers. */
+/** The number of digits of a digest to show, the same as in the table of sequence numbers. */
 const digitsShown = 4;
 /**
  * The number of queued messages to list. The list always reserves this height, so that the content below does

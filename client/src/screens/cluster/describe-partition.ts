@@ -1,4 +1,5 @@
-import { type CutLinks, classifyPartition } from '../../model/narration/cuts.js';
+import { classifyPartition } from '../../model/narration/cuts.js';
+import type { CutLinks } from '../../model/timeline/timeline-events.js';
 import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { getQuorumConfig } from '../quorum.js';

@@ -1,8 +1,9 @@
 import { useRef } from 'preact/hooks';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
+import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
-import { getNarratedRun } from '../run-protocol.js';
+import { getNarratedRun, getRunText } from '../run-protocol.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
 import { explainViolation } from './InvariantsPanel.js';
 
@@ -38,7 +39,7 @@ export function useAlarmHeadline(): { readonly text: string; readonly why: strin
   if (first === undefined || safety === null)
     return { text: `${describeAccusedNodes(stores).description}.`, why: text.byzantineWhy };
   return {
-    text: text.isViolated(text.nameOf(first.invariant)),
+    text: text.isViolated(describeInvariant(getRunText(cluster).invariants, first).name),
     why: explainViolation(first, safety, stores),
   };
 }

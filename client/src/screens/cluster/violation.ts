@@ -21,7 +21,7 @@ export function findAgreementViolation(stores: Stores<'cluster' | 'viewStore'>):
 }
 
 function isAgreement({ kind, violations }: InvariantVerdict): boolean {
-  // With a subject, the invariant is about one Paxos ballot and not about the chosen value.
+  // With a subject, the invariant is about one ballot and not about the chosen value.
   if (kind === 'one-value') return violations[0]?.subject === '';
   return kind === 'applied' || kind === 'prepared' || kind === 'same-content';
 }

@@ -4,7 +4,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { TextLineInput } from '../../ui/TextLineInput.js';
 import { describeMessageStatus } from './MessageControls.js';
 
-/** A text input that proposes a value in single-decree Paxos and shows the outcome. */
+/** A text input that proposes the value to choose and shows the outcome. */
 export function ProposeBox() {
   const cluster = useCluster();
   const connection = useConnection();

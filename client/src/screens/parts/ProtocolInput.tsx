@@ -5,7 +5,7 @@ import { CommandBox } from './CommandBox.js';
 import { ProposeBox } from './ProposeBox.js';
 
 /**
- * Renders the text input that suits the running protocol: a chat message, a Paxos proposal or a store
+ * Renders the text input that suits the running protocol: a chat message, a proposed value or a store
  * command. `title` labels the command input.
  */
 export function ProtocolInput(props: { readonly title: string }) {

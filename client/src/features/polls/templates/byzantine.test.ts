@@ -1,7 +1,7 @@
 import { emptyLogObservation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { emptyNarration } from '../../../model/narration/empty-narration.js';
-import type { Narration } from '../../../model/narration/narration.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
+import { emptyNarration } from '../../../model/narration/narration-state.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import {
   countColludersNeededToBreakSafety,

@@ -1,6 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findLeaders, type QuorumConfig } from '../../../model/narration/current-state.js';
-import type { Narration } from '../../../model/narration/narration.js';
+import type { QuorumConfig } from '../../../model/membership/voters.js';
+import { findLeaders } from '../../../model/narration/current-state.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
 import { countRunningVoters, lastCommittedIndex } from './lookups.js';
 import {
   findChoiceIndex,

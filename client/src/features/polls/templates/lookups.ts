@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { QuorumConfig } from '../../../model/membership/voters.js';
 import { type CommandLogEntry, hasLogEntry, isSameRequest } from '../../../model/narration/command-entry.js';
-import type { QuorumConfig } from '../../../model/narration/current-state.js';
-import type { Narration, NodeStateForNarration } from '../../../model/narration/narration.js';
+import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
 
 /**
  * Returns the text of the latest command that another voter stores and this node lacks, or null if there is

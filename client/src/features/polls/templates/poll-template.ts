@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { PollInput } from '../../../api/types.js';
-import type { QuorumConfig } from '../../../model/narration/current-state.js';
-import type { Narration } from '../../../model/narration/narration.js';
+import type { QuorumConfig } from '../../../model/membership/voters.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
 import type { ProtocolView } from '../../../protocols/protocol-view.js';
 
 /** This tab's knowledge of the Byzantine nodes in a run, beyond what their traces show. */

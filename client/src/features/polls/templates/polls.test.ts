@@ -7,8 +7,9 @@ import {
 } from '@quorate/shared/simulator';
 import { expect, test } from 'vitest';
 import { findLeaders } from '../../../model/narration/current-state.js';
-import { emptyNarration } from '../../../model/narration/empty-narration.js';
-import { applyTraceEvent, markNodeCrashed, type Narration } from '../../../model/narration/narration.js';
+import { applyTraceEvent, markNodeCrashed } from '../../../model/narration/narration.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
+import { emptyNarration } from '../../../model/narration/narration-state.js';
 import { getProtocolView } from '../../../protocols/registry.js';
 import { findCorrectPollChoice, type PollTopic, type SuggestedPoll, suggestPolls } from './index.js';
 

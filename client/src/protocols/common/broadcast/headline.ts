@@ -4,7 +4,7 @@ import {
   findNodesStillAffectedByEvent,
   headlineDisplayDurationMs,
 } from '../../../model/narration/current-state.js';
-import type { Narration, TrackedBroadcast } from '../../../model/narration/narration.js';
+import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
 
 /**
  * The data for the one-sentence status shown on screen for a broadcast protocol. `of` is the number of

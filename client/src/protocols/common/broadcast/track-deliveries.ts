@@ -1,10 +1,7 @@
 import { evictOldest, formatBroadcastId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import {
-  type Narration,
-  type TrackedBroadcast,
-  withTimelineEvent,
-} from '../../../model/narration/narration.js';
+import { withTimelineEvent } from '../../../model/narration/narration.js';
+import type { Narration, TrackedBroadcast } from '../../../model/narration/narration-state.js';
 import type { EventTime, TimelineEvent } from '../../../model/timeline/timeline-events.js';
 
 /** Maximum number of broadcasts to track. The oldest are evicted first. */

@@ -2,13 +2,9 @@ import { type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
-import { emptyNarration } from '../../../model/narration/empty-narration.js';
-import {
-  applyTraceEvent,
-  markNodeCrashed,
-  type Narration,
-  type NodeStateForNarration,
-} from '../../../model/narration/narration.js';
+import { applyTraceEvent, markNodeCrashed } from '../../../model/narration/narration.js';
+import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
+import { emptyNarration } from '../../../model/narration/narration-state.js';
 import { findRecentlySteppedDownLeader, raftHeadlineRules } from '../../raft/narration.js';
 import { protocolViews } from '../../registry.js';
 import { computeHeadline } from './headline.js';

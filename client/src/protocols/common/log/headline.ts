@@ -1,4 +1,5 @@
 import type { NodeId } from '@quorate/shared/core';
+import type { QuorumConfig } from '../../../model/membership/voters.js';
 import {
   type CommandLogEntry,
   hasLogEntry,
@@ -11,9 +12,9 @@ import {
   findLeaders,
   findNodesStillAffectedByEvent,
   headlineDisplayDurationMs,
-  type QuorumConfig,
 } from '../../../model/narration/current-state.js';
-import { isEntryRetried, type Narration } from '../../../model/narration/narration.js';
+import { isEntryRetried } from '../../../model/narration/narration.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
 import type { ReceivedProposal } from '../../../model/narration/proposals.js';
 import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 

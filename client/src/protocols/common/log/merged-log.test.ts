@@ -1,8 +1,8 @@
 import { type Epoch, emptyLogObservation, type Observation } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
 import type { CommandLogEntry } from '../../../model/narration/command-entry.js';
-import { emptyNarration } from '../../../model/narration/empty-narration.js';
-import type { Narration } from '../../../model/narration/narration.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
+import { emptyNarration } from '../../../model/narration/narration-state.js';
 import { type LogBranch, type LogSegment, mergeLogs } from './merged-log.js';
 
 type Given = { readonly log: readonly Epoch[]; readonly commit: number; readonly isUp?: boolean };

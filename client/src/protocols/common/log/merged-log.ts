@@ -1,6 +1,6 @@
 import { type Epoch, getEpochAtIndex, type Index, type NodeId, type Observation } from '@quorate/shared/core';
 import { type CommandLogEntry, isSameRequest } from '../../../model/narration/command-entry.js';
-import type { Narration, NodeStateForNarration } from '../../../model/narration/narration.js';
+import type { Narration, NodeStateForNarration } from '../../../model/narration/narration-state.js';
 
 /**
  * Part of a log for display: either one entry with a user's command, or `count` consecutive internal entries,
@@ -130,7 +130,7 @@ function entryAt(narration: Narration, log: Log, index: Index): CommandLogEntry 
   const epoch = epochIn(log, index);
   if (epoch === null || committed?.epoch === epoch) return epoch === null ? undefined : committed;
   const entry = narration.uncommitted.get(`${index}/${epoch}`);
-  // A new Multi-Paxos leader proposes the same command again under its own ballot.
+  // A new leader may propose the same command again under its own ballot.
   const isReproposed = index > log.observation.lastIndex && entry !== undefined && committed !== undefined;
   return isReproposed && isSameRequest(entry, committed) ? committed : entry;
 }

@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import { leaseReadTraceCode } from '@quorate/shared/protocols/common/log';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { Narration } from '../../../model/narration/narration.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
 import type { TraceRules } from '../../../model/trace-rules.js';
 import { combineText, type SharedText } from '../../protocol-text.js';
 import type { NarratedRun, ProtocolView } from '../../protocol-view.js';

@@ -1,0 +1,77 @@
+import type { Epoch, Index, NodeId, Observation } from '@quorate/shared/core';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type { CutLinks, TimelineEvent } from '../timeline/timeline-events.js';
+import type { CommandLogEntry } from './command-entry.js';
+import type { AcceptedProposals } from './proposals.js';
+
+/** The cut links that each node last reported, with the incarnation that made the report. */
+export type CutLinksByReportingNode = ReadonlyMap<
+  NodeId,
+  { readonly incarnation: number; readonly links: CutLinks }
+>;
+
+/** The state of one node, limited to what is needed to describe the run on screen. */
+export type NodeStateForNarration = {
+  readonly incarnation: number;
+  readonly isUp: boolean;
+  readonly role: string;
+  /** Leaders are identified by their role, because a candidate may also name itself in its `leader` field. */
+  readonly hasLeaderRole: boolean;
+  readonly epoch: Epoch;
+  readonly observation: Observation | null;
+};
+
+/** A broadcast message, with its sender, the sender's incarnation and the nodes that have delivered it. */
+export type TrackedBroadcast = {
+  readonly origin: NodeId;
+  readonly incarnation: number;
+  readonly text: string;
+  readonly deliveredBy: ReadonlySet<NodeId>;
+};
+
+/** A note from a node's trace, with the time at which this tab saw it. */
+export type KeptNote = Pick<Extract<TraceEvent, { readonly type: 'note' }>, 'node' | 'code' | 'data'> & {
+  readonly seenMs: number;
+};
+
+/**
+ * A summary of what has happened in a run, derived from the trace. It is immutable, and updates reuse the
+ * parts that do not change.
+ */
+export type Narration = {
+  readonly members: ReadonlyMap<NodeId, NodeStateForNarration>;
+  readonly cuts: CutLinksByReportingNode;
+  /** The links that are currently cut. */
+  readonly cut: CutLinks;
+  /** Entries that no node has reported as committed, keyed by index and epoch, oldest first. */
+  readonly uncommitted: ReadonlyMap<string, CommandLogEntry>;
+  /** The most recently committed entries, keyed by log index. */
+  readonly committed: ReadonlyMap<Index, CommandLogEntry>;
+  /** The proposals that nodes have accepted from a leader, if the protocol reports them. */
+  readonly proposals: AcceptedProposals;
+  /** The most recent notes that the protocol has chosen to keep with `withNote`, oldest first. */
+  readonly notes: readonly KeptNote[];
+  /**
+   * For each node that has served a read under its leader lease, the highest index known to be committed at
+   * its latest such read. It is used to detect stale reads.
+   */
+  readonly leaseReads: ReadonlyMap<NodeId, Index>;
+  /** The most recent messages of a broadcast protocol, keyed by a string that identifies each message. */
+  readonly broadcasts: ReadonlyMap<string, TrackedBroadcast>;
+  /** The timeline events, oldest first. */
+  readonly events: readonly TimelineEvent[];
+};
+
+/** The narration before anything has happened. A page uses it before the reducers have loaded. */
+export const emptyNarration: Narration = {
+  members: new Map(),
+  cuts: new Map(),
+  cut: [],
+  uncommitted: new Map(),
+  committed: new Map(),
+  proposals: new Map(),
+  notes: [],
+  leaseReads: new Map(),
+  broadcasts: new Map(),
+  events: [],
+};

@@ -1,0 +1,21 @@
+/** The text of an invariant. `description` is null in English, in which the protocol itself describes it. */
+export type InvariantText = { readonly name: string; readonly description: string | null };
+
+/** Builds the English table for invariants from their display names, keyed by their codes. */
+export function nameInvariants(names: { readonly [code: string]: string }): {
+  readonly [code: string]: InvariantText;
+} {
+  return Object.fromEntries(Object.entries(names).map(([code, name]) => [code, { name, description: null }]));
+}
+
+/** Returns an invariant's name and description. One without an entry in `table` is named after its code. */
+export function describeInvariant(
+  table: { readonly [code: string]: InvariantText },
+  { invariant, description }: { readonly invariant: string; readonly description: string },
+): { readonly name: string; readonly description: string } {
+  const words = invariant.replaceAll('-', ' ');
+  return {
+    name: table[invariant]?.name ?? words.charAt(0).toUpperCase() + words.slice(1),
+    description: table[invariant]?.description ?? description,
+  };
+}
