@@ -1,29 +1,14 @@
-import {
-  type AdminAction,
-  type BroadcastId,
-  clientInstanceName,
-  type ProtocolKind,
-  serverInstanceName,
-} from '@quorate/shared/core';
+import type { AdminAction } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
-import { decodeBroadcastReply } from '@quorate/shared/protocols/common/broadcast';
-import { decodeDecision } from '@quorate/shared/protocols/paxos';
-import type { InputRecording } from '@quorate/shared/runtime';
-import { encodeChatCommand, encodeOperation, isJson, isReadCommand } from '@quorate/shared/store';
-import { maxPayloadPreviewLength, type TraceEvent } from '@quorate/shared/trace';
-import { decodePayloadForDisplay, encodeValue } from '@quorate/shared/wire';
+import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
 import type {
   BreakpointsApi,
   ByzantineApi,
-  ChosenValue,
   ClusterStatus,
-  Command,
-  CommandResult,
   EquivocationEvidence,
   FaultsApi,
   GroupsApi,
-  Json,
   ManualStepRequest,
   MembersApi,
   PauseReason,
@@ -34,12 +19,9 @@ import type {
   StudentPermissions,
   SuggestedCommandValues,
   UnsafeRecoveryResult,
-  WatchEvent,
-  WatchOptions,
 } from '../../api/types.js';
-import type { FetchInputsOutcome, NodeHandle, RequestOutcome } from '../../node/index.js';
+import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
-import { findNextMilestone } from '../document/breakpoints.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
   findActiveRun,
@@ -55,28 +37,20 @@ import { assertNoActiveRuns } from '../document/group-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
 import { toResultBytesOrError } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
-import { emptyObservedStatus } from '../trace/observed-run.js';
 import { ObservedRuns } from '../trace/observed-runs.js';
 import { SafetyMonitor } from '../trace/safety-monitor.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
-import {
-  assertNameIsFree,
-  checkDisplayName,
-  checkVoters,
-  encodeCommandOrThrow,
-  getBroadcastIdFromResult,
-  readCommandResult,
-  validatePresetsOrHiddenWord,
-} from './checks.js';
+import { assertNameIsFree, checkDisplayName, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
-import { formatEnglishGroupName, RoomGroupsApi } from './groups.js';
-import { OperationHistory, toCheckableCommand } from './history.js';
+import { RoomGroupsApi } from './groups.js';
 import { buildNewRunEntry, requireProtocol } from './new-run.js';
 import { RoomPollsApi } from './polls.js';
+import { RoomRequests } from './requests.js';
 import { RoomApiPreconditions } from './room-access.js';
 import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
+import { readClusterStatus } from './status.js';
 import { validateStepInput } from './step-input.js';
 import { planUnsafeRecovery } from './unsafe-recovery.js';
 import { waitForLeader } from './wait-for-leader.js';
@@ -87,32 +61,6 @@ import {
   restartCrashedNodesForNewRun,
   sendNodeCommand,
 } from './when-done.js';
-
-/** The hint to show, by protocol kind, when a script calls a method that the protocol does not support. */
-const wrongKindHints: { readonly [kind in ProtocolKind]: string } = {
-  log: 'This protocol replicates a log: use quorate.submit.',
-  broadcast: 'This protocol has no store: use quorate.broadcast.',
-  decision: 'This protocol chooses a single value: use quorate.propose.',
-};
-
-/** Returns the error for a script that passes a value that is not JSON. */
-function notJsonError(): QuorateError {
-  return new QuorateError('bad-command', 'Pass a JSON value: a string, number, array or object.');
-}
-
-type RequestTarget = { readonly room: Room; readonly run: RunEntry; readonly handle: NodeHandle };
-
-/** Sends a request to the cluster through this tab's node. Resolves to the result or an error. */
-async function sendRequest(
-  { room, run, handle }: RequestTarget,
-  kind: 'propose' | 'read',
-  operation: Uint8Array,
-): Promise<Uint8Array | QuorateError> {
-  room.links.ensureServerLinks();
-  return toResultBytesOrError(
-    await new Promise<RequestOutcome>((done) => handle.request(run.id, kind, operation, done)),
-  );
-}
 
 /** Implements `window.quorate`. It exists before the tab has joined a room. */
 export class Quorate implements QuorateApi {
@@ -139,14 +87,22 @@ export class Quorate implements QuorateApi {
     remove: async (node) => this.#change({ kind: 'remove', node: this.#access.requireTab(node) }),
     readmit: async (node) => this.#change({ kind: 'readmit', node: this.#access.requireRemovedTab(node) }),
   };
-  #history: OperationHistory | null = null;
+  readonly #requests = new RoomRequests(this.#access);
+  readonly submit: QuorateApi['submit'] = this.#requests.submit.bind(this.#requests);
+  readonly openSession: QuorateApi['openSession'] = this.#requests.openSession.bind(this.#requests);
+  readonly submitAt: QuorateApi['submitAt'] = this.#requests.submitAt.bind(this.#requests);
+  readonly watch: QuorateApi['watch'] = this.#requests.watch.bind(this.#requests);
+  readonly broadcast: QuorateApi['broadcast'] = this.#requests.broadcast.bind(this.#requests);
+  readonly propose: QuorateApi['propose'] = this.#requests.propose.bind(this.#requests);
+  readonly history: QuorateApi['history'] = this.#requests.history.bind(this.#requests);
+  readonly inputs: QuorateApi['inputs'] = this.#requests.inputs.bind(this.#requests);
   #observed: ObservedRuns | null = null;
   #safety = new SafetyMonitor();
 
   /** Connects the API to a room. */
   attach(room: Room): void {
     this.#access.room = room;
-    this.#history = null;
+    this.#requests.clearHistory();
     const observed = new ObservedRuns(room.self, (node) => room.isUp(node));
     this.#observed = observed;
     const safety = new SafetyMonitor();
@@ -178,36 +134,7 @@ export class Quorate implements QuorateApi {
   }
 
   status(): ClusterStatus {
-    const { room } = this.#access;
-    const run = room?.runInView ?? null;
-    const isOurs = run !== null && room?.run?.id === run.id;
-    // An observer has no node, and none for another group's run, so rely on the document there.
-    const alive = !isOurs || (room?.nodeHandle?.alive ?? true);
-    const seen = run === null ? null : (this.#observed?.of(run.id) ?? null);
-    const initial = run?.voters ?? [];
-    const membership = seen?.membership(initial) ?? { voters: initial, incoming: [], learners: [] };
-    const base = {
-      protocol: run?.protocol ?? null,
-      options: run?.options ?? null,
-      run: run?.id ?? null,
-      group: run === null || run.group === null ? null : formatEnglishGroupName(run.group),
-      isMember: isOurs && room?.nodeHandle !== null,
-      running: run !== null && alive,
-      ...membership,
-      nodes: seen?.nodes() ?? {},
-      pace: run?.pace ?? room?.document?.pace ?? 1,
-      paused: run?.paused ?? false,
-      until: run && findNextMilestone(run),
-      stoppedAt: run?.stoppedAt ?? null,
-      recoveredFrom: run?.recoveredFrom ?? null,
-      traceCursor: room?.trace.telemetry.totalCount ?? 0,
-    };
-    if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };
-    if (!isOurs) return { ...base, ...seen.clusterStatus(null) };
-    const { voters, incoming, learners } = membership;
-    if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.ownStatus() };
-    if (learners.includes(room.self)) return { ...base, ...seen.ownStatus(), role: 'learner' };
-    return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstanceName) };
+    return readClusterStatus(this.#access.room, this.#observed);
   }
 
   async start(given: StartOptions): Promise<string> {
@@ -271,105 +198,6 @@ export class Quorate implements QuorateApi {
     return recoveredFrom;
   }
 
-  async submit(command: Command): Promise<CommandResult> {
-    const operation = encodeCommandOrThrow(() => encodeOperation(command));
-    const target = this.#target('log');
-    const { room, run } = target;
-    if (this.#history?.run !== run.id)
-      this.#history = new OperationHistory(room.self, run.id, () => room.page.wallMs());
-    const plain = toCheckableCommand(command);
-    const complete = plain === null ? undefined : this.#history.invoke(plain);
-    const kind = isReadCommand(command) ? 'read' : 'propose';
-    const answer = await sendRequest(target, kind, operation);
-    if (answer instanceof QuorateError) {
-      const isUnknown = answer.code !== 'busy' && answer.code !== 'too-large';
-      complete?.(isUnknown ? 'unknown' : 'not-taken');
-      const outcome = isUnknown ? ` The outcome of ${command.op} ${command.path} is unknown.` : '';
-      throw new QuorateError(answer.code, answer.message + outcome);
-    }
-    const result = readCommandResult(answer);
-    complete?.(result instanceof QuorateError ? 'unknown' : result);
-    if (result instanceof QuorateError) throw result;
-    return result;
-  }
-
-  async openSession(): Promise<void> {
-    const answer = await sendRequest(this.#target('log'), 'propose', new Uint8Array());
-    if (answer instanceof QuorateError) throw answer;
-  }
-
-  async submitAt(node: string, command: Command, runId?: string): Promise<void> {
-    const operation = encodeCommandOrThrow(() => encodeOperation(command));
-    const { room, run } = this.#access.requireRunControl(runId);
-    const kind = findManifest(run.protocol)?.kind ?? 'log';
-    if (kind !== 'log') throw new QuorateError('unsupported', wrongKindHints[kind]);
-    const action = {
-      kind: isReadCommand(command) ? ('read' as const) : ('propose' as const),
-      operation: new Uint8Array(operation),
-    };
-    await sendNodeCommand(room, node, { kind: 'control', run: run.id, action });
-  }
-
-  async watch(
-    path: string,
-    onChange: (event: WatchEvent) => void,
-    { of = 'value', sessionMs }: WatchOptions = {},
-  ): Promise<CommandResult> {
-    if (typeof onChange !== 'function')
-      throw new QuorateError('bad-command', 'Pass a callback: quorate.watch(path, callback).');
-    const { run, handle } = this.#target('log');
-    const command = { op: 'watch', path, of } as const;
-    const result = await this.submit(sessionMs === undefined ? command : { ...command, sessionMs });
-    const notify = async (index: number | null): Promise<void> => {
-      // Yield first, so that an error in the script cannot affect the node.
-      await undefined;
-      onChange({ path: result.path, of, index });
-    };
-    if ('index' in result) handle.watches.add(run.id, result.index, (index) => void notify(index));
-    return result;
-  }
-
-  async broadcast(value: Json): Promise<BroadcastId> {
-    if (!isJson(value)) throw notJsonError();
-    const target = this.#target('log', 'broadcast');
-    const { room, run } = target;
-    const isLog = findManifest(run.protocol)?.kind === 'log';
-    const payload = isLog
-      ? encodeCommandOrThrow(() => encodeChatCommand(room.self, value))
-      : encodeValue(value);
-    const answer = await sendRequest(target, 'propose', payload);
-    if (answer instanceof QuorateError) throw answer;
-    return isLog
-      ? getBroadcastIdFromResult(room.self, readCommandResult(answer))
-      : decodeBroadcastReply(answer);
-  }
-
-  async propose(value: Json): Promise<ChosenValue> {
-    if (!isJson(value)) throw notJsonError();
-    const answer = await sendRequest(this.#target('decision'), 'propose', encodeValue(value));
-    if (answer instanceof QuorateError) throw answer;
-    const { by, payload } = decodeDecision(answer);
-    return { value: decodePayloadForDisplay(payload, maxPayloadPreviewLength) as Json, by };
-  }
-
-  /** Returns the room, run and node for a request. Throws if the protocol's kind is not in `kinds`. */
-  #target(...kinds: readonly ProtocolKind[]): RequestTarget {
-    const room = this.#access.requireRoom();
-    const { run, nodeHandle: handle } = room;
-    if (handle === null)
-      throw new QuorateError('watching', 'This page is only an observer. Join the room to submit commands.');
-    if (run === null) throw noRunError(room);
-    if (!handle.alive)
-      throw new QuorateError('crashed', 'This node has crashed. Restart it first: quorate.restart().');
-    const kind = findManifest(run.protocol)?.kind ?? 'log';
-    if (!kinds.includes(kind)) throw new QuorateError('unsupported', wrongKindHints[kind]);
-    return { room, run, handle };
-  }
-
-  history(): ReturnType<QuorateApi['history']> {
-    return this.#history?.lines() ?? [];
-  }
-
   safety(runId?: string): SafetyReport | null {
     const { room } = this.#access;
     const runs = room === null ? [] : listActiveRuns(room.document);
@@ -391,22 +219,6 @@ export class Quorate implements QuorateApi {
 
   evidence(): readonly EquivocationEvidence[] {
     return this.#access.room?.trace.evidence.entries ?? noEvidence;
-  }
-
-  async inputs(instance: string = serverInstanceName): Promise<InputRecording> {
-    const room = this.#access.requireRoom();
-    const { nodeHandle: handle, run } = room;
-    if (handle === null) throw new QuorateError('watching', 'This page is only an observer and has no node.');
-    if (run === null) throw noRunError(room);
-    const recording = await new Promise<FetchInputsOutcome>((done) => handle.inputs(run.id, instance, done));
-    if (recording === 'crashed')
-      throw new QuorateError('crashed', 'This node has crashed, and its recorded inputs were lost.');
-    if (recording === null)
-      throw new QuorateError(
-        'not-running',
-        `This node runs no ${instance} instance: it is not a voter, or there is no such instance.`,
-      );
-    return recording;
   }
 
   async setStudentPermissions(given: StudentPermissions): Promise<void> {
@@ -543,13 +355,6 @@ export class Quorate implements QuorateApi {
 }
 
 const noEvidence: readonly EquivocationEvidence[] = [];
-
-/** Returns the error that explains why this tab's node is in no run. */
-function noRunError({ document }: Room): QuorateError {
-  return listActiveRuns(document).length === 0
-    ? new QuorateError('not-running', 'No protocol is running. The host can start one.')
-    : new QuorateError('watching', 'This tab is in no group and can only observe.');
-}
 
 function control({ id: run }: RunEntry, action: AdminAction): NodeAction {
   return action.kind === 'reconfigure'

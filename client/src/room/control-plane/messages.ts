@@ -1,7 +1,7 @@
 import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
-import { quorateErrorCodes } from '../../api/types.js';
+import { quorateErrorCodes } from '../../api/error.js';
 import { BreakpointIdSchema, maxFaults } from '../document/document.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';

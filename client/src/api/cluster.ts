@@ -1,0 +1,175 @@
+import type { SafetyReport as Judged } from '@quorate/shared/check';
+import type { Observation } from '@quorate/shared/core';
+import type { ByzantineStrategy, FaultWithId } from '@quorate/shared/faults';
+import type { PauseTrigger } from '@quorate/shared/runtime';
+
+/* What can be observed about a cluster, whether or not it runs in a room. */
+
+/**
+ * How two tabs are connected: by WebRTC (directly or through a TURN server) or through the signaling server's
+ * relay.
+ */
+export type LinkPath = 'direct' | 'turn' | 'relayed';
+
+/**
+ * One node of a cluster, with the real or simulated tab that runs it. Its presence is `left` if the user
+ * pressed Leave, and `crashed` if the tab was simply closed.
+ */
+export type NodeInfo = {
+  readonly id: string;
+  /** The display name, unique within the room. A second Ada becomes "Ada (2)". */
+  readonly name: string;
+  /** The name without the numeric suffix. Present only if a suffix was added. */
+  readonly chosenName?: string;
+  readonly self: boolean;
+  readonly watching: boolean;
+  /**
+   * The state of the local tab's connection to this tab. A working connection is named after its path, such
+   * as `direct`. `self` means that this is the local tab. `indirect` means that it is reachable only through
+   * other tabs.
+   */
+  readonly link: 'self' | 'connecting' | LinkPath | 'backoff' | 'silent' | 'indirect' | 'closed';
+  readonly presence: 'here' | 'crashed' | 'left';
+  /** The state of the tab's node: not in a run, running, or crashed with the Crash button. */
+  readonly nodeState: 'idle' | 'running' | 'crashed';
+  /** The tab's links that go through a TURN server or the relay. */
+  readonly indirectLinks?: readonly { readonly to: string; readonly by: Exclude<LinkPath, 'direct'> }[];
+  /** Absent if the node does not run in a browser tab of its own. */
+  readonly browser?: string;
+  readonly roundTripMs?: number | null;
+};
+
+/**
+ * Why a scripted classroom scenario has paused the cluster. It waits either for answers to a poll, or for
+ * users to submit a command on each side of a partition.
+ */
+export type PauseReason = 'poll' | 'commands';
+
+/**
+ * Describes one kind of Byzantine behaviour, such as equivocation, that a node shows or has shown in the
+ * current run.
+ */
+export type ByzantineNodeInfo = {
+  readonly node: string;
+  readonly strategy: ByzantineStrategy;
+  /**
+   * True if everyone in the room has been shown that the node is Byzantine. Otherwise only the node's own tab
+   * and the tab that made it Byzantine know.
+   */
+  readonly revealed: boolean;
+  /** True if the Byzantine behaviour was made public and has since stopped. */
+  readonly ended: boolean;
+  /**
+   * True if this tab may stop the node's Byzantine behaviour. A student cannot stop behaviour that the host
+   * enabled.
+   */
+  readonly canEnd: boolean;
+};
+
+/**
+ * Describes the log from which a cluster was restarted after losing its majority. `node` had the entries up
+ * to `lastIndex`; it is unknown whether those after `committedIndex` were committed.
+ */
+export type UnsafeRecoveryResult = {
+  readonly run: string;
+  readonly node: string;
+  readonly lastIndex: number;
+  readonly committedIndex: number;
+};
+
+/**
+ * The latest state summary that a node sent to the room.
+ *
+ * - `applied`: the index of the last applied entry, and the store's digest at that index.
+ * - `decided`: the last few decided commands or broadcasts, or the chosen value, oldest first. Long ones are
+ *   truncated.
+ * - `tally`: the most common values that users submitted, with their counts. Only each tab's latest value is
+ *   counted.
+ */
+export type NodeSummary = {
+  readonly observation: Observation;
+  readonly applied: readonly [index: number, digest: string] | null;
+  readonly decided: readonly string[];
+  readonly tally: readonly (readonly [words: string, count: number])[];
+};
+
+export type ClusterStatus = {
+  readonly protocol: string | null;
+  /** The full options of the running protocol, or null if they are unknown or nothing is running. */
+  readonly options: unknown;
+  /**
+   * The id of the protocol run that this tab displays. It is the run that the tab takes part in, unless the
+   * user has selected another.
+   */
+  readonly run: string | null;
+  /** The group's name, such as `Group 1`, or null if the run spans the whole room. */
+  readonly group: string | null;
+  /**
+   * True if this tab's node takes part in the run, as a voter or not. It can be false only when the room is
+   * split into groups.
+   */
+  readonly isMember: boolean;
+  readonly running: boolean;
+  /**
+   * This node's role: `follower`, `pre-candidate`, `candidate`, `leader`, `learner`, or `client` for a
+   * non-voter. Null if there is no run or the run belongs to another group.
+   */
+  readonly role: string | null;
+  readonly epoch: number;
+  /**
+   * The leader that this node follows or, for a non-voter, the current leader. Null if that node has crashed
+   * or left.
+   */
+  readonly leader: string | null;
+  readonly lastIndex: number;
+  readonly commitIndex: number;
+  readonly appliedIndex: number;
+  readonly digest: string | null;
+  readonly voters: readonly string[];
+  /**
+   * The new voter set during a membership change. Until the change completes, decisions need a majority of
+   * both sets.
+   */
+  readonly incoming: readonly string[];
+  /** Nodes that are catching up with the log before they become voters. */
+  readonly learners: readonly string[];
+  /** The latest state summary that each node sent to the room, by node id. */
+  readonly nodes: { readonly [node: string]: NodeSummary };
+  /**
+   * Set if this run was created by an unsafe recovery from one node's log after an earlier run lost its
+   * majority. Null if the run started empty.
+   */
+  readonly recoveredFrom: UnsafeRecoveryResult | null;
+  readonly pace: number;
+  readonly paused: boolean;
+  /**
+   * The kind of protocol event, such as a vote or a commit, at which the run will pause automatically. Null
+   * if no such pause is pending.
+   */
+  readonly until: PauseTrigger | null;
+  /**
+   * Why the run paused automatically: it reached a chosen protocol event, or a scripted scenario is waiting
+   * for the class. Null if it is running or was paused manually.
+   */
+  readonly stoppedAt: PauseTrigger | PauseReason | null;
+  /**
+   * The number of trace events that this tab has seen. Pass it to `trace` as `since` to get only newer
+   * events.
+   */
+  readonly traceCursor: number;
+};
+
+/** An active fault and the number of messages that it has affected. */
+export type ActiveFault = FaultWithId & { readonly touched: number };
+
+/**
+ * The result of checking a run's invariants against the states that its nodes report. Reports from the known
+ * Byzantine nodes in `excluded` are ignored (see docs/api.md for the exception). `missing` counts the reports
+ * that have not arrived yet, which could still reveal a violation.
+ */
+export type SafetyReport = Judged & {
+  readonly run: string;
+  /** The number of Byzantine nodes that the protocol tolerates with this number of voters. */
+  readonly byzantineTolerated: number;
+  readonly excluded: readonly string[];
+};

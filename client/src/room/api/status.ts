@@ -1,0 +1,40 @@
+import { clientInstanceName } from '@quorate/shared/core';
+import type { ClusterStatus } from '../../api/types.js';
+import { findNextMilestone } from '../document/breakpoints.js';
+import type { Room } from '../room.js';
+import { emptyObservedStatus } from '../trace/observed-run.js';
+import type { ObservedRuns } from '../trace/observed-runs.js';
+import { formatEnglishGroupName } from './groups.js';
+
+/** Returns the status of the run in view, from the room's document and the nodes' summaries. */
+export function readClusterStatus(room: Room | null, observed: ObservedRuns | null): ClusterStatus {
+  const run = room?.runInView ?? null;
+  const isOurs = run !== null && room?.run?.id === run.id;
+  // An observer has no node, and none for another group's run, so rely on the document there.
+  const alive = !isOurs || (room?.nodeHandle?.alive ?? true);
+  const seen = run === null ? null : (observed?.of(run.id) ?? null);
+  const initial = run?.voters ?? [];
+  const membership = seen?.membership(initial) ?? { voters: initial, incoming: [], learners: [] };
+  const base = {
+    protocol: run?.protocol ?? null,
+    options: run?.options ?? null,
+    run: run?.id ?? null,
+    group: run === null || run.group === null ? null : formatEnglishGroupName(run.group),
+    isMember: isOurs && room?.nodeHandle !== null,
+    running: run !== null && alive,
+    ...membership,
+    nodes: seen?.nodes() ?? {},
+    pace: run?.pace ?? room?.document?.pace ?? 1,
+    paused: run?.paused ?? false,
+    until: run && findNextMilestone(run),
+    stoppedAt: run?.stoppedAt ?? null,
+    recoveredFrom: run?.recoveredFrom ?? null,
+    traceCursor: room?.trace.telemetry.totalCount ?? 0,
+  };
+  if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };
+  if (!isOurs) return { ...base, ...seen.clusterStatus(null) };
+  const { voters, incoming, learners } = membership;
+  if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.ownStatus() };
+  if (learners.includes(room.self)) return { ...base, ...seen.ownStatus(), role: 'learner' };
+  return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstanceName) };
+}
