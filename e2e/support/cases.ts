@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/* Helpers for opening the demo cases of `client/src/app/dev/ui-fixtures.ts` in each viewer's role. */
+/* Helpers for opening the demo cases of `client/testing/dev/ui-fixtures.ts` in each viewer's role. */
 
 declare global {
   interface Window {

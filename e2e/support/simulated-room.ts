@@ -5,7 +5,7 @@ import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page, test } from '@playwright/test';
 import { build, preview } from 'vite';
-import type { SimulatedConnection } from '../../client/src/app/dev/simulated-connection.js';
+import type { SimulatedConnection } from '../../client/testing/dev/simulated-connection.js';
 import { repositoryRoot } from './root.js';
 
 declare global {
@@ -16,7 +16,7 @@ declare global {
 
 /**
  * The client package. Its `dev.html` runs the real UI on a simulated room in one page. See
- * client/src/app/dev-main.ts for its URL parameters.
+ * client/testing/dev/main.ts for its URL parameters.
  */
 const client = path.join(repositoryRoot, 'client');
 

@@ -198,6 +198,8 @@ export interface ClientApi {
    * chosen.
    */
   propose(value: Json): Promise<ChosenValue>;
+  /** Returns the invocations and results of the commands that this node has submitted in the current run. */
+  history(): readonly OperationHistoryEvent[];
 }
 
 /** Starts and stops runs, changes their speed and membership, and injects faults. */
@@ -223,6 +225,7 @@ export interface RunControlApi {
    */
   unsafeRecovery(run?: string): Promise<UnsafeRecoveryResult>;
   readonly faults: FaultsApi;
+  readonly breakpoints: BreakpointsApi;
   readonly byzantine: ByzantineApi;
   /** Crashes a node, by default this tab's. The host and co-hosts can crash any node. */
   crash(node?: string): Promise<void>;
@@ -233,7 +236,8 @@ export interface RunControlApi {
    */
   reveal(node: string, run?: string): Promise<void>;
   /**
-   * Removes all faults and breakpoints from a run, restarts its manually crashed nodes, and resumes it at its previous speed.
+   * Removes all faults and breakpoints from a run, restarts its manually crashed nodes, and resumes it at its
+   * previous speed.
    */
   clearFaults(run?: string): Promise<void>;
   /**
@@ -264,7 +268,6 @@ export interface QuorateApi extends ClientApi, RunControlApi {
    * only in the trace. Host and co-hosts only.
    */
   submitAt(node: string, command: Command, run?: string): Promise<void>;
-  history(): readonly OperationHistoryEvent[];
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
    * checked yet.
@@ -288,7 +291,6 @@ export interface QuorateApi extends ClientApi, RunControlApi {
    * defaults to `server`.
    */
   inputs(instance?: string): Promise<InputRecording>;
-  readonly breakpoints: BreakpointsApi;
   readonly groups: GroupsApi;
   readonly members: MembersApi;
   readonly polls: PollsApi;

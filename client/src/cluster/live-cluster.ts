@@ -64,6 +64,7 @@ function createControl({ api, info }: RoomSignals): ClusterControl {
     resume: api.resume.bind(api),
     step: api.step.bind(api),
     faults: api.faults,
+    breakpoints: api.breakpoints,
     byzantine: api.byzantine,
     pace: api.pace,
   };

@@ -4,11 +4,6 @@ import { formatCount } from '../ui/text/sentence.js';
 export const byzantineEn = {
   own: 'Become Byzantine…',
   /** Labels of the host's buttons that start scripted Byzantine attacks. */
-  scenarios: {
-    equivocation: 'Secret Byzantine node',
-    silent: 'Secret silent node',
-    collusion: 'Colluding Byzantine nodes',
-  },
   scenarioActive: {
     silent: 'One Byzantine node is secretly silent. Submit a command and watch the messages to find it.',
     collusion: 'Some Byzantine nodes are secretly colluding. Submit a command to see the effect.',

@@ -3,11 +3,6 @@ import type { byzantineEn } from './byzantine.en.js';
 /** Korean text for Byzantine behaviours and the controls that enable and reveal them. */
 export const byzantineKo: typeof byzantineEn = {
   own: '비잔틴 노드 되기…',
-  scenarios: {
-    equivocation: '비밀 비잔틴 노드',
-    silent: '몰래 침묵하는 노드',
-    collusion: '공모하는 비잔틴 노드',
-  },
   scenarioActive: {
     silent: '비잔틴 노드 하나가 몰래 침묵하고 있습니다. 명령을 보낸 뒤 메시지를 보고 찾아보세요.',
     collusion: '비잔틴 노드들이 몰래 공모하고 있습니다. 명령을 보내 어떻게 되는지 확인해 보세요.',

@@ -21,13 +21,5 @@ export const leasesEn = {
   held: 'holds a lease: serves reads locally',
   granted: 'granted a lease: supports no other leader',
   both: 'leases overlap: reads may be stale',
-  drift: 'Slow the leader’s clock',
-  driftTitle: 'Slows the leader’s clock, partitions the leader, then changes a value on the majority side',
-  /**
-   * The store key that the stale read scenario writes to. The next two strings are its old and new values.
-   */
-  lunch: 'lunch',
-  before: 'pizza',
-  after: 'bulgogi',
   now: (name: string) => `${name} still serves reads from its lease.`,
 };

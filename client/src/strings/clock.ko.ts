@@ -24,10 +24,5 @@ export const leasesKo: typeof leasesEn = {
   held: '리스 보유: 로컬에서 읽기 처리',
   granted: '리스 부여: 다른 리더를 지지하지 않음',
   both: '리스 겹침: 오래된 읽기 가능',
-  drift: '리더의 시계 늦추기',
-  driftTitle: '리더의 시계를 늦추고 고립시킨 뒤, 과반수 쪽에서 값을 바꿉니다',
-  lunch: '점심',
-  before: '피자',
-  after: '불고기',
   now: (name) => `${appendKoreanParticle(name, '은/는')} 아직 리스(lease)를 믿고 로컬에서 읽기를 처리합니다.`,
 };

@@ -92,22 +92,11 @@ export const runScreensEn = {
 
   cluster: {
     title: 'Cluster',
-    crashMidProposal: 'Crash proposer in phase 2',
-    crashMidProposalTitle:
-      'Your node proposes a value and crashes after one other node accepts it. Exactly a quorum stays up',
-    crashMidProposalValue: 'red',
-    alreadyProposed: 'A value has already been proposed. Start a new run.',
-    needsFive: 'This needs five or seven voters, including this tab.',
-    crashMidBroadcast: 'Crash sender mid-broadcast',
-    crashMidBroadcastTitle:
-      'Your node broadcasts a message and crashes after reaching only some of the others',
-    crashMidBroadcastMessage: 'hello',
     restart: 'Restart',
     perSecond: (n: number) => `${formatNumber(n)} messages/s`,
     summarised: 'too many to draw individually',
     scenarios: 'Scenarios',
     more: 'Scenarios',
-    splitVote: 'Cause a split vote',
     tooFew: 'This needs at least three nodes.',
     links: 'Links',
     asTable: 'Cluster as a table',

@@ -87,21 +87,11 @@ export const runScreensKo: RunStrings = {
 
   cluster: {
     title: '클러스터',
-    crashMidProposal: '2단계 도중 제안자 다운시키기',
-    crashMidProposalTitle:
-      '내 노드가 값을 제안하고, 다른 노드 하나가 수락하면 다운됩니다. 노드는 딱 정족수만큼 남습니다',
-    crashMidProposalValue: '빨강',
-    alreadyProposed: '이미 제안된 값이 있습니다. 새로 시작하세요.',
-    needsFive: '이 탭을 포함해 투표 노드가 5개나 7개여야 합니다.',
-    crashMidBroadcast: '전송 도중 송신자 다운시키기',
-    crashMidBroadcastTitle: '내 노드가 브로드캐스트하다가 일부 노드에만 보낸 채 다운됩니다',
-    crashMidBroadcastMessage: '안녕',
     restart: '재시작',
     perSecond: (n) => `초당 메시지 ${formatNumber(n)}개`,
     summarised: '너무 많아 하나씩 그리지 않습니다',
     scenarios: '시나리오',
     more: '시나리오',
-    splitVote: '표 분산(split vote) 일으키기',
     tooFew: '노드가 3개 이상 필요합니다.',
     links: '링크',
     asTable: '표로 보는 클러스터',

@@ -1,8 +1,8 @@
 import { signal } from '@preact/signals';
-import type { SimulatedConnection } from '../../src/app/dev/simulated-connection.js';
 import { followTraceScope } from '../../src/app/trace-scope.js';
 import { reducers } from '../../src/screens/reducers.js';
 import { createStores, type Stores } from '../../src/stores/index.js';
+import type { SimulatedConnection } from '../dev/simulated-connection.js';
 
 /** Creates the UI state of a tab in a simulated room, as the page would. */
 export function createTabStores(connection: SimulatedConnection): Stores {

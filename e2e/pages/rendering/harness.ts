@@ -1,6 +1,6 @@
 import type { TraceEvent } from '@quorate/shared/trace';
-import { SimulatedConnection } from '../../../client/src/app/dev/simulated-connection.js';
 import { mountRoomPage } from '../../../client/src/app/mount.js';
+import { SimulatedConnection } from '../../../client/testing/dev/simulated-connection.js';
 
 /*
  * Benchmark page that replays a simulated gossip trace in the cluster view. The page's clock advances by 1/60

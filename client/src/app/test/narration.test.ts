@@ -1,10 +1,11 @@
 import { beforeEach, expect, test } from 'vitest';
+import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
-import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
-import { startByzantineScenario } from '../../lessons/scenarios/byzantine-scenarios.js';
-import { crashMidBroadcast } from '../../lessons/scenarios/mid-send-crashes.js';
+import { byzantineScenarios } from '../../lessons/scenarios/byzantine/scenario.js';
+import { midBroadcastCrashScenario } from '../../lessons/scenarios/mid-broadcast-crash/scenario.js';
+import { startScenario } from '../../lessons/scenarios/scenario.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
@@ -13,7 +14,6 @@ import { getClusterMembers } from '../../screens/members.js';
 import { getNarratedRun } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { parseSentenceMarkup } from '../../strings/index.js';
-import { SimulatedConnection } from '../dev/simulated-connection.js';
 
 beforeEach(() => stubBrowser());
 
@@ -71,7 +71,12 @@ test('the on-screen headline keeps reporting an agreement violation after later 
 test('the on-screen commentary does not reveal that the primary equivocates while agreement still holds', async () => {
   const { app, stores, leader } = await start('pbft', 4);
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-  stores.commands.act(() => startByzantineScenario(stores, 'equivocation', leader));
+  const scenario = byzantineScenarios.find(({ name }) => name === 'equivocation') ?? expect.fail();
+  await advanceTimeUntilFound(
+    'the button is enabled',
+    () => scenario.button(stores)?.disabledReason === null,
+  );
+  stores.commands.act(() => startScenario(scenario, stores));
   const event = await advanceTimeUntilFound('the equivocation is seen', () =>
     narrationOf(stores).events.find((each) => each.kind === 'equivocation'),
   );
@@ -98,9 +103,7 @@ test.each(['best-effort', 'reliable'])(
   async (protocol) => {
     const { app, stores } = await start(protocol, 5);
     await app.sim.waitFor(app.quorate.pace.set(1 / 20));
-    pauseForScenarioPolls(stores, 'mid-broadcast-crash');
-    const others = stores.roster.nodes.value.filter((node) => node !== stores.roster.self?.id);
-    stores.commands.act(() => crashMidBroadcast(app.quorate, others, 'hello'));
+    stores.commands.act(() => startScenario(midBroadcastCrashScenario, stores));
     const seen = (await headlinesDuring(stores, 100)).join('\n');
     expect(seen).toMatch(/Ada (has )?crashed/);
     expect(seen).not.toMatch(/never|relay|gossips|resume|can still arrive/i);

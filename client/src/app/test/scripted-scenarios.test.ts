@@ -1,4 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
+import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
+import { setUpUiFixture } from '../../../testing/dev/ui-fixtures.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind, getRunId, requireControl } from '../../cluster/cluster.js';
@@ -6,24 +8,16 @@ import { simulatedRoomCode } from '../../cluster/simulated-room/simulated-room.j
 import { closePollAndResume } from '../../features/polls/close-poll.js';
 import { getPollContext } from '../../features/polls/poll-context.js';
 import { getPoll } from '../../features/polls/poll-state.js';
-import { pauseForScenarioPolls } from '../../features/polls/scenario-pauses.js';
 import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
-import {
-  type ByzantineScenario,
-  getActiveSecretScenario,
-  startByzantineScenario,
-} from '../../lessons/scenarios/byzantine-scenarios.js';
-import { crashMidBroadcast, crashMidProposal } from '../../lessons/scenarios/mid-send-crashes.js';
-import { startSplitVoteScenario } from '../../lessons/scenarios/split-vote.js';
-import { startStaleReadScenario } from '../../lessons/scenarios/stale-read-scenario.js';
+import { scenarios } from '../../lessons/scenarios/all.js';
+import { getActiveSecretScenario } from '../../lessons/scenarios/byzantine/scenario.js';
+import { needsLeader, startScenario } from '../../lessons/scenarios/scenario.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
 import type { Stores } from '../../stores/index.js';
 import { requireRoom } from '../../stores/room.js';
-import { SimulatedConnection } from '../dev/simulated-connection.js';
-import { uiFixtures } from '../dev/ui-fixtures.js';
 
 /*
  * Tests the scenarios that a host starts with one button. Each test calls the button's handler on the host's
@@ -93,32 +87,28 @@ async function expectTimeline(stores: Stores, ...kinds: readonly TimelineEvent['
   expect(stores.commands.actionError.value).toBeNull();
 }
 
-const othersOf = (stores: Stores, than: string | undefined) =>
-  stores.roster.nodes.value.filter((node) => node !== than);
-
-function startScenario(stores: Stores, scenario: ByzantineScenario, leader: string): void {
-  stores.commands.act(async () => {
-    await startByzantineScenario(stores, scenario, leader);
-    pauseForScenarioPolls(stores, scenario);
-  });
+function press(stores: Stores, name: string): void {
+  const scenario =
+    scenarios.find((each) => each.name === name) ?? expect.fail(`there is no scenario ${name}`);
+  expect(scenario.button(stores)?.disabledReason).toBeNull();
+  stores.commands.act(() => startScenario(scenario, stores));
 }
 
 test('the timeline of the split-vote scenario shows the leader’s crash followed by exactly one new leader', async () => {
   const stores = await openHostScreen('raft', 5);
-  stores.commands.act(() => startSplitVoteScenario(stores));
+  press(stores, 'split-vote');
   await runPoll(stores, 'split-vote-winner');
   await expectTimeline(stores, 'elected', 'crashed', 'elected');
 });
 
 test('starting another scenario dismisses the previous poll result', async () => {
   const stores = await openHostScreen('raft', 3);
-  const [leader = ''] = findLeaders(narrationOf(stores));
-  pauseForScenarioPolls(stores, 'crash');
-  stores.commands.act(() => requireControl(stores.cluster).crash(leader));
+  press(stores, 'crash');
   await runPoll(stores, 'next-leader');
   stores.commands.act(() => requireRoom(stores.room).api.polls.reveal(0));
   await advanceTimeUntilFound('the result is revealed', () => getPoll(stores.room)?.phase === 'revealed');
-  pauseForScenarioPolls(stores, 'minority');
+  await advanceTimeUntilFound('the screen shows the new leader', () => needsLeader(stores) === null);
+  press(stores, 'minority');
   await advanceTimeUntilFound('the poll is dismissed', () => getPoll(stores.room) === null);
 });
 
@@ -151,8 +141,7 @@ test('the on-screen headline reports that the leader is not responding when its 
 
 test('the slow-clock scenario makes the old leader serve a stale read', async () => {
   const stores = await openHostScreen('multi-paxos', 3);
-  const [leader = ''] = findLeaders(narrationOf(stores));
-  stores.commands.act(() => startStaleReadScenario(stores, leader, othersOf(stores, leader)));
+  press(stores, 'stale-read');
   expect(await runPoll(stores, 'stale-read')).toBe('pizza');
   await expectTimeline(stores, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
@@ -160,7 +149,7 @@ test('the slow-clock scenario makes the old leader serve a stale read', async ()
 test('in the Byzantine scenario, the correct answer to the class poll is the equivocating primary', async () => {
   const stores = await openHostScreen('pbft', 4);
   const [leader = ''] = findLeaders(narrationOf(stores));
-  startScenario(stores, 'equivocation', leader);
+  press(stores, 'equivocation');
   expect(await runPoll(stores, 'who-is-byzantine')).toBe(leader);
   await expectTimeline(stores, 'elected', 'committed', 'equivocation', 'committed');
 });
@@ -172,8 +161,7 @@ test.each([
   'the %s scenario produces the expected poll answer and timeline once commands are submitted',
   async (scenario, topic, answer, events) => {
     const stores = await openHostScreen('pbft', 4);
-    const [leader = ''] = findLeaders(narrationOf(stores));
-    startScenario(stores, scenario, leader);
+    press(stores, scenario);
     expect(await runPoll(stores, topic)).toBe(answer);
     await expectTimeline(stores, 'elected', ...events);
   },
@@ -183,9 +171,8 @@ test.each(['silent', 'collusion'] as const)(
   'reminds the host that the %s scenario, which is hidden from students, is still active',
   async (scenario) => {
     const stores = await openHostScreen('pbft', 4);
-    const [leader = ''] = findLeaders(narrationOf(stores));
     expect(getActiveSecretScenario(stores)).toBeNull();
-    startScenario(stores, scenario, leader);
+    press(stores, scenario);
     expect(await advanceTimeUntilFound('the note appears', () => getActiveSecretScenario(stores))).toBe(
       scenario,
     );
@@ -196,39 +183,48 @@ test.each(['silent', 'collusion'] as const)(
 
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
   const stores = await openHostScreen('best-effort', 5);
-  pauseForScenarioPolls(stores, 'mid-broadcast-crash');
-  stores.commands.act(() =>
-    crashMidBroadcast(requireRoom(stores.room).api, othersOf(stores, stores.roster.self?.id), 'hello'),
-  );
+  press(stores, 'mid-broadcast-crash');
   expect(await runPoll(stores, 'will-deliver')).toBe('no');
-  await expectTimeline(stores, 'cut', 'broadcast', 'crashed', 'restarted');
+  await expectTimeline(stores, 'broadcast', 'crashed', 'restarted');
 });
 
-test('reliable broadcast delivers to all nodes even if the sender crashes part-way', async () => {
-  const stores = await openHostScreen('reliable', 5);
-  pauseForScenarioPolls(stores, 'mid-broadcast-crash');
-  stores.commands.act(() =>
-    crashMidBroadcast(requireRoom(stores.room).api, othersOf(stores, stores.roster.self?.id), 'hello'),
-  );
-  await expectTimeline(stores, 'cut', 'broadcast', 'crashed', 'delivered-by-all');
+test.each(['reliable', 'gossip'])(
+  '%s broadcast delivers to all nodes even if the sender crashes part-way',
+  async (protocol) => {
+    const stores = await openHostScreen(protocol, 5);
+    press(stores, 'mid-broadcast-crash');
+    expect(await runPoll(stores, 'will-deliver')).toBe('yes');
+    await expectTimeline(stores, 'broadcast', 'crashed', 'delivered-by-all');
+  },
+);
+
+test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
+  const stores = await openHostScreen('best-effort', 3);
+  const { sim, quorate } = connectionOf(stores);
+  press(stores, 'mid-broadcast-crash');
+  await advanceTimeUntilFound('the message is sent', () => narrationOf(stores).broadcasts.size > 0);
+  await sim.waitFor(quorate.stop());
+  await sim.waitFor(quorate.start({ protocol: 'best-effort' }));
+  await sim.waitFor(quorate.broadcast('again'));
+  await expectTimeline(stores, 'broadcast');
+  await advanceTimeUntilFound('all nodes have delivered it', () => narrationOf(stores).events.length > 1);
+  expect(quorate.status()).toMatchObject({ running: true, paused: false });
+  expect(stores.commands.actionError.value).toBeNull();
 });
 
 test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
   const stores = await openHostScreen('paxos', 5);
-  pauseForScenarioPolls(stores, 'interrupted-proposal');
-  stores.commands.act(() =>
-    crashMidProposal(requireRoom(stores.room).api, othersOf(stores, stores.roster.self?.id), 'red'),
-  );
-  await expectTimeline(stores, 'cut', 'prepare', 'proposes', 'crashed');
+  press(stores, 'interrupted-proposal');
+  await expectTimeline(stores, 'prepare', 'proposes', 'crashed');
   const { sim, quorate } = connectionOf(stores);
-  await advanceTimeUntilFound('the run is paused', () => quorate.status().paused);
+  await advanceTimeUntilFound('the set-up has ended', () => stores.commands.scenarioName.value);
   sim
     .tab(4)
     .quorate.propose('blue')
     .catch((cause: unknown) => expect.fail(String(cause)));
   await sim.waitFor(quorate.resume());
   expect(await runPoll(stores, 'which-value')).toBe('red');
-  await expectTimeline(stores, 'cut', 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
+  await expectTimeline(stores, 'prepare', 'proposes', 'crashed', 'prepare', 'proposes', 'chosen');
 });
 
 /** Sets up the named test scenario, adds a new tab that does not vote, and returns that tab's UI model. */
@@ -236,7 +232,7 @@ async function lateJoinerScreen(name: string): Promise<Stores> {
   vi.stubGlobal('innerWidth', 390);
   const app = new SimulatedConnection(6, 5);
   await app.join(simulatedRoomCode, 'Jun');
-  await app.rejoinAfter(uiFixtures[name] ?? expect.fail(`there is no fixture named ${name}`));
+  await app.rejoinAfter((sim) => setUpUiFixture(name, sim));
   return createTabStores(app);
 }
 

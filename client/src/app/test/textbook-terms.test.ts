@@ -1,4 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
+import { SimulatedConnection } from '../../../testing/dev/simulated-connection.js';
 import { createTabStores } from '../../../testing/live/stores.js';
 import { advanceTimeUntilFound, stubBrowser } from '../../../testing/live/virtual-browser.js';
 import { getProtocolKind } from '../../cluster/cluster.js';
@@ -8,7 +9,6 @@ import { chooseHeadline } from '../../screens/cluster/HeadlineBar.js';
 import { getLobbyText } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';
 import { parseSentenceMarkup } from '../../strings/index.js';
-import { SimulatedConnection } from '../dev/simulated-connection.js';
 
 beforeEach(() => stubBrowser());
 

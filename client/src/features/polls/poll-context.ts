@@ -25,8 +25,13 @@ export function getPollContext(
     if (timer !== null && getProtocolKind(cluster) === 'log')
       electionTimeouts.set(id, Math.max(0, timer.dueMs - nowMs));
   }
-  const sendersInFlight = new Set([...view.flights.values()].map(({ from }) => from));
   const { narration } = view;
+  // In a broadcast protocol, only a payload for a node that lacks the latest broadcast can change the outcome.
+  const deliveredBy = [...narration.broadcasts.values()].at(-1)?.deliveredBy;
+  const flights = [...view.flights.values()].filter(
+    ({ info, to }) => getProtocolKind(cluster) !== 'broadcast' || (info.entries > 0 && !deliveredBy?.has(to)),
+  );
+  const sendersInFlight = new Set(flights.map(({ from }) => from));
   const quorum = getQuorumConfig(stores);
   const topology = {
     nodes: roster.nodes.value,

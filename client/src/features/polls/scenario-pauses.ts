@@ -4,20 +4,8 @@ import type { Stores } from '../../stores/index.js';
 import { getGroups, requireRoom } from '../../stores/room.js';
 import { getPollContext } from './poll-context.js';
 import { getPoll } from './poll-state.js';
-import { type PollSuggestionInput, type PollTopic, suggestPolls } from './templates/index.js';
+import { type PollTopic, suggestPolls } from './templates/index.js';
 
-/** For each scripted scenario, the kinds of classroom poll for which it pauses the run. */
-const topicsByScenario = {
-  crash: ['next-leader'],
-  'split-vote': ['split-vote-winner'],
-  'mid-broadcast-crash': ['will-deliver'],
-  'interrupted-proposal': ['which-value'],
-  'stale-read': ['stale-read'],
-  minority: ['which-entry-commits', 'is-overwritten', 'retry-outcome'],
-  equivocation: ['who-is-byzantine'],
-  silent: ['next-commits'],
-  collusion: ['agreement-holds'],
-} as const satisfies { readonly [scenario: string]: readonly PollTopic[] };
 /** Maximum number of polls to remember, so that the run pauses only once for each. */
 const maxSeenPolls = 64;
 
@@ -34,19 +22,22 @@ function isRunStillActive({ cluster, room }: Stores<'cluster' | 'room'>, run: st
   );
 }
 
+/** Dismisses the previous poll's result, which would otherwise stay on screen until the host presses "Done". */
+export function dismissPollResult({ room, commands }: Stores<'room' | 'commands'>): void {
+  if (getPoll(room)?.phase === 'revealed') commands.act(() => requireRoom(room).api.polls.withdraw());
+}
+
 /**
  * Activates a scripted scenario. From then on, the cluster pauses whenever it reaches a situation about which
- * the scenario has a classroom poll.
+ * a poll with one of these topics can be asked.
  */
-export function pauseForScenarioPolls(
+export function pauseForPolls(
   stores: Stores<'cluster' | 'room' | 'connection' | 'viewStore' | 'roster' | 'commands'>,
-  scenario: keyof typeof topicsByScenario,
+  scenario: string,
+  topics: readonly PollTopic[],
 ): void {
   const { cluster, room, connection, viewStore, commands } = stores;
   const run = getRunId(cluster);
-  const topics: readonly PollTopic[] = topicsByScenario[scenario];
-  // Dismiss the previous poll's result, which would otherwise stay on screen until the host presses "Done".
-  if (getPoll(room)?.phase === 'revealed') commands.act(() => requireRoom(room).api.polls.withdraw());
   let seen: readonly string[] = [];
   const end = effect(() => {
     viewStore.now.value;
@@ -77,22 +68,4 @@ export function pauseForScenarioPolls(
     untracked(() => commands.act(() => requireControl(cluster).pause(run, 'poll')));
   });
   commands.setScenario(end, scenario);
-}
-
-/**
- * Resolves once the condition holds in the displayed run. Never resolves if another scenario starts first.
- */
-export function waitForCondition(
-  stores: Stores<'cluster' | 'viewStore' | 'roster' | 'commands'>,
-  condition: (context: PollSuggestionInput) => boolean,
-): Promise<void> {
-  const { cluster, viewStore, commands } = stores;
-  const run = getRunId(cluster);
-  return new Promise((resolve) => {
-    const end = effect(() => {
-      viewStore.now.value;
-      if (run === getRunId(cluster) && condition(untracked(() => getPollContext(stores)))) resolve();
-    });
-    commands.setScenario(end);
-  });
 }

@@ -1,19 +1,19 @@
-import { adoptedValueChallenge } from './adopted-value.js';
-import { raftFigure8Challenge } from './figure-8.js';
-import { lostEntryChallenge } from './lost-entry.js';
-import { partialBroadcastChallenge } from './partial-broadcast.js';
-import { pbftDivergenceChallenge } from './pbft-divergence.js';
-import { primaryRotationChallenge } from './primary-rotation.js';
-import { rescuedEntryChallenge } from './rescued-entry.js';
-import { splitVoteChallenge } from './split-vote.js';
-import { staleReadChallenge } from './stale-read.js';
-import { underdogElectionChallenge } from './underdog-election.js';
+import { adoptedValueChallenge } from './adopted-value/challenge.js';
+import type { Challenge } from './challenge.js';
+import { raftFigure8Challenge } from './figure-8/challenge.js';
+import { lostEntryChallenge } from './lost-entry/challenge.js';
+import { partialBroadcastChallenge } from './partial-broadcast/challenge.js';
+import { pbftDivergenceChallenge } from './pbft-divergence/challenge.js';
+import { primaryRotationChallenge } from './primary-rotation/challenge.js';
+import { rescuedEntryChallenge } from './rescued-entry/challenge.js';
+import { splitVoteChallenge } from './split-vote/challenge.js';
+import { staleReadChallenge } from './stale-read/challenge.js';
+import { underdogElectionChallenge } from './underdog-election/challenge.js';
 
 /**
- * All challenges, easiest first. The keys are the ids used in URLs, students' submitted answers and UI
- * strings.
+ * All challenges, easiest first. The keys are the ids used in URLs and in students' submitted answers.
  */
-export const challenges = {
+const registry = {
   partialBroadcast: partialBroadcastChallenge,
   underdogElection: underdogElectionChallenge,
   splitVote: splitVoteChallenge,
@@ -24,8 +24,9 @@ export const challenges = {
   staleRead: staleReadChallenge,
   figureEight: raftFigure8Challenge,
   pbftDivergence: pbftDivergenceChallenge,
-} as const;
-export type ChallengeName = keyof typeof challenges;
+};
+export type ChallengeName = keyof typeof registry;
+export const challenges: { readonly [Name in ChallengeName]: Challenge } = registry;
 export const challengeNames = Object.keys(challenges) as readonly ChallengeName[];
 
 /**

@@ -1,4 +1,6 @@
 import type { SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { createSimulatedStage } from '../stage/simulated-stage.js';
+import type { Stage } from '../stage/stage.js';
 import type { Challenge, ChallengeNodes, ChallengeVerdict } from './challenge.js';
 
 /**
@@ -17,12 +19,14 @@ export class ChallengeAttempt {
   readonly challenge: Challenge;
   readonly sim: SimulatedRoom;
   readonly actors: ChallengeNodes;
+  readonly #stage: Stage;
   readonly #moves: number[] = [];
   #verdict: ChallengeVerdict = { state: 'open', reason: null };
 
-  private constructor(challenge: Challenge, sim: SimulatedRoom, actors: ChallengeNodes) {
+  private constructor(challenge: Challenge, sim: SimulatedRoom, stage: Stage, actors: ChallengeNodes) {
     this.challenge = challenge;
     this.sim = sim;
+    this.#stage = stage;
     this.actors = actors;
   }
 
@@ -30,12 +34,10 @@ export class ChallengeAttempt {
     challenge,
     sim,
   }: Pick<ChallengeAttempt, 'challenge' | 'sim'>): Promise<ChallengeAttempt> {
-    const { quorate } = sim.host;
-    // The first call subscribes the host to the other tabs' traces.
-    quorate.trace();
-    const actors = await challenge.setUp(sim);
-    await pauseAndSync(sim);
-    return new ChallengeAttempt(challenge, sim, actors);
+    const stage = createSimulatedStage(sim);
+    const actors = await challenge.setUp(stage);
+    await pauseAndSync(stage);
+    return new ChallengeAttempt(challenge, sim, stage, actors);
   }
 
   /** The indexes of the moves made so far. */
@@ -56,18 +58,17 @@ export class ChallengeAttempt {
     if (move === undefined)
       throw new RangeError(`there is no move ${at}: the challenge has ${this.challenge.moves.length} moves`);
     this.#moves.push(at);
-    await move.play(this.sim, this.actors);
+    await move.play?.(this.#stage, this.actors);
     if (move.durationMs === 0) return this.sim.clock.now();
-    const { quorate } = this.sim.host;
-    await this.sim.waitFor(quorate.pace.set(move.durationMs / movePlaybackMs));
-    await this.sim.waitFor(quorate.resume());
+    await this.#stage.setSpeed(move.durationMs / movePlaybackMs);
+    await this.#stage.resume();
     return this.sim.clock.now() + movePlaybackMs;
   }
 
   /** Pauses the cluster after a move and evaluates the result. */
   async finishMove(): Promise<ChallengeVerdict> {
-    await pauseAndSync(this.sim);
-    this.#verdict = this.challenge.evaluate(this.sim, this.actors);
+    await pauseAndSync(this.#stage);
+    this.#verdict = this.challenge.evaluate(this.#stage, this.actors);
     return this.#verdict;
   }
 
@@ -81,9 +82,8 @@ export class ChallengeAttempt {
   }
 }
 
-async function pauseAndSync(sim: SimulatedRoom): Promise<void> {
-  const { quorate } = sim.host;
-  if (!quorate.status().paused) await sim.waitFor(quorate.pause());
-  // Wait for the nodes' pause events, or the view's clock would keep running.
-  sim.advance(traceDelayMs);
+async function pauseAndSync(stage: Stage): Promise<void> {
+  if (!stage.status.paused) await stage.pause();
+  // A move can have effects while the run is paused, such as a restart or a fired timer.
+  await stage.sleep(traceDelayMs);
 }

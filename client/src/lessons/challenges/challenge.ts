@@ -1,19 +1,37 @@
+import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { SimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
-import type { VirtualTab } from '../../cluster/simulated-room/virtual-tab.js';
+import type { Stage } from '../stage/stage.js';
+
+/** The nodes that a challenge's text and moves refer to, identified by their position in this list. */
+export type ChallengeNodes = readonly NodeId[];
 
 /**
- * The simulated nodes that a challenge's instructions and moves refer to, identified by their position in
- * this list.
+ * The text of one challenge. `cast` holds the display-ready names of the nodes involved, in the order that
+ * the challenge defines.
  */
-export type ChallengeNodes = readonly VirtualTab[];
+export type ChallengeText = {
+  readonly title: string;
+  readonly goal: (cast: readonly string[]) => string;
+  /** Describes the starting situation. */
+  readonly now: (cast: readonly string[]) => string;
+  readonly moves: { readonly [move: string]: (cast: readonly string[]) => string };
+  /**
+   * Explains each possible result of an attempt at the challenge. `others` holds the names of any other nodes
+   * that the explanation mentions.
+   */
+  readonly reasons: {
+    readonly [reason: string]: (cast: readonly string[], others: readonly string[]) => string;
+  };
+  readonly hint: (cast: readonly string[]) => string;
+};
 
 /** An action that the student can take with one button. `actors` is the result of the challenge's `setUp`. */
-export type ChallengeMove = {
-  /** The key of the move's label in the UI strings. */
+export type ChallengeMove<Actors extends ChallengeNodes> = {
+  /** The key of the move's label in the challenge's text. */
   readonly name: string;
-  play(sim: SimulatedRoom, actors: ChallengeNodes): Promise<unknown>;
+  /** Omitted if the move only lets time pass. */
+  play?(stage: Stage, actors: Actors): Promise<void> | void;
   /** Cluster time that passes after the move, in milliseconds. */
   readonly durationMs: number;
 };
@@ -26,7 +44,7 @@ export type AttemptDecidingEvent = { readonly event: TraceEvent; readonly nodes:
 
 /**
  * The state of an attempt: `solved`, `open`, or `lost` if it can no longer be solved. `reason` is the key of
- * the explanation in the UI strings.
+ * the explanation in the challenge's text.
  */
 export type ChallengeVerdict = { readonly decisiveEvent?: AttemptDecidingEvent | undefined } & (
   | { readonly state: 'solved' | 'lost'; readonly reason: string }
@@ -37,7 +55,8 @@ export type ChallengeVerdict = { readonly decisiveEvent?: AttemptDecidingEvent |
  * An exercise in which a student must reach a goal in a simulated cluster, such as causing a split vote. It
  * offers at most four different moves.
  */
-export type Challenge = {
+export type Challenge<Actors extends ChallengeNodes = ChallengeNodes> = {
+  readonly text: ReadonlySignal<ChallengeText>;
   /** Number of tabs, including the host's, which usually only observes. */
   readonly tabs: number;
   /** An extra panel to display: which nodes hold a lease, or which messages each node has delivered. */
@@ -46,7 +65,7 @@ export type Challenge = {
    * Brings the simulated cluster to the challenge's starting state. Returns the nodes that the challenge's
    * instructions and moves refer to.
    */
-  setUp(sim: SimulatedRoom): Promise<ChallengeNodes>;
-  readonly moves: readonly ChallengeMove[];
-  evaluate(sim: SimulatedRoom, actors: ChallengeNodes): ChallengeVerdict;
+  setUp(stage: Stage): Promise<Actors>;
+  readonly moves: readonly ChallengeMove<Actors>[];
+  evaluate(stage: Stage, actors: Actors): ChallengeVerdict;
 };

@@ -6,7 +6,6 @@ import {
   playChallenge,
   referenceSolutions,
 } from '../../../testing/challenges/solutions.js';
-import { challengesEn } from '../../strings/challenges.en.js';
 import { formerChallengeIds } from './all.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 
@@ -28,7 +27,7 @@ test.each(challengeNames)(
   'known wrong solutions of the challenge %s fail with the expected explanation',
   async (name) => {
     for (const [state, reason, ...moves] of failingAttempts[name]) {
-      expect(challengesEn.all[name]?.reasons).toHaveProperty(reason);
+      expect(challenges[name].text.value.reasons).toHaveProperty(reason);
       for (const student of students.slice(0, 5)) {
         const verdict = await playChallenge(name, moves, student);
         expect(verdict, `${moves} of ${student}`).toMatchObject({ state, reason });

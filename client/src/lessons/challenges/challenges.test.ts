@@ -1,16 +1,15 @@
 import { expect, test } from 'vitest';
 import { playChallenge, referenceSolutions } from '../../../testing/challenges/solutions.js';
-import { challengesEn } from '../../strings/challenges.en.js';
 import { ChallengeAttempt, challengeNames, challenges, createChallengeSetup } from './index.js';
 
 test.each(challengeNames)('the challenge %s is solved by its reference solution', async (name) => {
   const { state, reason } = await playChallenge(name, referenceSolutions[name]);
   expect(state).toBe('solved');
-  const strings = challengesEn.all[name];
-  expect(strings?.reasons).toHaveProperty(reason ?? '');
+  const strings = challenges[name].text.value;
+  expect(strings.reasons).toHaveProperty(reason ?? '');
   const { moves } = challenges[name];
   expect(moves.length).toBeLessThanOrEqual(4);
-  expect(Object.keys(strings?.moves ?? {}).sort()).toEqual(moves.map((move) => move.name).sort());
+  expect(Object.keys(strings.moves).sort()).toEqual(moves.map((move) => move.name).sort());
 });
 
 test('the same moves in a challenge produce the same trace, whatever the size of the time steps', async () => {

@@ -1,6 +1,6 @@
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
-import { getActiveSecretScenario } from './byzantine-scenarios.js';
+import { getActiveSecretScenario } from './byzantine/scenario.js';
 
 /**
  * Tells the user that a Byzantine scenario is active, because an idle cluster would show no sign of it. It

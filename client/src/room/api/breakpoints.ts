@@ -28,7 +28,10 @@ export class RoomBreakpointsApi implements BreakpointsApi {
     const add = [{ id, breakpoint, hitBy: null }];
     await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: [], add });
     // The document reaches each tab at a different time, so wait for the nodes to confirm that they have it.
-    const nodes = (breakpoint.nodes ?? run.servers).filter((node) => room.isUp(node));
+    const silent = room.info().tabs.flatMap(({ id, link }) => (link === 'silent' ? id : []));
+    const nodes = (breakpoint.nodes ?? run.servers).filter(
+      (node) => room.isUp(node) && !silent.includes(node),
+    );
     try {
       await Promise.all(nodes.map((node) => sendNodeCommand(room, node, { kind: 'sync' })));
     } catch (error) {

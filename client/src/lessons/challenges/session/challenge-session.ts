@@ -127,7 +127,7 @@ export class ChallengeSession {
       name,
       all: challengeNames,
       shows: attempt.challenge.shows ?? null,
-      actors: attempt.actors.map(({ id }) => id),
+      actors: attempt.actors,
       moves: attempt.challenge.moves.map((move) => move.name),
       done: [...attempt.moves],
       isPlaying,

@@ -2,10 +2,11 @@ import type { ReadonlySignal } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
+import type { ChallengeName } from '../all.js';
 
 /** The user's progress in a challenge, a puzzle that is solved in a simulated cluster. */
 export type ChallengeState = {
-  readonly name: string;
+  readonly name: ChallengeName;
   /** The names of all challenges, in order. */
   readonly all: readonly string[];
   /** The panel to display below the nodes, if any. */
@@ -38,7 +39,7 @@ export type SubmissionGrade = 'pending' | 'solved' | 'mismatch' | 'error';
  */
 export type SubmissionRow = { readonly name: string } & (
   | {
-      readonly challenge: string;
+      readonly challenge: ChallengeName;
       readonly why: string;
       readonly link: string;
       readonly grade: SubmissionGrade;

@@ -11,6 +11,7 @@ import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { Tabs } from '../../../ui/Tabs.js';
+import { challenges } from '../all.js';
 import { type ChallengeControls, type ChallengeState, useChallenge } from '../session/context.js';
 import { ChallengeHint } from './ChallengeHint.js';
 import { DeliveredCommands } from './DeliveredCommands.js';
@@ -43,12 +44,11 @@ function ChallengeLayout({ controls, challenge }: Props) {
   const commands = useCommands();
   const timeline = useTimeline();
   const text = runStrings.value.challenges;
-  const texts = text.all[challenge.name];
+  const texts = challenges[challenge.name].text.value;
   const actors = challenge.actors.map((id) => markUpNodeName(roster.nameOf(id)));
   useEffect(() => {
     if (challenge.isPlaying) timeline.goToNow();
   }, [challenge.isPlaying]);
-  if (texts === undefined) return null;
   const disabledReason = challenge.isPlaying ? text.watch : null;
   const answers = controls.answers?.value ?? null;
   return (
@@ -154,10 +154,10 @@ function Outcome({ controls, challenge, actors }: Props & { readonly actors: rea
   const roster = useRoster();
   const commands = useCommands();
   const text = runStrings.value.challenges;
-  const texts = text.all[challenge.name];
+  const texts = challenges[challenge.name].text.value;
   const { state, reason, decisiveEvent } = challenge.verdict;
   const others = decisiveEvent?.nodes.map((id) => markUpNodeName(roster.nameOf(id))) ?? [];
-  const why = reason === null ? '' : (texts?.reasons[reason]?.(actors, others) ?? '');
+  const why = reason === null ? '' : (texts.reasons[reason]?.(actors, others) ?? '');
   const next = challenge.all[challenge.all.indexOf(challenge.name) + 1];
   const failures = challenge.attempts - (state === 'lost' ? 0 : 1);
   const verdict = useRef<HTMLDivElement>(null);
@@ -186,7 +186,7 @@ function Outcome({ controls, challenge, actors }: Props & { readonly actors: rea
         </>
       )}
       {state !== 'solved' && (
-        <ChallengeHint text={texts?.hint(actors) ?? ''} failures={failures} moves={challenge.done.length} />
+        <ChallengeHint text={texts.hint(actors)} failures={failures} moves={challenge.done.length} />
       )}
     </div>
   );

@@ -1,4 +1,5 @@
 import { runStrings } from '../../../strings/index.js';
+import { challenges } from '../all.js';
 import type { GradedSubmissions, SubmissionRow } from '../session/context.js';
 
 type Props = { readonly table: GradedSubmissions; readonly onPaste: (text: string) => void };
@@ -58,7 +59,7 @@ function Row({ row }: { readonly row: SubmissionRow }) {
       <td class="typed">{name}</td>
       <td>
         <a href={link} target="_blank" rel="noreferrer">
-          {text.titles[challenge]}
+          {challenges[challenge].text.value.title}
         </a>
       </td>
       <td>

@@ -1,0 +1,64 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { StartOptions } from '../../../api/types.js';
+import { type Nodes, takeNodes, without } from '../../stage/nodes.js';
+import type { Stage } from '../../stage/stage.js';
+
+/* Set-up steps that several challenges share. The first tab is the host's, and it only observes. */
+
+/** Starts a protocol with every tab except the host's as a voter, and returns the voters. */
+export async function startProtocol(
+  stage: Stage,
+  protocol: string,
+  options: StartOptions['options'] = {},
+): Promise<readonly NodeId[]> {
+  const voters = stage.nodes.slice(1);
+  await stage.start({ protocol, voters, options });
+  return voters;
+}
+
+/** Starts a protocol with five voters, waits for a leader, and returns the voters with the leader first. */
+export async function startWithLeader(
+  stage: Stage,
+  protocol: string,
+  options?: StartOptions['options'],
+): Promise<Nodes<5>> {
+  const voters = await startProtocol(stage, protocol, options);
+  const leader = await stage.untilLeader();
+  return takeNodes(5, [leader, ...without(voters, leader)]);
+}
+
+/** Starts PBFT with four replicas, and returns them in the order in which they become the primary. */
+export async function startPbft(stage: Stage): Promise<Nodes<4>> {
+  const voters = await startProtocol(stage, 'pbft');
+  const first = voters.indexOf(await stage.untilLeader());
+  return takeNodes(4, [...voters.slice(first), ...voters.slice(0, first)]);
+}
+
+/** Commits a greeting from each node. That opens their sessions, so later log entries are only commands. */
+export async function greet(stage: Stage, ...nodes: readonly NodeId[]): Promise<void> {
+  for (const node of nodes) await stage.request(node, (client) => client.broadcast('hello'));
+  await stage.sleep(1_000);
+}
+
+/** A speed at which messages are visibly in flight. */
+export const slowMotion = 1 / 20;
+
+/** Submits a message at the leader, and pauses with the entry in its log and in flight to its followers. */
+export async function appendAtLeaderOnly(stage: Stage, leader: NodeId, message: string): Promise<void> {
+  await greet(stage, leader);
+  await stage.setSpeed(slowMotion);
+  await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () =>
+    stage.beginRequest(leader, (client) => client.broadcast(message)),
+  );
+  await stage.release();
+}
+
+/** Cuts the links between a node and all others. */
+export function isolate(stage: Stage, node: NodeId): Promise<void> {
+  return stage.addFaults(stage.isolationFaults(node));
+}
+
+/** Fires a Raft node's election timer, unless the node is the leader or has crashed. */
+export async function forceElectionTimeout(stage: Stage, node: NodeId): Promise<void> {
+  if (stage.isUp(node) && !stage.isLeader(node)) await stage.fireTimer(node, 'election');
+}

@@ -1,0 +1,31 @@
+import { getProtocolKind } from '../../../cluster/cluster.js';
+import { getPaxosNodeStates } from '../../../protocols/paxos/ballots.js';
+import { getClusterMembers } from '../../../screens/members.js';
+import { getOwnNode, type Scenario } from '../scenario.js';
+import { leaveQuorumWithOneAcceptance } from './script.js';
+import { text } from './text.js';
+
+/** A speed at which the class can follow both phases. */
+const slowMotion = 1 / 20;
+
+export const interruptedProposalScenario: Scenario = {
+  name: 'interrupted-proposal',
+  button: (stores) => {
+    const { cluster, roster, commands } = stores;
+    if (getProtocolKind(cluster) !== 'decision') return null;
+    const { label, title, needsFive, alreadyProposed } = text.value;
+    const { voters } = cluster.status.value;
+    const isFit =
+      voters.length >= 5 && voters.length % 2 === 1 && voters.some((id) => id === roster.self?.id);
+    const isBegun = getPaxosNodeStates(getClusterMembers(stores)).some(({ promised }) => promised > 0);
+    const unfitReason = isFit ? null : needsFive;
+    const disabledReason = commands.sendDisabledReason() ?? unfitReason ?? (isBegun ? alreadyProposed : null);
+    return { label, title, disabledReason };
+  },
+  setUp: async (stage, stores) => {
+    if (stage.status.pace > slowMotion) await stage.setSpeed(slowMotion);
+    await leaveQuorumWithOneAcceptance(stage, getOwnNode(stores), text.value.value);
+    await stage.pause('poll');
+  },
+  polls: ['which-value'],
+};

@@ -1,0 +1,54 @@
+import { getProtocolKind } from '../../../cluster/cluster.js';
+import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
+import { getRunText } from '../../../screens/run-protocol.js';
+import { without } from '../../stage/nodes.js';
+import {
+  getShownLeader,
+  needsLeader,
+  needsThreeNodes,
+  type Scenario,
+  type ScenarioStores,
+} from '../scenario.js';
+
+/**
+ * Creates a scenario that partitions the leader and some followers from the rest. The run is paused first, so
+ * that both sides can submit a command before the leader steps down.
+ */
+function createLeaderPartition(
+  name: string,
+  label: (stores: ScenarioStores) => string,
+  countFollowers: (nodes: number) => number,
+): Scenario {
+  return {
+    name,
+    button: (stores) =>
+      getProtocolKind(stores.cluster) === 'broadcast'
+        ? null
+        : { label: label(stores), disabledReason: needsLeader(stores) ?? needsThreeNodes(stores) },
+    setUp: async (stage, stores) => {
+      const leader = getShownLeader(stores);
+      const nodes = stores.roster.nodes.value;
+      const minority = [leader, ...without(nodes, leader).slice(0, countFollowers(nodes.length))];
+      // Each version of the room's settings includes the previous one, so no node is partitioned while running.
+      await stage.control((control, run) => control.pause(run, 'commands'));
+      await stage.setFaults(
+        createPartitionFaults(minority, without(nodes, ...minority), stores.roster.clients),
+      );
+    },
+    polls: ['which-entry-commits', 'is-overwritten', 'retry-outcome'],
+  };
+}
+
+export const leaderPartitionScenarios: readonly Scenario[] = [
+  // The largest minority has floor((n - 1) / 2) nodes, including the leader.
+  createLeaderPartition(
+    'minority',
+    ({ cluster }) => getRunText(cluster).wording.partitionMinority,
+    (nodes) => Math.ceil(nodes / 2) - 2,
+  ),
+  createLeaderPartition(
+    'isolation',
+    ({ cluster }) => getRunText(cluster).wording.isolateLeader,
+    () => 0,
+  ),
+];

@@ -1,0 +1,22 @@
+import { getProtocolKind } from '../../../cluster/cluster.js';
+import { getOwnNode, needsThreeNodes, type Scenario } from '../scenario.js';
+import { chooseReceivers, crashMidBroadcast } from './script.js';
+import { text } from './text.js';
+
+export const midBroadcastCrashScenario: Scenario = {
+  name: 'mid-broadcast-crash',
+  isPrimary: true,
+  button: (stores) => {
+    if (getProtocolKind(stores.cluster) !== 'broadcast') return null;
+    const { label, title } = text.value;
+    return { label, title, disabledReason: stores.commands.sendDisabledReason() ?? needsThreeNodes(stores) };
+  },
+  setUp: async (stage, stores) => {
+    const sender = getOwnNode(stores);
+    await stage.resume();
+    const receivers = await stage.until(() => chooseReceivers(stage, sender));
+    await crashMidBroadcast(stage, { message: text.value.message, sender, receivers });
+  },
+  // The script itself pauses for the poll.
+  polls: [],
+};

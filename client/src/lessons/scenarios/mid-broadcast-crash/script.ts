@@ -1,0 +1,56 @@
+import type { NodeId } from '@quorate/shared/core';
+import { without } from '../../stage/nodes.js';
+import type { Stage } from '../../stage/stage.js';
+
+/** Keeps the receivers among the voters of a large room, to which every node has a link. */
+const maxReceivers = 8;
+
+export type MidBroadcastCrash = {
+  readonly message: string;
+  readonly sender: NodeId;
+  /** The only other nodes that deliver the message before the crash. */
+  readonly receivers: readonly NodeId[];
+};
+
+/**
+ * Crashes the sender of a broadcast when exactly the given receivers have delivered it. Leaves the run paused.
+ * The receivers relay nothing until it resumes.
+ */
+export async function crashMidBroadcast(
+  stage: Stage,
+  { message, sender, receivers }: MidBroadcastCrash,
+): Promise<void> {
+  const reached = [sender, ...receivers];
+  const hold = await stage.hold({ event: 'send', minEntries: 1, exceptTo: reached }, reached);
+  await stage.resume();
+  const { traceCursor } = stage.status;
+  const { sequence } = await stage.request(sender, (client) => client.broadcast(message));
+  await stage.until(() => {
+    const deliverers = stage
+      .events(traceCursor)
+      .filter((event) => event.type === 'delivery' && event.origin === sender && event.sequence === sequence)
+      .map(({ node }) => node);
+    return reached.every((node) => deliverers.includes(node));
+  });
+  await stage.releaseOnResume(hold);
+  await stage.pause('poll');
+  await stage.crash(sender);
+}
+
+/**
+ * Returns the first half of the other running nodes, at most `maxReceivers`. In a gossip overlay only the
+ * sender's neighbours qualify, because the message cannot reach others without passing through a third node.
+ * Returns undefined if no node qualifies yet.
+ */
+export function chooseReceivers(stage: Stage, sender: NodeId): readonly NodeId[] | undefined {
+  const others = without([...new Set([...stage.status.voters, ...stage.nodes])], sender).filter((node) =>
+    stage.isUp(node),
+  );
+  const state = stage.observe(sender);
+  if (state === undefined) return undefined;
+  const { eager, lazy } = state.detail;
+  const neighbours = eager === undefined ? others : `${eager} ${lazy}`.split(' ');
+  const count = Math.min(maxReceivers, Math.ceil(others.length / 2));
+  const receivers = others.filter((node) => neighbours.includes(node)).slice(0, count);
+  return receivers.length === 0 ? undefined : receivers;
+}

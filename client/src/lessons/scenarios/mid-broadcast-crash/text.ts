@@ -1,0 +1,7 @@
+import { defineText } from '../../../ui/text/language.js';
+
+export const text = defineText('midBroadcastCrashScenario', {
+  label: 'Crash sender mid-broadcast',
+  title: 'Your node broadcasts a message and crashes after reaching only some of the others',
+  message: 'hello',
+});

@@ -1,0 +1,95 @@
+import { expect, test } from 'vitest';
+import type { Json } from '../../api/types.js';
+import { createSimulatedRoom } from '../../cluster/simulated-room/simulated-room.js';
+import { takeNodes } from '../stage/nodes.js';
+import { createSimulatedStage } from '../stage/simulated-stage.js';
+import { Stage, StageCancelledError } from '../stage/stage.js';
+import { leaveQuorumWithOneAcceptance } from './interrupted-proposal/script.js';
+import { chooseReceivers, crashMidBroadcast } from './mid-broadcast-crash/script.js';
+import { splitVote } from './split-vote/script.js';
+
+/*
+ * Runs each script at full speed with a long delay after each of its steps, as on a busy laptop. A
+ * script that reacted to events instead of setting breakpoints would come too late.
+ */
+
+const lagMs = 700;
+
+/** Starts a run whose voters are the tabs other than the host. */
+async function start(protocol: string, count: number, options: Json = {}) {
+  const sim = createSimulatedRoom(count + 1, 1, { isFast: true });
+  const stage = new Stage(createSimulatedStage(sim).cluster, {
+    sleep: async (ms) => sim.advance(ms + lagMs),
+    waitFor: (call) => sim.waitFor(call).finally(() => sim.advance(lagMs)),
+  });
+  const voters = sim.tabs.slice(1).map(({ id }) => id);
+  await stage.start({ protocol, voters, options });
+  await stage.sleep(2_000);
+  return { stage, voters };
+}
+
+test.each(['best-effort', 'reliable', 'gossip'])(
+  '%s: a sender that crashes mid-broadcast reaches exactly the chosen nodes',
+  async (protocol) => {
+    const { stage, voters } = await start(protocol, 4);
+    const [sender, one, other] = takeNodes(3, voters);
+    const receivers = chooseReceivers(stage, sender) ?? [];
+    expect(receivers).toEqual([one, other]);
+    const deliverers = () => stage.events().flatMap((event) => (event.type === 'delivery' ? event.node : []));
+    await crashMidBroadcast(stage, { message: 'hello', sender, receivers });
+    await stage.sleep(5_000);
+    expect(deliverers().sort()).toEqual([sender, one, other].sort());
+    expect(stage.isUp(sender)).toBe(false);
+    await stage.resume();
+    await stage.sleep(5_000);
+    expect(deliverers()).toHaveLength(protocol === 'best-effort' ? 3 : 5);
+  },
+);
+
+test.each([
+  [3, {}],
+  [5, {}],
+  [5, { preVote: false, checkQuorum: false }],
+])(
+  'a split vote among %i voters with %j has exactly two candidates in the next term',
+  async (count, options) => {
+    const { stage, voters } = await start('raft', count, options);
+    const term = stage.observe(await stage.untilLeader())?.epoch ?? 0;
+    await splitVote(stage);
+    await stage.sleep(2_000);
+    const states = voters
+      .flatMap((node) => stage.observe(node) ?? [])
+      .map(({ role, epoch }) => `${role} ${epoch}`);
+    expect(states.sort()).toEqual([
+      ...Array(2).fill(`candidate ${term + 1}`),
+      ...Array(count - 3).fill(`follower ${term}`),
+    ]);
+    await stage.resume();
+    await stage.untilLeader();
+  },
+);
+
+test.each([5, 7])(
+  'an interrupted proposal among %i voters leaves a quorum with one acceptance',
+  async (count) => {
+    const { stage, voters } = await start('paxos', count);
+    const [proposer, acceptor] = takeNodes(2, voters);
+    await leaveQuorumWithOneAcceptance(stage, proposer, 'red');
+    await stage.sleep(2_000);
+    const running = voters.filter((node) => stage.isUp(node));
+    expect(running).toHaveLength((count + 1) / 2);
+    expect(running.filter((node) => stage.observe(node)?.lastIndex !== 0)).toEqual([acceptor]);
+    await stage.resume();
+    const [rival] = takeNodes(1, running.toReversed());
+    expect(await stage.request(rival, (client) => client.propose('blue'))).toMatchObject({ value: 'red' });
+  },
+);
+
+test('a cancelled script stops at its next wait, and its holds can be released', async () => {
+  const { stage } = await start('raft', 3);
+  await stage.hold({ event: 'send' });
+  stage.cancel();
+  await expect(stage.until(() => false)).rejects.toThrow(StageCancelledError);
+  await stage.release();
+  expect(stage.cluster.control?.breakpoints.list()).toEqual([]);
+});

@@ -1,0 +1,36 @@
+import { takeNodes, without } from '../../stage/nodes.js';
+import type { Stage } from '../../stage/stage.js';
+
+const timer = 'election';
+
+/**
+ * Crashes the Raft leader and makes two followers candidates in the same term. Leaves the run paused with
+ * their RequestVote messages in flight.
+ */
+export async function splitVote(stage: Stage): Promise<void> {
+  const leader = await stage.untilLeader();
+  const timeouts = await stage.hold({ event: 'timeout', timer });
+  const voteRequests = await stage.hold({ event: 'send', kind: 'RequestVote' });
+  const followers = without(stage.status.voters, leader).filter((node) => stage.isUp(node));
+  await stage.crash(leader);
+  // A follower refuses to vote until its election timeout has passed without a heartbeat. The condition is
+  // checked again in the paused cluster, because the leader's last heartbeat may restart a timer.
+  const haveTimedOut = (): boolean => followers.every((node) => stage.isTimerStopped(node, timer));
+  do {
+    await stage.resume();
+    await stage.until(haveTimedOut);
+    await stage.pause();
+  } while (!haveTimedOut());
+  // A node whose log is behind would not pass PreVote.
+  const lastIndexOf = (node: string): number => stage.observe(node)?.lastIndex ?? 0;
+  const candidates = takeNodes(
+    2,
+    followers.toSorted((a, b) => lastIndexOf(b) - lastIndexOf(a)),
+  );
+  for (const node of candidates) await stage.fireTimer(node, timer);
+  await stage.resume();
+  await stage.until(() => candidates.every((node) => stage.observe(node)?.role === 'candidate'));
+  await stage.releaseOnResume(timeouts);
+  await stage.pause('poll');
+  await stage.release(voteRequests);
+}

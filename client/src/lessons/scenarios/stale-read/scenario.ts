@@ -1,0 +1,22 @@
+import { pickSubmittingNode } from '../../../features/polls/close-poll.js';
+import { getClusterMembers } from '../../../screens/members.js';
+import { without } from '../../stage/nodes.js';
+import { getShownLeader, needsLeader, needsThreeNodes, type Scenario } from '../scenario.js';
+import { prepareStaleRead } from './script.js';
+import { text } from './text.js';
+
+export const staleReadScenario: Scenario = {
+  name: 'stale-read',
+  button: (stores) => {
+    if (!getClusterMembers(stores).some(({ node }) => node?.observation?.lease !== undefined)) return null;
+    const { label, title } = text.value;
+    return { label, title, disabledReason: needsLeader(stores) ?? needsThreeNodes(stores) };
+  },
+  setUp: async (stage, stores) => {
+    const leader = getShownLeader(stores);
+    const writer = await stage.until(() => pickSubmittingNode(stores, without(stage.status.voters, leader)));
+    const { key, before, after } = text.value;
+    await prepareStaleRead(stage, { leader, writer }, { path: `/${key}`, before, after });
+  },
+  polls: ['stale-read'],
+};

@@ -1,0 +1,326 @@
+import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
+import type { FaultInput } from '@quorate/shared/faults';
+import type { Breakpoint, BreakpointEvent } from '@quorate/shared/runtime';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { QuorateError } from '../../api/error.js';
+import type { ClientApi, ClusterStatus, Command, PauseReason, StartOptions } from '../../api/types.js';
+import { type Cluster, type ClusterControl, requireControl } from '../../cluster/cluster.js';
+import { createLinkCutFaults } from '../../model/faults/partition-faults.js';
+
+/** How time passes while a script waits: by itself on real tabs, or on demand in a simulation. */
+export type StageClock = {
+  sleep(ms: number): Promise<void>;
+  /** Lets time pass until a call to the cluster has settled, and returns its result. */
+  waitFor<Result>(call: Promise<Result>): Promise<Result>;
+};
+
+const realTime: StageClock = {
+  sleep: (ms) => new Promise((resolve) => setTimeout(resolve, ms)),
+  waitFor: (call) => call,
+};
+
+/** Thrown into a script that was cancelled, or whose run has stopped or is no longer displayed. */
+export class StageCancelledError extends Error {
+  override readonly name = 'StageCancelledError';
+}
+
+type HoldBreakpoint = Extract<Breakpoint, { action: 'hold' }>;
+/** The latest state that a node's server has reported. */
+type ServerState = { readonly observation: Observation; readonly timers: readonly string[] | null };
+
+const pollIntervalMs = 10;
+/** `until` gives up after this much real time and this much cluster time have both passed. */
+const timeout = { realMs: 60_000, clusterMs: 5_000 };
+const leaderRoles: ReadonlySet<string | undefined> = new Set(['leader', 'leading', 'primary']);
+
+/**
+ * Drives a cluster into a chosen situation. The same script runs on real tabs and in a simulation.
+ *
+ * A script sees the cluster with a delay. It must therefore use `hold` or `runTo` to stop at a state that
+ * would pass by itself, and `until` only to wait for a state that lasts.
+ */
+export class Stage {
+  readonly cluster: Cluster;
+  readonly #control: ClusterControl;
+  readonly #clock: StageClock;
+  /** The breakpoints that this stage has set and not removed, by id. */
+  readonly #breakpoints = new Map<string, Breakpoint>();
+  readonly #states = new Map<NodeId, ServerState>();
+  /** The nodes whose latest report says that they are paused. */
+  readonly #pausedNodes = new Set<NodeId>();
+  /** The nodes that this stage has crashed. The cluster shows a crash only after a delay. */
+  readonly #crashedNodes = new Set<NodeId>();
+  #run: string | undefined;
+  #traceCursor = 0;
+  #isCancelled = false;
+
+  constructor(cluster: Cluster, clock: StageClock = realTime) {
+    this.cluster = cluster;
+    this.#control = requireControl(cluster);
+    this.#clock = clock;
+    const { run, nodes } = cluster.readStatus();
+    this.#run = run ?? undefined;
+    for (const [node, { observation }] of Object.entries(nodes))
+      this.#states.set(node, { observation, timers: null });
+    this.#readTrace();
+  }
+
+  /* Queries */
+
+  get status(): ClusterStatus {
+    return this.cluster.readStatus();
+  }
+
+  /** The nodes whose tabs are present, whether or not they have crashed, in the order in which they joined. */
+  get nodes(): readonly NodeId[] {
+    const { group, voters } = this.status;
+    if (group !== null) return voters;
+    return this.cluster.nodes.value.flatMap(({ id, watching, presence }) =>
+      watching || presence !== 'here' ? [] : id,
+    );
+  }
+
+  /** The nodes that are not voters. */
+  get clients(): readonly NodeId[] {
+    const { voters } = this.status;
+    return this.nodes.filter((node) => !voters.includes(node));
+  }
+
+  /** Returns this run's trace events, optionally only those after an earlier `status.traceCursor`. */
+  events(since = 0): readonly TraceEvent[] {
+    return this.cluster.trace(since).filter(({ run }) => run === this.#run);
+  }
+
+  /** Returns whether the node's tab is present and responding, and the node has not crashed. */
+  isUp(node: NodeId): boolean {
+    this.#readTrace();
+    if (this.#crashedNodes.has(node)) return false;
+    return this.cluster.nodes.value.some(
+      ({ id, link, presence, nodeState }) =>
+        id === node && link !== 'silent' && presence === 'here' && nodeState !== 'crashed',
+    );
+  }
+
+  /** Returns the latest state of the node's server, or undefined if it is down or has reported none. */
+  observe(node: NodeId): Observation | undefined {
+    return this.#stateOf(node)?.observation;
+  }
+
+  /** Returns whether the node has reported that this timer is not running, for example because it is held. */
+  isTimerStopped(node: NodeId, timer: string): boolean {
+    return this.#stateOf(node)?.timers?.includes(timer) === false;
+  }
+
+  /** Returns whether the node considers itself the leader. It may have been deposed without knowing. */
+  isLeader(node: NodeId): boolean {
+    return leaderRoles.has(this.observe(node)?.role);
+  }
+
+  /* Waiting */
+
+  /** Waits until `find` returns something other than false or undefined, and returns that. */
+  async until<Found>(find: () => Found | false | undefined): Promise<Found> {
+    const timeoutMs = Math.max(timeout.realMs, timeout.clusterMs / this.status.pace);
+    for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs += pollIntervalMs) {
+      const found = find();
+      if (found !== false && found !== undefined) return found;
+      await this.sleep(pollIntervalMs);
+    }
+    throw new QuorateError('timeout', 'The scenario timed out. Clear all faults and try again.');
+  }
+
+  /** Waits until one of the nodes is the leader, and returns it. Of several, returns that of the latest epoch. */
+  untilLeader(among: readonly NodeId[] = this.status.voters): Promise<NodeId> {
+    const epochOf = (node: NodeId): number => this.observe(node)?.epoch ?? 0;
+    return this.until(() =>
+      among.toSorted((a, b) => epochOf(b) - epochOf(a)).find((node) => this.isLeader(node)),
+    );
+  }
+
+  /** Waits for `ms` of real time, which passes even while the run is paused. */
+  async sleep(ms: number): Promise<void> {
+    await this.#clock.sleep(ms);
+    this.#throwIfCancelled();
+  }
+
+  /* Breakpoints */
+
+  /** Makes nodes, by default all servers, withhold these messages or timeouts. Returns an id for `release`. */
+  hold(on: HoldBreakpoint['on'], nodes?: readonly NodeId[]): Promise<string> {
+    return this.#addBreakpoint({ action: 'hold', on, nodes });
+  }
+
+  /** Removes a breakpoint and releases what it holds. By default removes all that this stage has set. */
+  async release(...ids: readonly string[]): Promise<void> {
+    for (const id of ids.length > 0 ? ids : [...this.#breakpoints.keys()]) {
+      this.#breakpoints.delete(id);
+      await this.#clock.waitFor(this.#control.breakpoints.remove(id));
+    }
+  }
+
+  /** Leaves a hold in place only until anyone next resumes the run, even if the script has ended by then. */
+  async releaseOnResume(id: string): Promise<void> {
+    const breakpoint = this.#breakpoints.get(id);
+    if (breakpoint === undefined) throw new RangeError(`this stage has no breakpoint ${id}`);
+    await this.#addBreakpoint({ ...breakpoint, untilResume: true });
+    await this.release(id);
+  }
+
+  /**
+   * Runs until the event occurs at one of the nodes, which pauses in that very step, and returns that node.
+   * `cause` is called once the breakpoint is set. Messages that match a `send` are held until the run resumes.
+   */
+  async runTo(on: BreakpointEvent, nodes: readonly NodeId[], cause?: () => void): Promise<NodeId> {
+    const id = await this.#addBreakpoint({ action: 'pause', on, nodes });
+    const findHit = (): NodeId | undefined =>
+      this.#control.breakpoints.list(this.#run).find((each) => each.id === id)?.hitBy ?? undefined;
+    if (findHit() === undefined) await this.resume();
+    cause?.();
+    const node = await this.until(findHit);
+    await this.#untilVotersPaused();
+    return node;
+  }
+
+  /* Actions */
+
+  /** Starts a run, which this stage controls from then on. */
+  async start(options: StartOptions): Promise<void> {
+    this.#run = await this.#clock.waitFor(this.#control.start(options));
+    this.#states.clear();
+    this.#pausedNodes.clear();
+  }
+
+  /** Calls any method of the cluster's control API, such as `byzantine.add`, and waits for its result. */
+  async control<Result>(call: (control: ClusterControl, run?: string) => Promise<Result>): Promise<Result> {
+    const result = await this.#clock.waitFor(call(this.#control, this.#run));
+    this.#throwIfCancelled();
+    return result;
+  }
+
+  /** Pauses the run, and waits until every running voter has paused and reported its state. */
+  async pause(reason?: PauseReason): Promise<void> {
+    await this.control((control, run) => control.pause(run, reason));
+    await this.#untilVotersPaused();
+  }
+
+  async resume(): Promise<void> {
+    if (!this.status.paused) return;
+    this.#readTrace();
+    this.#pausedNodes.clear();
+    await this.control((control, run) => control.resume(run));
+  }
+
+  setSpeed(timeScale: number): Promise<void> {
+    return this.control((control, run) => control.pace.set(timeScale, run));
+  }
+
+  async crash(...nodes: readonly NodeId[]): Promise<void> {
+    for (const node of nodes) {
+      await this.control((control) => control.crash(node));
+      this.#crashedNodes.add(node);
+    }
+  }
+
+  async restart(...nodes: readonly NodeId[]): Promise<void> {
+    for (const node of nodes) await this.control((control) => control.restart(node));
+  }
+
+  /** Fires a timer at a paused node, even if the timer is held. */
+  fireTimer(node: NodeId, timer: string): Promise<void> {
+    return this.control((control, run) => control.step({ node, fire: timer }, run));
+  }
+
+  /** Replaces the run's network and clock faults. */
+  async setFaults(faults: readonly FaultInput[]): Promise<void> {
+    await this.control((control, run) => control.faults.set(faults, run));
+  }
+
+  /** Injects those of the faults that are not active yet. */
+  async addFaults(faults: readonly FaultInput[]): Promise<void> {
+    const active = this.cluster.faults.value.map(({ fault }) => fault);
+    const isActive = (fault: FaultInput): boolean =>
+      active.some((other) =>
+        Object.entries(fault).every(([key, value]) => Reflect.get(other, key) === value),
+      );
+    for (const fault of faults)
+      if (!isActive(fault)) await this.control((control, run) => control.faults.add(fault, run));
+  }
+
+  /** Returns the faults that cut every link between these nodes and all others. */
+  isolationFaults(...nodes: readonly NodeId[]): readonly FaultInput[] {
+    return createLinkCutFaults(
+      nodes,
+      this.nodes.filter((node) => !nodes.includes(node)),
+    );
+  }
+
+  /* Requests */
+
+  /** Makes any node submit a command, and waits until it has the result. */
+  submit(node: NodeId, command: Command): Promise<void> {
+    return this.control((control, run) => control.submit(node, command, run));
+  }
+
+  /** Returns a node's client API. Throws if the node runs in another real tab. */
+  client(node: NodeId): ClientApi {
+    const client = this.#control.clientOf(node);
+    if (client === null) throw new QuorateError('unsupported', `This page cannot send requests as ${node}.`);
+    return client;
+  }
+
+  /** Makes a request through a node's client API, and waits for the result. */
+  request<Result>(node: NodeId, call: (client: ClientApi) => Promise<Result>): Promise<Result> {
+    return this.control(() => call(this.client(node)));
+  }
+
+  /** Starts a request that the situation may keep from completing. It is expected to fail or time out then. */
+  beginRequest(node: NodeId, call: (client: ClientApi) => Promise<unknown>): void {
+    call(this.client(node)).catch((error: unknown) => {
+      if (!(error instanceof QuorateError)) throw error;
+    });
+  }
+
+  /** Makes the script throw a `StageCancelledError` when its current action or wait ends. */
+  cancel(): void {
+    this.#isCancelled = true;
+  }
+
+  #throwIfCancelled(): void {
+    if (this.#isCancelled || (this.status.run ?? undefined) !== this.#run) throw new StageCancelledError();
+  }
+
+  #addBreakpoint(breakpoint: Breakpoint): Promise<string> {
+    return this.control(async (control, run) => {
+      const id = await control.breakpoints.add(breakpoint, run);
+      this.#breakpoints.set(id, breakpoint);
+      return id;
+    });
+  }
+
+  async #untilVotersPaused(): Promise<void> {
+    await this.until(() =>
+      this.status.voters.every((node) => !this.isUp(node) || this.#pausedNodes.has(node)),
+    );
+  }
+
+  #stateOf(node: NodeId): ServerState | undefined {
+    return this.isUp(node) ? this.#states.get(node) : undefined;
+  }
+
+  #readTrace(): void {
+    const events = this.cluster.trace(this.#traceCursor);
+    for (const event of events) {
+      if (event.run !== this.#run) continue;
+      if (event.type === 'pace' || event.type === 'keyframe')
+        this.#pausedNodes[event.paused ? 'add' : 'delete'](event.node);
+      if (event.instance !== serverInstanceName) continue;
+      if (event.type === 'started') {
+        this.#states.delete(event.node);
+        this.#crashedNodes.delete(event.node);
+      }
+      if ((event.type === 'state' || event.type === 'keyframe') && event.observation !== null)
+        this.#states.set(event.node, { observation: event.observation, timers: Object.keys(event.timers) });
+    }
+    if (events.length > 0) this.#traceCursor = this.status.traceCursor;
+  }
+}

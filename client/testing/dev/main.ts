@@ -1,0 +1,78 @@
+import { mountRoomPage } from '../../src/app/mount.js';
+import { type SimulatedRoom, simulatedRoomCode } from '../../src/cluster/simulated-room/simulated-room.js';
+import { SimulatedConnection } from './simulated-connection.js';
+import { setUpUiFixture, uiFixtureNames } from './ui-fixtures.js';
+
+/*
+ * Entry point of dev.html, which shows the UI over a simulated room for development. URL parameters:
+ *
+ * - `page=home|lobby|error`, `host=0`, `watch=1` and `tab=8` select the page and this tab's role and index.
+ * - `tabs=9`, `protocol=gossip` and `voters=5` configure the room.
+ * - `slow=40` slows the run by that factor, `closed=2` closes that many voters, and `commands=0.25` sets the
+ *   commands per second.
+ * - `fixture=two-leaders` runs a fixture from ui-fixtures.ts and pauses. With `late=1`, this tab joins
+ *   afterwards.
+ *
+ * Scripts can control any tab, for example with `dev.sim.tab(3).quorate` or `dev.sim.tab(3).close()`.
+ */
+const query = new URLSearchParams(location.search);
+const number = (name: string, otherwise: number): number => Number(query.get(name) ?? otherwise);
+const tabs = number('tabs', 5);
+const maxVoters = 9;
+
+const dev = new SimulatedConnection(tabs, number('tab', 2));
+const place = document.getElementById('app');
+if (place === null) throw new Error('the page has no #app element');
+mountRoomPage({ cluster: dev.cluster, room: dev.room, connection: dev }, place);
+Object.assign(window, { quorate: dev.quorate, dev, uiFixtures: uiFixtureNames });
+
+async function enter(): Promise<void> {
+  const page = query.get('page');
+  if (page === 'home') return;
+  if (page === 'error') return dev.join('amber-fox-17', 'Ada');
+  if (query.get('watch') === '1') await dev.watch(simulatedRoomCode);
+  else if (query.get('host') === '0') await dev.join(simulatedRoomCode, '민지 Minji');
+  else await dev.host('Ada');
+  if (page === 'lobby') return;
+  const fixture = query.get('fixture');
+  if (fixture !== null) {
+    const play = (sim: SimulatedRoom) => setUpUiFixture(fixture, sim);
+    await (query.get('late') === '1' ? dev.rejoinAfter(play) : play(dev.sim));
+    const { host } = dev.sim;
+    if (host.quorate.status().protocol !== null) await dev.sim.waitFor(host.quorate.pause());
+    document.body.dataset['fixture'] = 'ready';
+  } else if (query.get('protocol') === 'gossip') await gossip(dev.sim);
+  else await raft(dev.sim);
+}
+
+/** Starts a Raft run whose log spans several terms and whose leader is the host. */
+async function raft(sim: SimulatedRoom): Promise<void> {
+  const { host } = sim;
+  const voters = sim.tabs.slice(0, number('voters', Math.min(maxVoters, tabs)));
+  const put = (value: number) => host.quorate.submit({ op: 'put', path: '/class/count', value });
+  await sim.waitFor(host.quorate.start({ protocol: 'raft', voters: voters.map(({ id }) => id) }));
+  for (const leader of [sim.tab(1), host]) {
+    await sim.waitFor(Promise.all(Array.from({ length: 12 }, (_, value) => put(value))));
+    await sim.waitFor(host.quorate.transferLeadership(leader.id));
+  }
+  await sim.waitFor(host.quorate.pace.set(1 / number('slow', 40)));
+  const closed = number('closed', 0);
+  for (const tab of closed === 0 ? [] : voters.slice(-closed)) tab.close();
+  const commands = number('commands', 0.25);
+  if (commands === 0) return;
+  setInterval(() => {
+    const { running, paused } = host.quorate.status();
+    if (running && !paused) put(0).catch((error: unknown) => console.warn(error));
+  }, 1_000 / commands);
+}
+
+/** Starts a gossip overlay and broadcasts one message from the host. */
+async function gossip(sim: SimulatedRoom): Promise<void> {
+  const { quorate } = sim.host;
+  await sim.waitFor(quorate.start({ protocol: 'gossip', voters: sim.tabs.map(({ id }) => id) }));
+  sim.advance(10_000);
+  await sim.waitFor(quorate.broadcast('good morning'));
+  sim.advance(1_000);
+}
+
+enter().catch((error: unknown) => console.warn(error));

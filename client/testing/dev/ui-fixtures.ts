@@ -1,0 +1,223 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { PollsApi } from '../../src/api/types.js';
+import type { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
+import { leaveQuorumWithOneAcceptance } from '../../src/lessons/scenarios/interrupted-proposal/script.js';
+import { crashMidBroadcast } from '../../src/lessons/scenarios/mid-broadcast-crash/script.js';
+import { lunch, prepareStaleRead } from '../../src/lessons/scenarios/stale-read/script.js';
+import { takeNodes, without } from '../../src/lessons/stage/nodes.js';
+import { createSimulatedStage } from '../../src/lessons/stage/simulated-stage.js';
+import type { Stage } from '../../src/lessons/stage/stage.js';
+import { createLinkCutFaults, createPartitionFaults } from '../../src/model/faults/partition-faults.js';
+
+/*
+ * Named cluster states for developing and testing the UI. Each runs in a simulated room of nine tabs, with
+ * five voters by default.
+ */
+
+/** A simulation speed slow enough that a short-lived state stays on screen for inspection. */
+const slow = 1 / 20;
+const voterCount = 5;
+
+const scripts: { readonly [name: string]: (stage: Stage, sim: SimulatedRoom) => Promise<void> } = {
+  lobby: async () => {
+    // The lobby, with the invitation in the projector view.
+  },
+  'leader-elected': async (stage) => {
+    await startWithCommand(stage, 'raft');
+  },
+  'leader-crashed': async (stage) => {
+    const leader = await startWithCommand(stage, 'raft');
+    await stage.setSpeed(slow);
+    await stage.crash(leader);
+    await stage.sleep(2_000);
+  },
+  'all-crashed': async (stage) => {
+    const voters = await start(stage, 'raft');
+    await broadcast(stage, 2, 'kimbap', 'tea', 'pizza');
+    await stage.crash(...voters);
+    await stage.sleep(1_000);
+  },
+  'two-leaders': async (stage) => {
+    await leaveLeaderInMinority(stage);
+  },
+  healed: async (stage) => {
+    const deposed = await leaveLeaderInMinority(stage);
+    await stage.until(() => !stage.isLeader(deposed));
+    await stage.setFaults([]);
+    await stage.sleep(3_000);
+  },
+  'three-partitions': async (stage) => {
+    await startWithCommand(stage, 'raft');
+    const [a, b, c, d, e] = takeNodes(5, stage.status.voters);
+    await stage.setFaults([...createLinkCutFaults([a, b], [c, d, e]), ...createLinkCutFaults([c, d], [e])]);
+    await stage.sleep(8_000);
+  },
+  'one-way': async (stage) => {
+    const voters = await start(stage, 'raft');
+    const leader = await stage.untilLeader();
+    const [follower] = takeNodes(1, without(voters, leader));
+    await stage.setFaults([{ kind: 'cut', from: leader, to: follower }]);
+    await broadcast(stage, 8, 'kimbap');
+  },
+  'seven-voters': async (stage) => {
+    const leader = await startWithCommand(stage, 'raft', 7);
+    await stage.setFaults(stage.isolationFaults(...takeNodes(1, without(stage.status.voters, leader))));
+    await broadcast(stage, 8, 'tea', 'pizza', 'bulgogi');
+  },
+  'long-timeline': async (stage) => {
+    await start(stage, 'raft');
+    for (const message of ['kimbap', 'tea', 'pizza', 'bulgogi', 'soup', 'rice']) {
+      await broadcast(stage, 1, message);
+      const leader = await stage.untilLeader();
+      await stage.crash(leader);
+      await stage.untilLeader();
+      await stage.restart(leader);
+    }
+  },
+  'long-names': async (stage, sim) => {
+    const names = [
+      'Ms Kim-Hernández (room 204)',
+      'Maximilian Alexander',
+      'Maximilian Alexandrov',
+      '김하늘빛나는별이름',
+    ];
+    for (const [i, name] of names.entries())
+      await sim.waitFor(sim.host.quorate.members.rename(sim.tab(i).id, name));
+    await start(stage, 'raft');
+    await broadcast(stage, 1, 'spaghetti with tomatoes and basil', 'spaghetti with tomatoes and onion');
+  },
+  pbft: async (stage) => {
+    const voters = await start(stage, 'pbft', 4);
+    // The first command opens the client's session.
+    await broadcast(stage, 3, 'kimbap');
+    await stage.setSpeed(slow);
+    await stage.setFaults(stage.isolationFaults(...takeNodes(2, without(voters, await stage.untilLeader()))));
+    stage.beginRequest(nodeAt(stage, 3), (client) => client.broadcast('tea'));
+    await stage.sleep(7_000);
+  },
+  zab: async (stage) => {
+    await startWithCommand(stage, 'zab');
+  },
+  'multi-paxos': async (stage) => {
+    await startWithCommand(stage, 'multi-paxos');
+  },
+  paxos: async (stage) => {
+    await start(stage, 'paxos');
+    await stage.request(nodeAt(stage, 1), (client) => client.propose('red'));
+    await stage.sleep(1_000);
+  },
+  'paxos-partial-accept': async (stage) => {
+    await start(stage, 'paxos');
+    await stage.setSpeed(slow);
+    await leaveQuorumWithOneAcceptance(stage, nodeAt(stage, 1), 'red');
+    await stage.sleep(1_500);
+  },
+  'partial-broadcast': async (stage) => {
+    const [host, sender, receiver] = takeNodes(3, await start(stage, 'best-effort'));
+    await crashMidBroadcast(stage, { message: 'hello', sender, receivers: [host, receiver] });
+    await stage.resume();
+    await stage.sleep(5_000);
+  },
+  'best-effort': async (stage) => {
+    await start(stage, 'best-effort');
+    await broadcast(stage, 1, 'hello');
+    await broadcast(stage, 2, 'good morning');
+  },
+  'slow-clock': async (stage, sim) => {
+    const voters = await start(stage, 'multi-paxos');
+    const leader = await stage.untilLeader();
+    const rest = without(voters, leader);
+    const [writer] = takeNodes(1, rest);
+    await prepareStaleRead(stage, { leader, writer });
+    await openPoll(sim, {
+      topic: 'stale-read',
+      about: [leader, 'lunch', lunch.after, '5'],
+      choices: [lunch.before, lunch.after, 'no-answer'],
+      nodeStates: [leader, ...rest].map((node) => ({
+        node,
+        isUp: true,
+        timeoutRemaining: null,
+        missingCommand: node === leader ? lunch.after : null,
+      })),
+    });
+  },
+  poll: async (stage, sim) => {
+    const leader = await startWithCommand(stage, 'raft');
+    await stage.crash(leader);
+    const rest = without(stage.status.voters, leader);
+    await openPoll(sim, {
+      topic: 'next-leader',
+      about: [leader, '1'],
+      choices: [...rest, 'nobody'],
+      nodeStates: [leader, ...rest].map((node, i) => ({
+        node,
+        isUp: i > 0,
+        timeoutRemaining: [null, 0.62, 0.2, 0.4, 0.85][i] ?? null,
+        missingCommand: i === 2 ? 'tea' : null,
+      })),
+    });
+    for (const { quorate } of sim.tabs.slice(6)) await sim.waitFor(quorate.polls.answer(1));
+    await stage.sleep(1_000);
+  },
+};
+
+export const uiFixtureNames: readonly string[] = Object.keys(scripts);
+
+/** Brings a simulated room into the named state. Throws a `RangeError` if there is no such fixture. */
+export function setUpUiFixture(name: string, sim: SimulatedRoom): Promise<void> {
+  const script = scripts[name];
+  if (script === undefined) throw new RangeError(`there is no fixture named ${name}`);
+  return script(createSimulatedStage(sim), sim);
+}
+
+/** Starts a protocol on the first tabs, lets it settle, and returns the voters. */
+async function start(stage: Stage, protocol: string, count = voterCount): Promise<readonly NodeId[]> {
+  const voters = stage.nodes.slice(0, count);
+  await stage.start({ protocol, voters });
+  await stage.sleep(2_000);
+  return voters;
+}
+
+/** Starts a protocol, commits one command, and returns the leader. */
+async function startWithCommand(stage: Stage, protocol: string, count?: number): Promise<NodeId> {
+  await start(stage, protocol, count);
+  await broadcast(stage, 1, 'kimbap');
+  return stage.untilLeader();
+}
+
+function nodeAt(stage: Stage, tab: number): NodeId {
+  return takeNodes(1, stage.nodes.slice(tab))[0];
+}
+
+async function broadcast(stage: Stage, tab: number, ...messages: readonly string[]): Promise<void> {
+  for (const message of messages) {
+    await stage.request(nodeAt(stage, tab), (client) => client.broadcast(message));
+    await stage.sleep(300);
+  }
+}
+
+async function openPoll(sim: SimulatedRoom, poll: Parameters<PollsApi['open']>[0]): Promise<void> {
+  await sim.waitFor(sim.host.quorate.polls.open(poll));
+  sim.advance(1_000);
+}
+
+/**
+ * Partitions the leader and one follower from the majority, and waits until the majority elects a second
+ * leader. Then submits a different command to each leader and returns the old one.
+ */
+async function leaveLeaderInMinority(stage: Stage): Promise<NodeId> {
+  const voters = await start(stage, 'raft');
+  // Open every client's session now, because the minority could not commit one.
+  for (const node of voters) await stage.request(node, (client) => client.broadcast('kimbap'));
+  const leader = await stage.untilLeader();
+  const [follower, ...majority] = takeNodes(4, without(voters, leader));
+  // Freeze the minority. With CheckQuorum, the leader would step down at one of its next heartbeats.
+  await stage.hold({ event: 'timeout', timer: 'election' }, [follower]);
+  await stage.hold({ event: 'timeout', timer: 'heartbeat' }, [leader]);
+  await stage.setFaults(createPartitionFaults([leader, follower], majority, stage.clients));
+  const next = await stage.untilLeader(majority);
+  stage.beginRequest(leader, (client) => client.broadcast('pizza'));
+  stage.beginRequest(next, (client) => client.broadcast('bulgogi'));
+  await stage.release();
+  return leader;
+}
