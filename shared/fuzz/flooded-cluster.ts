@@ -11,7 +11,7 @@ import { generateMalformedBytes, isValidationError, mutateValue } from '../src/f
 import { findProtocol } from '../src/registry.js';
 import { realTimeTraceOptions } from '../src/runtime/index.js';
 import { MessageSigner } from '../src/runtime/messages/signing.js';
-import { createIdealisedCrypto } from '../src/simulator/checks/oracle.js';
+import { createIdealisedCrypto } from '../src/simulator/cluster/crypto.js';
 import { encodeOperation } from '../src/store/index.js';
 import { parseTraceEvent, type TraceEvent } from '../src/trace/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue } from '../src/wire/index.js';

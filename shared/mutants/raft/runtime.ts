@@ -56,7 +56,9 @@ export const runtimeMutants: readonly Mutant[] = [
   {
     name: 'runtime-skips-snapshot-restore',
     description: 'After a restart, the store is restored from the snapshot on disk.',
-    edits: [{ file: instance, find: 'this.stores.committed.restore(contents.snapshot.data);', replace: '' }],
+    edits: [
+      { file: 'runtime/store/instance-store', find: 'this.stores.committed.restore(data);', replace: '' },
+    ],
     nodes: 3,
     maxSeeds: 30,
     foundBy: ['node-assertion'],
@@ -81,7 +83,7 @@ export const runtimeMutants: readonly Mutant[] = [
       'A node whose monotonic clock stopped during sleep detects this from the wall clock, because its lease may have expired.',
     edits: [
       {
-        file: 'runtime/runtime',
+        file: 'runtime/time/sleep-detector',
         find: 'const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);',
         replace: 'const unseenMs = 0;',
       },

@@ -69,7 +69,7 @@ it("a local query reads the store as of the node's applied index", () => {
     encodeEnvelope({ client: 'client', session: 1, sequence: 1, firstUnanswered: 1, operation: put }),
   ];
   const held = () => {
-    const result = harness.node(1).runtime.run(harnessRunId)?.instance('server')?.queryLocal(get);
+    const result = harness.node(1).runtime.run(harnessRunId)?.instance('server')?.store.queryLocal(get);
     return result === undefined ? undefined : decodeResult(result);
   };
   const get = encodeOperation({ op: 'get', path: '/x' });

@@ -16,6 +16,10 @@ import type { InputRecordingLimits } from './record/input-recording.js';
 import type { SessionExpiryDependencies } from './store/session-expiry.js';
 import type { ClusterClock } from './time/cluster-clock.js';
 
+/** A process event without its timestamp, which is added when the event is dispatched. */
+export type UntimedEvent =
+  ProcessEvent<unknown> extends infer E ? (E extends { now: number } ? Omit<E, 'now'> : never) : never;
+
 /**
  * The latest snapshot of a process's store. `serial` distinguishes the snapshots taken since the node last
  * started.

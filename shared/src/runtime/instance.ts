@@ -1,9 +1,7 @@
 import {
-  type ApplyResult,
   assert,
   type DiskOp,
   type Effect,
-  type Index,
   type LeadershipStatus,
   type LeaseStatus,
   type NodeId,
@@ -12,38 +10,25 @@ import {
   type ProcessEvent,
   unreachable,
   type WriteId,
-  type WrittenEntry,
 } from '../core/index.js';
-import { type ChatValueCounts, extractChatMessageFromEntry, type Store } from '../store/index.js';
 import type { RunningTimer, TraceEventBody } from '../trace/index.js';
-import { encodeValue } from '../wire/index.js';
 import { decodeDiskContents, encodeDiskOps } from './disk/disk-codec.js';
-import type { LocalSnapshot, ProcessRunnerContext } from './instance-context.js';
-import { maxEventsBeforeStart, maxPendingQueries } from './limits.js';
+import type { ProcessRunnerContext, UntimedEvent } from './instance-context.js';
+import { maxEventsBeforeStart } from './limits.js';
 import { SendAfterWriteQueue } from './messages/held-sends.js';
 import type { EncodedDiskOp } from './ports.js';
-import { toDeliveryEvent } from './record/delivery-event.js';
 import { InputRecorder, type InputRecording } from './record/input-recording.js';
 import { computeSnapshotDigest } from './snapshots/snapshot-digest.js';
-import { SessionExpiry } from './store/session-expiry.js';
-import { StoreWithTentativeCopy } from './store/stores.js';
+import { InstanceStore } from './store/instance-store.js';
 import { Timers } from './time/timers.js';
 
 type AnyProcess = Process<unknown, unknown, unknown>;
 type AnyEvent = ProcessEvent<unknown>;
 type AnyEffect = Effect<unknown>;
-/** A process event without its timestamp, which is added when the event is dispatched. */
-export type UntimedEvent = AnyEvent extends infer E
-  ? E extends { now: number }
-    ? Omit<E, 'now'>
-    : never
-  : never;
 
 /** A request from the node's local user or administrator. */
 type RequestBody = Extract<UntimedEvent, { type: 'propose' | 'read' | 'control' }>;
 type Send = Extract<AnyEffect, { type: 'send' }>;
-type Query = Extract<AnyEffect, { type: 'query' }>;
-type Commit = Extract<AnyEffect, { type: 'commit' }>;
 /** A queued event, with the frame that carried its message or the snapshot that accompanied it. */
 type QueuedEvent = {
   readonly body: UntimedEvent;
@@ -56,6 +41,7 @@ type QueuedEvent = {
  * their results back as events.
  */
 export class Instance {
+  readonly store: InstanceStore;
   private readonly context: ProcessRunnerContext;
   private readonly process: AnyProcess;
   private readonly area: string;
@@ -67,12 +53,6 @@ export class Instance {
   /** The snapshot that arrived with the current step. The `Process` can install it only during this step. */
   private receivedSnapshot: Uint8Array | null = null;
   private state: unknown;
-  private readonly stores: StoreWithTentativeCopy;
-  private readonly sessionExpiry: SessionExpiry;
-  private queries: Query[] = [];
-  private snapshot: LocalSnapshot | null = null;
-  /** The stores restored from received snapshots that are still being written to disk. */
-  private readonly installing = new Set<Store>();
   private phase: 'opening' | 'running' | 'closed' = 'opening';
   private readonly inputRecorder: InputRecorder | null;
   private draining = false;
@@ -89,14 +69,16 @@ export class Instance {
       (timer) => this.onTimerFired(timer),
       context.holdTimer,
     );
-    this.stores = new StoreWithTentativeCopy(context.expiry.claimsNeeded);
-    this.sessionExpiry = new SessionExpiry({
-      ...context.expiry,
-      self: context.self,
-      clock: context.localClock,
-      expirableSessions: () => this.stores.committed.expirableSessions(),
-      isRemoved: context.isRemoved,
+    this.store = new InstanceStore(context, {
+      area: this.area,
       leadershipStatus: () => this.roleState(),
+      isClosed: () => this.isClosed(),
+      dispatch: (event) => this.dispatch(event),
+      enqueueFollowUp: (body) => this.events.push({ body }),
+      runAndDrain: (work) => {
+        this.guard(work);
+        this.drain();
+      },
     });
     const { self, run, voters, options, seed, recordInputs, decode } = context;
     this.inputRecorder = recordInputs === null ? null : new InputRecorder(recordInputs, decode);
@@ -108,17 +90,7 @@ export class Instance {
   }
 
   get digest(): string {
-    return this.stores.committed.digest();
-  }
-
-  /** Counts the clients by the chat message that each sent last, according to this node's store. */
-  tally(): ChatValueCounts {
-    return this.stores.committed.tally(this.context.isRemoved);
-  }
-
-  /** Call this when a node may have been removed, so that its client sessions expire promptly. */
-  membershipChanged(): void {
-    this.sessionExpiry.scheduleCheck();
+    return this.store.digest;
   }
 
   timers(): { readonly [timer: string]: RunningTimer } {
@@ -137,11 +109,6 @@ export class Instance {
     const when = (ms: number | null): number | null =>
       ms === null ? null : this.context.localClock.toParentMs(ms);
     return { heldUntilMs: when(heldUntilMs), grantedUntilMs: when(grantedUntilMs) };
-  }
-
-  /** Queries this node's store as of its applied index. The read is not linearizable. */
-  queryLocal(operation: Uint8Array): Uint8Array {
-    return this.stores.committed.query(operation);
   }
 
   setTimer(timer: string, afterMs: number): void {
@@ -181,14 +148,11 @@ export class Instance {
           contents,
           this.context.usesSnapshotDigests ? computeSnapshotDigest : undefined,
         );
-        if (contents.snapshot !== null) {
-          this.stores.committed.restore(contents.snapshot.data);
-          this.retainSnapshot(contents.snapshot.index, contents.snapshot.data);
-        }
+        if (contents.snapshot !== null) this.store.recover(contents.snapshot);
         this.phase = 'running';
         const recovered = contents.log.length > 0 || contents.values.size > 0 || contents.snapshot !== null;
         this.context.trace({ type: 'started', recovered });
-        if (contents.snapshot !== null) this.traceRestored(contents.snapshot.index);
+        if (contents.snapshot !== null) this.store.traceRestored(contents.snapshot.index);
         this.dispatch({ type: 'start', disk });
         opened();
         for (const event of this.earlyEvents.splice(0)) {
@@ -196,20 +160,6 @@ export class Instance {
           else this.dispatch(event);
         }
       });
-    });
-  }
-
-  /**
-   * Writes the store's digest to the trace after a snapshot is restored, so that the UI need not wait for the
-   * next entry.
-   */
-  private traceRestored(index: number): void {
-    this.sessionExpiry.scheduleCheck();
-    this.context.trace({
-      type: 'applied',
-      first: index,
-      last: index,
-      digest: this.stores.committed.digest(),
     });
   }
 
@@ -239,7 +189,7 @@ export class Instance {
   close(): void {
     this.phase = 'closed';
     this.processTimers.cancelAll();
-    this.sessionExpiry.close();
+    this.store.sessionExpiry.close();
     this.events.length = 0;
     this.earlyEvents.length = 0;
     this.heldSends.clear();
@@ -263,11 +213,6 @@ export class Instance {
     this.drain();
   }
 
-  /** Queues an event that the current step or disk write has caused, to be dispatched afterwards. */
-  private enqueueFollowUp(body: UntimedEvent): void {
-    this.events.push({ body });
-  }
-
   private drain(): void {
     this.draining = true;
     this.guard(() => {
@@ -279,13 +224,9 @@ export class Instance {
   /** Delivers a completely received snapshot together with the message that announced it. */
   deliverSnapshot(from: NodeId, message: unknown, data: Uint8Array): void {
     this.enqueue({
-      body: { type: 'deliver', from, message, snapshot: this.digestField(data) },
+      body: { type: 'deliver', from, message, snapshot: this.store.digestField(data) },
       snapshot: data,
     });
-  }
-
-  private digestField(data: Uint8Array): { readonly digest?: string } {
-    return this.context.usesSnapshotDigests ? { digest: computeSnapshotDigest(data) } : {};
   }
 
   /** Returns whether the instance is closed. A method avoids TypeScript's narrowing of the field. */
@@ -307,7 +248,7 @@ export class Instance {
   private step({ body, frame = null, snapshot = null }: QueuedEvent): void {
     const event: AnyEvent = { ...body, now: this.context.localClock.nowMs() };
     this.inputRecorder?.record(this.state, event, frame);
-    if (event.type === 'clockJumped') this.sessionExpiry.reset();
+    if (event.type === 'clockJumped') this.store.sessionExpiry.reset();
     const effects = this.process.step(this.state, event);
     this.context.onStep?.(this.state, event, effects);
     this.receivedSnapshot = snapshot;
@@ -349,11 +290,11 @@ export class Instance {
       case 'cancelTimer':
         return this.processTimers.cancel(effect.timer);
       case 'commit':
-        return this.apply(effect);
+        return this.store.apply(effect);
       case 'rollback':
-        return this.stores.rollback();
+        return this.store.rollback();
       case 'query':
-        return this.query(effect);
+        return this.store.query(effect);
       case 'reply':
         return context.answer(effect.request, effect.result);
       case 'refuse':
@@ -367,12 +308,15 @@ export class Instance {
       case 'disconnect':
         return context.connect(effect.peer, false);
       case 'takeSnapshot':
-        return this.takeSnapshot(effect);
+        return this.store.takeSnapshot(effect);
       case 'sendSnapshot':
-        assert(this.snapshot !== null, 'a snapshot is sent only after one was taken');
-        return context.sendSnapshot(effect.to, effect.message, this.snapshot);
-      case 'installSnapshot':
-        return this.installSnapshot(effect);
+        return context.sendSnapshot(effect.to, effect.message, this.store.latestSnapshot);
+      case 'installSnapshot': {
+        const data = this.receivedSnapshot;
+        assert(data !== null, 'a snapshot is installed once, in the step that receives it');
+        this.receivedSnapshot = null;
+        return this.store.installSnapshot(effect, data);
+      }
       case 'note':
         return context.trace({ type: 'note', code: effect.code, data: effect.data });
       default:
@@ -384,12 +328,8 @@ export class Instance {
     const { tracing, entryIn, reportEntries, onDiskWrite } = this.context;
     if (!tracing) return;
     onDiskWrite(ops);
-    if (entryIn === null || !this.isLeader()) return;
+    if (entryIn === null || this.roleState().leader !== this.context.self) return;
     reportEntries(ops.flatMap((op) => entryIn(op) ?? []));
-  }
-
-  private isLeader(): boolean {
-    return this.roleState().leader === this.context.self;
   }
 
   private persist(write: WriteId, ops: readonly EncodedDiskOp[]): void {
@@ -422,129 +362,6 @@ export class Instance {
     this.context.trace({ type: 'timerFired', timer });
     this.dispatch({ type: 'timeout', timer });
   }
-
-  private apply({ entries, isTentative }: Commit): void {
-    if (isTentative) {
-      this.enqueueFollowUp({ type: 'executed', ...this.stores.execute(entries), isTentative });
-      return;
-    }
-    const first = entries[0];
-    const last = entries.at(-1);
-    if (first === undefined || last === undefined) return;
-    const outcomes = this.stores.commit(entries);
-    const digest = this.stores.committed.digest();
-    this.context.trace({ type: 'applied', first: first.index, last: last.index, digest });
-    if (this.context.tracing) {
-      this.context.committed(entries);
-      if (this.context.entryIn === null || this.isLeader())
-        this.context.reportEntries(entries.filter(isCommand));
-      this.traceBroadcasts(entries, outcomes);
-    }
-    this.sessionExpiry.scheduleCheck();
-    this.enqueueFollowUp({ type: 'executed', outcomes, digest });
-    this.answerQueries();
-  }
-
-  /** Writes a `delivery` trace event for each broadcast command among these committed log entries. */
-  private traceBroadcasts(entries: Commit['entries'], outcomes: readonly ApplyResult[]): void {
-    entries.forEach(({ index, command }, i) => {
-      const broadcast =
-        command === null
-          ? null
-          : extractChatMessageFromEntry(index, command, outcomes[i]?.result ?? new Uint8Array());
-      if (broadcast === null) return;
-      const { from: origin, payload } = broadcast;
-      const delivery = { type: 'delivery', origin, originIncarnation: 1, sequence: index, payload } as const;
-      // Every incarnation applies the entry again. Readers deduplicate deliveries by their id.
-      this.context.trace(toDeliveryEvent(delivery, true));
-    });
-  }
-
-  private query(effect: Query): void {
-    assert(this.queries.length < maxPendingQueries, 'queries that wait for the store stay bounded');
-    this.queries.push(effect);
-    this.answerQueries();
-  }
-
-  private answerQueries(): void {
-    if (this.queries.length === 0) return;
-    const index = this.stores.committed.appliedIndex;
-    const due = this.queries.filter((query) => query.atIndex <= index);
-    if (due.length === 0) return;
-    this.queries = this.queries.filter((query) => query.atIndex > index);
-    for (const { query, operation } of due) {
-      this.enqueueFollowUp({
-        type: 'queried',
-        query,
-        index,
-        result: this.stores.committed.query(operation),
-      });
-    }
-  }
-
-  private takeSnapshot({ index, meta, ops }: Extract<AnyEffect, { type: 'takeSnapshot' }>): void {
-    assert(index === this.stores.committed.appliedIndex, 'a snapshot is taken of what has been applied');
-    const data = this.stores.committed.snapshot();
-    this.writeSnapshot(index, meta, data, ops, () => {
-      this.context.trace({ type: 'snapshot', phase: 'taken', index, peer: null, bytes: data.length });
-      this.dispatch({ type: 'snapshotTaken', index, ...this.digestField(data) });
-    });
-  }
-
-  private installSnapshot(effect: Extract<AnyEffect, { type: 'installSnapshot' }>): void {
-    const { index, meta, ops } = effect;
-    const data = this.receivedSnapshot;
-    assert(data !== null, 'a snapshot is installed once, in the step that receives it');
-    this.receivedSnapshot = null;
-    const restored = this.stores.create();
-    try {
-      restored.restore(data);
-      assert(restored.appliedIndex === index, 'a snapshot ends at the index that its message announces');
-    } catch (cause) {
-      const reason = cause instanceof Error ? cause.message : String(cause);
-      this.context.trace({ type: 'snapshot', phase: 'rejected', index, peer: null, bytes: data.length });
-      this.enqueueFollowUp({ type: 'snapshotRejected', reason });
-      return;
-    }
-    this.installing.add(restored);
-    this.writeSnapshot(index, meta, data, ops, () => {
-      this.installing.delete(restored);
-      this.stores.replace(restored);
-      this.context.trace({ type: 'snapshot', phase: 'installed', index, peer: null, bytes: data.length });
-      this.traceRestored(index);
-      this.dispatch({ type: 'snapshotInstalled', index });
-      this.guard(() => this.answerQueries());
-      this.drain();
-    });
-  }
-
-  private writeSnapshot(
-    index: Index,
-    meta: unknown,
-    data: Uint8Array,
-    ops: Parameters<typeof encodeDiskOps>[0],
-    done: () => void,
-  ): void {
-    const stored: EncodedDiskOp[] = [
-      { kind: 'snapshot', index, meta: encodeValue(meta), data },
-      ...encodeDiskOps(ops),
-    ];
-    this.context.disk.write(this.area, stored, (error) => {
-      if (this.phase === 'closed') return;
-      if (error !== null) return this.context.fail('its disk could not write a snapshot', error);
-      this.retainSnapshot(index, data);
-      done();
-    });
-  }
-
-  private retainSnapshot(index: Index, data: Uint8Array): void {
-    const serial = (this.snapshot?.serial ?? 0) + 1;
-    this.snapshot = { serial, index, data };
-  }
-}
-
-function isCommand(entry: Commit['entries'][number]): entry is WrittenEntry {
-  return entry.command !== null;
 }
 
 function isRequest(event: UntimedEvent): event is RequestBody {

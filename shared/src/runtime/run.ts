@@ -2,10 +2,7 @@ import {
   type AdminAction,
   byzantineFaultsTolerated,
   clientInstanceName,
-  type DeliveredBroadcast,
   type InstanceName,
-  isDeliveredBroadcast,
-  isRecoveredDeliveries,
   type NodeId,
   nextUint32,
   type RandomState,
@@ -15,12 +12,7 @@ import {
 } from '../core/index.js';
 import type { ByzantineSpec, FaultWithId } from '../faults/index.js';
 import type { ChatValueCounts } from '../store/index.js';
-import {
-  type MessageLossReason,
-  maxChatValueCounts,
-  maxCommandTextLength,
-  type TraceEventBody,
-} from '../trace/index.js';
+import { maxChatValueCounts, maxCommandTextLength } from '../trace/index.js';
 import { type Frame, truncateText } from '../wire/index.js';
 import { BreakpointTable } from './breakpoints/breakpoint-table.js';
 import type { RuntimeContext } from './context.js';
@@ -29,17 +21,14 @@ import { Instance } from './instance.js';
 import type { LocalSnapshot } from './instance-context.js';
 import { maxSignaturesPerMessage, snapshotAbandonTimeoutMs } from './limits.js';
 import { ConnectionRequests } from './links/connection-requests.js';
-import { type AppliedFault, FaultyLinks } from './links/faulty-links.js';
+import { FaultyLinks } from './links/faulty-links.js';
 import { SenderAuthorisation } from './messages/authorisation.js';
 import { type InboundItem, InboundPipeline } from './messages/inbound.js';
 import { formatMessageId } from './messages/message-id.js';
 import { OutboundPipeline } from './messages/outbound.js';
 import { MessageSigner } from './messages/signing.js';
 import { Transmitter } from './messages/transmitter.js';
-import { CommandReporter } from './record/command-reporter.js';
-import { toDeliveryEvent } from './record/delivery-event.js';
-import { ProposalReporter } from './record/proposal-reporter.js';
-import { RecentCommands } from './record/recent-commands.js';
+import { RunTracer } from './record/run-tracer.js';
 import { getProcessDefinition, parseFrameMessage, type RunSpec } from './run-spec.js';
 import { SnapshotExchange } from './snapshots/snapshot-exchange.js';
 import { ClockFaults } from './time/clock-faults.js';
@@ -55,6 +44,7 @@ export class Run {
   readonly spec: RunSpec;
   readonly breakpoints: BreakpointTable;
   private readonly context: RuntimeContext;
+  private readonly tracer: RunTracer;
   private readonly random: RandomState;
   private readonly authorisation: SenderAuthorisation;
   private readonly links: FaultyLinks;
@@ -66,9 +56,6 @@ export class Run {
   private readonly snapshots: SnapshotExchange;
   private readonly equivocationDetector: EquivocationDetector;
   private readonly requests = new UserRequests();
-  private readonly recent = new RecentCommands();
-  private readonly commandReporter = new CommandReporter();
-  private readonly proposalReporter = new ProposalReporter();
   private readonly clockFaults: ClockFaults;
   private readonly connectionRequests = new Map<InstanceName, ConnectionRequests>();
   private readonly peersUp = new Set<NodeId>();
@@ -86,14 +73,20 @@ export class Run {
     const { run, protocol, voters, options } = spec;
     const maxParts = protocol.signed?.maxStatements?.(voters.length, options) ?? maxSignaturesPerMessage;
     this.signing = new MessageSigner({ crypto: ports.crypto, self, room, run, protocol, maxParts });
-    this.transmitter = new Transmitter({
+    this.tracer = new RunTracer(spec, context);
+    const { trace, lost, onFaultHits } = this.tracer;
+    const transitMs = (fullMs: number): number => fullMs * Math.max(0, 1 - context.clock.timeScale);
+    const shared = {
       runtime: context,
       spec,
       links: this.links,
-      trace: (name, body) => this.trace(name, body),
-      onFaultHits: (name, message, hits) => this.traceFaultHits(name, message, hits),
-      lost: (name, message, from, to, reason) => this.lost(name, message, from, to, reason),
-    });
+      signing: this.signing,
+      trace,
+      lost,
+      onFaultHits,
+      transitMs,
+    };
+    this.transmitter = new Transmitter(shared);
     this.outbound = new OutboundPipeline({
       self,
       protocol,
@@ -105,35 +98,20 @@ export class Run {
       overflow: (name, to) => this.transmitter.traceOverflow(name, to),
     });
     this.inbound = new InboundPipeline({
-      runtime: context,
-      spec,
+      ...shared,
       authorisation: this.authorisation,
-      links: this.links,
-      signing: this.signing,
-      trace: (name, body) => this.trace(name, body),
-      onFaultHits: (name, message, hits) => this.traceFaultHits(name, message, hits),
-      lost: (name, message, from, to, reason) => this.lost(name, message, from, to, reason),
-      transitMs: (fullMs) => this.transitMs(fullMs),
       deliver: (name, from, arrived) => context.runForPeer(from, () => this.deliver(name, from, arrived)),
       onSnapshotDequeued: (name, from) => this.snapshots.onDequeued(name, from),
     });
     this.snapshots = new SnapshotExchange({
-      runtime: context,
-      spec,
-      links: this.links,
-      signing: this.signing,
+      ...shared,
       instance: (name) => this.instancesByName.get(name),
-      trace: (name, body) => this.trace(name, body),
-      transitMs: (fullMs) => this.transitMs(fullMs),
       onArrive: (name, from, snapshot) => this.inbound.receiveSnapshot(name, from, snapshot),
     });
     this.equivocationDetector = new EquivocationDetector({
-      runtime: context,
-      spec,
-      links: this.links,
+      ...shared,
       colluders: () => this.outbound.colluders,
-      trace: (body) => this.trace(serverInstanceName, body),
-      transitMs: (fullMs) => this.transitMs(fullMs),
+      trace: (body) => trace(serverInstanceName, body),
     });
     this.breakpoints = this.createBreakpoints();
     for (const name of spec.instances) this.add(name);
@@ -146,7 +124,7 @@ export class Run {
       server: () => this.instancesByName.get(serverInstanceName),
       send: ({ to, target, message }) => this.outbound.send(serverInstanceName, to, target, message),
       overflow: (to) => this.transmitter.traceOverflow(serverInstanceName, to),
-      onMatch: (breakpoint) => this.trace(serverInstanceName, { type: 'breakpoint', breakpoint }),
+      onMatch: (breakpoint) => this.tracer.trace(serverInstanceName, { type: 'breakpoint', breakpoint }),
       stop: (hit) => this.context.stopAtBreakpoint(this.spec.run, hit),
     });
   }
@@ -202,12 +180,12 @@ export class Run {
 
   /** The latest commands that this node has seen committed since it started, newest last. */
   get recentCommands(): readonly string[] {
-    return this.recent.texts();
+    return this.tracer.recent.texts();
   }
 
   /** Counts the clients by their latest chat message, for the most common messages only. */
   get tally(): ChatValueCounts {
-    const counts = this.instancesByName.get(serverInstanceName)?.tally() ?? [];
+    const counts = this.instancesByName.get(serverInstanceName)?.store.tally() ?? [];
     return counts
       .slice(0, maxChatValueCounts)
       .map(([value, count]) => [truncateText(value, maxCommandTextLength), count]);
@@ -264,9 +242,7 @@ export class Run {
   /** Writes buffered diagnostic data, such as the text of recent commands, to the trace. */
   flushReports(): void {
     this.equivocationDetector.flushClaims();
-    const written = this.commandReporter.takeEvent();
-    if (written !== null) this.trace(serverInstanceName, written);
-    for (const proposed of this.proposalReporter.takeEvents()) this.trace(serverInstanceName, proposed);
+    this.tracer.flush();
   }
 
   setByzantine(spec: ByzantineSpec | null): void {
@@ -275,11 +251,11 @@ export class Run {
 
   setFaults(entries: readonly FaultWithId[]): void {
     const before = new Map([...this.peersUp].map((peer) => [peer, this.links.isPartitionedFrom(peer)]));
-    const cutBefore = this.cutLinks();
+    const { voters } = this.spec;
+    const cutBefore = this.links.cutsAmong(voters);
     this.links.replace(entries);
-    const links = this.cutLinks();
-    if (this.instancesByName.has(serverInstanceName) && links.join() !== cutBefore.join())
-      this.trace(serverInstanceName, { type: 'cuts', links });
+    if (this.instancesByName.has(serverInstanceName))
+      this.tracer.traceCuts(cutBefore, this.links.cutsAmong(voters));
     this.clockFaults.replace(entries);
     this.inbound.dropCutMessages();
     this.snapshots.dropCutFrames();
@@ -287,13 +263,6 @@ export class Run {
       const isCut = this.links.isPartitionedFrom(peer);
       if (isCut !== wasCut) this.notifyPeerChange(peer, !isCut);
     }
-  }
-
-  private cutLinks(): readonly (readonly [NodeId, NodeId])[] {
-    const { voters } = this.spec;
-    return voters.flatMap((from) =>
-      voters.filter((to) => to !== from && this.links.isCut(from, to)).map((to) => [from, to] as const),
-    );
   }
 
   peer(peer: NodeId, up: boolean): void {
@@ -325,14 +294,14 @@ export class Run {
   receive(from: NodeId, frame: Frame, bytes: Uint8Array): void {
     if (!this.authorisation.permitsFrame(from, frame)) {
       if (frame.kind === 'message')
-        this.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'unauthorised');
+        this.tracer.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'unauthorised');
       return;
     }
     if (frame.kind === 'snapshotChunk' || frame.kind === 'snapshotAck')
       return this.snapshots.receive(from, frame, bytes.length);
     if (frame.kind !== 'message') return this.equivocationDetector.receive(from, frame, bytes.length);
     if (this.instancesByName.get(frame.to)?.running === true) this.inbound.receiveMessage(from, frame, bytes);
-    else this.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'no-instance');
+    else this.tracer.lost(frame.to, formatMessageId(from, frame), from, this.context.self, 'no-instance');
   }
 
   private createConnectionRequests(name: InstanceName): ConnectionRequests {
@@ -364,12 +333,12 @@ export class Run {
       disk: context.ports.disk,
       usesSnapshotDigests: this.spec.protocol.signed?.provesSnapshots ?? false,
       tracing: context.tracing,
-      trace: (body) => this.trace(name, body),
-      committed: (entries) => this.recent.commit(entries),
+      trace: (body) => this.tracer.trace(name, body),
+      committed: (entries) => this.tracer.recent.commit(entries),
       entryIn: name === serverInstanceName ? (protocol.entryIn ?? null) : null,
-      reportEntries: (entries) => this.commandReporter.add(entries),
+      reportEntries: (entries) => this.tracer.commandReporter.add(entries),
       onDiskWrite: (ops) => {
-        if (name === serverInstanceName) this.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
+        if (name === serverInstanceName) this.tracer.proposalReporter.add(protocol.proposalsIn?.(ops) ?? []);
       },
       send: (to, target, message) => this.send(name, to, target, message),
       overflow: (to) => this.transmitter.traceOverflow(name, to),
@@ -405,15 +374,9 @@ export class Run {
     return instance;
   }
 
-  private trace(instance: InstanceName, body: TraceEventBody): void {
-    const { run, protocol } = this.spec;
-    const isReport = body.type === 'note' && protocol.invariants.evidenceNotes?.includes(body.code) === true;
-    this.context.trace(run, instance, isReport ? { ...body, isReport } : body);
-  }
-
   private notifyPeerChange(peer: NodeId, up: boolean): void {
     for (const [name, instance] of this.instancesByName) {
-      this.trace(name, { type: 'peer', peer, up });
+      this.tracer.trace(name, { type: 'peer', peer, up });
       instance.dispatch({ type: up ? 'peerUp' : 'peerDown', peer });
     }
   }
@@ -421,7 +384,7 @@ export class Run {
   /** Passes a process's output to the processes layered on it, or to `onIndicate` if there are none. */
   private indicate(name: InstanceName, output: unknown): void {
     const { run, protocol } = this.spec;
-    if (this.context.tracing) this.traceDeliveries(name, output);
+    if (this.context.tracing) this.tracer.traceDeliveries(name, output);
     let isConsumed = false;
     for (const [above, instance] of this.instancesByName) {
       const read = protocol.instances[above]?.uses?.[name];
@@ -430,16 +393,6 @@ export class Run {
       instance.dispatchLocal(read(output, name));
     }
     if (!isConsumed) this.context.onIndicate(run, name, output);
-  }
-
-  private traceDeliveries(name: InstanceName, output: unknown): void {
-    const traceDelivery = (delivery: DeliveredBroadcast, isRecovered: boolean): void => {
-      this.trace(name, toDeliveryEvent(delivery, isRecovered));
-      this.recent.deliver(delivery);
-    };
-    if (isDeliveredBroadcast(output)) traceDelivery(output, false);
-    else if (isRecoveredDeliveries(output))
-      for (const delivery of output.deliveries) traceDelivery(delivery, true);
   }
 
   private send(name: InstanceName, to: NodeId, target: InstanceName, message: unknown): void {
@@ -466,32 +419,13 @@ export class Run {
     });
   }
 
-  private lost(
-    name: InstanceName,
-    message: string,
-    from: NodeId,
-    to: NodeId,
-    reason: MessageLossReason,
-  ): void {
-    this.trace(name, { type: 'lost', message, from, to, reason });
-  }
-
-  private traceFaultHits(name: InstanceName, message: string, hits: readonly AppliedFault[]): void {
-    for (const { by, fault } of hits) this.trace(name, { type: 'faultApplied', message, by, fault });
-  }
-
-  /** Returns the transit time that slow motion adds to a message, in cluster ms. Zero at normal speed. */
-  private transitMs(fullMs: number): number {
-    return fullMs * Math.max(0, 1 - this.context.clock.timeScale);
-  }
-
   private deliver(name: InstanceName, from: NodeId, arrived: InboundItem): void {
     const { message } = arrived;
     if (name === serverInstanceName) this.equivocationDetector.observe(from, message);
     if (arrived.snapshot !== null)
       return this.instancesByName.get(name)?.deliverSnapshot(from, message, arrived.snapshot);
     if (this.context.tracing) {
-      this.trace(name, {
+      this.tracer.trace(name, {
         type: 'delivered',
         message: arrived.id,
         from,

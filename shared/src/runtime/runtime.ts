@@ -13,12 +13,12 @@ import type { BreakpointHit, BreakpointWithId } from './breakpoints/breakpoint.j
 import type { RuntimeContext, RuntimePlatformServices, StepObserver } from './context.js';
 import type { EquivocationProof } from './evidence/statements.js';
 import type { Instance } from './instance.js';
-import { clockStallThresholdMs, sleepCheckIntervalMs, sleepThresholdMs } from './limits.js';
 import { formatMessageId } from './messages/message-id.js';
 import type { InputRecording, InputRecordingLimits } from './record/input-recording.js';
 import type { CreateRun, Run } from './run.js';
 import type { Membership, RunSpec } from './run-spec.js';
 import { type CancelCallback, ClusterClock } from './time/cluster-clock.js';
+import { SleepDetector } from './time/sleep-detector.js';
 import { notifyProtocolOfClockSpeed } from './time/speed.js';
 import type { ManualStep, ManualStepError } from './time/stepping.js';
 import type { RequestResult } from './user-requests.js';
@@ -82,13 +82,11 @@ export type RuntimeOptions = {
 export class Runtime {
   private readonly options: RuntimeOptions;
   private readonly clock: ClusterClock;
+  private readonly sleepDetector: SleepDetector;
   private readonly recorder: TraceRecorder;
   private readonly context: RuntimeContext;
   private readonly runs = new Map<RunId, Run>();
   private readonly peersUp = new Set<NodeId>();
-  private lastSeenMs: number;
-  private lastDateMs: number;
-  private cancelWatchdog: CancelCallback | null = null;
   private cancelTrace: CancelCallback | null = null;
   private closed = false;
   private traceEveryMs: number;
@@ -105,8 +103,9 @@ export class Runtime {
       nowMs,
       limits: options.traceLimits,
     });
-    this.lastSeenMs = ports.clock.nowMs();
-    this.lastDateMs = ports.clock.dateMs();
+    this.sleepDetector = new SleepDetector(ports.clock, this.clock, (byMs) => {
+      for (const run of this.runs.values()) run.clockJumped(byMs);
+    });
     this.traceEveryMs = options.traceEveryMs;
     this.context = {
       self,
@@ -126,7 +125,7 @@ export class Runtime {
       stopAtBreakpoint: (run, hit) => this.stopAtBreakpoint(run, hit),
       fail: (why, cause) => this.fail(why, cause),
       runForPeer: (from, work) => this.runForPeer(from, work),
-      detectSleep: () => this.detectSleep(),
+      detectSleep: () => this.sleepDetector.check(),
       recordInputs: options.recordInputs ?? null,
       isAdministrator: options.isAdministrator ?? (() => true),
       membershipOf: options.membershipOf ?? (() => null),
@@ -155,7 +154,7 @@ export class Runtime {
     this.recorder.openRun(spec.run);
     const run = this.options.createRun(spec, this.context);
     this.runs.set(spec.run, run);
-    if (this.runs.size === 1) this.resetWatchdog();
+    if (this.runs.size === 1) this.sleepDetector.reset(true);
     // The speed is otherwise traced only when it changes, so a run that starts in slow motion would never
     // report it.
     this.traceTimeScale(spec.run);
@@ -175,7 +174,7 @@ export class Runtime {
     this.runs.delete(id);
     for (const name of run.instances().keys()) this.trace(id, name, { type: 'stopped' });
     run.close();
-    if (this.runs.size === 0) this.cancelWatchdog?.();
+    if (this.runs.size === 0) this.sleepDetector.stop();
   }
 
   run(id: RunId): Run | undefined {
@@ -267,7 +266,7 @@ export class Runtime {
     const isChanged = timeScale !== previousTimeScale || paused !== wasPaused;
     if (isChanged) this.changeSpeed(timeScale, paused);
     for (const run of this.runs.keys()) this.traceTimeScale(run);
-    if (paused !== wasPaused) this.resetWatchdog();
+    if (paused !== wasPaused) this.sleepDetector.reset(this.runs.size > 0);
     if (!isChanged || paused) return;
     for (const run of this.runs.values()) run.timeScaleChanged();
   }
@@ -278,7 +277,7 @@ export class Runtime {
    */
   private changeSpeed(timeScale: number, paused: boolean): void {
     // Sleep is not detected while the clock is stopped.
-    this.detectSleep();
+    this.sleepDetector.check();
     this.clock.setPaused(true);
     this.clock.setTimeScale(timeScale);
     for (const run of this.runs.values()) notifyProtocolOfClockSpeed(run, { timeScale, paused });
@@ -336,7 +335,7 @@ export class Runtime {
   close(): void {
     if (this.closed) return;
     this.closed = true;
-    this.cancelWatchdog?.();
+    this.sleepDetector.stop();
     this.cancelTrace?.();
     for (const run of this.runs.values()) run.close();
     this.runs.clear();
@@ -367,40 +366,6 @@ export class Runtime {
       from,
       to: this.options.self,
       reason: 'stale-run',
-    });
-  }
-
-  /**
-   * Detects that the machine slept, and notifies every process so that a leader stops trusting its lease. It
-   * checks the date as well as the monotonic clock, because the latter may stop during sleep.
-   */
-  private detectSleep(): void {
-    const { clock } = this.options.ports;
-    const [nowMs, dateMs] = [clock.nowMs(), clock.dateMs()];
-    const passedMs = nowMs - this.lastSeenMs;
-    const unseenMs = Math.max(0, dateMs - this.lastDateMs - passedMs);
-    this.lastSeenMs = nowMs;
-    this.lastDateMs = dateMs;
-    const { paused, timeScale } = this.clock;
-    if (paused || this.closed) return;
-    // In slow motion a missed second is little cluster time, too little to invalidate timing assumptions.
-    if (passedMs * timeScale <= sleepThresholdMs && unseenMs <= clockStallThresholdMs) return;
-    const byMs = (passedMs + unseenMs) * timeScale;
-    for (const run of this.runs.values()) run.clockJumped(byMs);
-  }
-
-  /** Restarts sleep detection, which is needed only while a run is active and not paused. */
-  private resetWatchdog(): void {
-    const { clock } = this.options.ports;
-    [this.lastSeenMs, this.lastDateMs] = [clock.nowMs(), clock.dateMs()];
-    this.cancelWatchdog?.();
-    if (this.runs.size > 0 && !this.clock.paused) this.scheduleWatchdog();
-  }
-
-  private scheduleWatchdog(): void {
-    this.cancelWatchdog = this.options.ports.clock.schedule(sleepCheckIntervalMs, () => {
-      this.detectSleep();
-      if (!this.closed) this.scheduleWatchdog();
     });
   }
 

@@ -1,5 +1,12 @@
 export { Checkpoint } from './checkpoint.js';
 export { describeInvariant } from './checks/invariant-descriptions.js';
+export type { SimulationViolation } from './checks/invariant-monitor.js';
+export {
+  createSimulatedIdentity,
+  type SimulatedIdentity,
+  verifySimulatedSignature,
+} from './cluster/crypto.js';
+export type { VirtualCluster } from './cluster/virtual-cluster.js';
 export { fixedTimeoutDetector } from './detector/fixed-timeout.js';
 export {
   type DetectorUnderTest,
@@ -21,12 +28,17 @@ export { formatScheduledFault, type InjectedFault, type ScheduledFault } from '.
 export { measureLeaderlessTime } from './faults/downtime.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 export { maxFaultPhaseMs } from './faults/schedule.js';
+export type { SimulationAction } from './history/actions.js';
+export * from './history/history.js';
+export type { InteractiveClusterOptions } from './history/interactive-cluster.js';
+export { maxMessageLatencyMs, TraceBuffer } from './history/trace-buffer.js';
 export { Scheduler } from './scheduler.js';
 export {
   runSeedSimulation,
   type SeedSimulationOptions,
   type SeedSimulationReport,
 } from './seeds/run-seed.js';
+export { simulatedRunId } from './seeds/seed-cluster.js';
 export {
   createSeedOptions,
   formatSeedQuery,
@@ -44,4 +56,3 @@ export {
 export { TranscriptLog } from './seeds/transcript-log.js';
 export { findSimulatedProtocol, listSimulatedProtocolNames } from './simulated.js';
 export type { SeedVerdict } from './workloads/workload-types.js';
-export { simulatedRunId } from './world.js';

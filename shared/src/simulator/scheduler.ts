@@ -23,6 +23,12 @@ export class Scheduler {
     return true;
   }
 
+  /** Runs every event that is due by `untilMs`, and advances time to `untilMs`. */
+  advanceTo(untilMs: number): void {
+    while (this.runNext(untilMs));
+    this.currentMs = Math.max(this.currentMs, untilMs);
+  }
+
   /** Returns a machine clock backed by this scheduler. Its timers stop firing once `alive` returns false. */
   clock(alive: () => boolean): Clock {
     return {

@@ -2,16 +2,17 @@ import type { ClientNotification, Effect, NodeId, ProcessEvent } from '../../src
 import {
   type Clock,
   type Crypto,
-  createRun,
   type Network,
   type RequestResult,
   type RunSpec,
   Runtime,
   type RuntimeOptions,
 } from '../../src/runtime/index.js';
-import { createMemoryDisk, type MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
-import { Scheduler } from '../../src/simulator/scheduler.js';
-import { type TraceEvent, unlimitedTraceLimits } from '../../src/trace/index.js';
+import type { VirtualNode } from '../../src/simulator/cluster/node.js';
+import { VirtualCluster } from '../../src/simulator/cluster/virtual-cluster.js';
+import type { MemoryDisk } from '../../src/simulator/disk/memory-disk.js';
+import type { Scheduler } from '../../src/simulator/scheduler.js';
+import type { TraceEvent } from '../../src/trace/index.js';
 import { encodeFrame } from '../../src/wire/index.js';
 import { type ToyEffect, type ToyMessage, type ToyOptions, toyProtocol } from './toy-protocol.js';
 
@@ -56,11 +57,9 @@ export const harnessRunId = 'run1';
  */
 export class HarnessNode {
   readonly id: NodeId;
-  readonly disk: MemoryDisk;
   private readonly harness: RuntimeHarness;
-  private liveRuntime: Runtime | null = null;
+  private readonly node: VirtualNode;
   private injectedCount = 0;
-  incarnation = 0;
   steps: RecordedStep[] = [];
   trace: TraceEvent[] = [];
   readonly failures: string[] = [];
@@ -72,63 +71,60 @@ export class HarnessNode {
    */
   readonly requestedLinks = new Set<string>();
 
-  constructor(id: NodeId, harness: RuntimeHarness) {
-    this.id = id;
+  constructor(node: VirtualNode, harness: RuntimeHarness) {
+    this.id = node.id;
+    this.node = node;
     this.harness = harness;
-    this.disk = createMemoryDisk({
-      schedule: (afterMs, callback) => void harness.scheduler.schedule(afterMs, callback),
-      flushMs: () => harness.options.flushMs ?? 1,
-    });
   }
 
   get runtime(): Runtime {
-    if (this.liveRuntime === null) throw new Error(`${this.id} is down`);
-    return this.liveRuntime;
+    if (this.node.runtime === null) throw new Error(`${this.id} is down`);
+    return this.node.runtime;
+  }
+
+  get disk(): MemoryDisk {
+    return this.node.disk;
   }
 
   get isUp(): boolean {
-    return this.liveRuntime !== null;
+    return this.node.up;
   }
 
-  /** Starts the node's runtime without starting a protocol on it. */
+  /** Starts the node's runtime without starting a protocol on it. Its links to all other nodes are up. */
   boot(): void {
-    this.incarnation += 1;
-    this.liveRuntime = new Runtime({
-      self: this.id,
-      incarnation: this.incarnation,
-      ...this.runtimeOptions(),
-    });
-    for (const peer of this.harness.nodes) if (peer.id !== this.id) this.liveRuntime.peerUp(peer.id);
+    const runtime = this.node.boot();
+    for (const peer of this.harness.nodes) if (peer.id !== this.id) runtime.peerUp(peer.id);
   }
 
-  private runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
+  /** Returns options with which the runtime reports to this object instead of to the invariant checkers. */
+  configureRuntime({ ports, incarnation, ...defaults }: RuntimeOptions): RuntimeOptions {
     const { scheduler, options, nodes } = this.harness;
-    const { incarnation } = this;
-    const alive = (): boolean => this.incarnation === incarnation && this.liveRuntime !== null;
     const network: Network = {
-      send: (to, frame) => this.harness.carry(this.id, to, frame),
+      send: (to, frame, priority) =>
+        options.passes?.(this.id, to, frame) === false
+          ? nodes.some(({ id }) => id === to)
+          : ports.network.send(to, frame, priority),
       connect: (peer, owner, done) => {
         this.requestedLinks.add(`${owner} ${peer}`);
-        scheduler.schedule(this.harness.options.transitMs ?? 1, () => {
-          if (alive()) done(nodes.some((node) => node.id === peer && node.isUp));
-        });
+        ports.clock.schedule(options.transitMs ?? 1, () =>
+          done(nodes.some(({ id, isUp }) => id === peer && isUp)),
+        );
       },
       disconnect: (peer, owner) => this.requestedLinks.delete(`${owner} ${peer}`),
     };
     return {
-      createRun,
+      ...defaults,
+      incarnation,
       // A different seed for each node and incarnation, because equal seeds would time out together forever.
       seed: incarnation * 1_000 + nodes.indexOf(this),
       ports: {
-        disk: this.disk,
+        disk: ports.disk,
         network,
-        clock: this.harness.clock(alive),
+        clock: this.harness.withSleep(ports.clock),
         crypto: options.crypto?.(this.id, scheduler) ?? createFakeCrypto(this.id),
       },
-      wallMs: () => scheduler.nowMs,
       onTrace: (events) => this.trace.push(...events),
       traceEveryMs: 10,
-      traceLimits: unlimitedTraceLimits,
       onFailure: (why, cause) => {
         this.failures.push(`${why}: ${cause.message}`);
         this.crash();
@@ -137,19 +133,16 @@ export class HarnessNode {
       onIndicate: (_run, _instance, output) => this.indications.push(output),
       onNotify: (_run, notice) => this.notices.push(notice),
       onStep: (_run, instance, _state, event, effects) => this.steps.push({ instance, event, effects }),
-      membershipOf: () => ({ servers: nodes.map(({ id }) => id), isGroup: false, removed: [] }),
       ...options.runtime,
     };
   }
 
   crash(survivingWrites = 0): void {
-    this.liveRuntime?.close();
-    this.liveRuntime = null;
-    this.disk.crash(survivingWrites);
+    this.node.crash(survivingWrites);
   }
 
   receive(from: NodeId, frame: Uint8Array): void {
-    this.liveRuntime?.receive(from, frame);
+    this.node.receive(from, frame);
   }
 
   /**
@@ -221,19 +214,37 @@ export function encodeTestMessageFrame(
 }
 
 /**
- * A test harness that runs several nodes' runtimes in virtual time over ordered links. By default they run
+ * A `VirtualCluster` with ordered links of constant latency, for tests of the runtime. By default its nodes run
  * `toyProtocol`, a stub that tests control.
  */
 export class RuntimeHarness {
-  readonly scheduler = new Scheduler();
+  readonly scheduler: Scheduler;
   readonly options: HarnessOptions;
   readonly nodes: readonly HarnessNode[];
+  private readonly cluster: VirtualCluster;
   private asleepMs = 0;
   private clockStoppedMs = 0;
 
   constructor(options: HarnessOptions) {
     this.options = options;
-    this.nodes = Array.from({ length: options.nodes }, (_, i) => new HarnessNode(`n${i + 1}`, this));
+    const { transitMs = 1, flushMs = 1 } = options;
+    const ids = Array.from({ length: options.nodes }, (_, i) => `n${i + 1}`);
+    this.cluster = new VirtualCluster({
+      run: harnessRunId,
+      protocol: toyProtocol,
+      protocolOptions: options.toy ?? {},
+      nodes: ids,
+      voters: ids,
+      seed: 0,
+      createNetwork: ({ scheduler, deliver }) => ({
+        send: (from, to, frame) => void scheduler.schedule(transitMs, () => deliver(from, to, frame)),
+      }),
+      flushMs: () => flushMs,
+      reportsLinks: false,
+      configureRuntime: (defaults) => this.node(ids.indexOf(defaults.self) + 1).configureRuntime(defaults),
+    });
+    this.scheduler = this.cluster.scheduler;
+    this.nodes = this.cluster.nodes.map((node) => new HarnessNode(node, this));
   }
 
   node(number: number): HarnessNode {
@@ -253,8 +264,7 @@ export class RuntimeHarness {
   }
 
   startRun(node: HarnessNode, spec: Partial<RunSpec> = {}, ready?: () => void): void {
-    const voters = this.nodes.map(({ id }) => id);
-    const options = this.options.toy ?? {};
+    const { voters, protocolOptions: options } = this.cluster.options;
     const instances = ['server', 'client'];
     node.runtime.startRun(
       { run: harnessRunId, protocol: toyProtocol, voters, options, instances, ...spec },
@@ -264,9 +274,7 @@ export class RuntimeHarness {
 
   /** Advances virtual time. */
   run(forMs: number): void {
-    const untilMs = this.scheduler.nowMs + forMs;
-    this.scheduler.schedule(forMs, () => undefined);
-    while (this.scheduler.runNext(untilMs));
+    this.scheduler.advanceTo(this.scheduler.nowMs + forMs);
   }
 
   /** Simulates the machines sleeping: their clocks jump ahead without any callback running. */
@@ -279,18 +287,9 @@ export class RuntimeHarness {
     this.clockStoppedMs += forMs;
   }
 
-  clock(alive: () => boolean): Clock {
-    const clock = this.scheduler.clock(alive);
+  /** Returns a clock that includes the time that the machines have slept. */
+  withSleep(clock: Clock): Clock {
     const nowMs = (): number => clock.nowMs() + this.asleepMs;
     return { nowMs, dateMs: () => nowMs() + this.clockStoppedMs, schedule: clock.schedule };
-  }
-
-  /** Delivers a frame after the transit time. Returns false if the receiver is not a node of the harness. */
-  carry(from: NodeId, to: NodeId, frame: Uint8Array): boolean {
-    const passes = this.options.passes?.(from, to, frame) ?? true;
-    const receiver = this.nodes.find(({ id }) => id === to);
-    if (receiver === undefined) return false;
-    if (passes) this.scheduler.schedule(this.options.transitMs ?? 1, () => receiver.receive(from, frame));
-    return true;
   }
 }

@@ -1,3 +1,4 @@
+import { maxMessageLatencyMs } from '@quorate/shared/simulator';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import {
   type ActionLog,
@@ -8,7 +9,6 @@ import {
 } from './action-log.js';
 import { type ReplayCheckpointOptions, ReplayCheckpoints } from './replay-checkpoints.js';
 import { Simulation } from './simulation.js';
-import { maxMessageLatencyMs } from './trace-buffer.js';
 
 /** How much virtual time is replayed at once. Between chunks, the browser gets a chance to render. */
 const replayChunkMs = 1_000;

@@ -1,3 +1,4 @@
+import { TraceBuffer } from '@quorate/shared/simulator';
 import type { Quorate } from '../../room/index.js';
 import type { SimulatedRoom } from '../simulated-room/simulated-room.js';
 import {
@@ -7,7 +8,6 @@ import {
   type RecordedAction,
 } from './action-log.js';
 import { interceptActions } from './intercept-actions.js';
-import { TraceBuffer } from './trace-buffer.js';
 
 /** Virtual time advances in steps of this length, and user actions happen between steps. */
 const stepMs = 5;

@@ -1,8 +1,8 @@
+import { maxMessageLatencyMs } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
 import { createSimulatedRoom } from '../simulated-room/simulated-room.js';
 import { Simulation } from './simulation.js';
-import { maxMessageLatencyMs } from './trace-buffer.js';
 
 test('the trace buffer keeps the messages sent just before a pause, however long the pause lasts', async () => {
   const simulation = new Simulation(createSimulatedRoom(3, 1));

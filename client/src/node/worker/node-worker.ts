@@ -275,7 +275,7 @@ export class NodeWorker {
         return;
       case 'membership':
         this.#membership = message;
-        runtime.run(message.run)?.instance(serverInstanceName)?.membershipChanged();
+        runtime.run(message.run)?.instance(serverInstanceName)?.store.membershipChanged();
         return trace.refreshSummary();
       case 'breakpoints':
         return runtime.setBreakpoints(message.run, message.breakpoints);

@@ -9,7 +9,7 @@ import {
 } from '../../../testing/runtime/index.js';
 import type { MessageMutator, NodeId, Protocol, Signed, SignedClaim } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
-import { createIdealisedCrypto } from '../../simulator/checks/oracle.js';
+import { createIdealisedCrypto } from '../../simulator/cluster/crypto.js';
 import { decodeFrame, encodeFrame, type Frame } from '../../wire/index.js';
 import { maxQueuedEvidenceFrames } from '../limits.js';
 

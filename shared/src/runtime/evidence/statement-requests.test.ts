@@ -8,7 +8,7 @@ import {
   type SignedClaim,
 } from '../../core/index.js';
 import { encodeStatement } from '../../evidence/index.js';
-import { createIdealisedCrypto } from '../../simulator/checks/oracle.js';
+import { createIdealisedCrypto } from '../../simulator/cluster/crypto.js';
 import { Scheduler } from '../../simulator/scheduler.js';
 import { maxEvidenceSignatureBytes } from '../../trace/index.js';
 import { maxSignedStatementsPerFrame } from '../../wire/index.js';

@@ -8,8 +8,9 @@ import {
 } from '../../../testing/runtime/index.js';
 import type { NodeId } from '../../core/index.js';
 import { parseFault } from '../../faults/index.js';
-import { createSimulatedRunSpec, VirtualNode } from '../../simulator/node.js';
-import { Scheduler } from '../../simulator/scheduler.js';
+import type { VirtualNode } from '../../simulator/cluster/node.js';
+import { VirtualCluster } from '../../simulator/cluster/virtual-cluster.js';
+import type { Scheduler } from '../../simulator/scheduler.js';
 import { maxRequestedLinks } from '../limits.js';
 
 const connect = (peer: NodeId): ToyEffect => ({ type: 'connect', peer });
@@ -104,55 +105,48 @@ describe('connection requests', () => {
 describe('links in the simulator', () => {
   /** Creates a virtual node whose server requests a link to `p` on start, and records its link events. */
   function virtualNode(): { scheduler: Scheduler; node: VirtualNode; linkEvents: string[] } {
-    const scheduler = new Scheduler();
     const linkEvents: string[] = [];
-    const node = new VirtualNode({
-      id: 'n1',
+    const cluster = new VirtualCluster({
+      run: 'run',
+      protocol: toyProtocol,
+      protocolOptions: { on: { start: [connect('p')] } },
+      nodes: ['n1'],
+      voters: ['n1'],
       seed: 1,
-      scheduler,
-      spec: () => createSimulatedRunSpec('run', toyProtocol, ['n1'], { on: { start: [connect('p')] } }),
+      createNetwork: () => ({ send: () => undefined }),
       flushMs: () => 1,
-      send: () => undefined,
-      onStep: (_node, instance, _state, event) => {
+      onStep: ({ instance, event }) => {
         if (instance === 'server' && 'peer' in event) linkEvents.push(`${event.type} ${event.peer}`);
       },
-      onDiskFailure: () => undefined,
-      onFailure: (_node, why, cause) => {
-        throw new Error(why, { cause });
-      },
-      onStartOrCrash: () => undefined,
-      onTrace: null,
+      onViolation: ({ reason }) => expect.fail(reason),
     });
+    const [{ scheduler }, node] = [cluster, cluster.node('n1')];
     node.start();
     return { scheduler, node, linkEvents };
   }
-  const runUntil = (scheduler: Scheduler, untilMs: number): void => {
-    scheduler.schedule(untilMs - scheduler.nowMs, () => undefined);
-    while (scheduler.runNext(untilMs));
-  };
 
   it('emits a `connectFailed` event after a timeout if the peer does not exist', () => {
     const { scheduler, linkEvents } = virtualNode();
-    runUntil(scheduler, 5_000);
+    scheduler.advanceTo(5_000);
     expect(linkEvents).toEqual(['connectFailed p']);
   });
 
   it('reports no failure if the link comes up in time', () => {
     const { scheduler, node, linkEvents } = virtualNode();
-    runUntil(scheduler, 100);
+    scheduler.advanceTo(100);
     node.link('p', true);
-    runUntil(scheduler, 5_000);
+    scheduler.advanceTo(5_000);
     expect(linkEvents).toEqual(['peerUp p']);
   });
 
   it('does not answer a connection request that the node made before it restarted', () => {
     const { scheduler, node, linkEvents } = virtualNode();
-    runUntil(scheduler, 100);
+    scheduler.advanceTo(100);
     node.crash();
     node.start();
-    runUntil(scheduler, 1_050);
+    scheduler.advanceTo(1_050);
     expect(linkEvents).toEqual([]);
-    runUntil(scheduler, 5_000);
+    scheduler.advanceTo(5_000);
     expect(linkEvents).toEqual(['connectFailed p']);
   });
 });

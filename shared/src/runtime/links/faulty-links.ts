@@ -44,6 +44,13 @@ export class FaultyLinks {
     return this.table.find('cut', from, to) !== undefined;
   }
 
+  /** Returns the cut links between these nodes. */
+  cutsAmong(nodes: readonly NodeId[]): readonly (readonly [from: NodeId, to: NodeId])[] {
+    return nodes.flatMap((from) =>
+      nodes.filter((to) => to !== from && this.isCut(from, to)).map((to) => [from, to] as const),
+    );
+  }
+
   applyOnSend(to: NodeId): SendOutcome {
     const hits: AppliedFault[] = [];
     let copies = 1;

@@ -3,7 +3,7 @@ import { type HarnessNode, harnessRunId, RuntimeHarness } from '../../../testing
 import { type ClientNotification, findLeader, type NodeId } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
-import { createIdealisedCrypto } from '../../simulator/checks/oracle.js';
+import { createIdealisedCrypto } from '../../simulator/cluster/crypto.js';
 import {
   type Command,
   type CommandResult,

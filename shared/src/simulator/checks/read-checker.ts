@@ -9,7 +9,7 @@ import {
   serverInstanceName,
   type Violation,
 } from '../../core/index.js';
-import type { VirtualNode } from '../node.js';
+import type { VirtualNode } from '../cluster/node.js';
 
 /** Number of most recent reads whose arrival is remembered. An older read is not checked. */
 const maxRememberedReads = 10_000;

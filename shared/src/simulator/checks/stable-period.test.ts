@@ -7,11 +7,11 @@ import {
 import { type AnyProtocol, type NodeId, seedRandom } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
-import { perfectNetwork } from '../network.js';
+import { perfectNetwork } from '../cluster/network.js';
+import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { LogWorkload } from '../workloads/log-workload.js';
 import { BroadcastOrProposeWorkload } from '../workloads/payload-workload.js';
 import type { Workload } from '../workloads/workload-types.js';
-import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
 import { StablePeriod } from './stable-period.js';
 
 const idle = {
@@ -46,42 +46,42 @@ function begin(
   seed: number,
   down: readonly NodeId[] = [],
   isLast = false,
-  createWorkload = (world: SimulatedCluster): Workload => new LogWorkload(world, idle, seedRandom(seed)),
+  createWorkload = (cluster: SeedCluster): Workload => new LogWorkload(cluster, idle, seedRandom(seed)),
 ) {
   const nodes = createSimulatedNodeIds(5);
   const protocolOptions = protocol.parseOptions({});
   const diskLatencyMaxMs = 1;
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs };
-  const world = new SimulatedCluster({ ...common, nodes, seed, network: perfectNetwork, transcript: null });
-  for (const node of world.nodes) node.start();
-  const workload = createWorkload(world);
-  for (const id of down) world.crash(world.node(id), 0);
+  const cluster = new SeedCluster({ ...common, nodes, seed, network: perfectNetwork, transcript: null });
+  for (const node of cluster.nodes) node.start();
+  const workload = createWorkload(cluster);
+  for (const id of down) cluster.crash(cluster.node(id), 0);
   let isOver = false;
   const ended = (): void => {
     isOver = true;
   };
-  const stablePeriod = StablePeriod.begin({ ...common, world, workload, seed, isLast, ended });
-  const run = (): boolean => world.run(400_000, Number.POSITIVE_INFINITY, () => isOver);
+  const stablePeriod = StablePeriod.begin({ ...common, cluster, workload, seed, isLast, ended });
+  const run = (): boolean => cluster.run(400_000, Number.POSITIVE_INFINITY, () => isOver);
   const cuts = nodes.flatMap((from) =>
-    nodes.filter((to) => world.network.isCut(from, to)).map((to) => [from, to] as const),
+    nodes.filter((to) => cluster.network.isCut(from, to)).map((to) => [from, to] as const),
   );
-  return { world, stablePeriod, run, cuts, isOver: () => isOver };
+  return { cluster, stablePeriod, run, cuts, isOver: () => isOver };
 }
 
 describe('a stable period, in which a quorum runs without faults to check liveness', () => {
   test('keeps a quorum fully connected and cuts other links in one or both directions', () => {
     let oneWay = 0;
     for (const seed of seeds) {
-      const { world, cuts } = begin(known('raft'), seed, ['node1', 'node2']);
+      const { cluster, cuts } = begin(known('raft'), seed, ['node1', 'node2']);
       const isWhole = (group: readonly NodeId[]): boolean =>
-        group.every((a) => world.node(a).up && group.every((b) => world.network.isConnected(a, b)));
+        group.every((a) => cluster.node(a).up && group.every((b) => cluster.network.isConnected(a, b)));
       const trios = createSimulatedNodeIds(5).flatMap((a) =>
         createSimulatedNodeIds(5).flatMap((b) =>
           createSimulatedNodeIds(5).map((c) => [...new Set([a, b, c])]),
         ),
       );
       expect(trios.some((trio) => trio.length === 3 && isWhole(trio))).toBe(true);
-      oneWay += cuts.filter(([from, to]) => !world.network.isCut(to, from)).length;
+      oneWay += cuts.filter(([from, to]) => !cluster.network.isCut(to, from)).length;
     }
     expect(oneWay).toBeGreaterThan(0);
   });
@@ -89,11 +89,11 @@ describe('a stable period, in which a quorum runs without faults to check livene
   test.each(listProtocolNames('log'))(
     '%s: ends once every node of the quorum has answered its test requests',
     (name) => {
-      const { world, run } = begin(known(name), 3, ['node4'], true);
+      const { cluster, run } = begin(known(name), 3, ['node4'], true);
       expect(run()).toBe(true);
-      expect(world.violation).toBeNull();
+      expect(cluster.violation).toBeNull();
       for (const from of createSimulatedNodeIds(5))
-        for (const to of createSimulatedNodeIds(5)) expect(world.network.isCut(from, to)).toBe(false);
+        for (const to of createSimulatedNodeIds(5)) expect(cluster.network.isCut(from, to)).toBe(false);
     },
   );
 
@@ -101,9 +101,9 @@ describe('a stable period, in which a quorum runs without faults to check livene
     const mute = withPatchedProtocolRole(known('raft'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'commit'),
     }));
-    const { world, run, isOver } = begin(mute, 1);
+    const { cluster, run, isOver } = begin(mute, 1);
     expect(run()).toBe(false);
-    expect(world.violation?.invariant).toBe('progress');
+    expect(cluster.violation?.invariant).toBe('progress');
     // The period must still end, because a run with too many Byzantine nodes continues.
     expect(isOver()).toBe(true);
   });
@@ -112,37 +112,37 @@ describe('a stable period, in which a quorum runs without faults to check livene
     const selfish = withPatchedProtocolRole(known('best-effort'), 'server', (server) => ({
       step: (state, event) => server.step(state, event).filter(({ type }) => type !== 'send'),
     }));
-    const payloads = (world: SimulatedCluster): Workload =>
-      new BroadcastOrProposeWorkload(world, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
-    const { world, run } = begin(selfish, 1, [], true, payloads);
+    const payloads = (cluster: SeedCluster): Workload =>
+      new BroadcastOrProposeWorkload(cluster, idle, seedRandom(1), { kind: 'broadcast', fromMs: 0 });
+    const { cluster, run } = begin(selfish, 1, [], true, payloads);
     expect(run()).toBe(false);
-    expect(world.violation?.invariant).toBe('validity');
+    expect(cluster.violation?.invariant).toBe('validity');
   });
 
   test('reports a violation if idle nodes exchange messages endlessly', () => {
-    const { world, run } = begin(toyProtocol, 1, [], true, () => noOpWorkload);
+    const { cluster, run } = begin(toyProtocol, 1, [], true, () => noOpWorkload);
     const echo = encodeTestMessageFrame({ type: 'echo', left: 1e6 }, 'server', simulatedRunId);
     for (const atMs of [50, 51, 52])
-      world.scheduler.schedule(atMs, () => world.node('node1').receive('node2', echo));
+      cluster.scheduler.schedule(atMs, () => cluster.node('node1').receive('node2', echo));
     expect(run()).toBe(false);
-    expect(world.violation?.invariant).toBe('quiescence');
+    expect(cluster.violation?.invariant).toBe('quiescence');
   });
 
   test('does not start if too few nodes remain', () => {
     const protocol = known('raft');
-    const { world } = begin(protocol, 1);
-    for (const id of ['node1', 'node2', 'node3']) world.remove(world.node(id), false);
+    const { cluster } = begin(protocol, 1);
+    for (const id of ['node1', 'node2', 'node3']) cluster.remove(cluster.node(id), false);
     const rest = {
       protocolOptions: protocol.parseOptions({}),
       voters: createSimulatedNodeIds(5),
       diskLatencyMaxMs: 1,
     };
-    const workload = new LogWorkload(world, idle, seedRandom(1));
+    const workload = new LogWorkload(cluster, idle, seedRandom(1));
     expect(
       StablePeriod.begin({
         ...rest,
         protocol,
-        world,
+        cluster,
         workload,
         seed: 1,
         isLast: false,

@@ -9,12 +9,12 @@ import {
   seedRandom,
   shuffled,
 } from '../../core/index.js';
+import { type NetworkConditions, perfectNetwork } from '../cluster/network.js';
+import type { VirtualNode } from '../cluster/node.js';
 import type { DirectedLink } from '../faults/partitions.js';
 import { sampleUniform } from '../faults/sampling.js';
-import { type NetworkConditions, perfectNetwork } from '../network.js';
-import type { VirtualNode } from '../node.js';
+import type { SeedCluster } from '../seeds/seed-cluster.js';
 import type { Workload } from '../workloads/workload-types.js';
-import type { SimulatedCluster } from '../world.js';
 
 /**
  * Time within which the test requests at every node of the connected quorum must be answered. Enough for many
@@ -54,7 +54,7 @@ const defaultLinkBound: LinkAssumptions = {
 };
 
 export type StablePeriodOptions = {
-  readonly world: SimulatedCluster;
+  readonly cluster: SeedCluster;
   readonly workload: Workload;
   readonly protocol: AnyProtocol;
   readonly protocolOptions: unknown;
@@ -95,11 +95,11 @@ export class StablePeriod {
   private constructor(options: StablePeriodOptions, random: RandomState, members: ReadonlySet<NodeId>) {
     this.options = options;
     this.members = members;
-    const { world, workload } = options;
-    const { network, scheduler, nodes } = world;
+    const { cluster, workload } = options;
+    const { network, scheduler, nodes } = cluster;
     const bound = boundOf(options);
     const cuts = sampleCuts(random, nodes, members, bound);
-    world.noteStablePeriod([...members], cuts);
+    cluster.noteStablePeriod([...members], cuts);
     this.begunMs = scheduler.nowMs;
     this.progressAtStart = this.progress;
     this.conditionsBefore = network.conditions;
@@ -124,7 +124,7 @@ export class StablePeriod {
   }
 
   private nodes(): readonly VirtualNode[] {
-    return this.options.world.nodes.filter(({ id }) => this.members.has(id));
+    return this.options.cluster.nodes.filter(({ id }) => this.members.has(id));
   }
 
   /**
@@ -132,9 +132,9 @@ export class StablePeriod {
    * Subtracting the epoch discounts the entry that each new leader adds.
    */
   private get progress(): number {
-    const { world } = this.options;
+    const { cluster } = this.options;
     const done = this.nodes().map(({ id }) => {
-      const { appliedIndex = 0, epoch = 0 } = world.observed(id) ?? {};
+      const { appliedIndex = 0, epoch = 0 } = cluster.observed(id) ?? {};
       return appliedIndex - epoch;
     });
     return Math.max(...done);
@@ -145,12 +145,12 @@ export class StablePeriod {
   }
 
   private schedulePoll(): void {
-    this.options.world.scheduler.schedule(pollIntervalMs, () => this.poll());
+    this.options.cluster.scheduler.schedule(pollIntervalMs, () => this.poll());
   }
 
   private poll(): void {
-    const { world, isLast, protocol } = this.options;
-    const waitedMs = world.scheduler.nowMs - this.begunMs;
+    const { cluster, isLast, protocol } = this.options;
+    const waitedMs = cluster.scheduler.nowMs - this.begunMs;
     // A reconfiguration may have made crashed nodes voters.
     if (!hasQuorums(this.options, this.members)) return this.end();
     const waiting = this.nodes().filter(({ id }) => !this.answered.has(id));
@@ -161,7 +161,7 @@ export class StablePeriod {
     const withinMs =
       protocol.kind === 'broadcast' ? arriveWithinMs : isBusy ? backlogWithinMs : answerWithinMs;
     if (waitedMs < withinMs) return this.schedulePoll();
-    world.reportViolation({
+    cluster.monitor.report({
       invariant: 'progress',
       node: first.id,
       reason: `no answer within ${Math.round(waitedMs)} ms, although ${this.memberList()} were up and connected throughout`,
@@ -175,7 +175,7 @@ export class StablePeriod {
    * `member` need not be answered.
    */
   private isCutOffFromWorkingLeader(member: NodeId): boolean {
-    const { network, nodes, leader } = this.options.world;
+    const { network, nodes, leader } = this.options.cluster;
     if (leader === null || network.isConnected(member, leader.id)) return false;
     const led = nodes.filter(({ id, up }) => up && network.isConnected(id, leader.id)).map(({ id }) => id);
     // Use the leader's configuration, because other nodes may not know the current voters yet.
@@ -184,14 +184,14 @@ export class StablePeriod {
 
   /** Waits until accepted broadcasts have reached every node to which the protocol guarantees delivery. */
   private awaitArrivals(): void {
-    const { world, protocol } = this.options;
-    const missed = protocol.kind === 'broadcast' ? world.atQuiescence(this.nodes()) : null;
+    const { cluster, protocol } = this.options;
+    const missed = protocol.kind === 'broadcast' ? cluster.atQuiescence(this.nodes()) : null;
     if (missed === null) return this.awaitQuiescence();
-    if (world.scheduler.nowMs - this.begunMs < arriveWithinMs) {
-      world.scheduler.schedule(countingWindowMs, () => this.awaitArrivals());
+    if (cluster.scheduler.nowMs - this.begunMs < arriveWithinMs) {
+      cluster.scheduler.schedule(countingWindowMs, () => this.awaitArrivals());
       return;
     }
-    world.reportViolation({
+    cluster.monitor.report({
       ...missed,
       reason: `${missed.reason}, although ${this.memberList()} were connected throughout`,
     });
@@ -203,7 +203,7 @@ export class StablePeriod {
    * easiest to detect.
    */
   private awaitQuiescence(): void {
-    const { network, scheduler } = this.options.world;
+    const { network, scheduler } = this.options.cluster;
     network.conditions = perfectNetwork;
     const untilMs = scheduler.nowMs + quietWithinMs;
     const maxFrames = maxIdleMessages + (4 * countingWindowMs) / boundOf(this.options).heartbeatMs;
@@ -215,7 +215,7 @@ export class StablePeriod {
         if (scheduler.nowMs < untilMs) return count(sent);
         const [link, frames] = busy;
         const reason = `${frames - (before.get(link) ?? 0)} messages from ${link} in ${countingWindowMs} ms, still after ${quietWithinMs} ms without any request`;
-        this.options.world.reportViolation({
+        this.options.cluster.monitor.report({
           invariant: 'quiescence',
           node: link.split(' ')[0] ?? link,
           reason,
@@ -228,7 +228,7 @@ export class StablePeriod {
 
   /** Returns the number of frames sent so far on each link between correct nodes. */
   private sent(): ReadonlyMap<string, number> {
-    const { network, correctNodes: correct } = this.options.world;
+    const { network, correctNodes: correct } = this.options.cluster;
     return new Map(
       correct.flatMap(({ id: from }) =>
         correct.map(({ id: to }) => [`${from} to ${to}`, network.sent(from, to)] as const),
@@ -237,10 +237,10 @@ export class StablePeriod {
   }
 
   private end(): void {
-    const { world, ended } = this.options;
+    const { cluster, ended } = this.options;
     this.isOver = true;
-    world.network.conditions = this.conditionsBefore;
-    world.network.overrideCuts(null);
+    cluster.network.conditions = this.conditionsBefore;
+    cluster.network.overrideCuts(null);
     ended();
   }
 }
@@ -256,12 +256,12 @@ function boundOf({ protocol, protocolOptions, isLast }: StablePeriodOptions): Li
  * nodes).
  */
 function hasQuorums(
-  { world, protocol, protocolOptions, voters }: StablePeriodOptions,
+  { cluster, protocol, protocolOptions, voters }: StablePeriodOptions,
   nodes: ReadonlySet<NodeId>,
-  observers: readonly VirtualNode[] = world.nodes,
+  observers: readonly VirtualNode[] = cluster.nodes,
 ): boolean {
   return observers.every(({ id }) => {
-    const seen = world.observed(id);
+    const seen = cluster.observed(id);
     return [seen?.voters ?? voters, seen?.incoming ?? []].every((group) => {
       const { length } = group;
       if (length === 0) return true;
@@ -277,7 +277,7 @@ function hasQuorums(
  * quorum. Returns null if too few correct nodes remain.
  */
 function sampleMembers(options: StablePeriodOptions, random: RandomState): ReadonlySet<NodeId> | null {
-  const { remaining, correctNodes: correct } = options.world;
+  const { remaining, correctNodes: correct } = options.cluster;
   const members = new Set<NodeId>();
   const moreChance = options.protocol.kind === 'broadcast' ? 0.8 : 0.2;
   for (const node of shuffled(random, remaining)) {

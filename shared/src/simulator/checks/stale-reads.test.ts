@@ -5,9 +5,9 @@ import type { AnyProtocol } from '../../core/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
-import { perfectNetwork } from '../network.js';
-import type { VirtualNode } from '../node.js';
-import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
+import { perfectNetwork } from '../cluster/network.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 
 const path = '/lunch';
 const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
@@ -18,7 +18,7 @@ const seeds = process.env['QUORATE_FULL'] === '1' ? 10 : 3;
  */
 function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale' | 'fresh' {
   const nodes = createSimulatedNodeIds(5);
-  const world = new SimulatedCluster({
+  const cluster = new SeedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -38,10 +38,10 @@ function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale'
   ): void => {
     const op = lines.length + 1;
     const about = { op, process: node.id, f: command.op, key: path } as const;
-    lines.push({ ...about, type: 'invoke', value, timeMs: world.scheduler.nowMs });
+    lines.push({ ...about, type: 'invoke', value, timeMs: cluster.scheduler.nowMs });
     const kind = command.op === 'get' ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
-      const timeMs = world.scheduler.nowMs;
+      const timeMs = cluster.scheduler.nowMs;
       if (!answer.ok) return void lines.push({ ...about, type: 'info', value, timeMs });
       const result = decodeResult(answer.result);
       const found = result.ok && result.op === 'get' ? result.value : value;
@@ -50,26 +50,26 @@ function runScenario(protocol: AnyProtocol, seed: number, rate: number): 'stale'
     });
   };
   const run = (ms: number, done = (): boolean => false): boolean =>
-    world.run(world.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, done);
-  for (const node of world.nodes) node.start();
-  run(5_000, () => world.leader !== null);
-  const holder = world.leader;
+    cluster.run(cluster.scheduler.nowMs + ms, Number.POSITIVE_INFINITY, done);
+  for (const node of cluster.nodes) node.start();
+  run(5_000, () => cluster.leader !== null);
+  const holder = cluster.leader;
   if (holder === null) throw new Error('there is no leader');
   ask(holder, { op: 'put', path, value: 'pizza' }, 'pizza');
   run(500);
   holder.driftClock(rate, 0, 100_000);
-  const others = world.nodes.filter((node) => node !== holder);
+  const others = cluster.nodes.filter((node) => node !== holder);
   for (const { id } of others) {
-    world.network.cut(id, holder.id);
-    world.network.cut(holder.id, id);
+    cluster.network.cut(id, holder.id);
+    cluster.network.cut(holder.id, id);
   }
   for (const node of others) ask(node, { op: 'put', path, value: node.id }, node.id);
-  const read = (): void => ask(holder, { op: 'get', path }, null, () => world.scheduler.schedule(20, read));
+  const read = (): void => ask(holder, { op: 'get', path }, null, () => cluster.scheduler.schedule(20, read));
   read();
   run(3_000);
-  world.heal();
+  cluster.heal();
   run(10_000);
-  expect(world.violation).toBeNull();
+  expect(cluster.violation).toBeNull();
   return checkLinearizability(lines, { order: 'lines' }).verdict === 'violated' ? 'stale' : 'fresh';
 }
 

@@ -7,10 +7,10 @@ import {
   type SuspicionChange,
   seedRandom,
 } from '../../core/index.js';
+import { perfectNetwork } from '../cluster/network.js';
+import type { VirtualNode } from '../cluster/node.js';
 import { sampleUniform } from '../faults/sampling.js';
-import { perfectNetwork } from '../network.js';
-import type { VirtualNode } from '../node.js';
-import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
+import { createSimulatedNodeIds, SeedCluster } from '../seeds/seed-cluster.js';
 import { standaloneDetector } from './standalone.js';
 
 /** A failure detector to be measured, with its options. */
@@ -79,16 +79,16 @@ export function measureFailureDetectionTimes(
   failure: TabFailure,
   seed: number,
 ): DetectionTimes {
-  const { world, indicated } = open(detectorUnderTest, condition, seed);
+  const { cluster, indicated } = open(detectorUnderTest, condition, seed);
   // Fail at a random point in the heartbeat interval.
-  advance(world, warmUpMs + sampleUniform(seedRandom(seed, 'ending'), 0, onceASecondMs));
-  const victim = lastOf(world);
-  const endedMs = world.scheduler.nowMs;
-  if (failure === 'closed') world.crash(victim, 0);
+  advance(cluster, warmUpMs + sampleUniform(seedRandom(seed, 'ending'), 0, onceASecondMs));
+  const victim = lastOf(cluster);
+  const endedMs = cluster.scheduler.nowMs;
+  if (failure === 'closed') cluster.crash(victim, 0);
   else victim.machine.freeze(failure === 'killed' ? forEverMs : endedMs + frozenMs);
-  const others = world.nodes.filter((node) => node !== victim).map(({ id }) => id);
+  const others = cluster.nodes.filter((node) => node !== victim).map(({ id }) => id);
   const thawedMs = endedMs + frozenMs;
-  advance(world, failure === 'frozen' ? frozenMs + watchedMs : watchedMs);
+  advance(cluster, failure === 'frozen' ? frozenMs + watchedMs : watchedMs);
   const firstAfter = (by: NodeId, type: SuspicionChange['type'], fromMs: number): number => {
     const isIt = (one: Indicated): boolean =>
       one.by === by && one.of === victim.id && one.type === type && one.atMs >= fromMs;
@@ -113,10 +113,10 @@ export function measureFalseSuspicions(
   hours: number,
   seed: number,
 ): { readonly falseSuspicions: number; readonly framesPerSecond: number } {
-  const { world, indicated, sent } = open(detectorUnderTest, condition, seed);
-  advance(world, warmUpMs);
+  const { cluster, indicated, sent } = open(detectorUnderTest, condition, seed);
+  advance(cluster, warmUpMs);
   const before = { suspicions: indicated.length, frames: sent() };
-  advance(world, hours * hourMs);
+  advance(cluster, hours * hourMs);
   const falseSuspicions = indicated.slice(before.suspicions).filter(({ type }) => type === 'suspect').length;
   const seconds = (hours * hourMs) / 1_000;
   return { falseSuspicions, framesPerSecond: (sent() - before.frames) / seconds / condition.nodes };
@@ -126,7 +126,7 @@ function open(
   { process, options }: DetectorUnderTest,
   { nodes, lossChance, delayMaxMs, straggleChance, hidden, throttled }: MeasurementConditions,
   seed: number,
-): { readonly world: SimulatedCluster; readonly indicated: Indicated[]; readonly sent: () => number } {
+): { readonly cluster: SeedCluster; readonly indicated: Indicated[]; readonly sent: () => number } {
   const indicated: Indicated[] = [];
   let frames = 0;
   const onEffects = (by: NodeId, effects: readonly Effect<unknown>[]): void => {
@@ -134,10 +134,10 @@ function open(
       if (effect.type === 'send') frames += 1;
       if (effect.type !== 'indicate') continue;
       const { type, node } = effect.output as SuspicionChange;
-      indicated.push({ atMs: world.scheduler.nowMs, by, type, of: node });
+      indicated.push({ atMs: cluster.scheduler.nowMs, by, type, of: node });
     }
   };
-  const world = new SimulatedCluster({
+  const cluster = new SeedCluster({
     protocol: withProcess(process, onEffects),
     nodes: createSimulatedNodeIds(nodes),
     voters: createSimulatedNodeIds(nodes),
@@ -147,12 +147,12 @@ function open(
     protocolOptions: options,
     transcript: null,
   });
-  world.nodes.forEach((node, i) => {
+  cluster.nodes.forEach((node, i) => {
     if (i < hidden) node.machine.clampTimers(onceASecondMs);
     else if (i < hidden + throttled) node.machine.throttle(onceASecondMs, forEverMs);
     node.start();
   });
-  return { world, indicated, sent: () => frames };
+  return { cluster, indicated, sent: () => frames };
 }
 
 function withProcess(
@@ -175,11 +175,11 @@ function withProcess(
   };
 }
 
-function advance(world: SimulatedCluster, forMs: number): void {
-  world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY);
+function advance(cluster: SeedCluster, forMs: number): void {
+  cluster.run(cluster.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY);
 }
 
-function lastOf({ nodes }: SimulatedCluster): VirtualNode {
+function lastOf({ nodes }: SeedCluster): VirtualNode {
   const last = nodes.at(-1);
   if (last === undefined) throw new RangeError('the cluster has no nodes');
   return last;

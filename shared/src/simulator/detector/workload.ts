@@ -1,6 +1,6 @@
 import { type DetectorOptions, maxDetectionTimeMs, parseDetectorOptions } from '../../detector/index.js';
+import type { SeedCluster } from '../seeds/seed-cluster.js';
 import { createViolationOutcome, type SeedOutcome, type Workload } from '../workloads/workload-types.js';
-import type { SimulatedCluster } from '../world.js';
 
 /** How long the detector's output must remain correct. */
 const stableForMs = 5_000;
@@ -25,22 +25,25 @@ function healingMs(options: DetectorOptions, nodes: number): number {
  * The workload of the failure detector alone, which takes no requests. After the faults end, the detector
  * must suspect exactly the lost nodes.
  */
-export function createDetectorWorkload(world: SimulatedCluster): Workload {
-  return { operations: 0, acknowledged: 0, stop: () => undefined, check: () => check(world) };
+export function createDetectorWorkload(cluster: SeedCluster): Workload {
+  return { operations: 0, acknowledged: 0, stop: () => undefined, check: () => check(cluster) };
 }
 
-function check(world: SimulatedCluster): SeedOutcome {
-  const { scheduler, nodes, initialConfig } = world;
-  const isQuiet = (): boolean => world.atQuiescence() === null;
-  const untilMs =
-    scheduler.nowMs + healingMs(parseDetectorOptions(initialConfig.protocolOptions), nodes.length);
+function check(cluster: SeedCluster): SeedOutcome {
+  const { scheduler, nodes, options } = cluster;
+  const isQuiet = (): boolean => cluster.atQuiescence() === null;
+  const untilMs = scheduler.nowMs + healingMs(parseDetectorOptions(options.protocolOptions), nodes.length);
   // Messages still in transit when the faults end may disturb the first correct state.
-  while (world.run(untilMs, Number.POSITIVE_INFINITY, isQuiet)) {
-    const isDisturbed = world.run(scheduler.nowMs + stableForMs, Number.POSITIVE_INFINITY, () => !isQuiet());
+  while (cluster.run(untilMs, Number.POSITIVE_INFINITY, isQuiet)) {
+    const isDisturbed = cluster.run(
+      scheduler.nowMs + stableForMs,
+      Number.POSITIVE_INFINITY,
+      () => !isQuiet(),
+    );
     if (!isDisturbed) break;
   }
-  if (world.violationOutcome !== null) return world.violationOutcome;
-  const missed = world.atQuiescence();
+  if (cluster.violationOutcome !== null) return cluster.violationOutcome;
+  const missed = cluster.atQuiescence();
   if (missed === null) return { verdict: 'clean', invariant: null, reason: '' };
   const { invariant, node, reason } = missed;
   return createViolationOutcome(invariant, `${invariant} at ${node}, after all faults had ended: ${reason}`);

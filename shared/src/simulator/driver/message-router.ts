@@ -1,6 +1,7 @@
 import type { AnyProtocol, MessageDisplayInfo, NodeId } from '../../core/index.js';
 import { type HeldMessage, type MessageFilter, ScenarioDriverError } from '../../scenario/index.js';
 import { decodeFrame, type Frame } from '../../wire/index.js';
+import type { ClusterNetwork } from '../cluster/virtual-cluster.js';
 import type { Scheduler } from '../scheduler.js';
 
 /** Transit time of every message in ms. Constant, so that transcript times are easy to read. */
@@ -18,7 +19,7 @@ type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
  * Delivers messages between a scenario's nodes in order, except for those that a `hold` step has told it to
  * hold back.
  */
-export class MessageRouter {
+export class MessageRouter implements ClusterNetwork {
   private readonly scheduler: Scheduler;
   private readonly protocol: AnyProtocol;
   private readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => void;

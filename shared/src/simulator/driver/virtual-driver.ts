@@ -3,7 +3,6 @@ import {
   type NodeId,
   OptionsError,
   type ProtocolKind,
-  seedRandom,
   serverInstanceName,
   unreachable,
 } from '../../core/index.js';
@@ -26,10 +25,8 @@ import {
 import { type Command, decodeResult, encodeOperation, isReadCommand, type Json } from '../../store/index.js';
 import { maxPayloadPreviewLength, type TraceEvent } from '../../trace/index.js';
 import { decodePayloadForDisplay, encodeValue } from '../../wire/index.js';
-import { VirtualLinks } from '../faults/links.js';
-import { createSimulatedRunSpec, VirtualNode } from '../node.js';
-import { Scheduler } from '../scheduler.js';
-import { InvariantMonitor } from './invariant-monitor.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { VirtualCluster } from '../cluster/virtual-cluster.js';
 import { MessageRouter } from './message-router.js';
 
 /** Duration of a write in ms, unless a step slows the disk. */
@@ -47,36 +44,26 @@ const supportedRequest: { readonly [kind in ProtocolKind]: string } = {
   decision: 'propose a value',
 };
 
-/** The state that exists once the cluster has been opened. */
-type OpenCluster = {
-  readonly kind: ProtocolKind;
-  readonly nodes: ReadonlyMap<NodeId, VirtualNode>;
-  readonly router: MessageRouter;
-  readonly monitor: InvariantMonitor;
-};
-
 /**
  * Runs scenarios on production runtimes in virtual time. Each message and write takes 1 ms, and the only
  * randomness comes from the cluster's seed.
  */
 export class SimulatedScenarioDriver implements ScenarioDriver {
   private readonly protocolOf: (name: string) => AnyProtocol | null;
-  private readonly scheduler = new Scheduler();
   private readonly writeMs = new Map<NodeId, number>();
-  private cuts: Extract<ScenarioDriverAction, { type: 'setCuts' }>['cuts'] = [];
   private events: TimedTraceEvent[] = [];
-  private cluster: OpenCluster | null = null;
+  private cluster: VirtualCluster<MessageRouter> | null = null;
 
   constructor(protocolOf: (name: string) => AnyProtocol | null = findProtocol) {
     this.protocolOf = protocolOf;
   }
 
   get nowMs(): number {
-    return this.scheduler.nowMs;
+    return this.cluster?.scheduler.nowMs ?? 0;
   }
 
   get violation(): ScenarioViolation | null {
-    return this.cluster?.monitor.violation ?? null;
+    return this.cluster?.violation ?? null;
   }
 
   async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
@@ -94,12 +81,13 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     }
     const cluster = this.build(spec, protocol, parseOptions(protocol, spec.options));
     this.cluster = cluster;
-    for (const node of cluster.nodes.values()) this.start(node);
-    return [...cluster.nodes.keys()];
+    for (const node of cluster.nodes) node.start();
+    return cluster.options.nodes;
   }
 
   async act(action: ScenarioDriverAction): Promise<readonly HeldMessage[]> {
-    const { nodes, router } = this.opened();
+    const cluster = this.opened();
+    const router = cluster.network;
     switch (action.type) {
       case 'crash':
         this.crash(this.node(action.node), action.survivingWrites);
@@ -107,12 +95,14 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
       case 'restart': {
         const node = this.node(action.node);
         if (node.up) throw new ScenarioDriverError(`${node.id} is up: only a crashed node can be restarted`);
-        this.start(node);
+        node.start();
         return [];
       }
       case 'setCuts':
-        this.cuts = action.cuts;
-        for (const node of nodes.values()) this.applyCuts(node);
+        // Cuts are injected faults in the runtimes. The links themselves stay up, as in a live room.
+        cluster.setFaults(
+          action.cuts.map(({ from, to }) => ({ id: `cut ${from} ${to}`, fault: { kind: 'cut', from, to } })),
+        );
         return [];
       case 'hold':
         router.hold(action.filter);
@@ -148,7 +138,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   request(id: NodeId, command: Command, done: (answer: ScenarioRequestAnswer) => void): void {
     const node = this.node(id);
     if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
-    const { kind: what } = this.opened();
+    const { kind: what } = this.opened().options.protocol;
     if (what !== 'log')
       throw new ScenarioDriverError(`this protocol has no store: ${supportedRequest[what]}`);
     const kind = isReadCommand(command) ? 'read' : 'propose';
@@ -163,7 +153,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   ): void {
     const node = this.node(id);
     if (!node.up) throw new ScenarioDriverError(`${id} is down: ask another node`);
-    const { kind } = this.opened();
+    const { kind } = this.opened().options.protocol;
     if (kind !== (what === 'propose' ? 'decision' : 'broadcast'))
       throw new ScenarioDriverError(`this protocol does not support ${what}: ${supportedRequest[kind]}`);
     node.request('propose', encodeValue(value), scenarioRun, (answer) => {
@@ -173,26 +163,27 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   }
 
   async run(untilMs: number, done: () => boolean): Promise<boolean> {
+    const { scheduler } = this.opened();
     // Advance time to the end of the step even if no event is due.
-    this.scheduler.schedule(untilMs - this.nowMs, () => undefined);
+    scheduler.schedule(untilMs - this.nowMs, () => undefined);
     for (let events = 0; this.violation === null; events++) {
       if (done()) return true;
       if (events >= maxEvents)
         throw new ScenarioDriverError(`more than ${maxEvents} events in one step: run for less time`);
-      if (!this.scheduler.runNext(untilMs)) return false;
+      if (!scheduler.runNext(untilMs)) return false;
     }
     return false;
   }
 
   async settle(untilMs: number): Promise<boolean> {
-    const { nodes, router } = this.opened();
+    const { nodes, network, scheduler } = this.opened();
     for (;;) {
       // Events due at this instant may start another write.
       await this.run(this.nowMs, () => false);
       if (this.violation !== null) return false;
-      const writes = [...nodes.values()].reduce((sum, { disk }) => sum + disk.pendingWrites, 0);
-      if (router.inTransit + writes === 0) return true;
-      if (!this.scheduler.runNext(untilMs)) return false;
+      const writes = nodes.reduce((sum, { disk }) => sum + disk.pendingWrites, 0);
+      if (network.inTransit + writes === 0) return true;
+      if (!scheduler.runNext(untilMs)) return false;
     }
   }
 
@@ -207,14 +198,14 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
       observation: instance.observe(),
       digest: instance.digest,
       value: (path) => {
-        const result = decodeResult(instance.queryLocal(encodeOperation({ op: 'get', path })));
+        const result = decodeResult(instance.store.queryLocal(encodeOperation({ op: 'get', path })));
         return result.op === 'get' ? { value: result.value, version: result.version } : null;
       },
     };
   }
 
   kindsSent(): ReadonlySet<string> {
-    return this.cluster?.router.kinds ?? new Set();
+    return this.cluster?.network.kinds ?? new Set();
   }
 
   takeEvents(): readonly TimedTraceEvent[] {
@@ -223,13 +214,13 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
     return seen;
   }
 
-  private opened(): OpenCluster {
+  private opened(): VirtualCluster<MessageRouter> {
     if (this.cluster === null) throw new ScenarioDriverError('there is no cluster yet');
     return this.cluster;
   }
 
   private node(id: NodeId): VirtualNode {
-    const node = this.opened().nodes.get(id);
+    const node = this.opened().nodes.find((each) => each.id === id);
     if (node === undefined) throw new ScenarioDriverError(`there is no node ${id}`);
     return node;
   }
@@ -237,54 +228,29 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
   private build(
     { nodes: count, seed }: ScenarioClusterSpec,
     protocol: AnyProtocol,
-    options: unknown,
-  ): OpenCluster {
-    const scheduler = this.scheduler;
-    const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-    const monitor = new InvariantMonitor(protocol, ids, options, () => scheduler.nowMs);
-    const nodes = new Map<NodeId, VirtualNode>();
-    const router = new MessageRouter(scheduler, protocol, (from, to, frame) =>
-      nodes.get(to)?.receive(from, frame),
-    );
-    // Cuts are injected faults in the runtimes. The links themselves stay up, as in a live room.
-    const links = new VirtualLinks(
-      scheduler,
-      seedRandom(seed, 'links'),
-      () => [...nodes.values()],
-      () => false,
-    );
-    ids.forEach((id, i) => {
-      const node = new VirtualNode({
-        id,
-        seed: seed * 31 + i,
-        scheduler,
-        spec: () => createSimulatedRunSpec(scenarioRun, protocol, ids, options),
-        flushMs: () => this.writeMs.get(id) ?? defaultWriteMs,
-        send: (to, frame) => router.send(id, to, frame),
-        onStep: (_node, instance, state, event, effects) => {
-          if (instance === serverInstanceName) monitor.afterStep(id, state, event, effects);
-        },
-        // A disk failure is an expected crash. Any other failure is a bug.
-        onDiskFailure: () => monitor.afterCrash(id),
-        onFailure: (_node, why, cause) => {
+    protocolOptions: unknown,
+  ): VirtualCluster<MessageRouter> {
+    const nodes = Array.from({ length: count }, (_, i) => `n${i + 1}`);
+    return new VirtualCluster({
+      run: scenarioRun,
+      protocol,
+      protocolOptions,
+      nodes,
+      voters: nodes,
+      seed,
+      createNetwork: ({ scheduler, deliver }) => new MessageRouter(scheduler, protocol, deliver),
+      flushMs: (_random, node) => this.writeMs.get(node) ?? defaultWriteMs,
+      // A scenario may slow a clock in order to show a stale read.
+      allowsStaleReads: true,
+      onTrace: (events) => this.recordEvents(events),
+      configureNode: (node) => ({
+        ...node,
+        onFailure: (why, cause) => {
           if (cause instanceof ScenarioDriverError) throw cause;
-          monitor.reportViolation({
-            invariant: 'node-assertion',
-            node: id,
-            reason: `${why}: ${cause.stack}`,
-          });
+          node.onFailure(why, cause);
         },
-        onTrace: (events) => this.recordEvents(events),
-        onStartOrCrash: () => links.update(),
-      });
-      nodes.set(id, node);
+      }),
     });
-    return { kind: protocol.kind, nodes, router, monitor };
-  }
-
-  private start(node: VirtualNode): void {
-    node.start();
-    this.applyCuts(node);
   }
 
   private crash(node: VirtualNode, survivingWrites: number): void {
@@ -295,16 +261,7 @@ export class SimulatedScenarioDriver implements ScenarioDriver {
         `${node.id} has ${pendingWrites} pending writes: it can't keep ${survivingWrites}`,
       );
     }
-    node.crash(survivingWrites);
-    this.opened().monitor.afterCrash(node.id);
-  }
-
-  private applyCuts(node: VirtualNode): void {
-    const entries = this.cuts.map(({ from, to }) => ({
-      id: `cut ${from} ${to}`,
-      fault: { kind: 'cut' as const, from, to },
-    }));
-    node.runtime?.setFaults(scenarioRun, entries);
+    this.opened().crash(node, survivingWrites);
   }
 
   private failWrite(node: VirtualNode): void {

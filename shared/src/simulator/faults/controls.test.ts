@@ -4,9 +4,9 @@ import { parseFault } from '../../faults/index.js';
 import { multiPaxos } from '../../protocols/multi-paxos/index.js';
 import { raft } from '../../protocols/raft/index.js';
 import { type BasicStoreCommand, decodeResult, encodeOperation, type Json } from '../../store/index.js';
-import { perfectNetwork } from '../network.js';
-import type { VirtualNode } from '../node.js';
-import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
+import { perfectNetwork } from '../cluster/network.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { PlaybackFaultInjector } from './controls.js';
 
 const slow = 1 / 20;
@@ -19,14 +19,14 @@ type Request = { value: Json | undefined; isDone: boolean };
  * stored value is "old".
  */
 class Cluster {
-  readonly world: SimulatedCluster;
+  readonly world: SeedCluster;
   readonly leader: VirtualNode;
   readonly followers: readonly [VirtualNode, VirtualNode];
   readonly client: VirtualNode;
 
   constructor(protocol: AnyProtocol, speed = 1) {
     const nodes = createSimulatedNodeIds(3);
-    this.world = new SimulatedCluster({
+    this.world = new SeedCluster({
       protocol,
       nodes,
       voters: nodes,
@@ -235,7 +235,7 @@ describe('speed, pause and stop commands injected as faults', () => {
       const { world } = cluster;
       const later = (afterMs: number, callback: () => void): void =>
         void world.scheduler.schedule(afterMs, callback);
-      const controls = new PlaybackFaultInjector({ world, later, isolate: () => undefined });
+      const controls = new PlaybackFaultInjector({ cluster: world, later, isolate: () => undefined });
       const seen = new Set<string>();
       for (let seed = 1; seed <= 5; seed++) {
         controls.operate({ type: 'control', command, speed: slow, forMs: 200, seed });

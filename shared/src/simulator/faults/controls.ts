@@ -6,8 +6,8 @@ import {
   serverInstanceName,
 } from '../../core/index.js';
 import type { ManualStep } from '../../runtime/index.js';
-import type { VirtualNode } from '../node.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { InjectedFault } from './actions.js';
 import { sampleLogUniform, sampleUniform } from './sampling.js';
 
@@ -30,7 +30,7 @@ const missedMs = 4_000;
 const stepsPerPause = 40;
 
 export type PlaybackFaultDependencies = {
-  readonly world: SimulatedCluster;
+  readonly cluster: SeedCluster;
   /** Schedules a callback. It does not run if fault injection has ended by then. */
   readonly later: (afterMs: number, callback: () => void) => void;
   /** Partitions a node from all others for a while. */
@@ -61,7 +61,7 @@ export class PlaybackFaultInjector {
   operate({ command, speed, forMs, seed }: Extract<InjectedFault, { readonly type: 'control' }>): void {
     if (this.isBusy) return;
     this.isBusy = true;
-    const { world, later } = this.context;
+    const { cluster, later } = this.context;
     this.random = seedRandom(seed, 'controls');
     const { random } = this;
     const begin = {
@@ -69,7 +69,7 @@ export class PlaybackFaultInjector {
       pause: { isPaused: true },
       stop: { isStopped: true },
     }[command];
-    const { leader, nodes } = world;
+    const { leader, nodes } = cluster;
     this.broadcast(random, begin, leader !== null && nextBoolean(random, 0.25) ? [leader] : nodes);
     later(forMs, () => this.revert(random));
     later(forMs + missedMs, () => {
@@ -110,12 +110,12 @@ export class PlaybackFaultInjector {
    * leader. This tests leases, because the leader's clock then lags behind the others.
    */
   private revert(random: RandomState): void {
-    const { world, later, isolate } = this.context;
-    const leader = nextBoolean(random, 0.75) ? world.leader : null;
+    const { cluster, later, isolate } = this.context;
+    const leader = nextBoolean(random, 0.75) ? cluster.leader : null;
     this.broadcast(
       random,
       normal,
-      world.nodes.filter((node) => node !== leader),
+      cluster.nodes.filter((node) => node !== leader),
     );
     if (leader === null) return;
     later(pickRandom(random, [0, sampleUniform(random, 0, 1_000)]), () => {
@@ -129,10 +129,10 @@ export class PlaybackFaultInjector {
    * the lease that they granted before the restart.
    */
   private reloadAllBut(leader: VirtualNode): void {
-    const { world } = this.context;
-    for (const node of world.nodes) {
+    const { cluster } = this.context;
+    for (const node of cluster.nodes) {
       if (node === leader || !node.up) continue;
-      world.crash(node, 0);
+      cluster.crash(node, 0);
       this.apply(node, this.latest);
       if (!this.latest.isStopped) node.start();
     }
@@ -146,13 +146,13 @@ export class PlaybackFaultInjector {
     if (settings.isStopped && node.up) {
       // A stopped run keeps its disk, as when a tab leaves a group and later returns to it.
       node.runtime?.stopRun(simulatedRunId);
-      this.context.world.crash(node, Number.POSITIVE_INFINITY);
+      this.context.cluster.crash(node, Number.POSITIVE_INFINITY);
     } else if (!settings.isStopped && before?.isStopped === true) node.start();
   }
 
   /** Delivers or drops one waiting message, or fires one timer, at a paused node. */
   private step(random: RandomState): void {
-    const paused = this.context.world.nodes.filter((node) => this.applied.get(node)?.isPaused);
+    const paused = this.context.cluster.nodes.filter((node) => this.applied.get(node)?.isPaused);
     if (paused.length === 0) return;
     pickRandom(random, paused).step(simulatedRunId, (run): ManualStep | null => {
       const messages = run.waitingMessages();

@@ -1,8 +1,8 @@
 import { majority, nextFloat, seedRandom } from '../../core/index.js';
 import { encodeOperation } from '../../store/index.js';
-import { perfectNetwork } from '../network.js';
+import { perfectNetwork } from '../cluster/network.js';
+import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { findSimulatedProtocol } from '../simulated.js';
-import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
 
 export type LeaderlessTimeOptions = {
   /** The lower end of the range from which election timeouts are sampled, in ms. */
@@ -27,21 +27,22 @@ const maxDowntimeMs = 10_000;
  * Figure 16 in the Raft paper. As in the paper, some servers lack the last entry and cannot be elected.
  */
 export function measureLeaderlessTime(downtime: LeaderlessTimeOptions, seed: number): number {
-  const world = openWorld(downtime, seed);
+  const cluster = openCluster(downtime, seed);
   const advance = (forMs: number, done?: () => boolean): void => {
-    world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, done);
-    if (world.violation !== null) throw new Error(`${world.violation.invariant}: ${world.violation.reason}`);
+    cluster.run(cluster.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, done);
+    if (cluster.violation !== null)
+      throw new Error(`${cluster.violation.invariant}: ${cluster.violation.reason}`);
   };
-  for (const node of world.nodes) {
+  for (const node of cluster.nodes) {
     node.start();
     advance(startEveryMs);
   }
-  advance(maxDowntimeMs, () => world.leader !== null);
-  const { leader } = world;
+  advance(maxDowntimeMs, () => cluster.leader !== null);
+  const { leader } = cluster;
   // With equal timeouts, even the first election may never succeed.
   if (leader === null) return measureLeaderlessTime(downtime, seed + retrySeedOffset);
   // A server receives only heartbeats until its previous reply has arrived.
-  const late = world.nodes.filter((node) => node !== leader).slice(majority(servers) - 1);
+  const late = cluster.nodes.filter((node) => node !== leader).slice(majority(servers) - 1);
   const write = (value: number): void => {
     let isDone = false;
     const command = encodeOperation({ op: 'put', path: '/x', value });
@@ -51,25 +52,25 @@ export function measureLeaderlessTime(downtime: LeaderlessTimeOptions, seed: num
     advance(maxDowntimeMs, () => isDone);
   };
   write(1);
-  for (const { id } of late) world.network.clog(id, leader.id);
+  for (const { id } of late) cluster.network.clog(id, leader.id);
   write(2);
   write(3);
   advance((2 + nextFloat(seedRandom(seed, 'downtime'))) * (downtime.minMs / 2));
   leader.machine.freeze(Number.MAX_SAFE_INTEGER);
-  const beganMs = world.scheduler.nowMs;
-  advance(maxDowntimeMs, () => world.leader !== leader);
-  return world.leader === leader ? maxDowntimeMs : world.scheduler.nowMs - beganMs;
+  const beganMs = cluster.scheduler.nowMs;
+  advance(maxDowntimeMs, () => cluster.leader !== leader);
+  return cluster.leader === leader ? maxDowntimeMs : cluster.scheduler.nowMs - beganMs;
 }
 
 /** Configures Raft as in the paper, without PreVote or CheckQuorum. */
-function openWorld({ minMs, maxMs, messageMs }: LeaderlessTimeOptions, seed: number): SimulatedCluster {
+function openCluster({ minMs, maxMs, messageMs }: LeaderlessTimeOptions, seed: number): SeedCluster {
   const protocol = findSimulatedProtocol('raft');
   if (protocol === null) throw new Error('Raft is not registered');
   const nodes = createSimulatedNodeIds(servers);
   const options = protocol.parseOptions({ preVote: false, checkQuorum: false, inflightMessagesMax: 1 });
   // Bypass option parsing, because these timeouts are below the minimum for real disks.
   const timeouts = { electionTimeoutMinMs: minMs, electionTimeoutMaxMs: maxMs, heartbeatMs: minMs / 2 };
-  return new SimulatedCluster({
+  return new SeedCluster({
     protocol,
     nodes,
     voters: nodes,

@@ -4,9 +4,9 @@ import type { AnyProtocol } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
 import { decodeLogCommand } from '../../store/index.js';
-import { perfectNetwork } from '../network.js';
+import { perfectNetwork } from '../cluster/network.js';
 import { runSeedSimulation } from '../seeds/run-seed.js';
-import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
+import { createSimulatedNodeIds, SeedCluster } from '../seeds/seed-cluster.js';
 import { HostileClient } from './hostile-client.js';
 
 function known(name: string): AnyProtocol {
@@ -25,9 +25,9 @@ function isOdd(command: Uint8Array | null): boolean {
 }
 
 /** Runs four nodes under attack from a hostile client for a few seconds. */
-function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
+function attacked(protocol: AnyProtocol, seed: number): SeedCluster {
   const nodes = createSimulatedNodeIds(4);
-  const world = new SimulatedCluster({
+  const cluster = new SeedCluster({
     protocol,
     nodes,
     voters: nodes,
@@ -38,10 +38,10 @@ function attacked(protocol: AnyProtocol, seed: number): SimulatedCluster {
     transcript: null,
     expectsHostileFrames: true,
   });
-  for (const node of world.nodes) node.start();
-  new HostileClient(world, protocol, seed);
-  world.run(3_000, Number.POSITIVE_INFINITY);
-  return world;
+  for (const node of cluster.nodes) node.start();
+  new HostileClient(cluster, protocol, seed);
+  cluster.run(3_000, Number.POSITIVE_INFINITY);
+  return cluster;
 }
 
 test.each(listProtocolNames('log'))(

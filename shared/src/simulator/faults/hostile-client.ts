@@ -22,8 +22,8 @@ import {
   encodeSessionExpiryClaim,
 } from '../../store/index.js';
 import { decodeFrame, encodeFrame, encodeValue, type Frame } from '../../wire/index.js';
-import type { VirtualNode } from '../node.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { ServerImpostor, signMessagePartsAs } from './impostor.js';
 import { sampleExponential } from './sampling.js';
 
@@ -41,7 +41,7 @@ type Message = Extract<Frame, { kind: 'message' }>;
  * snapshots. In a consensus protocol it also poses as a server (`ServerImpostor`).
  */
 export class HostileClient {
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly protocol: AnyProtocol;
   private readonly random: RandomState;
   /** The client-only node through which the attacker sends requests. Null if the protocol has no clients. */
@@ -52,24 +52,24 @@ export class HostileClient {
   private active = true;
   private transfers = 0;
 
-  constructor(world: SimulatedCluster, protocol: AnyProtocol, seed: number) {
-    this.world = world;
+  constructor(cluster: SeedCluster, protocol: AnyProtocol, seed: number) {
+    this.cluster = cluster;
     this.protocol = protocol;
     this.random = seedRandom(seed, 'hostile client');
     const hasClient = protocol.instances.client !== undefined;
-    this.guest = hasClient ? world.addGuest(guestId, (to, frame) => this.send(to, frame)) : null;
+    this.guest = hasClient ? cluster.addGuest(guestId, (to, frame) => this.send(to, frame)) : null;
     this.repeat(this.random, () => this.attack());
     // Every participant of a broadcast is a server, and is trusted.
     if (protocol.kind === 'broadcast') return;
     const random = seedRandom(seed, 'impostor');
-    this.impostor = new ServerImpostor(world, protocol, guestId, random);
+    this.impostor = new ServerImpostor(cluster, protocol, guestId, random);
     this.repeat(random, () => this.impostor?.attack());
   }
 
   private repeat(random: RandomState, attack: () => void): void {
     const meanMs = pickRandom(random, [10, 50, 200]);
     const attackLater = (): void =>
-      void this.world.scheduler.schedule(sampleExponential(random, meanMs), () => {
+      void this.cluster.scheduler.schedule(sampleExponential(random, meanMs), () => {
         if (!this.active) return;
         attack();
         attackLater();
@@ -82,7 +82,7 @@ export class HostileClient {
   }
 
   private attack(): void {
-    const to = pickRandom(this.random, this.world.nodes);
+    const to = pickRandom(this.random, this.cluster.nodes);
     switch (nextInt(this.random, 0, 3)) {
       case 0:
         return this.inject(to, this.garbage());
@@ -101,7 +101,7 @@ export class HostileClient {
 
   /** Attempts an administrator-only request: to make one node the only voter, or to transfer leadership. */
   private requestTakeover(): void {
-    const { id } = pickRandom(this.random, this.world.nodes);
+    const { id } = pickRandom(this.random, this.cluster.nodes);
     const action = pickRandom(this.random, [
       { kind: 'reconfigure', voters: [id] },
       { kind: 'transferLeadership', to: id },
@@ -119,13 +119,13 @@ export class HostileClient {
   }
 
   private inject(node: VirtualNode, frame: Uint8Array | null): void {
-    const from = nextBoolean(this.random, 0.5) ? guestId : pickRandom(this.random, this.world.nodes).id;
+    const from = nextBoolean(this.random, 0.5) ? guestId : pickRandom(this.random, this.cluster.nodes).id;
     if (frame !== null) node.receive(from, frame);
   }
 
   /** Sends a frame that the attacker's protocol client produced, or a randomly mutated version of it. */
   private send(to: NodeId, frame: Uint8Array): void {
-    const { network } = this.world;
+    const { network } = this.cluster;
     this.corpus.push(frame);
     if (this.corpus.length > maxCorpusSize) this.corpus.shift();
     const message = decodeFrame(frame);
@@ -139,7 +139,7 @@ export class HostileClient {
   /** Returns a mutated message that still parses, or the original if five attempts find none. */
   private mutate(message: Message): Message {
     for (let tries = 0; tries < 5; tries++) {
-      const as = nextBoolean(this.random, 0.2) ? pickRandom(this.random, this.world.nodes).id : guestId;
+      const as = nextBoolean(this.random, 0.2) ? pickRandom(this.random, this.cluster.nodes).id : guestId;
       const body = nextBoolean(this.random, 0.5)
         ? mutateValue(this.random, message.body, pickRandom(this.random, this.sentMessages).body)
         : this.withOtherCommands(message.body, as);
@@ -156,7 +156,7 @@ export class HostileClient {
    */
   private withOtherCommands(value: unknown, as: NodeId): unknown {
     if (value instanceof Uint8Array) {
-      const owner = pickRandom(this.random, this.world.nodes);
+      const owner = pickRandom(this.random, this.cluster.nodes);
       const inTheNameOf = nextBoolean(this.random, 0.5) ? guestId : owner.id;
       return otherCommand(this.random, value, inTheNameOf, sessionOf(owner));
     }

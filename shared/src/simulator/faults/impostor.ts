@@ -9,8 +9,8 @@ import {
 import { encodeStatement } from '../../evidence/index.js';
 import { isValidationError, mutateValue } from '../../fuzz/index.js';
 import { decodeFrame, decodeValue, encodeFrame, encodeValue, type Frame } from '../../wire/index.js';
-import { createIdealisedCrypto } from '../checks/oracle.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import { createIdealisedCrypto } from '../cluster/crypto.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 
 /** Number of recent frames kept of each message type, so that heartbeats do not crowd out the rare types. */
 const maxFramesPerType = 4;
@@ -23,18 +23,18 @@ type Captured = { readonly to: NodeId; readonly frame: Frame };
  * one.
  */
 export class ServerImpostor {
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly protocol: AnyProtocol;
   private readonly self: NodeId;
   private readonly random: RandomState;
   private readonly captured = new Map<string, readonly Captured[]>();
 
-  constructor(world: SimulatedCluster, protocol: AnyProtocol, self: NodeId, random: RandomState) {
-    this.world = world;
+  constructor(cluster: SeedCluster, protocol: AnyProtocol, self: NodeId, random: RandomState) {
+    this.cluster = cluster;
     this.protocol = protocol;
     this.self = self;
     this.random = random;
-    world.onSend = (to, frame) => this.capture(to, decodeFrame(frame));
+    cluster.onSend = (to, frame) => this.capture(to, decodeFrame(frame));
   }
 
   /** Sends one forged frame, either to the receiver of the original or to every node. */
@@ -45,7 +45,7 @@ export class ServerImpostor {
       frame.kind === 'message' ? { ...frame, body: this.forge(frame.body, frame.to) } : frame,
     );
     const isForAll = nextBoolean(this.random, 0.5);
-    for (const node of this.world.nodes) if (isForAll || node.id === to) node.receive(this.self, forged);
+    for (const node of this.cluster.nodes) if (isForAll || node.id === to) node.receive(this.self, forged);
   }
 
   private capture(to: NodeId, frame: Frame): void {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { seedRandom } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { perfectNetwork } from '../network.js';
-import { createSimulatedNodeIds, SimulatedCluster } from '../world.js';
+import { perfectNetwork } from '../cluster/network.js';
+import { createSimulatedNodeIds, SeedCluster } from '../seeds/seed-cluster.js';
 import { MembershipChangeDriver } from './membership.js';
 
 test('a simulated administrator removes voters one at a time until one is left, and then adds them back', () => {
@@ -11,13 +11,13 @@ test('a simulated administrator removes voters one at a time until one is left, 
   const nodes = createSimulatedNodeIds(4);
   const protocolOptions = protocol.parseOptions({});
   const common = { protocol, protocolOptions, voters: nodes, diskLatencyMaxMs: 1, transcript: null };
-  const world = new SimulatedCluster({ ...common, nodes, seed: 1, network: perfectNetwork });
-  for (const node of world.nodes) node.start();
+  const cluster = new SeedCluster({ ...common, nodes, seed: 1, network: perfectNetwork });
+  for (const node of cluster.nodes) node.start();
   const plan = { voters: nodes, changeEveryMs: 300, transferChance: 0, isStepwise: true };
-  const changes = new MembershipChangeDriver(world, plan, seedRandom(1));
+  const changes = new MembershipChangeDriver(cluster, plan, seedRandom(1));
   const sizes: number[] = [];
-  world.run(20_000, Number.POSITIVE_INFINITY, () => {
-    const size = world.leader === null ? undefined : world.observed(world.leader.id)?.voters?.length;
+  cluster.run(20_000, Number.POSITIVE_INFINITY, () => {
+    const size = cluster.leader === null ? undefined : cluster.observed(cluster.leader.id)?.voters?.length;
     if (size !== undefined && size !== sizes.at(-1)) sizes.push(size);
     return false;
   });

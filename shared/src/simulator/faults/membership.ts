@@ -9,8 +9,8 @@ import {
   type RandomState,
   seedRandom,
 } from '../../core/index.js';
-import type { VirtualNode } from '../node.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { FaultBudget } from './budget.js';
 import { sampleExponential } from './sampling.js';
 
@@ -73,15 +73,15 @@ export function sampleMembershipPlan(
  * earlier results.
  */
 export class MembershipChangeDriver {
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly plan: MembershipPlan;
   private readonly random: RandomState;
   private active = true;
   private isGrowing = false;
   private succeeded = 0;
 
-  constructor(world: SimulatedCluster, plan: MembershipPlan, random: RandomState) {
-    this.world = world;
+  constructor(cluster: SeedCluster, plan: MembershipPlan, random: RandomState) {
+    this.cluster = cluster;
     this.plan = plan;
     this.random = random;
     if (plan.changeEveryMs > 0) this.scheduleNext();
@@ -97,9 +97,9 @@ export class MembershipChangeDriver {
   }
 
   private scheduleNext(): void {
-    this.world.scheduler.schedule(sampleExponential(this.random, this.plan.changeEveryMs), () => {
+    this.cluster.scheduler.schedule(sampleExponential(this.random, this.plan.changeEveryMs), () => {
       if (!this.active) return;
-      const node: VirtualNode = pickRandom(this.random, this.world.nodes);
+      const node: VirtualNode = pickRandom(this.random, this.cluster.nodes);
       node.control(this.sampleAction(), simulatedRunId, (answer) => {
         if (answer.ok) this.succeeded += 1;
       });
@@ -108,7 +108,7 @@ export class MembershipChangeDriver {
   }
 
   private sampleAction(): AdminAction {
-    const ids = this.world.nodes.map(({ id }) => id);
+    const ids = this.cluster.nodes.map(({ id }) => id);
     if (nextBoolean(this.random, this.plan.transferChance)) {
       return { kind: 'transferLeadership', to: pickRandom(this.random, ids) };
     }
@@ -123,8 +123,8 @@ export class MembershipChangeDriver {
    * the leader ends up as the only voter.
    */
   private sampleStep(ids: readonly NodeId[]): readonly NodeId[] {
-    const { leader } = this.world;
-    const now = (leader === null ? null : this.world.observed(leader.id)?.voters) ?? ids;
+    const { leader } = this.cluster;
+    const now = (leader === null ? null : this.cluster.observed(leader.id)?.voters) ?? ids;
     if (now.length <= 1) this.isGrowing = true;
     else if (now.length >= ids.length) this.isGrowing = false;
     if (this.isGrowing)

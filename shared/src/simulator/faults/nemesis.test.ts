@@ -3,16 +3,16 @@ import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import type { ProcessEvent } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
 import { encodeOperation } from '../../store/index.js';
-import { perfectNetwork } from '../network.js';
+import { perfectNetwork } from '../cluster/network.js';
+import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import { TranscriptLog } from '../seeds/transcript-log.js';
-import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
 import type { InjectedFault } from './actions.js';
 import { Nemesis } from './nemesis.js';
 
 type Seen = { readonly node: string; readonly atMs: number; readonly event: ProcessEvent<unknown> };
 
 /** Creates three Raft nodes, a record of their servers' events, and a nemesis with the given schedule. */
-function world(faults: readonly (readonly [atMs: number, fault: InjectedFault])[]) {
+function cluster(faults: readonly (readonly [atMs: number, fault: InjectedFault])[]) {
   const raft = findProtocol('raft');
   if (raft === null) throw new Error('there is no raft');
   const seen: Seen[] = [];
@@ -29,7 +29,7 @@ function world(faults: readonly (readonly [atMs: number, fault: InjectedFault])[
       return server.step(state, event);
     },
   }));
-  const it: SimulatedCluster = new SimulatedCluster({
+  const it: SeedCluster = new SeedCluster({
     protocol: watched,
     nodes: createSimulatedNodeIds(3),
     voters: createSimulatedNodeIds(3),
@@ -56,7 +56,7 @@ const node = 'node2';
 
 describe('Nemesis', () => {
   test('crashes a node and restarts it after its downtime', () => {
-    const { it, run, types } = world([[1_000, { type: 'crash', node, survivingWrites: 0, downMs: 400 }]]);
+    const { it, run, types } = cluster([[1_000, { type: 'crash', node, survivingWrites: 0, downMs: 400 }]]);
     run(1_399);
     expect(it.node(node).up).toBe(false);
     expect(types(node, 1_000, 1_399)).toEqual([]);
@@ -66,7 +66,7 @@ describe('Nemesis', () => {
   });
 
   test('isolates the leader for the given time, during which another is elected', () => {
-    const { it, run } = world([[2_000, { type: 'cut-leader', forMs: 1_500 }]]);
+    const { it, run } = cluster([[2_000, { type: 'cut-leader', forMs: 1_500 }]]);
     run(1_999);
     const { leader } = it;
     run(2_001);
@@ -82,14 +82,14 @@ describe('Nemesis', () => {
   });
 
   test('skips a fault that isolates the leader if there is no leader', () => {
-    const { it, run } = world([[1, { type: 'cut-leader', forMs: 1_000 }]]);
+    const { it, run } = cluster([[1, { type: 'cut-leader', forMs: 1_000 }]]);
     run(2);
     for (const { id: from } of it.nodes)
       for (const { id: to } of it.nodes) expect(it.network.isCut(from, to)).toBe(false);
   });
 
   test('transfers leadership and isolates the old leader as soon as the successor starts a term', () => {
-    const { it, run } = world([[2_000, { type: 'transfer-leadership', to: 'node1', forMs: 1_000 }]]);
+    const { it, run } = cluster([[2_000, { type: 'transfer-leadership', to: 'node1', forMs: 1_000 }]]);
     run(1_999);
     const { leader } = it;
     run(2_100);
@@ -102,7 +102,7 @@ describe('Nemesis', () => {
   });
 
   test('makes a disk write fail, which crashes the node, and restarts the node later', () => {
-    const { it, run, types, transcript } = world([
+    const { it, run, types, transcript } = cluster([
       [500, { type: 'fail-write', node, survivingWrites: 0, downMs: 400 }],
     ]);
     run(600);
@@ -115,7 +115,7 @@ describe('Nemesis', () => {
   });
 
   test('never restarts a node whose disk is lost', () => {
-    const { it, nemesis, run, types } = world([
+    const { it, nemesis, run, types } = cluster([
       [1_000, { type: 'lose-disk', node }],
       [1_200, { type: 'crash', node, survivingWrites: 0, downMs: 10 }],
     ]);
@@ -128,7 +128,7 @@ describe('Nemesis', () => {
   });
 
   test('leaves a node down permanently', () => {
-    const { it, nemesis, run } = world([[1_000, { type: 'leave-down', node }]]);
+    const { it, nemesis, run } = cluster([[1_000, { type: 'leave-down', node }]]);
     run(2_000);
     nemesis.stop();
     run(9_000);
@@ -136,7 +136,7 @@ describe('Nemesis', () => {
   });
 
   test('freezes a node, which then sees its clock jump before it handles any other event', () => {
-    const { run, of, types } = world([[2_000, { type: 'freeze', node, forMs: 3_000 }]]);
+    const { run, of, types } = cluster([[2_000, { type: 'freeze', node, forMs: 3_000 }]]);
     run(6_000);
     expect(types(node, 2_000, 5_000)).toEqual([]);
     const [first, ...later] = of(node, 5_000, 5_000.001);
@@ -145,7 +145,7 @@ describe('Nemesis', () => {
   });
 
   test('throttles a node so that its events arrive in bursts', () => {
-    const { run, of } = world([[2_000, { type: 'throttle', node, everyMs: 250, forMs: 2_000 }]]);
+    const { run, of } = cluster([[2_000, { type: 'throttle', node, everyMs: 250, forMs: 2_000 }]]);
     run(4_000);
     const moments = new Set(of(node, 2_000, 4_000).map(({ atMs }) => atMs));
     expect([...moments].every((atMs) => atMs % 250 === 0)).toBe(true);
@@ -153,7 +153,7 @@ describe('Nemesis', () => {
   });
 
   test('pauses a node and stops its clock', () => {
-    const { run, of } = world([[2_000, { type: 'pause', node, forMs: 3_000 }]]);
+    const { run, of } = cluster([[2_000, { type: 'pause', node, forMs: 3_000 }]]);
     run(6_000);
     const before = of(node, 0, 2_000).at(-1)?.event.now ?? Number.NaN;
     const after = of(node, 5_000, 6_000)[0]?.event.now ?? Number.NaN;
@@ -162,7 +162,7 @@ describe('Nemesis', () => {
 
   test('makes a clock drift and then restores its rate', () => {
     const fault: InjectedFault = { type: 'drift-clock', node, rate: 2, offsetMs: 0, forMs: 1_000 };
-    const { it, run } = world([[1_000, fault]]);
+    const { it, run } = cluster([[1_000, fault]]);
     const ahead = (): number => (it.node(node).clock?.nowMs() ?? 0) - it.scheduler.nowMs;
     run(2_500);
     expect(ahead()).toBeCloseTo(1_000, 3);
@@ -171,7 +171,7 @@ describe('Nemesis', () => {
   });
 
   test('offsets the clock of a node that restarts during a clock drift fault', () => {
-    const { it, run } = world([
+    const { it, run } = cluster([
       [1_000, { type: 'drift-clock', node, rate: 1, offsetMs: 7_000, forMs: 5_000 }],
       [1_500, { type: 'crash', node, survivingWrites: 0, downMs: 10 }],
     ]);
@@ -180,13 +180,13 @@ describe('Nemesis', () => {
   });
 
   test('moves a clock forward so that its timers fire', () => {
-    const { run, types } = world([[2_000, { type: 'jump-clock', node, byMs: 10_000 }]]);
+    const { run, types } = cluster([[2_000, { type: 'jump-clock', node, byMs: 10_000 }]]);
     run(2_010);
     expect(types(node, 2_000, 2_001)).toContain('timeout');
   });
 
   test("puts the leader's machine to sleep, after which the leader sees its clock jump before any message", () => {
-    const { it, run, of, types } = world([
+    const { it, run, of, types } = cluster([
       [2_000, { type: 'sleep', node: null, forMs: 3_000, offlineMs: 200 }],
     ]);
     run(1_999);
@@ -200,14 +200,14 @@ describe('Nemesis', () => {
   });
 
   test('stalls a disk so that no write completes', () => {
-    const { run, types } = world([[1, { type: 'stall-disk', node, forMs: 2_000 }]]);
+    const { run, types } = cluster([[1, { type: 'stall-disk', node, forMs: 2_000 }]]);
     run(5_000);
     expect(types(node, 2, 2_001)).not.toContain('persisted');
     expect(types(node, 2_001, 5_000)).toContain('persisted');
   });
 
   test('buffers the messages on a link and then delivers them all at once', () => {
-    const { run, of } = world(
+    const { run, of } = cluster(
       ['node1', 'node3'].map((from) => [1_000, { type: 'clog', from, to: node, forMs: 1_000 }]),
     );
     run(3_000);
@@ -222,7 +222,7 @@ describe('Nemesis', () => {
       ['node1', node],
       [node, 'node1'],
     ] as const;
-    const { it, nemesis, run } = world([
+    const { it, nemesis, run } = cluster([
       [1_000, { type: 'cut', shape: 'single-links', links, forMs: 500 }],
       [2_000, { type: 'cut', shape: 'single-links', links, forMs: 9_000 }],
       [2_000, { type: 'freeze', node: 'node3', forMs: 9_000 }],
@@ -240,7 +240,7 @@ describe('Nemesis', () => {
   });
 
   test('injects no more faults after it is stopped', () => {
-    const { it, nemesis, run } = world([[2_000, { type: 'leave-down', node }]]);
+    const { it, nemesis, run } = cluster([[2_000, { type: 'leave-down', node }]]);
     run(1_000);
     nemesis.stop();
     run(5_000);

@@ -1,8 +1,8 @@
 import type { NodeId } from '../../core/index.js';
 import { encodeOperation } from '../../store/index.js';
 import type { StablePeriod } from '../checks/stable-period.js';
-import type { VirtualNode } from '../node.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import type { VirtualNode } from '../cluster/node.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { InjectedFault, ScheduledFault } from './actions.js';
 import { PlaybackFaultInjector } from './controls.js';
 import type { DirectedLink } from './partitions.js';
@@ -34,7 +34,7 @@ export type StablePeriodStarter = (seed: number, ended: () => void) => StablePer
 export class Nemesis {
   /** The scheduled faults that have been injected so far, in order. */
   readonly done: ScheduledFault[] = [];
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly actions: readonly ScheduledFault[];
   private readonly beginStablePeriod: StablePeriodStarter;
   private readonly controls: PlaybackFaultInjector;
@@ -52,15 +52,15 @@ export class Nemesis {
 
   /** Creates a fault injector for the scheduled faults in `actions`, which must be sorted by time. */
   constructor(
-    world: SimulatedCluster,
+    cluster: SeedCluster,
     actions: readonly ScheduledFault[],
     beginStablePeriod: StablePeriodStarter = () => null,
   ) {
-    this.world = world;
+    this.cluster = cluster;
     this.actions = actions;
     this.beginStablePeriod = beginStablePeriod;
     this.controls = new PlaybackFaultInjector({
-      world,
+      cluster,
       later: (afterMs, callback) => this.later(afterMs, callback),
       isolate: (node, forMs) => this.cut(this.linksOf(node), forMs),
     });
@@ -81,7 +81,7 @@ export class Nemesis {
   }
 
   private resume(): void {
-    this.totalStableMs += this.world.scheduler.nowMs - (this.stablePeriod?.begunMs ?? 0);
+    this.totalStableMs += this.cluster.scheduler.nowMs - (this.stablePeriod?.begunMs ?? 0);
     this.stablePeriod = null;
     for (const { afterMs, act } of this.waiting.splice(0)) this.later(afterMs, act);
   }
@@ -93,23 +93,23 @@ export class Nemesis {
   stop(): void {
     this.active = false;
     this.controls.reset();
-    this.world.heal();
+    this.cluster.heal();
   }
 
   private waitForNext(): void {
     const action = this.actions[this.next];
     if (action === undefined) return;
     this.next += 1;
-    this.later(action.atMs + this.totalStableMs - this.world.scheduler.nowMs, () => {
+    this.later(action.atMs + this.totalStableMs - this.cluster.scheduler.nowMs, () => {
       this.done.push(action);
-      this.world.noteAction(action);
+      this.cluster.noteAction(action);
       this.inject(action.fault);
       this.waitForNext();
     });
   }
 
   private later(afterMs: number, act: () => void): void {
-    const { scheduler } = this.world;
+    const { scheduler } = this.cluster;
     scheduler.schedule(afterMs, () => {
       if (!this.active) return;
       if (this.stablePeriod === null) act();
@@ -118,7 +118,7 @@ export class Nemesis {
   }
 
   private inject(fault: InjectedFault): void {
-    const { network, leader } = this.world;
+    const { network, leader } = this.cluster;
     switch (fault.type) {
       case 'cut':
         return this.cut(fault.links, fault.forMs);
@@ -130,18 +130,18 @@ export class Nemesis {
         network.clog(fault.from, fault.to);
         return this.later(fault.forMs, () => network.unclog(fault.from, fault.to));
       case 'sleep':
-        return this.sleep(fault.node === null ? leader : this.world.node(fault.node), fault);
+        return this.sleep(fault.node === null ? leader : this.cluster.node(fault.node), fault);
       case 'control':
         return this.controls.operate(fault);
       case 'stable-period':
         return this.startStablePeriod(fault.seed);
       default:
-        return this.injectAtNode(this.world.node(fault.node), fault);
+        return this.injectAtNode(this.cluster.node(fault.node), fault);
     }
   }
 
   private cut(links: readonly DirectedLink[], forMs: number): void {
-    const { network } = this.world;
+    const { network } = this.cluster;
     for (const [from, to] of links) network.cut(from, to);
     this.later(forMs, () => {
       for (const [from, to] of links) network.uncut(from, to);
@@ -154,7 +154,7 @@ export class Nemesis {
    */
   private cutLeader(leader: VirtualNode, forMs: number): void {
     this.cut(this.linksOf(leader), forMs);
-    if (!this.world.hasLog) return;
+    if (!this.cluster.hasLog) return;
     for (let value = 0; value < forMs / isolatedWriteIntervalMs; value += 1) {
       const write = encodeOperation({ op: 'put', path: '/pending', value });
       leader.request('propose', write, simulatedRunId, () => {
@@ -169,7 +169,7 @@ export class Nemesis {
   ): void {
     if (node === null) return;
     this.cut(this.linksOf(node), forMs + offlineMs);
-    node.machine.sleep(this.world.scheduler.nowMs + forMs);
+    node.machine.sleep(this.cluster.scheduler.nowMs + forMs);
   }
 
   /**
@@ -180,18 +180,18 @@ export class Nemesis {
     to,
     forMs,
   }: Extract<InjectedFault, { readonly type: 'transfer-leadership' }>): void {
-    const { leader, nodes, scheduler } = this.world;
+    const { leader, nodes, scheduler } = this.cluster;
     const next = nodes[(nodes.findIndex(({ id }) => id === to) + 1) % nodes.length];
-    const successor = leader?.id === to ? next : this.world.node(to);
+    const successor = leader?.id === to ? next : this.cluster.node(to);
     if (leader === null || successor === undefined) return;
-    const epoch = this.world.observed(leader.id)?.epoch ?? 0;
-    if (this.world.hasLeasesWithoutTransfer) return this.challengeLease(leader, successor, epoch, forMs);
+    const epoch = this.cluster.observed(leader.id)?.epoch ?? 0;
+    if (this.cluster.hasLeasesWithoutTransfer) return this.challengeLease(leader, successor, epoch, forMs);
     leader.control({ kind: 'transferLeadership', to: successor.id }, simulatedRunId, () => {
       // The invariant checkers verify the outcome.
     });
     const untilMs = scheduler.nowMs + maxHandOverMs;
     const poll = (): void => {
-      const isOver = (this.world.observed(successor.id)?.epoch ?? 0) > epoch;
+      const isOver = (this.cluster.observed(successor.id)?.epoch ?? 0) > epoch;
       if (isOver) this.cut(this.linksOf(leader), forMs);
       else if (scheduler.nowMs < untilMs) this.later(pollIntervalMs, poll);
     };
@@ -203,7 +203,7 @@ export class Nemesis {
    * election, isolates the leader, and restarts the other nodes.
    */
   private challengeLease(leader: VirtualNode, successor: VirtualNode, epoch: number, forMs: number): void {
-    const { nodes, scheduler } = this.world;
+    const { nodes, scheduler } = this.cluster;
     this.cut(
       [
         [leader.id, successor.id],
@@ -216,12 +216,12 @@ export class Nemesis {
       this.cut(this.linksOf(leader), forMs);
       for (const node of nodes) {
         if (node === leader || node === successor || !node.up) continue;
-        this.world.crash(node, 0);
+        this.cluster.crash(node, 0);
         node.start();
       }
     };
     const poll = (): void => {
-      const hasTried = (this.world.observed(successor.id)?.epoch ?? 0) > epoch;
+      const hasTried = (this.cluster.observed(successor.id)?.epoch ?? 0) > epoch;
       if (hasTried) this.later(forMs / restartDelayDivisor, restartOthers);
       else if (scheduler.nowMs < untilMs) this.later(pollIntervalMs, poll);
     };
@@ -230,7 +230,7 @@ export class Nemesis {
 
   /** Returns all links to and from the node. */
   private linksOf(node: VirtualNode): DirectedLink[] {
-    const others = this.world.nodes.filter((other) => other !== node);
+    const others = this.cluster.nodes.filter((other) => other !== node);
     return others.flatMap(({ id }): DirectedLink[] => [
       [node.id, id],
       [id, node.id],
@@ -238,12 +238,12 @@ export class Nemesis {
   }
 
   private injectAtNode(node: VirtualNode, fault: Extract<InjectedFault, { readonly node: NodeId }>): void {
-    const world = this.world;
-    const untilMs = world.scheduler.nowMs + ('forMs' in fault ? fault.forMs : 0);
+    const cluster = this.cluster;
+    const untilMs = cluster.scheduler.nowMs + ('forMs' in fault ? fault.forMs : 0);
     switch (fault.type) {
       case 'crash':
         if (!node.up) return;
-        world.crash(node, fault.survivingWrites);
+        cluster.crash(node, fault.survivingWrites);
         return this.later(fault.downMs, () => node.start());
       case 'fail-write':
         node.failNextWrite(fault.survivingWrites, () => this.later(fault.downMs, () => node.start()));
@@ -262,7 +262,7 @@ export class Nemesis {
         return node.machine.freeze(untilMs);
       case 'lose-disk':
       case 'leave-down':
-        return world.remove(node, fault.type === 'lose-disk');
+        return cluster.remove(node, fault.type === 'lose-disk');
     }
   }
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { createSimulatedNodeIds } from '../seeds/seed-cluster.js';
 import { sampleFaultAndLoadPlan } from '../seeds/swarm.js';
-import { createSimulatedNodeIds } from '../world.js';
 import { formatScheduledFault, type ScheduledFault } from './actions.js';
 import { getLivenessExpectation, sampleFaultBudget } from './budget.js';
 import { exceedsClockBound } from './clocks.js';

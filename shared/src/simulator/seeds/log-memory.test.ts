@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
 import type { DiskAreaContents } from '../../runtime/index.js';
-import { perfectNetwork } from '../network.js';
-import { createSimulatedNodeIds, SimulatedCluster, simulatedRunId } from '../world.js';
+import { perfectNetwork } from '../cluster/network.js';
+import { createSimulatedNodeIds, SeedCluster, simulatedRunId } from './seed-cluster.js';
 
 const commandBytes = 250 * 1024;
 const commands = 100;
@@ -15,7 +15,7 @@ test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
     const protocol = findProtocol(name);
     if (protocol === null) throw new Error(`there is no ${name}`);
     const nodes = createSimulatedNodeIds(3);
-    const world = new SimulatedCluster({
+    const cluster = new SeedCluster({
       protocol,
       nodes,
       voters: nodes,
@@ -25,25 +25,25 @@ test.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
       protocolOptions: protocol.parseOptions({ commandBytesMax: 256 * 1024 }),
       transcript: null,
     });
-    for (const node of world.nodes) node.start();
+    for (const node of cluster.nodes) node.start();
     let answered = 0;
     const put = (): void =>
-      world.nodes[0]?.request('propose', new Uint8Array(commandBytes), simulatedRunId, (answer) => {
+      cluster.nodes[0]?.request('propose', new Uint8Array(commandBytes), simulatedRunId, (answer) => {
         // The store rejects these commands, but they still occupy the log.
         expect(answer).toEqual({ ok: false, error: 'bad-command' });
         answered += 1;
         if (answered < commands) put();
       });
-    world.run(1_000, Number.POSITIVE_INFINITY);
+    cluster.run(1_000, Number.POSITIVE_INFINITY);
     put();
-    world.run(60_000, Number.POSITIVE_INFINITY);
-    expect(world.violation).toBeNull();
+    cluster.run(60_000, Number.POSITIVE_INFINITY);
+    expect(cluster.violation).toBeNull();
     expect(answered).toBe(commands);
-    for (const node of world.nodes) {
+    for (const node of cluster.nodes) {
       const images: DiskAreaContents[] = [];
       node.crash();
       node.disk.open(`${simulatedRunId}/server`, (_error, image) => images.push(image));
-      world.run(61_000, Number.POSITIVE_INFINITY);
+      cluster.run(61_000, Number.POSITIVE_INFINITY);
       const kept = images[0]?.log.length ?? 0;
       expect(kept).toBeGreaterThan(0);
       // Up to 16 MiB since the last snapshot, plus 4 MiB of trailing entries.

@@ -7,8 +7,8 @@ import { decodeOperation } from '../../store/index.js';
 import { encodeValue } from '../../wire/index.js';
 import { sampleFaultBudget } from '../faults/budget.js';
 import { type FaultKind, faultKinds } from '../faults/fault-kinds.js';
-import { createSimulatedNodeIds } from '../world.js';
 import { runSeedSimulation, type SeedSimulationReport } from './run-seed.js';
+import { createSimulatedNodeIds } from './seed-cluster.js';
 import { TranscriptLog } from './transcript-log.js';
 
 const swarm: ReadonlySet<FaultKind> = new Set(faultKinds);

@@ -11,6 +11,7 @@ import {
 import type { ByzantineStrategy } from '../../faults/index.js';
 import type { TraceEvent } from '../../trace/index.js';
 import { Checkpoint } from '../checkpoint.js';
+import type { SimulationViolation } from '../checks/invariant-monitor.js';
 import { StablePeriod } from '../checks/stable-period.js';
 import { isStandaloneDetector } from '../detector/standalone.js';
 import { createDetectorWorkload } from '../detector/workload.js';
@@ -37,7 +38,7 @@ import {
   type SeedVerdict,
   type Workload,
 } from '../workloads/workload-types.js';
-import { createSimulatedNodeIds, SimulatedCluster, type SimulationViolation } from '../world.js';
+import { createSimulatedNodeIds, SeedCluster } from './seed-cluster.js';
 import { sampleFaultAndLoadPlan } from './swarm.js';
 import type { TranscriptLog } from './transcript-log.js';
 
@@ -84,7 +85,7 @@ export type SeedSimulationOptions = {
   readonly actions?: ReadonlySet<string> | undefined;
   readonly transcript?: TranscriptLog | undefined;
   /** Receives the runtimes' trace events as they are emitted. */
-  readonly onTrace?: ((events: readonly TraceEvent[], world: SimulatedCluster) => void) | undefined;
+  readonly onTrace?: ((events: readonly TraceEvent[], cluster: SeedCluster) => void) | undefined;
   /**
    * The Byzantine nodes to use instead of randomly chosen ones. `beyond` selects one more colluding node than
    * the protocol tolerates.
@@ -152,19 +153,19 @@ export function runSeedSimulation(options: SeedSimulationOptions): SeedSimulatio
  * restores the checkpoint. Returns the number of checkpoints.
  */
 function runWithRewinds(
-  world: SimulatedCluster,
+  cluster: SeedCluster,
   state: object,
   seed: number,
   untilMs: number,
   steps: number,
 ): number {
   const random = seedRandom(seed, 'checkpoints');
-  const someMoreSteps = (): number => Math.min(steps, world.steps + nextInt(random, 1, steps / 4));
+  const someMoreSteps = (): number => Math.min(steps, cluster.steps + nextInt(random, 1, steps / 4));
   let count = 0;
-  for (; count < rewindsPerRun && world.steps < steps; count++) {
-    world.run(untilMs, someMoreSteps());
+  for (; count < rewindsPerRun && cluster.steps < steps; count++) {
+    cluster.run(untilMs, someMoreSteps());
     const checkpoint = new Checkpoint(state);
-    world.run(untilMs, someMoreSteps());
+    cluster.run(untilMs, someMoreSteps());
     checkpoint.restore();
   }
   return count;
@@ -181,30 +182,30 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   }
   const run = sampleRun(options);
   const { protocol, seed, steps } = options;
-  const { world, budget, byzantineNodes } = run;
-  for (const node of world.nodes) node.start();
+  const { cluster, budget, byzantineNodes } = run;
+  for (const node of cluster.nodes) node.start();
   const workload = startWorkload(options, run);
-  const hostile = run.isHostile ? new HostileClient(world, protocol, seed) : null;
+  const hostile = run.isHostile ? new HostileClient(cluster, protocol, seed) : null;
   let isLast = false;
-  const nemesis = new Nemesis(world, selectActions(run.sampled, options.actions), (periodSeed, ended) =>
+  const nemesis = new Nemesis(cluster, selectActions(run.sampled, options.actions), (periodSeed, ended) =>
     StablePeriod.begin({ ...run, protocol, workload, seed: periodSeed, isLast, ended }),
   );
-  const changes = new MembershipChangeDriver(world, run.membership, seedRandom(seed, 'changes'));
+  const changes = new MembershipChangeDriver(cluster, run.membership, seedRandom(seed, 'changes'));
   const untilMs = Math.min(options.untilMs ?? maxFaultPhaseMs, maxFaultPhaseMs);
   const state = [run, workload, hostile, nemesis, changes, rewoundTrace];
-  const checkpoints = rewoundTrace === null ? 0 : runWithRewinds(world, state, seed, untilMs, steps);
-  world.run(untilMs, steps);
-  const faultyMs = world.scheduler.nowMs;
+  const checkpoints = rewoundTrace === null ? 0 : runWithRewinds(cluster, state, seed, untilMs, steps);
+  cluster.run(untilMs, steps);
+  const faultyMs = cluster.scheduler.nowMs;
   for (const activity of [workload, changes, hostile]) activity?.stop();
-  awaitStablePeriod(world, nemesis);
+  awaitStablePeriod(cluster, nemesis);
   isLast = true;
   if (endsWithStablePeriod(options)) nemesis.startStablePeriod(nextUint32(seedRandom(seed, 'last lull')));
-  awaitStablePeriod(world, nemesis);
+  awaitStablePeriod(cluster, nemesis);
   nemesis.stop();
-  const goneCount = world.nodes.length - world.remaining.length;
-  const hasViolation = options.byzantineNodes === 'beyond' && world.violation !== null;
-  if (hasViolation) world.run(world.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
-  const checked = (hasViolation ? world.violationOutcome : null) ?? workload.check(budget, nemesis.done);
+  const goneCount = cluster.nodes.length - cluster.remaining.length;
+  const hasViolation = options.byzantineNodes === 'beyond' && cluster.violation !== null;
+  if (hasViolation) cluster.run(cluster.scheduler.nowMs + divergenceWaitMs, Number.POSITIVE_INFINITY);
+  const checked = (hasViolation ? cluster.violationOutcome : null) ?? workload.check(budget, nemesis.done);
   const exceedsBound = exceedsByzantineBound(
     protocol,
     run.protocolOptions,
@@ -216,12 +217,15 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
   const report: SeedSimulationReport = {
     seed,
     ...outcome,
-    violation: world.violation,
+    violation: cluster.violation,
     violatedInvariants: [
-      ...new Set([...world.violatedInvariants, ...(outcome.invariant === null ? [] : [outcome.invariant])]),
+      ...new Set([
+        ...cluster.monitor.violations.map(({ invariant }) => invariant),
+        ...(outcome.invariant === null ? [] : [outcome.invariant]),
+      ]),
     ],
-    steps: world.steps,
-    virtualMs: world.scheduler.nowMs,
+    steps: cluster.steps,
+    virtualMs: cluster.scheduler.nowMs,
     faultyMs,
     operations: workload.operations,
     acknowledged: workload.acknowledged,
@@ -229,12 +233,12 @@ function runOnce(options: SeedSimulationOptions, rewoundTrace: string[] | null):
     byzantineNodes: Object.fromEntries(
       [...byzantineNodes].map(([node, { strategies }]) => [node, strategies]),
     ),
-    provenByzantine: world.provenByzantine,
+    provenByzantine: cluster.monitor.provenByzantine,
     changes: changes.done,
     checkpoints,
-    hash: world.hash.digest(),
+    hash: cluster.hash.digest(),
   };
-  if (options.onTrace !== undefined) world.drainTraces();
+  if (options.onTrace !== undefined) cluster.drainTraces();
   return report;
 }
 
@@ -265,7 +269,7 @@ function sampleRun(options: SeedSimulationOptions) {
     !isDetector &&
     faults.has('hostile-clients') &&
     nextBoolean(seedRandom(seed, 'hostile clients'), hostileChance);
-  const world = new SimulatedCluster({
+  const cluster = new SeedCluster({
     protocol,
     nodes,
     voters,
@@ -281,7 +285,7 @@ function sampleRun(options: SeedSimulationOptions) {
     stopOnInvariants: options.byzantineNodes === 'beyond' ? disagreementInvariants : null,
   });
   const sampledRun = {
-    world,
+    cluster,
     protocolOptions,
     initialVoters,
     voters,
@@ -294,21 +298,26 @@ function sampleRun(options: SeedSimulationOptions) {
 }
 
 function startWorkload(options: SeedSimulationOptions, run: ReturnType<typeof sampleRun>): Workload {
-  const { world, load, sampled, protocolOptions, membership } = run;
-  if (isStandaloneDetector(options.protocol)) return createDetectorWorkload(world);
+  const { cluster, load, sampled, protocolOptions, membership } = run;
+  if (isStandaloneDetector(options.protocol)) return createDetectorWorkload(cluster);
   const { kind, faultModel } = options.protocol;
   const users = seedRandom(options.seed, 'workload');
   if (kind === 'log') {
     const owners = seedRandom(options.seed, 'owners');
-    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(world, load, users);
+    if (!nextBoolean(owners, sessionClientsChance)) return new LogWorkload(cluster, load, users);
     // Raft dissertation, section 4.2.3: a removed server that is unaware of its removal may depose one leader
     // after another.
     const expectsExpiry =
       membership.changeEveryMs === 0 ||
       faultModel.links?.(protocolOptions).toleratesPartialConnectivity !== false;
-    return new LogWorkload(world, load, users, new WatchAndEphemeralClients(world, owners, expectsExpiry));
+    return new LogWorkload(
+      cluster,
+      load,
+      users,
+      new WatchAndEphemeralClients(cluster, owners, expectsExpiry),
+    );
   }
-  return new BroadcastOrProposeWorkload(world, load, users, {
+  return new BroadcastOrProposeWorkload(cluster, load, users, {
     kind,
     fromMs: firstRequestMs(options, sampled),
   });
@@ -338,8 +347,8 @@ function endsWithStablePeriod({ protocol, seed, faults }: SeedSimulationOptions)
   );
 }
 
-function awaitStablePeriod(world: SimulatedCluster, nemesis: Nemesis): void {
-  world.run(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, () => !nemesis.isStable);
+function awaitStablePeriod(cluster: SeedCluster, nemesis: Nemesis): void {
+  cluster.run(Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, () => !nemesis.isStable);
 }
 
 function selectByzantineNodes(

@@ -1,7 +1,7 @@
 import { nextBoolean, nextFloat, nextInt, type RandomState, seedRandom } from '../../core/index.js';
+import { type NetworkConditions, perfectNetwork } from '../cluster/network.js';
 import type { FaultKind, ProbabilisticFaultKind } from '../faults/fault-kinds.js';
 import { sampleFaultIntensity, sampleUniform } from '../faults/sampling.js';
-import { type NetworkConditions, perfectNetwork } from '../network.js';
 
 /**
  * The probabilistic faults and the client load of one simulation. Each fault kind is randomly enabled and

@@ -1,10 +1,10 @@
 import { checkLinearizability } from '../../check/index.js';
 import type { RandomState, Violation } from '../../core/index.js';
+import type { VirtualNode } from '../cluster/node.js';
 import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultBudget, getLivenessExpectation, type LivenessExpectation } from '../faults/budget.js';
 import { exceedsClockBound } from '../faults/clocks.js';
-import type { VirtualNode } from '../node.js';
-import type { SimulatedCluster } from '../world.js';
+import type { SeedCluster } from '../seeds/seed-cluster.js';
 import type { WatchAndEphemeralClients } from './session-clients.js';
 import { type ClientLoad, StoreClients } from './store-clients.js';
 import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
@@ -19,7 +19,7 @@ const watchingMs = 5_000;
  * history is linearizable.
  */
 export class LogWorkload implements Workload {
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly clients: StoreClients;
   private readonly owners: WatchAndEphemeralClients | null;
 
@@ -28,13 +28,13 @@ export class LogWorkload implements Workload {
    * own ephemeral entries.
    */
   constructor(
-    world: SimulatedCluster,
+    cluster: SeedCluster,
     load: ClientLoad,
     random: RandomState,
     owners: WatchAndEphemeralClients | null = null,
   ) {
-    this.world = world;
-    this.clients = new StoreClients(world, load, random);
+    this.cluster = cluster;
+    this.clients = new StoreClients(cluster, load, random);
     this.owners = owners;
   }
 
@@ -60,15 +60,15 @@ export class LogWorkload implements Workload {
    * violation takes precedence over any other outcome.
    */
   check(budget: FaultBudget, done: readonly ScheduledFault[]): SeedOutcome {
-    const world = this.world;
-    const goneCount = world.nodes.length - world.remaining.length;
+    const cluster = this.cluster;
+    const goneCount = cluster.nodes.length - cluster.remaining.length;
     const expected = getLivenessExpectation(budget, goneCount);
     const { answered, readBack } = this.probeAfterHealing(expected);
     const open = expected === 'progress' && readBack ? this.awaitLiveness() : null;
     if (readBack) this.owners?.checkSessionsSurvive();
-    if (world.violationOutcome !== null) return world.violationOutcome;
+    if (cluster.violationOutcome !== null) return cluster.violationOutcome;
     if (expected === 'progress' && !readBack) {
-      const who = `${answered} of ${world.remaining.length} nodes`;
+      const who = `${answered} of ${cluster.remaining.length} nodes`;
       return createViolationOutcome(
         'progress',
         `no progress within ${healingMs} ms after all faults had ended: ${who} answered a write, and not all reads were answered, or ephemeral entries outlived their sessions`,
@@ -77,7 +77,7 @@ export class LogWorkload implements Workload {
     if (expected === 'too-few-nodes' && answered > 0) {
       return createViolationOutcome(
         'no-quorum',
-        `a write was answered with ${goneCount} of ${world.nodes.length} nodes gone`,
+        `a write was answered with ${goneCount} of ${cluster.nodes.length} nodes gone`,
       );
     }
     if (open !== null) {
@@ -95,13 +95,13 @@ export class LogWorkload implements Workload {
    * and otherwise null.
    */
   private awaitLiveness(): Violation | null {
-    const world = this.world;
-    world.run(
-      world.scheduler.nowMs + healingMs,
+    const cluster = this.cluster;
+    cluster.run(
+      cluster.scheduler.nowMs + healingMs,
       Number.POSITIVE_INFINITY,
-      () => world.atQuiescence() === null,
+      () => cluster.atQuiescence() === null,
     );
-    return world.atQuiescence();
+    return cluster.atQuiescence();
   }
 
   private checkHistory(
@@ -114,7 +114,7 @@ export class LogWorkload implements Workload {
     const { lines } = this.clients;
     // Reads that may be stale were already checked when they were answered.
     const checked =
-      this.world.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
+      this.cluster.consistencyChecker === null ? lines : lines.filter(({ f }) => f !== 'get' && f !== 'list');
     const history = checkLinearizability(checked, { order: 'lines' });
     if (history.verdict === 'linearizable') {
       if (exceedsBound) return { verdict: 'beyond-clock-bound', invariant: null, reason: '' };
@@ -137,8 +137,8 @@ export class LogWorkload implements Workload {
     readonly answered: number;
     readonly readBack: boolean;
   } {
-    const world = this.world;
-    const { remaining } = world;
+    const cluster = this.cluster;
+    const { remaining } = cluster;
     let answered = 0;
     let readBack = false;
     for (const node of remaining) {
@@ -162,7 +162,7 @@ export class LogWorkload implements Workload {
       });
     }
     const forMs = expected === 'progress' ? healingMs : watchingMs;
-    world.run(world.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, () => readBack);
+    cluster.run(cluster.scheduler.nowMs + forMs, Number.POSITIVE_INFINITY, () => readBack);
     return { answered, readBack };
   }
 }

@@ -1,10 +1,10 @@
 import { nextBoolean, nextInt, pickRandom, type RandomState, type Violation } from '../../core/index.js';
 import { encodeValue } from '../../wire/index.js';
+import type { VirtualNode } from '../cluster/node.js';
 import type { ScheduledFault } from '../faults/actions.js';
 import { type FaultBudget, getLivenessExpectation } from '../faults/budget.js';
 import { sampleExponential } from '../faults/sampling.js';
-import type { VirtualNode } from '../node.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { ClientLoad } from './store-clients.js';
 import { createViolationOutcome, type SeedOutcome, type Workload } from './workload-types.js';
 
@@ -29,7 +29,7 @@ const maxPaddingBytes = 200;
  * broadcast or propose. Proposals stop once any user has learned the chosen value.
  */
 export class BroadcastOrProposeWorkload implements Workload {
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly load: Pick<ClientLoad, 'clients' | 'thinkMs' | 'usesHomeNode'>;
   private readonly random: RandomState;
   private readonly isDecision: boolean;
@@ -44,12 +44,12 @@ export class BroadcastOrProposeWorkload implements Workload {
 
   /** Creates the workload, whose simulated users start submitting at `fromMs`. */
   constructor(
-    world: SimulatedCluster,
+    cluster: SeedCluster,
     load: ClientLoad,
     random: RandomState,
     { kind, fromMs }: { readonly kind: 'broadcast' | 'decision'; readonly fromMs: number },
   ) {
-    this.world = world;
+    this.cluster = cluster;
     this.load = load;
     this.random = random;
     this.isDecision = kind === 'decision';
@@ -78,13 +78,13 @@ export class BroadcastOrProposeWorkload implements Workload {
    * each round must complete.
    */
   check(budget: FaultBudget, _done: readonly ScheduledFault[]): SeedOutcome {
-    const world = this.world;
-    const { remaining } = world;
-    const expected = getLivenessExpectation(budget, world.nodes.length - remaining.length);
+    const cluster = this.cluster;
+    const { remaining } = cluster;
+    const expected = getLivenessExpectation(budget, cluster.nodes.length - remaining.length);
     if (expected !== 'progress') {
       this.submitAtEach(remaining);
       this.runFor(watchingMs);
-      return world.violationOutcome ?? { verdict: expected, invariant: null, reason: '' };
+      return cluster.violationOutcome ?? { verdict: expected, invariant: null, reason: '' };
     }
     const alone = (): readonly VirtualNode[] => [pickRandom(this.random, remaining)];
     const all = (): readonly VirtualNode[] => remaining;
@@ -102,7 +102,7 @@ export class BroadcastOrProposeWorkload implements Workload {
   private awaitAnswers(nodes: readonly VirtualNode[]): SeedOutcome | null {
     const answered = this.submitAtEach(nodes);
     const open = this.awaitLiveness(() => answered() === nodes.length);
-    if (this.world.violationOutcome !== null) return this.world.violationOutcome;
+    if (this.cluster.violationOutcome !== null) return this.cluster.violationOutcome;
     if (answered() < nodes.length) {
       return createViolationOutcome(
         'progress',
@@ -132,28 +132,28 @@ export class BroadcastOrProposeWorkload implements Workload {
 
   /** Waits for the liveness properties. Returns the one that is not met in time, or null. */
   private awaitLiveness(mayBegin: () => boolean): Violation | null {
-    const world = this.world;
-    const endMs = world.scheduler.nowMs + quiescenceMs;
-    while (world.scheduler.nowMs < endMs && world.violationOutcome === null) {
+    const cluster = this.cluster;
+    const endMs = cluster.scheduler.nowMs + quiescenceMs;
+    while (cluster.scheduler.nowMs < endMs && cluster.violationOutcome === null) {
       this.runFor(pollIntervalMs);
-      if (!mayBegin() || world.atQuiescence() !== null) continue;
+      if (!mayBegin() || cluster.atQuiescence() !== null) continue;
       this.runFor(lateMs);
       // The properties may lapse briefly while a new neighbour has a message that this node still lacks.
-      if (world.atQuiescence() === null) break;
+      if (cluster.atQuiescence() === null) break;
     }
-    return world.violationOutcome === null ? world.atQuiescence() : null;
+    return cluster.violationOutcome === null ? cluster.atQuiescence() : null;
   }
 
   private runFor(forMs: number): void {
-    const world = this.world;
-    const untilMs = world.scheduler.nowMs + forMs;
+    const cluster = this.cluster;
+    const untilMs = cluster.scheduler.nowMs + forMs;
     // Advance time even if no event is due.
-    world.scheduler.schedule(forMs, () => undefined);
-    world.run(untilMs, Number.POSITIVE_INFINITY);
+    cluster.scheduler.schedule(forMs, () => undefined);
+    cluster.run(untilMs, Number.POSITIVE_INFINITY);
   }
 
   private scheduleNext(client: number, fromMs = 0): void {
-    this.world.scheduler.schedule(fromMs + sampleExponential(this.random, this.load.thinkMs), () => {
+    this.cluster.scheduler.schedule(fromMs + sampleExponential(this.random, this.load.thinkMs), () => {
       if (!this.active || (this.isDecision && this.accepted > 0)) return;
       const node = this.nodeOf(client);
       if (node === null) return this.scheduleNext(client);
@@ -163,7 +163,7 @@ export class BroadcastOrProposeWorkload implements Workload {
   }
 
   private nodeOf(client: number): VirtualNode | null {
-    const { nodes } = this.world;
+    const { nodes } = this.cluster;
     const up = nodes.filter((node) => node.up);
     if (up.length === 0) return null;
     const home = nodes[client % nodes.length];
@@ -174,7 +174,7 @@ export class BroadcastOrProposeWorkload implements Workload {
     if (!isWanted()) return;
     this.broadcast(node, (ok) => {
       if (ok) done();
-      else this.world.scheduler.schedule(100, () => this.submitUntilAnswered(node, done, isWanted));
+      else this.cluster.scheduler.schedule(100, () => this.submitUntilAnswered(node, done, isWanted));
     });
   }
 
@@ -194,6 +194,6 @@ export class BroadcastOrProposeWorkload implements Workload {
   }
 
   private log(node: VirtualNode, text: string): void {
-    this.world.transcript?.add(this.world.scheduler.nowMs, `${node.id}/user`, text);
+    this.cluster.transcript?.add(this.cluster.scheduler.nowMs, `${node.id}/user`, text);
   }
 }

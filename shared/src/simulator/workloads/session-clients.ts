@@ -13,9 +13,9 @@ import {
   encodeOperation,
 } from '../../store/index.js';
 import { WireError } from '../../wire/index.js';
+import type { VirtualNode } from '../cluster/node.js';
 import { sampleExponential } from '../faults/sampling.js';
-import type { VirtualNode } from '../node.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 
 /** Maximum number of simulated users of watches and ephemeral entries in a run. */
 const maxUsers = 3;
@@ -60,7 +60,7 @@ type IncarnationState = {
  * its session expires, and be deleted soon afterwards.
  */
 export class WatchAndEphemeralClients {
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly random: RandomState;
   private readonly incarnations = new Map<string, IncarnationState>();
   private readonly expectsExpiry: boolean;
@@ -71,11 +71,11 @@ export class WatchAndEphemeralClients {
    * Creates the simulated users. If `expectsExpiry` is set, the ephemeral entries of crashed nodes must
    * eventually be deleted.
    */
-  constructor(world: SimulatedCluster, random: RandomState, expectsExpiry: boolean) {
-    this.world = world;
+  constructor(cluster: SeedCluster, random: RandomState, expectsExpiry: boolean) {
+    this.cluster = cluster;
     this.expectsExpiry = expectsExpiry;
     this.random = random;
-    world.onNotice = (node, notice) => this.checkNotice(node, notice);
+    cluster.onNotice = (node, notice) => this.checkNotice(node, notice);
     const users = nextInt(random, 1, maxUsers);
     for (let user = 0; user < users; user += 1) this.scheduleNext();
   }
@@ -90,10 +90,10 @@ export class WatchAndEphemeralClients {
    */
   checkSessionsSurvive(): void {
     this.isFaultFree = true;
-    for (const node of this.world.remaining)
+    for (const node of this.cluster.remaining)
       if (node.incarnation !== null)
         this.submit(node, entryOf(this.stateOf(node.incarnation).name, faultFreeSessionMs), () => undefined);
-    this.world.run(this.world.scheduler.nowMs + 1.25 * faultFreeSessionMs, Number.POSITIVE_INFINITY);
+    this.cluster.run(this.cluster.scheduler.nowMs + 1.25 * faultFreeSessionMs, Number.POSITIVE_INFINITY);
   }
 
   /**
@@ -102,16 +102,16 @@ export class WatchAndEphemeralClients {
    */
   isSettled(paths: readonly string[]): boolean {
     if (!this.expectsExpiry) return true;
-    const running = this.world.nodes.flatMap(({ incarnation: state }) =>
+    const running = this.cluster.nodes.flatMap(({ incarnation: state }) =>
       state === null ? [] : [this.stateOf(state).name],
     );
     return paths.every((path) => running.some((name) => path.startsWith(name)));
   }
 
   private scheduleNext(): void {
-    this.world.scheduler.schedule(sampleExponential(this.random, thinkMs), () => {
+    this.cluster.scheduler.schedule(sampleExponential(this.random, thinkMs), () => {
       if (!this.active) return;
-      const up = this.world.nodes.filter((node) => node.up);
+      const up = this.cluster.nodes.filter((node) => node.up);
       if (up.length === 0) return this.scheduleNext();
       const node = pickRandom(this.random, up);
       this.submit(node, this.sampleCommand(node), () => this.scheduleNext());
@@ -236,7 +236,7 @@ export class WatchAndEphemeralClients {
   }
 
   private reportViolation(invariant: string, node: NodeId, reason: string): void {
-    this.world.reportViolation({ invariant, node, reason });
+    this.cluster.monitor.report({ invariant, node, reason });
   }
 }
 

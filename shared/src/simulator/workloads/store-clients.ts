@@ -9,10 +9,10 @@ import {
   isReadCommand,
 } from '../../store/index.js';
 import { WireError } from '../../wire/index.js';
+import type { VirtualNode } from '../cluster/node.js';
 import { sampleExponential } from '../faults/sampling.js';
-import type { VirtualNode } from '../node.js';
+import { type SeedCluster, simulatedRunId } from '../seeds/seed-cluster.js';
 import type { FaultAndLoadPlan } from '../seeds/swarm.js';
-import { type SimulatedCluster, simulatedRunId } from '../world.js';
 
 /**
  * Clients move to new keys after about this many operations, because checking one key's history can take
@@ -41,7 +41,7 @@ export type ClientLoad = Omit<FaultAndLoadPlan, 'network' | 'diskLatencyMaxMs'>;
  */
 export class StoreClients {
   readonly lines: HistoryLine[] = [];
-  private readonly world: SimulatedCluster;
+  private readonly cluster: SeedCluster;
   private readonly plan: ClientLoad;
   private readonly random: RandomState;
   /** Paths that clients have tried to change, newest last. */
@@ -51,8 +51,8 @@ export class StoreClients {
   private nextValue = 1;
   private acknowledgedWrites = 0;
 
-  constructor(world: SimulatedCluster, plan: ClientLoad, random: RandomState) {
-    this.world = world;
+  constructor(cluster: SeedCluster, plan: ClientLoad, random: RandomState) {
+    this.cluster = cluster;
     this.plan = plan;
     this.random = random;
     for (let client = 0; client < plan.clients + plan.readers; client++) this.scheduleNext(client);
@@ -108,7 +108,7 @@ export class StoreClients {
     node.request('propose', encodeOperation({ op: 'list', path }), simulatedRunId, (answer) => {
       const result = answer.ok ? resultIn(answer.result) : null;
       if (result?.ok && result.op === 'list' && predicate(result.paths)) return done();
-      this.world.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
+      this.cluster.scheduler.schedule(200, () => this.listUntil(node, path, predicate, done));
     });
   }
 
@@ -123,7 +123,7 @@ export class StoreClients {
     this.submit(node, command, (ok) => {
       if (ok) done();
       else
-        this.world.scheduler.schedule(100, () =>
+        this.cluster.scheduler.schedule(100, () =>
           this.submitUntilAnswered(node, this.withFreshValue(command), done, isWanted),
         );
     });
@@ -137,25 +137,28 @@ export class StoreClients {
   private scheduleNext(client: number): void {
     const { clients, thinkMs, readerThinkMs } = this.plan;
     const isReader = client >= clients;
-    this.world.scheduler.schedule(sampleExponential(this.random, isReader ? readerThinkMs : thinkMs), () => {
-      if (!this.active) return;
-      const node = this.nodeOf(client, isReader);
-      if (node === null) return this.scheduleNext(client);
-      const command = isReader ? this.sampleGet() : this.sampleCommand();
-      const next = (): void => this.scheduleNext(client);
-      this.submit(
-        node,
-        command,
-        command.op === 'sync' ? () => this.submit(node, this.getNewest(), next) : next,
-      );
-    });
+    this.cluster.scheduler.schedule(
+      sampleExponential(this.random, isReader ? readerThinkMs : thinkMs),
+      () => {
+        if (!this.active) return;
+        const node = this.nodeOf(client, isReader);
+        if (node === null) return this.scheduleNext(client);
+        const command = isReader ? this.sampleGet() : this.sampleCommand();
+        const next = (): void => this.scheduleNext(client);
+        this.submit(
+          node,
+          command,
+          command.op === 'sync' ? () => this.submit(node, this.getNewest(), next) : next,
+        );
+      },
+    );
   }
 
   /** Returns the node at which a client submits its next command, or null if there is none. */
   private nodeOf(client: number, isReader: boolean): VirtualNode | null {
-    const { nodes } = this.world;
+    const { nodes } = this.cluster;
     const up = nodes.filter((node) => node.up);
-    const leaders = this.plan.readers > 0 ? this.world.leaders : [];
+    const leaders = this.plan.readers > 0 ? this.cluster.leaders : [];
     if (isReader) return leaders[0] ?? null;
     // Keep writers off the readers' nodes: a stuck write would make that client process, and the readers with
     // it, look for another leader.
@@ -169,7 +172,7 @@ export class StoreClients {
 
   private sampleCommand(): BasicStoreCommand {
     const path = this.samplePath();
-    if (this.world.consistencyChecker !== null && nextBoolean(this.random, syncChance))
+    if (this.cluster.consistencyChecker !== null && nextBoolean(this.random, syncChance))
       return { op: 'sync', path: '/' };
     if (nextBoolean(this.random, listedChance)) return this.sampleListOperation();
     if (nextBoolean(this.random, this.plan.readChance)) return { op: 'get', path };
@@ -230,12 +233,12 @@ export class StoreClients {
         ...('ifVersion' in command && command.ifVersion !== undefined
           ? { ifVersion: command.ifVersion }
           : {}),
-        timeMs: this.world.scheduler.nowMs,
+        timeMs: this.cluster.scheduler.nowMs,
       });
     };
     line('invoke', written);
     if (!isReadCommand(command)) this.noteChanged(command.path);
-    const checkAnswer = this.world.consistencyChecker?.onRequest(node.id, command);
+    const checkAnswer = this.cluster.consistencyChecker?.onRequest(node.id, command);
     const kind = isReadCommand(command) ? 'read' : 'propose';
     node.request(kind, encodeOperation(command), simulatedRunId, (answer) => {
       if (!answer.ok) {
@@ -246,7 +249,7 @@ export class StoreClients {
       // Only a Byzantine node produces such bytes, and the client has accepted them.
       if (result === null) {
         line('info', written);
-        return this.world.reportViolation({
+        return this.cluster.monitor.report({
           invariant: 'linearizability',
           node: node.id,
           reason: `${what} was answered with an invalid result`,
@@ -254,7 +257,7 @@ export class StoreClients {
       }
       const reason = checkAnswer?.(result, answer.result) ?? null;
       if (reason !== null)
-        this.world.reportViolation({
+        this.cluster.monitor.report({
           invariant: 'sequential-consistency',
           node: node.id,
           reason: `${what} ${reason}`,
@@ -282,7 +285,7 @@ export class StoreClients {
   }
 
   private log(node: VirtualNode, text: string): void {
-    this.world.transcript?.add(this.world.scheduler.nowMs, `${node.id}/user`, text);
+    this.cluster.transcript?.add(this.cluster.scheduler.nowMs, `${node.id}/user`, text);
   }
 }
 

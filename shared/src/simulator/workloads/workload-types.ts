@@ -1,6 +1,6 @@
+import type { VirtualNode } from '../cluster/node.js';
 import type { ScheduledFault } from '../faults/actions.js';
 import type { FaultBudget } from '../faults/budget.js';
-import type { VirtualNode } from '../node.js';
 
 /**
  * The result of simulating one seed. Besides `clean` and `violated`:

@@ -1,33 +1,21 @@
-import {
-  type AdminAction,
-  type AnyProtocol,
-  type ClientNotification,
-  type Effect,
-  getProcessNamesForNode,
-  type NodeId,
-  type ProcessEvent,
-} from '../core/index.js';
-import type { ByzantineSpec } from '../faults/index.js';
-import { isValidationError } from '../fuzz/index.js';
+import type { AdminAction, NodeId } from '../../core/index.js';
 import {
   type ClusterClock,
   createRun,
   DiskError,
-  type EquivocationProof,
   LinkRequests,
   type ManualStep,
   type Network,
   type RequestResult,
   type Run,
-  type RunSpec,
   Runtime,
   type RuntimeOptions,
-} from '../runtime/index.js';
-import { type TraceEvent, unlimitedTraceLimits } from '../trace/index.js';
-import { createIdealisedCrypto } from './checks/oracle.js';
-import { createMemoryDisk, type MemoryDisk } from './disk/memory-disk.js';
+} from '../../runtime/index.js';
+import { unlimitedTraceLimits } from '../../trace/index.js';
+import { createMemoryDisk, type MemoryDisk } from '../disk/memory-disk.js';
+import type { Scheduler } from '../scheduler.js';
+import { createIdealisedCrypto } from './crypto.js';
 import { SimulatedMachine } from './machine.js';
-import type { Scheduler } from './scheduler.js';
 
 /** Default time after which a connection attempt fails, in ms. */
 export const connectTimeoutMs = 1_000;
@@ -42,44 +30,25 @@ export type VirtualNodeOptions = {
   readonly id: NodeId;
   readonly seed: number;
   readonly scheduler: Scheduler;
-  readonly spec: (node: NodeId) => RunSpec;
-  /** The node's Byzantine behaviour, or null if it is correct. */
-  readonly byzantineSpec?: ByzantineSpec | null;
   readonly flushMs: () => number;
   /**
    * Time after which a connection attempt fails. With 0 it fails immediately, as when a page knows that the
    * peer is absent.
    */
   readonly connectTimeoutMs?: number;
-  readonly send: (to: NodeId, frame: Uint8Array) => void;
-  /**
-   * Whether the simulation includes a malicious client. If so, receiving an unparsable frame does not fail
-   * the run.
-   */
-  readonly expectsHostileFrames?: boolean;
-  /** Returns whether another node may request a change of voters or leader. */
-  readonly isAdministrator?: (node: NodeId) => boolean;
-  /** The nodes that run the protocol's server role. Defaults to the initial voters. */
-  readonly servers?: readonly NodeId[];
-  /** Called when this node holds two conflicting statements from one signer. */
-  readonly onEvidence?: (node: NodeId, contradiction: EquivocationProof) => void;
-  readonly onStep: (
-    node: NodeId,
-    instance: string,
-    state: unknown,
-    event: ProcessEvent<unknown>,
-    effects: readonly Effect<unknown>[],
-  ) => void;
-  /** Called after an injected write failure has crashed the node. */
-  readonly onDiskFailure: (node: NodeId) => void;
-  /** Called when the runtime fails for any other reason, such as a failed assertion. */
-  readonly onFailure: (node: NodeId, why: string, cause: Error) => void;
-  /** Called when the node starts or crashes. */
+  /** Returns the interval between trace flushes at a given speed, in ms. By default there is no delay. */
+  readonly traceEveryMs?: (speed: number) => number;
+  /** Sends a frame. Returns false if there is no link to the receiver. */
+  readonly send: (to: NodeId, frame: Uint8Array) => boolean;
+  /** Adjusts the options of the runtime each time it starts, given the defaults. */
+  readonly configureRuntime: (options: RuntimeOptions) => RuntimeOptions;
+  /** Starts the protocol on a new runtime. */
+  readonly startRun: (runtime: Runtime) => Run | undefined;
   readonly onStartOrCrash: () => void;
-  /** Called when the node's store client emits a notification, such as a watch event. */
-  readonly onNotice?: (notice: ClientNotification) => void;
-  /** Receives the runtime's trace. Null disables tracing. */
-  readonly onTrace: ((events: readonly TraceEvent[]) => void) | null;
+  /** Called after an injected write failure has crashed the node. */
+  readonly onDiskFailure: () => void;
+  /** Called when the runtime fails for any other reason, such as a failed assertion or an invalid frame. */
+  readonly onFailure: (why: string, cause: Error) => void;
 };
 
 /** A simulated node: a disk that survives crashes and, while the node is up, the production `Runtime`. */
@@ -142,31 +111,31 @@ export class VirtualNode {
     return this.liveRuntime === null ? undefined : this.runClock;
   }
 
-  /** Starts a new runtime on the existing disk. Does nothing if the node is up or permanently removed. */
+  /** Starts the protocol on the existing disk. Does nothing if the node is up or permanently removed. */
   start(): void {
     if (this.liveRuntime !== null || this.isRemoved) return;
-    const { id, spec, byzantineSpec = null, onStartOrCrash } = this.options;
-    this.startCount += 1;
-    const runtime = new Runtime({ self: id, incarnation: this.startCount, ...this.runtimeOptions() });
-    this.liveRuntime = runtime;
-    this.isPausedAlone = false;
-    runtime.setTimeScale(this.controls.speed, this.controls.isPaused);
-    const runSpec = spec(id);
-    runtime.startRun(runSpec);
-    this.runClock = runtime.run(runSpec.run)?.clock;
+    this.runClock = this.options.startRun(this.boot())?.clock;
     if (this.clockOffsetMs > 0) this.clock?.move(this.clockOffsetMs);
     if (this.clockRate !== 1) this.clock?.setTimeScale(this.clockRate);
-    runtime.setByzantine(runSpec.run, byzantineSpec);
-    onStartOrCrash();
+    this.options.onStartOrCrash();
   }
 
-  private runtimeOptions(): Omit<RuntimeOptions, 'self' | 'incarnation'> {
-    const { id, seed, scheduler, onTrace, isAdministrator = () => true } = this.options;
-    const { onEvidence, onStep, onFailure, onNotice, expectsHostileFrames = false, servers } = this.options;
-    const membership = servers === undefined ? null : { servers, isGroup: false, removed: [] };
+  /** Starts a new runtime on the existing disk, without a protocol. */
+  boot(): Runtime {
+    this.startCount += 1;
+    this.liveRuntime = new Runtime(this.options.configureRuntime(this.defaultRuntimeOptions()));
+    this.isPausedAlone = false;
+    this.liveRuntime.setTimeScale(this.controls.speed, this.controls.isPaused);
+    return this.liveRuntime;
+  }
+
+  private defaultRuntimeOptions(): RuntimeOptions {
+    const { id, seed, scheduler, traceEveryMs, onFailure } = this.options;
     const incarnation = this.startCount;
     const alive = (): boolean => this.startCount === incarnation && this.liveRuntime !== null;
     return {
+      self: id,
+      incarnation,
       createRun,
       seed: (seed + Math.imul(incarnation, 0x9e3779b9)) >>> 0,
       ports: {
@@ -176,20 +145,11 @@ export class VirtualNode {
         crypto: createIdealisedCrypto(id),
       },
       wallMs: () => scheduler.nowMs,
-      onTrace,
-      // Flush immediately, because a crash discards unflushed events.
-      traceEveryMs: 0,
+      onTrace: null,
+      traceEveryMs: traceEveryMs?.(this.controls.speed) ?? 0,
       traceLimits: unlimitedTraceLimits,
       onFailure: (why, cause) => this.onFailure(why, cause),
-      onViolation: (_from, cause) => {
-        if (!(expectsHostileFrames && isValidationError(cause)))
-          onFailure(id, 'a frame could not be read', cause);
-      },
-      onEvidence: (_run, contradiction) => onEvidence?.(id, contradiction),
-      onStep: (_run, instance, state, event, effects) => onStep(id, instance, state, event, effects),
-      isAdministrator,
-      membershipOf: () => membership,
-      onNotify: (_run, notice) => onNotice?.(notice),
+      onViolation: (_from, cause) => onFailure('a frame could not be read', cause),
     };
   }
 
@@ -281,6 +241,8 @@ export class VirtualNode {
    */
   setSpeed(speed: number, isPaused: boolean): void {
     this.controls = { speed, isPaused };
+    const traceEveryMs = this.options.traceEveryMs?.(speed);
+    if (traceEveryMs !== undefined) this.liveRuntime?.configureTrace(traceEveryMs, unlimitedTraceLimits);
     this.machine.turn(() => this.liveRuntime?.setTimeScale(speed, isPaused || this.isPausedAlone));
   }
 
@@ -326,10 +288,7 @@ export class VirtualNode {
 
   private network(alive: () => boolean): Network {
     return {
-      send: (to, frame) => {
-        this.options.send(to, frame);
-        return true;
-      },
+      send: this.options.send,
       // Simulated links come up automatically, so connecting only means waiting for the link.
       connect: (peer, owner, done) => {
         if (this.liveRuntime === null) return;
@@ -363,8 +322,8 @@ export class VirtualNode {
     // The only I/O errors in a simulation are injected ones.
     const isDisk = cause instanceof DiskError && cause.code === 'io';
     this.crash();
-    if (!isDisk) return this.options.onFailure(this.id, why, cause);
-    this.options.onDiskFailure(this.id);
+    if (!isDisk) return this.options.onFailure(why, cause);
+    this.options.onDiskFailure();
     this.afterDiskFailure?.();
   }
 
@@ -390,18 +349,4 @@ export class VirtualNode {
     const { scheduler } = this.options;
     scheduler.schedule(untilMs - scheduler.nowMs, () => callback(untilMs));
   }
-}
-
-/**
- * Builds the configuration with which a simulated node runs the protocol. The node always runs a client, and
- * also a server if `hasServer` is set.
- */
-export function createSimulatedRunSpec(
-  run: string,
-  protocol: AnyProtocol,
-  voters: readonly NodeId[],
-  options: unknown,
-  hasServer = true,
-): RunSpec {
-  return { run, protocol, voters, options, instances: getProcessNamesForNode(protocol, hasServer) };
 }

@@ -1,5 +1,30 @@
+import { sha256 } from '@noble/hashes/sha2.js';
+import { utf8ToBytes } from '@noble/hashes/utils.js';
 import { equalBytes, type NodeId } from '../../core/index.js';
 import type { Crypto } from '../../runtime/index.js';
+import { deriveNodeId } from '../../wire/index.js';
+
+/** A named node. As on a real tab, its id is the hash of its public key. */
+export type SimulatedIdentity = {
+  readonly name: string;
+  readonly id: NodeId;
+  readonly publicKey: Uint8Array;
+};
+
+/** Derives a node's key and id from its name. */
+export function createSimulatedIdentity(name: string): SimulatedIdentity {
+  const publicKey = sha256(utf8ToBytes(name));
+  return { name, id: deriveNodeId(publicKey), publicKey };
+}
+
+/** Returns whether the simulated node with this public key made the signature. */
+export function verifySimulatedSignature(
+  publicKey: Uint8Array,
+  bytes: Uint8Array,
+  signature: Uint8Array,
+): boolean {
+  return equalBytes(signature, keyedHash(deriveNodeId(publicKey), bytes));
+}
 
 /**
  * Creates a fast fake `Crypto` for one simulated node. It signs with a non-cryptographic keyed hash. That is

@@ -1,7 +1,7 @@
-import { type NodeId, nextBoolean, nextFloat, type RandomState } from '../core/index.js';
-import { isRuntimeFrame } from '../wire/index.js';
-import { sampleUniform } from './faults/sampling.js';
-import type { Scheduler } from './scheduler.js';
+import { type NodeId, nextBoolean, nextFloat, type RandomState } from '../../core/index.js';
+import { isRuntimeFrame } from '../../wire/index.js';
+import { sampleUniform } from '../faults/sampling.js';
+import type { ClusterNetwork, NetworkContext } from './virtual-cluster.js';
 
 /** The fault model of the virtual network. Probabilities are from 0 to 1 and times are in ms. */
 export type NetworkConditions = {
@@ -46,8 +46,7 @@ type Link = {
   readonly quality: number;
 };
 
-export type NetworkOptions = {
-  readonly scheduler: Scheduler;
+export type NetworkOptions = NetworkContext & {
   readonly random: RandomState;
   /**
    * A separate random generator for frames that are not protocol messages. With it, sending such frames does
@@ -55,17 +54,14 @@ export type NetworkOptions = {
    */
   readonly auxiliaryRandom?: RandomState;
   readonly nodes: readonly NodeId[];
-  /** Passes a frame to its receiver. Returns false if the receiver is down or its buffer is full. */
-  readonly deliver: (from: NodeId, to: NodeId, frame: Uint8Array) => boolean;
-  readonly onCutsChange: () => void;
-  readonly onLoss: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLossReason) => void;
+  readonly onLoss?: (from: NodeId, to: NodeId, frame: Uint8Array, why: FrameLossReason) => void;
 };
 
 /**
  * Simulates the directed links between nodes. Frames may be lost, duplicated, delayed, reordered or held
  * back.
  */
-export class VirtualNetwork {
+export class VirtualNetwork implements ClusterNetwork {
   conditions: NetworkConditions = perfectNetwork;
   private readonly options: NetworkOptions;
   /** If set, this predicate alone decides which links are cut, and cuts made with `cut` are ignored. */
@@ -100,7 +96,7 @@ export class VirtualNetwork {
     const { onLoss } = this.options;
     const random = this.randomFor(frame);
     const { lossChance, duplicateChance } = this.conditions;
-    if (nextBoolean(random, lossChance * link.quality)) return onLoss(from, to, frame, 'drop');
+    if (nextBoolean(random, lossChance * link.quality)) return onLoss?.(from, to, frame, 'drop');
     this.scheduleArrival(link, from, to, frame);
     if (nextBoolean(random, duplicateChance)) this.scheduleArrival(link, from, to, frame);
   }
@@ -197,11 +193,11 @@ export class VirtualNetwork {
   private arrive(link: Link, from: NodeId, to: NodeId, frame: Uint8Array): void {
     const { deliver, onLoss } = this.options;
     // A cut also drops the frames in transit.
-    if (this.isCut(from, to)) onLoss(from, to, frame, 'cut');
+    if (this.isCut(from, to)) onLoss?.(from, to, frame, 'cut');
     else if (link.clogs === 0) {
-      if (!deliver(from, to, frame)) onLoss(from, to, frame, 'no-link');
+      if (!deliver(from, to, frame)) onLoss?.(from, to, frame, 'no-link');
     } else if (link.held.length < maxCloggedFrames) link.held.push(frame);
-    else onLoss(from, to, frame, 'overflow');
+    else onLoss?.(from, to, frame, 'overflow');
   }
 }
 

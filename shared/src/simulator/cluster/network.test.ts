@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { seedRandom } from '../core/index.js';
+import { seedRandom } from '../../core/index.js';
+import { Scheduler } from '../scheduler.js';
 import { type NetworkConditions, perfectNetwork, VirtualNetwork } from './network.js';
-import { Scheduler } from './scheduler.js';
 
 /** Creates a three-node network that records delivered and lost frames. Each frame is one byte. */
-function world(conditions: Partial<NetworkConditions> = {}) {
+function cluster(conditions: Partial<NetworkConditions> = {}) {
   const scheduler = new Scheduler();
   const arrived: { from: string; to: string; frame: number; atMs: number }[] = [];
   const lost: string[] = [];
@@ -35,14 +35,14 @@ const many = 200;
 
 describe('VirtualNetwork', () => {
   test('delivers each frame once, after a delay', () => {
-    const { send, arrived, run } = world();
+    const { send, arrived, run } = cluster();
     send(1);
     expect(run()).toEqual([1]);
     expect(arrived[0]?.atMs).toBeGreaterThan(0);
   });
 
   test('drops and duplicates frames as configured and reports each loss', () => {
-    const { send, run, lost } = world({ lossChance: 0.25, duplicateChance: 0.25 });
+    const { send, run, lost } = cluster({ lossChance: 0.25, duplicateChance: 0.25 });
     for (let frame = 0; frame < many; frame++) send(frame);
     const arrived = run();
     const once = new Set(arrived);
@@ -52,20 +52,20 @@ describe('VirtualNetwork', () => {
   });
 
   test('lets later frames overtake a frame that is delayed for unusually long', () => {
-    const { send, run } = world({ straggleChance: 0.2 });
+    const { send, run } = cluster({ straggleChance: 0.2 });
     for (let frame = 0; frame < many; frame++) send(frame);
     const arrived = run();
     expect(arrived.toSorted((a, b) => a - b)).not.toEqual(arrived);
   });
 
   test('keeps frames in order on ordered links', () => {
-    const { send, run } = world({ straggleChance: 0.2, isOrdered: true });
+    const { send, run } = cluster({ straggleChance: 0.2, isOrdered: true });
     for (let frame = 0; frame < many; frame++) send(frame);
     expect(run()).toEqual(Array.from({ length: many }, (_, frame) => frame));
   });
 
   test('gives links different loss rates', () => {
-    const { send, lost, run } = world({ lossChance: 0.3 });
+    const { send, lost, run } = cluster({ lossChance: 0.3 });
     for (const from of ['a', 'b', 'c']) {
       for (const to of ['a', 'b', 'c']) for (let i = 0; i < many; i++) if (from !== to) send(1, from, to);
     }
@@ -77,7 +77,7 @@ describe('VirtualNetwork', () => {
   });
 
   test('drops frames in transit on a cut link, in that direction only', () => {
-    const { network, send, run, lost } = world();
+    const { network, send, run, lost } = cluster();
     send(1);
     send(2, 'b', 'a');
     network.cut('a', 'b');
@@ -86,7 +86,7 @@ describe('VirtualNetwork', () => {
   });
 
   test('restores a link that was cut several times only when every cut has been removed', () => {
-    const { network, send, run } = world();
+    const { network, send, run } = cluster();
     network.cut('a', 'b');
     network.cut('a', 'b');
     network.uncut('a', 'b');
@@ -98,7 +98,7 @@ describe('VirtualNetwork', () => {
   });
 
   test('buffers frames on a stalled (clogged) link and then delivers them at once, in order', () => {
-    const { network, send, arrived, at, run } = world();
+    const { network, send, arrived, at, run } = cluster();
     network.clog('a', 'b');
     at(0, () => send(1));
     at(10, () => send(2));
@@ -110,7 +110,7 @@ describe('VirtualNetwork', () => {
   });
 
   test('drops frames when the buffer of a stalled (clogged) link is full', () => {
-    const { network, send, at, run, lost } = world();
+    const { network, send, at, run, lost } = cluster();
     network.clog('a', 'b');
     for (let i = 0; i < 10_005; i++) send(1);
     at(500, () => network.unclog('a', 'b'));
@@ -119,7 +119,7 @@ describe('VirtualNetwork', () => {
   });
 
   test('reports a frame to a node that is down as lost', () => {
-    const { down, send, run, lost } = world();
+    const { down, send, run, lost } = cluster();
     down.add('b');
     send(1);
     expect(run()).toEqual([]);
@@ -127,7 +127,7 @@ describe('VirtualNetwork', () => {
   });
 
   test('removes all faults on heal and delivers the buffered frames', () => {
-    const { network, send, at, run, lost } = world({ lossChance: 1 });
+    const { network, send, at, run, lost } = cluster({ lossChance: 1 });
     network.cut('b', 'c');
     send(1);
     network.conditions = perfectNetwork;

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { Scheduler } from '../scheduler.js';
 import { SimulatedMachine } from './machine.js';
-import { Scheduler } from './scheduler.js';
 
 /** Creates a simulated machine, with helpers to queue event-loop tasks and record when they ran. */
-function world() {
+function cluster() {
   const scheduler = new Scheduler();
   const machine = new SimulatedMachine(scheduler);
   const done: string[] = [];
@@ -25,13 +25,13 @@ function world() {
 
 describe('SimulatedMachine', () => {
   test('runs an event-loop task immediately when it is neither frozen nor throttled', () => {
-    const { turnAt, run } = world();
+    const { turnAt, run } = cluster();
     turnAt(3, 'frame');
     expect(run()).toEqual(['frame at 3']);
   });
 
   test('delays timers but not network frames when it simulates a hidden tab', () => {
-    const { machine, turnAt, note, run } = world();
+    const { machine, turnAt, note, run } = cluster();
     machine.clampTimers(10);
     const clock = machine.clock(() => true);
     clock.schedule(3, () => note('a'));
@@ -42,7 +42,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('runs no tasks while frozen, and runs the queued ones in order when the freeze ends', () => {
-    const { machine, at, turnAt, run } = world();
+    const { machine, at, turnAt, run } = cluster();
     turnAt(1, 'a');
     at(2, () => machine.freeze(10));
     for (const what of ['b', 'c', 'd']) turnAt(4, what);
@@ -51,7 +51,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('stays frozen until the latest of overlapping freezes ends', () => {
-    const { machine, at, turnAt, run } = world();
+    const { machine, at, turnAt, run } = cluster();
     at(1, () => machine.freeze(10));
     at(2, () => machine.freeze(20));
     at(3, () => machine.freeze(5));
@@ -60,7 +60,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('runs tasks in periodic bursts while throttled', () => {
-    const { machine, at, turnAt, run } = world();
+    const { machine, at, turnAt, run } = cluster();
     at(1, () => machine.throttle(10, 35));
     for (const [atMs, what] of [
       [2, 'a'],
@@ -74,7 +74,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('runs a task at once if it is queued while a throttled machine is already running tasks', () => {
-    const { machine, at, note, run } = world();
+    const { machine, at, note, run } = cluster();
     at(1, () => machine.throttle(10, 100));
     at(2, () =>
       machine.turn(() => {
@@ -87,7 +87,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('runs no tasks during a freeze, even at the intervals at which throttling would allow them', () => {
-    const { machine, at, turnAt, run } = world();
+    const { machine, at, turnAt, run } = cluster();
     at(1, () => machine.throttle(10, 100));
     at(2, () => machine.freeze(33));
     turnAt(3, 'a');
@@ -96,7 +96,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('stops its monotonic clock but not its wall clock during sleep, and delays timers accordingly', () => {
-    const { scheduler, machine, at, note, run } = world();
+    const { scheduler, machine, at, note, run } = cluster();
     const clock = machine.clock(() => true);
     const noteTimes = (what: string): void => note(`${what}, clock ${clock.nowMs()}, date ${clock.dateMs()}`);
     clock.schedule(5, () => noteTimes('a'));
@@ -114,7 +114,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('does not fire a timer that was cancelled while frozen', () => {
-    const { machine, at, note, run } = world();
+    const { machine, at, note, run } = cluster();
     const clock = machine.clock(() => true);
     const cancel = clock.schedule(5, () => note('timer'));
     at(1, () => machine.freeze(10));
@@ -123,7 +123,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('drops queued tasks and ends a freeze on `reset()`', () => {
-    const { machine, at, turnAt, run } = world();
+    const { machine, at, turnAt, run } = cluster();
     at(1, () => machine.freeze(50));
     turnAt(2, 'a');
     at(3, () => machine.reset());
@@ -132,7 +132,7 @@ describe('SimulatedMachine', () => {
   });
 
   test('runs queued tasks when `release()` ends a freeze', () => {
-    const { machine, at, turnAt, run } = world();
+    const { machine, at, turnAt, run } = cluster();
     at(1, () => machine.freeze(50));
     at(1, () => machine.throttle(10, 90));
     turnAt(2, 'a');

@@ -7,7 +7,7 @@ import { VirtualLinks } from './links.js';
  * Creates three simulated nodes and records the link up and down notifications that they receive. A cut link
  * is written `from>to`.
  */
-function world() {
+function cluster() {
   const scheduler = new Scheduler();
   const cuts = new Set<string>();
   const notices: string[] = [];
@@ -34,13 +34,13 @@ function world() {
 
 describe('VirtualLinks', () => {
   test('notifies both ends, after a delay, when a link comes up', () => {
-    const { notices, sortedNotices } = world();
+    const { notices, sortedNotices } = cluster();
     expect(notices).toEqual([]);
     expect(sortedNotices()).toEqual(['a: b up', 'a: c up', 'b: a up', 'b: c up', 'c: a up', 'c: b up']);
   });
 
   test("takes a node's links down when it crashes and up when it restarts", () => {
-    const { crash, sortedNotices } = world();
+    const { crash, sortedNotices } = cluster();
     sortedNotices();
     crash('a', false);
     expect(sortedNotices()).toEqual(['a: b down', 'a: c down', 'b: a down', 'c: a down']);
@@ -49,7 +49,7 @@ describe('VirtualLinks', () => {
   });
 
   test('takes a link down only when both directions are cut', () => {
-    const { links, cuts, sortedNotices } = world();
+    const { links, cuts, sortedNotices } = cluster();
     sortedNotices();
     cuts.add('a>b');
     links.update();
@@ -63,7 +63,7 @@ describe('VirtualLinks', () => {
   });
 
   test('delivers notifications in order even for rapid changes', () => {
-    const { crash, sortedNotices, settle } = world();
+    const { crash, sortedNotices, settle } = cluster();
     sortedNotices();
     for (const up of [false, true, false, true, false]) crash('a', up);
     expect(settle().filter((line) => line.startsWith('b:'))).toEqual([

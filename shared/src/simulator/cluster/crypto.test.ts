@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createIdealisedCrypto } from './oracle.js';
+import { createIdealisedCrypto } from './crypto.js';
 
 const bytes = Uint8Array.of(1, 2, 3);
 

@@ -1,0 +1,206 @@
+import { assert } from '../../core/index.js';
+import type { ManualStepError, RequestResult } from '../../runtime/index.js';
+import type { Checkpoint } from '../checkpoint.js';
+import type { ClusterListeners, VirtualCluster } from '../cluster/virtual-cluster.js';
+import { applyAction, isPlaybackAction, type SimulationAction } from './actions.js';
+import { type InteractiveClusterOptions, startInteractiveCluster } from './interactive-cluster.js';
+import { TraceBuffer } from './trace-buffer.js';
+
+/** Maximum number of checkpoints on the current branch. A rewind replays about this fraction of the run. */
+const maxCheckpoints = 64;
+/** Maximum number of checkpoints that belong only to other branches. */
+const maxOtherCheckpoints = 16;
+const minCheckpointIntervalMs = 1_000;
+
+export type TimedAction = { readonly atMs: number; readonly action: SimulationAction };
+
+/**
+ * A point in one possible history of a cluster: a time, and the actions up to it in order. It determines the
+ * cluster's whole state, so keeping it is enough to return to that history later.
+ */
+export type Branch = { readonly actions: readonly TimedAction[]; readonly nowMs: number };
+
+type SavedPoint = Branch & { readonly checkpoint: Checkpoint; readonly trace: TraceBuffer };
+
+/** Listeners for what happens in the present. They are not called while the past is replayed. */
+export type HistoryListeners = Pick<ClusterListeners, 'onTrace' | 'onViolation' | 'onNotice'> & {
+  /** Called with the result of a `propose`, `read` or `control`, once in each branch that reaches it. */
+  readonly onResult?: (action: SimulationAction, result: RequestResult) => void;
+};
+
+/**
+ * A simulated cluster that can go back in time. It records the user's actions and takes periodic checkpoints.
+ * `seek` reaches any branch by restoring the nearest checkpoint and replaying the actions after it.
+ */
+export class ClusterHistory {
+  /** The cluster in its current state. Change it only with `perform`, or the change will not be replayed. */
+  readonly cluster: VirtualCluster;
+  private readonly listeners: HistoryListeners;
+  private actions: readonly TimedAction[] = [];
+  private traceBuffer = new TraceBuffer();
+  /** The checkpoints of all branches, in the order in which they were taken. */
+  private saved: readonly SavedPoint[] = [];
+  private isReplaying = false;
+
+  constructor(options: InteractiveClusterOptions, listeners: HistoryListeners = {}) {
+    this.listeners = listeners;
+    this.cluster = startInteractiveCluster(options, {
+      onTrace: (events) => {
+        this.traceBuffer.append(events);
+        this.activeListeners.onTrace?.(events);
+      },
+      onViolation: (violation) => this.activeListeners.onViolation?.(violation),
+      onNotice: (node, notice) => this.activeListeners.onNotice?.(node, notice),
+    });
+    this.cluster.scheduler.advanceTo(0);
+    this.save();
+  }
+
+  get nowMs(): number {
+    return this.cluster.scheduler.nowMs;
+  }
+
+  /** The current branch, up to the present. */
+  get branch(): Branch {
+    return { actions: this.actions, nowMs: this.nowMs };
+  }
+
+  /** The trace of the current branch. After a `seek` this is a different object. */
+  get trace(): TraceBuffer {
+    return this.traceBuffer;
+  }
+
+  get checkpointCount(): number {
+    return this.saved.length;
+  }
+
+  /** Performs and records an action. An action that fails, as `applyAction` describes, is not recorded. */
+  perform(action: SimulationAction): ManualStepError | null {
+    const error = this.apply(action);
+    if (error === null) this.actions = [...this.actions, { atMs: this.nowMs, action }];
+    return error;
+  }
+
+  /**
+   * Advances time by `forMs`, or to the instant at which `until` first returns true. Returns whether it did.
+   */
+  advance(forMs: number, until: () => boolean = () => false): boolean {
+    const untilMs = this.nowMs + forMs;
+    return this.runTo(untilMs, untilMs, until);
+  }
+
+  /**
+   * Makes `branch` the current one, and returns true once its time is reached. It replays at most
+   * `maxReplayMs` of simulated time, so that the caller can show progress and call it again.
+   */
+  seek(branch: Branch, maxReplayMs = Number.POSITIVE_INFINITY): boolean {
+    const nearest = this.checkpointsOn(branch).at(-1);
+    assert(nearest !== undefined, 'every branch starts from the first checkpoint');
+    if (!isPrefix(this.branch, branch) || this.nowMs < nearest.nowMs) {
+      // Users often return to the branch that they are leaving.
+      this.save();
+      nearest.checkpoint.restore();
+      this.actions = nearest.actions;
+      this.traceBuffer = nearest.trace.copy();
+    }
+    const untilMs = Math.min(branch.nowMs, this.nowMs + maxReplayMs);
+    this.isReplaying = true;
+    try {
+      for (const next of branch.actions.slice(this.actions.length)) {
+        if (next.atMs > untilMs) break;
+        this.runTo(next.atMs, branch.nowMs);
+        // A step has no effect if this branch omits the action that led to its message or timer.
+        this.apply(next.action);
+        this.actions = [...this.actions, next];
+      }
+      this.runTo(untilMs, branch.nowMs);
+    } finally {
+      this.isReplaying = false;
+    }
+    return untilMs === branch.nowMs;
+  }
+
+  private get activeListeners(): HistoryListeners {
+    return this.isReplaying ? {} : this.listeners;
+  }
+
+  /**
+   * Applies an action and runs the events that it causes at this instant. Every event of an instant thus
+   * precedes the next action, so an action's time is enough to replay it.
+   */
+  private apply(action: SimulationAction): ManualStepError | null {
+    const error = applyAction(this.cluster, action, (result) =>
+      this.activeListeners.onResult?.(action, result),
+    );
+    this.cluster.scheduler.advanceTo(this.nowMs);
+    return error;
+  }
+
+  /** Runs to `untilMs`, taking checkpoints at intervals that suit a run of length `lengthMs`. */
+  private runTo(untilMs: number, lengthMs: number, until: () => boolean = () => false): boolean {
+    const { cluster } = this;
+    const intervalMs = Math.max(minCheckpointIntervalMs, lengthMs / maxCheckpoints);
+    for (;;) {
+      const checkpointAtMs = (this.checkpointsOn(this.branch).at(-1)?.nowMs ?? 0) + intervalMs;
+      const stopMs = Math.max(this.nowMs, Math.min(untilMs, checkpointAtMs));
+      const isDone = cluster.runUntil(stopMs, until);
+      cluster.scheduler.advanceTo(isDone ? this.nowMs : stopMs);
+      if (this.nowMs >= checkpointAtMs) this.save();
+      if (isDone || this.nowMs >= untilMs) return isDone;
+    }
+  }
+
+  /** Takes a checkpoint, and discards the least useful ones if there are too many. */
+  private save(): void {
+    const { branch } = this;
+    if (this.saved.some((point) => isPrefix(point, branch) && isPrefix(branch, point))) return;
+    const point = { ...branch, checkpoint: this.cluster.checkpoint(), trace: this.traceBuffer.copy() };
+    const own = [...this.checkpointsOn(branch), point];
+    const others = this.saved.filter((each) => !own.includes(each));
+    while (own.length > maxCheckpoints) own.splice(findMostCrowded(own), 1);
+    const kept = new Set([...own, ...others.slice(-maxOtherCheckpoints)]);
+    this.saved = [...this.saved, point].filter((each) => kept.has(each));
+  }
+
+  /** Returns the checkpoints from which `branch` can be reached, earliest first. */
+  private checkpointsOn(branch: Branch): readonly SavedPoint[] {
+    return this.saved
+      .filter((point) => isPrefix(point, branch))
+      .sort((a, b) => a.nowMs - b.nowMs || a.actions.length - b.actions.length);
+  }
+}
+
+/** Returns the branch as it was at an earlier time, before the actions at that time. */
+export function rewindBranch({ actions }: Branch, nowMs: number): Branch {
+  return { actions: actions.filter(({ atMs }) => atMs < nowMs), nowMs };
+}
+
+/** Returns the branch just before its last action other than a pause, resume or change of speed, or null. */
+export function undoLastAction({ actions }: Branch): Branch | null {
+  const at = actions.findLastIndex(({ action }) => !isPlaybackAction(action));
+  const undone = actions[at];
+  return undone === undefined ? null : { actions: actions.slice(0, at), nowMs: undone.atMs };
+}
+
+/** Returns a branch of the same length in which one action never happened. */
+export function omitAction({ actions, nowMs }: Branch, omitted: TimedAction): Branch {
+  return { actions: actions.filter((each) => each !== omitted), nowMs };
+}
+
+/** Returns whether `later` continues `earlier`. Actions are compared by identity. */
+function isPrefix(earlier: Branch, later: Branch): boolean {
+  const next = later.actions[earlier.actions.length];
+  return (
+    earlier.nowMs <= (next?.atMs ?? later.nowMs) &&
+    (earlier.actions === later.actions || earlier.actions.every((action, i) => action === later.actions[i]))
+  );
+}
+
+/** Returns the index of the point whose removal leaves the smallest gap. It is never the first or last. */
+function findMostCrowded(points: readonly Branch[]): number {
+  const gaps = points.map(
+    (_, i) =>
+      (points[i + 1]?.nowMs ?? Number.POSITIVE_INFINITY) - (points[i - 1]?.nowMs ?? Number.NEGATIVE_INFINITY),
+  );
+  return gaps.indexOf(Math.min(...gaps));
+}
