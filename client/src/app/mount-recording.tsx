@@ -1,5 +1,5 @@
-import '../screens/styles/index.css';
-import '../screens/styles/run.css';
+import '../screens/index.css';
+import './run.css';
 import { effect } from '@preact/signals';
 import { RecordedPage, type RecordingLoader } from '../features/recordings/RecordedPage.js';
 import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';

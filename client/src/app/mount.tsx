@@ -4,7 +4,7 @@ import type { Action } from '../screens/actions/action.js';
 import { getPageActions } from '../screens/actions/page-actions.js';
 import { followGroups } from '../stores/group-navigation.js';
 import { createStores, type Stores, StoresProvider } from '../stores/index.js';
-import '../screens/styles/index.css';
+import '../screens/index.css';
 import { render } from 'preact';
 import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
 import { mountPage } from '../ui/mount-page.js';

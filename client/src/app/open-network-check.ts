@@ -12,7 +12,7 @@ import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';
 import { createNodeIdOwnershipProver } from '../room/browser/signatures.js';
-import { canKeepScreenOn, keepScreenAwake } from '../ui/keep-awake.js';
+import { canKeepScreenOn, keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { describeBrowser } from './connection/browser-name.js';
 import { ServerLocator } from './connection/server/page-server.js';
 

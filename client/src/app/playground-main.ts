@@ -16,7 +16,7 @@ import type { QuizState } from '../lessons/quiz/views/QuizPage.js';
 import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../lessons/routes.js';
 import { createStores, type Stores } from '../stores/index.js';
 import { restoreLanguage, runStrings, strings } from '../strings/index.js';
-import { onFileDropped } from '../ui/file-drop.js';
+import { onFileDropped } from '../ui/platform/file-drop.js';
 import { mountCluster } from './mount.js';
 import { mountRecordingViewer } from './mount-recording.js';
 

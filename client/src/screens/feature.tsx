@@ -5,7 +5,7 @@ import type { ExplainedSentence } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
 import { strings } from '../strings/index.js';
-import type { Size } from '../ui/useSize.js';
+import type { Size } from '../ui/hooks/useSize.js';
 import type { Action } from './actions/action.js';
 import type { DrawnMessage } from './draw/message-markers.js';
 import type { ClusterMember } from './members.js';

@@ -9,7 +9,7 @@ import type { NodeStatus, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
 import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../stores/index.js';
 import { runStrings } from '../strings/index.js';
-import { findAgreementViolation } from './cluster/violation.js';
+import { findAgreementViolation } from './cluster/safety/violation.js';
 import { getRunProtocol } from './run-protocol.js';
 
 /** A node of the cluster, with what its protocol says about it. */

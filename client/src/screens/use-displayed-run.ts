@@ -9,10 +9,10 @@ import {
   useViewStore,
 } from '../stores/index.js';
 import { isSpectator } from '../stores/room.js';
-import { findAgreementViolation } from './cluster/violation.js';
+import { findAgreementViolation } from './cluster/safety/violation.js';
 import { useClusterMembers } from './members.js';
-import { BroadcastNumbersButton } from './parts/BroadcastNumbersButton.js';
-import { UserText } from './redaction/UserText.js';
+import { BroadcastNumbersButton } from './commands/BroadcastNumbersButton.js';
+import { UserText } from './UserText.js';
 import { getNarratedRun, getRunProtocol } from './run-protocol.js';
 
 /** Returns what a protocol's panels need to know about the displayed run. */

@@ -5,7 +5,7 @@ import { fakeTabInfo } from '../../testing/api/tab.js';
 import type { NodeInfo } from '../api/types.js';
 import type { Cluster } from '../cluster/cluster.js';
 import { reducers } from '../screens/reducers.js';
-import { ErrorGuard } from '../ui/error-guard.js';
+import { ErrorGuard } from '../ui/platform/error-guard.js';
 import type { TraceReducers } from './view-store.js';
 import { type RenderFrame, ViewStore } from './view-store.js';
 

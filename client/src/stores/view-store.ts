@@ -11,7 +11,7 @@ import type { MultiRunEventBatch, RunViews } from '../model/view-state/reduce-ru
 import { emptyViewState, maxRecordedItems, type ViewState } from '../model/view-state/state.js';
 import type { RoomSignals } from '../room/index.js';
 import { FrameRateLimiter } from '../ui/draw-budget.js';
-import { ErrorGuard } from '../ui/error-guard.js';
+import { ErrorGuard } from '../ui/platform/error-guard.js';
 import { TimeTravel } from './time-travel.js';
 
 /**

@@ -9,7 +9,7 @@ import { startScenario } from '../../lessons/scenarios/scenario.js';
 import { createPartitionFaults } from '../../model/faults/partition-faults.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { describeEquivocation } from '../../protocols/common/describe-event.js';
-import { chooseHeadline } from '../../screens/cluster/HeadlineBar.js';
+import { chooseHeadline } from '../../screens/cluster/headline/HeadlineBar.js';
 import { getClusterMembers } from '../../screens/members.js';
 import { getNarratedRun } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';

@@ -15,7 +15,7 @@ import { needsLeader, startScenario } from '../../lessons/scenarios/scenario.js'
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
-import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
+import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar.js';
 import type { Stores } from '../../stores/index.js';
 import { requireRoom } from '../../stores/room.js';
 

@@ -1,6 +1,6 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { expect, test } from 'vitest';
-import { broadcastNumberedMessages } from '../../screens/parts/broadcast-numbers.js';
+import { broadcastNumberedMessages } from '../../screens/commands/broadcast-numbers.js';
 import { createSimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 

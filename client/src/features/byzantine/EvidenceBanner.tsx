@@ -1,4 +1,4 @@
-import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../../screens/cluster/accused-nodes.js';
+import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../../screens/cluster/safety/accused-nodes.js';
 import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';

@@ -10,7 +10,7 @@ import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { saveJson } from '../../ui/save.js';
+import { saveJson } from '../../ui/platform/save.js';
 
 /** The number of digits of a digest or signature to display, enough to distinguish it from others. */
 const shownDigits = 12;

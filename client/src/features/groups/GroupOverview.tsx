@@ -5,9 +5,9 @@ import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { logText } from '../../protocols/common/log/text.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
-import { GroupRing } from '../../screens/cluster/GroupRing.js';
+import { GroupRing } from '../../screens/cluster/diagram/GroupRing.js';
 import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
-import { formatSpeed } from '../../screens/parts/SpeedSlider.js';
+import { formatSpeed } from '../../screens/frame/SpeedSlider.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import {
   useCluster,

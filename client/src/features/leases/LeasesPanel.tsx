@@ -5,7 +5,7 @@ import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useViewStore } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
-import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;

@@ -1,6 +1,6 @@
 import type { Narration } from '../../model/narration/narration-state.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
-import { getTimelineEventLabel } from '../../screens/cluster/Timeline.js';
+import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';

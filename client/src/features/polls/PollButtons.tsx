@@ -11,7 +11,7 @@ import {
 import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
 import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';

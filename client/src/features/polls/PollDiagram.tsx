@@ -5,7 +5,7 @@ import { runStrings } from '../../strings/index.js';
 import { fitTextParts } from '../../ui/fit-text.js';
 import { rootFontPx } from '../../ui/font.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { useSize } from '../../ui/useSize.js';
+import { useSize } from '../../ui/hooks/useSize.js';
 import type { PollText } from './poll-text.js';
 
 type Props = { readonly question: PollInfo; readonly texts: PollText };

@@ -4,7 +4,7 @@ import { canManageRoom, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { useSustainedCondition } from '../../ui/useSustained.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { PollDiagram } from './PollDiagram.js';
 import { ProjectorPoll } from './ProjectorPoll.js';
 import { dismissedPoll, getPoll } from './poll-state.js';

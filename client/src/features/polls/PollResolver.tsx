@@ -2,7 +2,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { type Cluster, getRunId, requireControl } from '../../cluster/cluster.js';
 import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getTabs, requireRoom } from '../../stores/room.js';
-import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { getPollContext } from './poll-context.js';
 import { getPoll } from './poll-state.js';
 import { isPollVoid } from './poll-validity.js';

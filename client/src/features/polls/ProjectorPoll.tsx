@@ -1,5 +1,5 @@
 import type { PollInfo } from '../../api/types.js';
-import { formatRoomCode, useInvite } from '../../screens/parts/invite.js';
+import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
 import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
-import { findAgreementViolation } from '../../screens/cluster/violation.js';
+import { findAgreementViolation } from '../../screens/cluster/safety/violation.js';
 import type { Stores } from '../../stores/index.js';
 import type { KnownByzantineNodes } from './templates/index.js';
 

@@ -1,7 +1,7 @@
 import type { PollInfo } from '../../api/types.js';
 import { isEntryRetried } from '../../model/narration/narration.js';
 import { logText } from '../../protocols/common/log/text.js';
-import { describeCurrentState } from '../../screens/cluster/HeadlineBar.js';
+import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar.js';
 import type { HeadlineText } from '../../screens/feature.js';
 import type { Stores } from '../../stores/index.js';
 import { ViewStore } from '../../stores/view-store.js';

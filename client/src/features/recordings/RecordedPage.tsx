@@ -5,8 +5,8 @@ import { describeInvariant } from '../../protocols/common/invariant-text.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { getPageActions } from '../../screens/actions/page-actions.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
-import { Overlay } from '../../screens/parts/Overlay.js';
-import { PreferenceButtons } from '../../screens/parts/TopBar.js';
+import { Overlay } from '../../screens/frame/Overlay.js';
+import { PreferenceButtons } from '../../screens/frame/TopBar.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import {
   type Stores,
@@ -18,7 +18,7 @@ import {
 } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { onFileDropped } from '../../ui/file-drop.js';
+import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { replayFailure, showFailure } from './failure.js';
 
 /** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */

@@ -6,8 +6,8 @@ import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../..
 import { getRoomInfo } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { saveLines } from '../../ui/save.js';
-import { useTransientText } from '../../ui/useTransientText.js';
+import { saveLines } from '../../ui/platform/save.js';
+import { useTransientText } from '../../ui/hooks/useTransientText.js';
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {

@@ -2,9 +2,9 @@ import { getProtocolKind, getRunId, requireControl } from '../../cluster/cluster
 import { newPoll, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { ActionButton } from '../../screens/actions/action.js';
-import { PauseConditionSelect } from '../../screens/cluster/PauseConditionSelect.js';
+import { PauseConditionSelect } from '../../screens/cluster/playback/PauseConditionSelect.js';
 import { useClusterMembers } from '../../screens/members.js';
-import { SignalingButton } from '../../screens/parts/SignalingButton.js';
+import { SignalingButton } from '../../screens/lobby/invite/SignalingButton.js';
 import {
   useCluster,
   useCommands,

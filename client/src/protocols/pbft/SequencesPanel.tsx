@@ -9,7 +9,7 @@ import { QuorumBar } from '../../ui/QuorumBar.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
-import { useSize } from '../../ui/useSize.js';
+import { useSize } from '../../ui/hooks/useSize.js';
 import {
   type DivergenceByColumn,
   DivergenceSummary,

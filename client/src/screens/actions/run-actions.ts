@@ -1,6 +1,6 @@
 import { isSpectator } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
-import { commandFieldId } from '../../ui/TextLineInput.js';
+import { commandFieldId } from '../commands/TextLineInput.js';
 import type { Action } from './action.js';
 import { shortcutText } from './text.js';
 

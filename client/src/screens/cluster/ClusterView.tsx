@@ -3,9 +3,9 @@ import { clusterViewPanes } from '../../stores/navigation.js';
 import { runStrings } from '../../strings/index.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { Slot } from '../feature.js';
-import { ClusterPanel } from './ClusterPanel.js';
-import { HeadlineBar } from './HeadlineBar.js';
-import { ResultsPane } from './ResultsPane.js';
+import { ClusterPanel } from './diagram/ClusterPanel.js';
+import { HeadlineBar } from './headline/HeadlineBar.js';
+import { ResultsPane } from './results/ResultsPane.js';
 import { SidePanel, SidePanelButtons } from './SidePanel.js';
 
 /** The main screen, which shows either one run in detail or the overview of all groups. */

@@ -4,7 +4,7 @@ import { useNavigation, useStores } from '../../stores/index.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { getAvailablePanels } from '../feature.js';
-import { NodeInspector } from './NodeInspector.js';
+import { NodeInspector } from './inspector/NodeInspector.js';
 
 /** The buttons that toggle the side panels, of which one is open at a time. */
 export function SidePanelButtons() {

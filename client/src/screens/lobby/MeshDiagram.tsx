@@ -8,7 +8,7 @@ import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
 import { getNameInitial } from '../../ui/initial.js';
-import { useSize } from '../../ui/useSize.js';
+import { useSize } from '../../ui/hooks/useSize.js';
 import { getLobbyText } from './protocol-choice.js';
 import { getVoterChoice } from './voter-choice.js';
 

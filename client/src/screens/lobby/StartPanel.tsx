@@ -22,7 +22,7 @@ import { getGroups, getHostName, isSpectator, requireRoom } from '../../stores/r
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Slot } from '../feature.js';
-import { SpeedSlider } from '../parts/SpeedSlider.js';
+import { SpeedSlider } from '../frame/SpeedSlider.js';
 import { getRunText } from '../run-protocol.js';
 import { findGroupPlanProblem } from './group-choice.js';
 import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';

@@ -12,7 +12,7 @@ import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { getNameInitial } from '../../ui/initial.js';
 import { Slot } from '../feature.js';
-import { formatBrowserName } from '../parts/tab-text.js';
+import { formatBrowserName } from './tab-text.js';
 import { getLobbyText } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
 

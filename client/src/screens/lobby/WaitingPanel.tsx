@@ -3,7 +3,7 @@ import { useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { getHostName } from '../../stores/room.js';
 import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
+import { KeepScreenOnHint } from './KeepScreenOnHint.js';
 
 /** The panel that a student sees while waiting for the host to start a run. */
 export function WaitingPanel() {

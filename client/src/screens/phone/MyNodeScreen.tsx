@@ -3,17 +3,17 @@ import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../
 import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
 import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { useTransientText } from '../../ui/useTransientText.js';
-import { GroupRing } from '../cluster/GroupRing.js';
-import { PendingEventsList } from '../cluster/PendingEvents.js';
-import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
+import { useTransientText } from '../../ui/hooks/useTransientText.js';
+import { GroupRing } from '../cluster/diagram/GroupRing.js';
+import { PendingEventsList } from '../cluster/inspector/PendingEvents.js';
+import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
 import { Slot } from '../feature.js';
 import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
-import { KeepScreenOnHint } from '../parts/KeepScreenOnHint.js';
-import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../parts/MessageControls.js';
-import { NodeFaultControls } from '../parts/NodeFaultControls.js';
-import { OwnPhaseIndicator } from '../parts/PhaseIndicator.js';
-import { ProtocolInput } from '../parts/ProtocolInput.js';
+import { KeepScreenOnHint } from '../lobby/KeepScreenOnHint.js';
+import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../commands/MessageControls.js';
+import { NodeFaultControls } from '../cluster/inspector/NodeFaultControls.js';
+import { OwnPhaseIndicator } from '../cluster/results/PhaseIndicator.js';
+import { ProtocolInput } from '../commands/ProtocolInput.js';
 import { useDisplayedRun } from '../use-displayed-run.js';
 import { RoleCard } from './RoleCard.js';
 

@@ -9,9 +9,9 @@ import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';
 import type { ViewStore } from '../../stores/view-store.js';
 import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { usePeriodicRerender } from '../../ui/usePeriodicRerender.js';
+import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import type { ClusterMember } from '../members.js';
-import { findOwnPartition } from '../parts/own-partition.js';
+import { findOwnPartition } from '../commands/own-partition.js';
 import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
 import { OwnNodeCircle } from './OwnNodeCircle.js';
 

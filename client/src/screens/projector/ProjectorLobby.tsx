@@ -3,7 +3,7 @@ import { getGroups } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
 import { runStrings, strings } from '../../strings/index.js';
 import { QrCode } from '../../ui/QrCode.js';
-import { formatRoomCode, useInvite } from '../parts/invite.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 
 /** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
 export function ProjectorLobby() {

@@ -1,14 +1,14 @@
 import { getProtocolName } from '../../protocols/registry.js';
 import { useCluster, useNavigation } from '../../stores/index.js';
 import { runStrings } from '../../strings/index.js';
-import { ClusterPanel } from '../cluster/ClusterPanel.js';
-import { HeadlineBar } from '../cluster/HeadlineBar.js';
-import { Legend } from '../cluster/Legend.js';
-import { PlaybackIndicator } from '../cluster/PlaybackIndicator.js';
-import { ProtocolResults } from '../cluster/ResultsPane.js';
+import { ClusterPanel } from '../cluster/diagram/ClusterPanel.js';
+import { HeadlineBar } from '../cluster/headline/HeadlineBar.js';
+import { Legend } from '../cluster/diagram/Legend.js';
+import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
+import { ProtocolResults } from '../cluster/results/ResultsPane.js';
 import { Slot } from '../feature.js';
-import { formatRoomCode, useInvite } from '../parts/invite.js';
-import { ClusterPhaseIndicator } from '../parts/PhaseIndicator.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { ClusterPhaseIndicator } from '../cluster/results/PhaseIndicator.js';
 import { getRunProtocol } from '../run-protocol.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
 

@@ -1,5 +1,5 @@
 import { isLoopback } from '../../../net/loopback.js';
-import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/parts/invite.js';
+import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/lobby/invite/invite.js';
 import { strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { QrCode } from '../../../ui/QrCode.js';

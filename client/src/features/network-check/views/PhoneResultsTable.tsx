@@ -1,4 +1,4 @@
-import { formatBrowserName } from '../../../screens/parts/tab-text.js';
+import { formatBrowserName } from '../../../screens/lobby/tab-text.js';
 import {
   computePhoneVerdict,
   getNetworkCheckStatus,

@@ -3,8 +3,8 @@ import { useCommands } from '../../../stores/index.js';
 import { runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
-import { copyText } from '../../../ui/copy-text.js';
-import { useTransientText } from '../../../ui/useTransientText.js';
+import { copyText } from '../../../ui/platform/copy-text.js';
+import { useTransientText } from '../../../ui/hooks/useTransientText.js';
 import type { ChallengeSubmissions } from '../session/context.js';
 import { StudentNameForm } from './StudentNameForm.js';
 

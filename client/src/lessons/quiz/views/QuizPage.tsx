@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { getProtocolName } from '../../../protocols/registry.js';
-import { LanguageAndThemeButtons } from '../../../screens/parts/TopBar.js';
+import { LanguageAndThemeButtons } from '../../../screens/frame/TopBar.js';
 import { runStrings } from '../../../strings/index.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import type { QuizProtocol, QuizQuestion } from '../index.js';

@@ -1,6 +1,6 @@
-import '../../../screens/styles/index.css';
-import '../../../screens/styles/epochs.css';
-import '../../../screens/styles/quiz.css';
+import '../../../screens/index.css';
+import '../../../ui/styles/epochs.css';
+import './quiz.css';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
 import { QuizPage, type QuizSource } from './QuizPage.js';
 

@@ -10,7 +10,7 @@ import { relativeMessageRedundancy } from '../../../model/view-state/spread-stat
 import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { useIsVisible } from '../../../ui/useIsVisible.js';
+import { useIsVisible } from '../../../ui/hooks/useIsVisible.js';
 import type { PanelProps } from '../../protocol-view.js';
 import { deliveriesText } from './text.js';
 

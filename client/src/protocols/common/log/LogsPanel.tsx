@@ -11,7 +11,7 @@ import { findNodesWithDivergentStore, type NodeDigests } from '../../../model/vi
 import { rootFontPx } from '../../../ui/font.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { useSize } from '../../../ui/useSize.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
 import type { PanelProps } from '../../protocol-view.js';
 import { type DivergenceByColumn, findDivergenceByColumn } from '../DivergenceSummary.js';
 import { NodeRowHeader } from '../NodeRowHeader.js';

@@ -1,0 +1,132 @@
+import { useMemo, useRef } from 'preact/hooks';
+import { getProtocolKind } from '../../../cluster/cluster.js';
+import { layOutRing } from '../../../model/layout/geometry.js';
+import {
+  type LayoutArea,
+  layOutPartitions,
+  type PartitionLayout,
+} from '../../../model/layout/partition-layout.js';
+import { useCluster, useNavigation, useViewStore } from '../../../stores/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { Canvas } from '../../draw/Canvas.js';
+import { rootFontPx } from '../../../ui/font.js';
+import { reducedMotion } from '../../../ui/motion.js';
+import { getCurrentPalette } from '../../../ui/theme.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
+import type { DrawnMessage } from '../../draw/message-markers.js';
+import { isTrafficDense, paintRingAnimations } from '../../draw/message-markers.js';
+import { Slot } from '../../feature.js';
+import { type ClusterMember, useClusterMembers } from '../../members.js';
+import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { useDisplayedRun } from '../../use-displayed-run.js';
+import { ClusterTable } from './ClusterTable.js';
+import { Legend } from './Legend.js';
+import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
+import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './RejoinedVotersNotice.js';
+import { RingDiagram } from './RingDiagram.js';
+import { useAnimatedPositions } from './use-animated-positions.js';
+import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
+
+/** The panel that draws the ring of nodes, the messages between them and the legend. */
+export function ClusterPanel() {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const navigation = useNavigation();
+  const text = runStrings.value;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const all = useClusterMembers();
+  // If the protocol chooses a single value, show only the voters, because learners would take up their space.
+  const isShown = ({ id }: ClusterMember): boolean =>
+    getProtocolKind(cluster) !== 'decision' || cluster.status.value.voters.includes(id);
+  const members = all.filter(isShown);
+  const fontPx = rootFontPx();
+  const crowned = members.flatMap(({ look }, i) => (look === 'leader' || look === 'stale-leader' ? [i] : []));
+  const { steady: partitions, moved } = useFrozenWhilePointerMoves(usePartitions(members));
+  const groups = partitions.map(({ nodes }) =>
+    nodes.map((id) => members.findIndex((member) => member.id === id)),
+  );
+  const { ring: target, boxes } = useMemo(
+    () => layOutCluster(groups, members.length, { ...size, fontPx }, new Set(crowned)),
+    [groups.join('|'), members.length, size, fontPx, crowned.join()],
+  );
+  const ring = { ...target, places: useAnimatedPositions(target.places, groups.join('|')) };
+  const places = new Map(
+    members.flatMap((member, i) => {
+      const place = ring.places[i];
+      return place === undefined ? [] : [[member.id, place] as const];
+    }),
+  );
+  const view = viewStore.panels.value;
+  const isFrozen = cluster.status.value.paused || viewStore.past.shown.value !== null;
+  const drawn = useRef<readonly DrawnMessage[]>([]);
+  return (
+    <section class="panel cluster" aria-label={text.cluster.title}>
+      <h2 class="visually-hidden">{text.cluster.title}</h2>
+      <UnsafeRecoveryWarning />
+      <ProtocolNotice />
+      <RejoinedVotersNotice />
+      <Slot name="aboveDiagram" />
+      <div
+        class="diagram"
+        ref={ref}
+        onPointerMove={(event) => {
+          if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();
+        }}
+      >
+        {members.length === 0 && <p class="empty">{text.cluster.waitingFirst}</p>}
+        {size.width > 0 && members.length > 0 && (
+          <RingDiagram {...{ members, ring, partitions, boxes }}>
+            <Canvas
+              class="over"
+              size={size}
+              paint={(context, frame) => {
+                drawn.current = paintRingAnimations(context, frame, {
+                  ring,
+                  places,
+                  colours: getCurrentPalette(),
+                  style: getRunProtocol(cluster).diagram,
+                  isReducedMotion: reducedMotion.value,
+                  // Omit the reason in the projector view, where it is too small to read.
+                  lostText: (reason) => (navigation.isProjector ? '' : text.cluster.lost[reason]),
+                  fontPx,
+                });
+              }}
+            />
+          </RingDiagram>
+        )}
+        <Slot name="overDiagram" props={{ diagram: ref, drawn, size, isPaused: isFrozen }} />
+      </div>
+      <footer>
+        <Legend />
+        {/* The pause indicator replaces the usual note, so that the layout does not shift on pausing. */}
+        {isFrozen ? (
+          <PlaybackIndicator hint={<Slot name="pausedHint" />} />
+        ) : (
+          <p>
+            {isTrafficDense(view)
+              ? `${text.cluster.perSecond(view.traffic.perSecond)}, ${text.cluster.summarised}`
+              : getRunText(cluster).diagramNote}
+          </p>
+        )}
+      </footer>
+      <ClusterTable members={members} />
+    </section>
+  );
+}
+
+function ProtocolNotice() {
+  const { Notice } = getRunProtocol(useCluster());
+  const run = useDisplayedRun();
+  return Notice === undefined ? null : <Notice run={run} />;
+}
+
+/** Lays out a single ring or, if the network is partitioned, one ring per partition. */
+function layOutCluster(
+  partitions: readonly (readonly number[])[],
+  count: number,
+  area: LayoutArea,
+  crowned: ReadonlySet<number>,
+): PartitionLayout {
+  if (partitions.length > 0) return layOutPartitions(partitions, area, crowned);
+  return { ring: layOutRing(count, area.width, area.height, area.fontPx, crowned), boxes: [] };
+}

@@ -1,0 +1,64 @@
+import { getProtocolKind } from '../../../cluster/cluster.js';
+import type { NetworkPartition } from '../../../model/faults/network-partitions.js';
+import type { Box } from '../../../model/layout/geometry.js';
+import { hasTwoLineTitle, titleLineHeightEm } from '../../../model/layout/partition-layout.js';
+import { useCluster, useRoster } from '../../../stores/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { getQuorumConfig } from '../../quorum.js';
+
+type Props = {
+  readonly partitions: readonly NetworkPartition[];
+  readonly boxes: readonly Box[];
+  readonly fontPx: number;
+};
+
+/**
+ * Draws a box around each network partition, labelled with its voter count, its quorum status and its number
+ * of clients.
+ */
+export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const kind = getProtocolKind(cluster);
+  const { voters } = getQuorumConfig({ cluster, roster });
+  const text = runStrings.value.partitions;
+  return (
+    <g class="partitions">
+      {partitions.map(({ nodes, clients, up, hasQuorum }, i) => {
+        const box = boxes[i];
+        if (box === undefined) return null;
+        const middle = (box.left + box.right) / 2;
+        const status = hasQuorum ? text.hasQuorum : text.noQuorum;
+        const isNarrow = hasTwoLineTitle(box, fontPx);
+        return (
+          <g
+            key={nodes.join()}
+            class={hasQuorum || kind === 'broadcast' ? 'partition' : 'partition no-quorum'}
+          >
+            <rect
+              x={box.left + 1}
+              y={box.top + 1}
+              width={box.right - box.left - 2}
+              height={box.bottom - box.top - 2}
+              rx={fontPx * 1.6}
+            />
+            <text class="partition-title" x={middle} y={box.top + fontPx * 1.75}>
+              <tspan>{text.count(up, voters.length)}</tspan>
+              {kind !== 'broadcast' && !isNarrow && `: ${status}`}
+            </text>
+            {kind !== 'broadcast' && isNarrow && (
+              <text class="partition-title" x={middle} y={box.top + fontPx * (1.75 + titleLineHeightEm)}>
+                {status}
+              </text>
+            )}
+            {clients.length > 0 && (
+              <text class="partition-clients" x={middle} y={box.bottom - fontPx * 0.9}>
+                {text.clients(clients.length)}
+              </text>
+            )}
+          </g>
+        );
+      })}
+    </g>
+  );
+}

@@ -1,0 +1,47 @@
+import { useMemo, useRef, useState } from 'preact/hooks';
+import { findPartitions, type NetworkPartition } from '../../../model/faults/network-partitions.js';
+import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
+import { useCluster, useRoster, useViewStore } from '../../../stores/index.js';
+import type { ClusterMember } from '../../members.js';
+import { getQuorumConfig } from '../../quorum.js';
+
+/** Returns the network partitions among the given nodes, or an empty list if they are all connected. */
+export function usePartitions(members: readonly ClusterMember[]): readonly NetworkPartition[] {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const faults = viewStore.faults.value;
+  const { clients } = roster;
+  const quorum = getQuorumConfig({ cluster, roster });
+  const nodes = members.map(({ id }) => id);
+  const up = new Set(members.filter(({ look }) => isNodeShownAsRunning(look)).map(({ id }) => id));
+  return useMemo(() => {
+    const topology = {
+      nodes,
+      clients,
+      isUp: (id: string) => up.has(id),
+      faults: faults.map(({ fault }) => fault),
+    };
+    return findPartitions(topology, quorum);
+  }, [faults, nodes.join(), clients.join(), [...up].join(), quorum.voters.join(), quorum.needed]);
+}
+
+/** How long after its last movement the pointer counts as idle, in ms. */
+const pointerIdleMs = 1_000;
+
+/**
+ * Returns `next`, but holds the previous value while the pointer is moving, so that a target does not move
+ * away before it is clicked. Call `moved` on each pointer movement.
+ */
+export function useFrozenWhilePointerMoves<T>(next: T): { readonly steady: T; readonly moved: () => void } {
+  const [isNear, setNear] = useState(false);
+  const drawn = useRef(next);
+  const timer = useRef(0);
+  if (!isNear) drawn.current = next;
+  const moved = (): void => {
+    clearTimeout(timer.current);
+    timer.current = window.setTimeout(() => setNear(false), pointerIdleMs);
+    setNear(true);
+  };
+  return { steady: drawn.current, moved };
+}

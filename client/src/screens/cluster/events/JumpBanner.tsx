@@ -1,0 +1,21 @@
+import { useTimeline, useViewStore } from '../../../stores/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { Sentence } from '../../../ui/Sentence.js';
+
+/** Describes the event that the user has jumped to, with a button that returns to the live view. */
+export function JumpBanner() {
+  const viewStore = useViewStore();
+  const timeline = useTimeline();
+  const jump = timeline.jumpedTo.value;
+  if (jump === null || jump.run !== viewStore.panels.value.run) return null;
+  return (
+    <p class="jumped">
+      <time>{(Math.max(0, jump.atMs) / 1000).toFixed(2)} s</time>
+      <span>
+        <Sentence text={jump.description} />
+      </span>
+      <Button onClick={() => timeline.goToNow()}>{runStrings.value.safety.toNow}</Button>
+    </p>
+  );
+}

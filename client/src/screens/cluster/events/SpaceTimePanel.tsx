@@ -1,0 +1,101 @@
+import { useMemo, useRef, useState } from 'preact/hooks';
+import type { TrackedMessage } from '../../../model/view-state/state.js';
+import type { ProtocolText } from '../../../protocols/protocol-text.js';
+import { useCluster, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
+import type { RenderFrame } from '../../../stores/view-store.js';
+import { runStrings } from '../../../strings/index.js';
+import { Canvas } from '../../draw/Canvas.js';
+import { rootFontPx } from '../../../ui/font.js';
+import { getCurrentPalette } from '../../../ui/theme.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
+import { computeMessageLineSampling, MessageLineCache } from '../../draw/lines.js';
+import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../../draw/space-time-diagram.js';
+import { formatSpeed } from '../../frame/SpeedSlider.js';
+import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { JumpBanner } from './JumpBanner.js';
+import { MissingEventsNote } from './MissingEventsNote.js';
+
+/** The panel with the space-time diagram, which has one column per node and time running downwards. */
+export function SpaceTimePanel() {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const timeline = useTimeline();
+  const text = runStrings.value;
+  const { ref, size } = useSize<HTMLDivElement>();
+  const pointer = useRef<{ x: number; y: number } | null>(null);
+  const completedLines = useMemo(() => new MessageLineCache(), []);
+  const [lines, setLines] = useState(0);
+  const { clock } = viewStore.panels.value;
+  const nodes = roster.nodes.value;
+  const { messageNames, legend } = getRunText(cluster);
+  const { step } = computeMessageLineSampling(lines);
+  const nameOf = (id: string): string => roster.nameOf(id);
+  const paint = (context: CanvasRenderingContext2D, frame: RenderFrame): void => {
+    const jump = timeline.jumpedTo.peek();
+    const spanMs = computeVisibleWindowMs(frame.view.clock.timeScale, size.height / rootFontPx());
+    // After a jump, centre the diagram on the event, so that its consequences appear below it.
+    const clusterMs = jump === null ? frame.clusterMs : Math.min(frame.clusterMs, jump.atMs + spanMs / 2);
+    const drawn = paintSpaceTimeDiagram(
+      context,
+      { ...frame, clusterMs },
+      {
+        ...size,
+        nodes,
+        completedLines,
+        nameOf,
+        colours: getCurrentPalette(),
+        fontPx: rootFontPx(),
+        nowText: clusterMs < frame.clusterMs ? '' : text.time.now,
+        mark: jump,
+        pointer: pointer.current,
+        describeMessage: (flight) => flightText(flight, nameOf, messageNames),
+        crashText: text.look.crashed,
+        style: getRunProtocol(cluster).diagram,
+        phaseText: (kind) => legend[kind] ?? kind,
+      },
+    );
+    if (Math.abs(drawn - lines) > lines * 0.2) setLines(drawn);
+  };
+  return (
+    <section class="panel space-time" aria-label={text.time.label}>
+      <header>
+        <h2>{text.panels.messages}</h2>
+        <p>
+          {text.time.legend} · {text.time.clock(formatSpeed(clock.timeScale))}
+          {step > 1 && ` · ${text.time.sampled(Math.round(lines / step), lines)}`}
+        </p>
+        <MissingEventsNote />
+      </header>
+      <JumpBanner />
+      <div
+        class="diagram"
+        ref={ref}
+        title={text.time.hint}
+        onPointerMove={(event) => {
+          pointer.current = { x: event.offsetX, y: event.offsetY };
+        }}
+        onPointerLeave={() => {
+          pointer.current = null;
+        }}
+      >
+        <Canvas class="over" size={size} paint={paint} />
+      </div>
+    </section>
+  );
+}
+
+/** Describes a message in one line: its kind, sender, receiver and fields. */
+function flightText(
+  flight: TrackedMessage,
+  nameOf: (id: string) => string,
+  kinds: ProtocolText['messageNames'],
+): string {
+  const { info } = flight;
+  const text = runStrings.peek();
+  const fields = Object.entries(info.summary).map(([key, value]) => `${key} ${value}`);
+  const answer = info.answer === undefined ? [] : [text.cluster.legend[info.answer]];
+  const lost = flight.reason === null ? [] : [text.cluster.lost[flight.reason]];
+  const route = `${nameOf(flight.from)} → ${nameOf(flight.to)}`;
+  return [kinds?.[info.kind] ?? info.kind, route, ...answer, ...fields.slice(0, 4), ...lost].join(' · ');
+}

@@ -1,0 +1,130 @@
+import type { Cluster } from '../../../cluster/cluster.js';
+import { epochColourIndex } from '../../../model/layout/diagram-style.js';
+import { computeLeadershipSpans, type LeadershipSpan } from '../../../model/timeline/leadership-spans.js';
+import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
+import {
+  convertTimelinePositionToTime,
+  convertTimeToTimelinePosition,
+} from '../../../model/timeline/timeline-position.js';
+import { getEventLabel } from '../../../protocols/common/describe-event.js';
+import {
+  type Stores,
+  useCluster,
+  useNavigation,
+  useRoster,
+  useTimeline,
+  useViewStore,
+} from '../../../stores/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { getEpochColourCssVar } from '../../../ui/theme.js';
+import { Slot } from '../../feature.js';
+import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { getPartitionLabel } from './describe-partition.js';
+
+/** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
+const maxLabels = { wide: 6, projector: 4, narrow: 2 } as const;
+const narrowPx = 720;
+
+/** A timeline of the run's events, on which the user can go back to any time. */
+export function Timeline() {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const timeline = useTimeline();
+  const text = runStrings.value.narration;
+  const { narration } = viewStore.timelineView.value;
+  const { events: timelineEvents } = narration;
+  const past = viewStore.past.shown.value;
+  if (timelineEvents.length === 0) return <div class="timeline" />;
+  const maxShown =
+    maxLabels[innerWidth < narrowPx ? 'narrow' : navigation.isProjector ? 'projector' : 'wide'];
+  const nowMs = viewStore.liveMs();
+  const now = viewStore.isFinished ? runStrings.value.recordings.end : text.now;
+  const position =
+    past === null
+      ? timelineEvents.length
+      : convertTimeToTimelinePosition(timelineEvents, past.clusterMs, nowMs);
+  const at = Math.floor(position);
+  // Keep the displayed event and the one before it among the labelled ones.
+  const first = Math.max(0, Math.min(timelineEvents.length - maxShown, at - 1));
+  const shown = timelineEvents.slice(first, first + maxShown);
+  const end = first + shown.length;
+  const go = (to: number, isSearching = false): void =>
+    to >= timelineEvents.length
+      ? timeline.goToNow()
+      : timeline.showTime(convertTimelinePositionToTime(timelineEvents, to, nowMs), isSearching);
+  const rest = timelineEvents.length - end;
+  return (
+    <div
+      class="timeline"
+      inert={navigation.isProjector}
+      style={{
+        '--steps': shown.length,
+        ...lanesOf(cluster, computeLeadershipSpans(timelineEvents, nowMs, first, end)),
+      }}
+    >
+      {first > 0 && <span class="timeline-earlier">{text.earlier(first)}</span>}
+      <input
+        type="range"
+        min={first}
+        max={end}
+        step="any"
+        value={position}
+        aria-label={text.time}
+        aria-valuetext={past === null ? now : getTimelineEventLabel({ cluster, roster }, timelineEvents[at])}
+        onInput={({ currentTarget }) => go(Number(currentTarget.value), true)}
+      />
+      <Slot name="timelineMarks" props={{ first, end }} />
+      <ol>
+        {shown.map((timelineEvent, i) => (
+          <li key={first + i} class={at === first + i ? 'shown' : ''}>
+            <button type="button" onClick={() => go(first + i)}>
+              {getTimelineEventLabel({ cluster, roster }, timelineEvent)}
+            </button>
+          </li>
+        ))}
+        <li class={past === null ? 'shown' : ''}>
+          <button type="button" onClick={() => timeline.goToNow()}>
+            {rest > 0 ? text.later(rest) : now}
+          </button>
+        </li>
+      </ol>
+    </div>
+  );
+}
+
+/** Returns a label of two or three words for a timeline event. */
+export function getTimelineEventLabel(
+  stores: Stores<'cluster' | 'roster'>,
+  timelineEvent: TimelineEvent | undefined,
+): string {
+  const { cluster, roster } = stores;
+  if (timelineEvent === undefined) return '';
+  if (timelineEvent.kind === 'cut') return getPartitionLabel(stores, timelineEvent.links);
+  return getEventLabel({ text: getRunText(cluster), nameOf: (node) => roster.nameOf(node) }, timelineEvent);
+}
+
+/**
+ * Returns the CSS gradients for the timeline's two stripes, which show the newest and the oldest leader at
+ * each time. They look the same unless two nodes act as leader at once.
+ */
+function lanesOf(
+  cluster: Cluster,
+  spans: readonly LeadershipSpan[],
+): { '--newest': string; '--oldest': string } {
+  const [first, end] = [spans[0]?.from ?? 0, spans.at(-1)?.to ?? 1];
+  const percent = (position: number): string => `${((position - first) / (end - first)) * 100}%`;
+  const lane = (epochOf: (epochs: readonly number[]) => number | undefined): string => {
+    const stops = spans.map(({ from, to, epochs }) => {
+      const epoch = epochOf(epochs);
+      const colour =
+        epoch === undefined
+          ? 'var(--line)'
+          : getEpochColourCssVar(epochColourIndex(getRunProtocol(cluster).diagram, epoch));
+      return `${colour} ${percent(from)} ${percent(to)}`;
+    });
+    return `linear-gradient(to right, ${stops.join(', ')})`;
+  };
+  return { '--newest': lane((epochs) => epochs[0]), '--oldest': lane((epochs) => epochs.at(-1)) };
+}

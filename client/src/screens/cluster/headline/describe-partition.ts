@@ -1,0 +1,60 @@
+import { classifyPartition } from '../../../model/narration/cuts.js';
+import type { CutLinks } from '../../../model/timeline/timeline-events.js';
+import type { Stores } from '../../../stores/index.js';
+import { markUpNodeName, runStrings } from '../../../strings/index.js';
+import { getQuorumConfig } from '../../quorum.js';
+
+/**
+ * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
+ * if no link is cut.
+ */
+export function describePartition(
+  stores: Stores<'cluster' | 'roster'>,
+  links: CutLinks,
+): { readonly text: string; readonly why: string } | null {
+  const text = runStrings.value.narration.cut;
+  const { voters } = getQuorumConfig(stores);
+  const name = (node: string): string => markUpNodeName(stores.roster.nameOf(node));
+  const shape = classifyPartition(links, voters);
+  switch (shape.kind) {
+    case 'none':
+      return null;
+    case 'minority':
+      return { text: text.partitioned(shape.nodes.map(name)), why: text.partitionedWhy };
+    case 'split':
+      return { text: text.parts(shape.count), why: text.partsWhy };
+    case 'link': {
+      const ends = [name(shape.from), name(shape.to)] as const;
+      return shape.isBidirectional
+        ? { text: text.link(...ends), why: text.linkWhy }
+        : { text: text.oneWay(...ends), why: text.oneWayWhy(...ends) };
+    }
+    case 'links': {
+      const from = links[0]?.[0] ?? '';
+      const others = voters.filter((node) => node !== from);
+      const reached = others.filter((node) => !links.some(([, to]) => to === node)).length;
+      return voters.includes(from) && links.every(([each]) => each === from)
+        ? { text: text.from(name(from), reached, others.length), why: text.fromWhy }
+        : { text: text.links, why: text.linksWhy };
+    }
+  }
+}
+
+/** Returns a label of two or three words for a set of cut links. */
+export function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks): string {
+  const { roster } = stores;
+  const text = runStrings.value.narration.timeline;
+  const shape = classifyPartition(links, getQuorumConfig(stores).voters);
+  switch (shape.kind) {
+    case 'none':
+      return text.connected;
+    case 'minority':
+      return text.partitioned(shape.nodes.map((node) => roster.nameOf(node)));
+    case 'split':
+      return text.parts(shape.count);
+    case 'link':
+      return text.link(roster.nameOf(shape.from), roster.nameOf(shape.to), shape.isBidirectional);
+    case 'links':
+      return text.links;
+  }
+}

@@ -1,0 +1,84 @@
+import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
+import { requireControl } from '../../../cluster/cluster.js';
+import {
+  type ClockFaultListItem,
+  groupFaultsForDisplay,
+  type LinkFaultListItem,
+} from '../../../model/faults/fault-lines.js';
+import { findVotersWithClosedTabs } from '../../../model/membership/closed-voters.js';
+import { useCluster, useCommands, useRoster } from '../../../stores/index.js';
+import type { Roster } from '../../../stores/roster.js';
+import { runStrings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+
+const shown = 6;
+/** Maximum number of node names in the description of one fault. A longer list is shown as a count. */
+const maxNames = 5;
+
+/**
+ * Lists the active faults and closed tabs. Each fault shows how many messages it has affected, so that a
+ * fault with no effect is not mistaken for a tolerated one.
+ */
+export function ActiveFaults() {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const commands = useCommands();
+  const text = runStrings.value.faults;
+  const lines = groupFaultsForDisplay(cluster.faults.value);
+  const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
+  if (lines.length === 0 && closed.length === 0) return null;
+  return (
+    <div class="part active-faults">
+      <h3>{text.active}</h3>
+      <ul>
+        {lines.slice(0, shown).map((line) => (
+          <li key={line.ids.join()}>
+            <span>
+              {lineText(line, roster)}
+              {'from' in line && <small>{text.affected(line.touched)}</small>}
+            </span>
+            <Button
+              kind="quiet"
+              disabledReason={commands.controlsDisabledReason()}
+              onClick={() =>
+                commands.act(() =>
+                  Promise.all(line.ids.map((id) => requireControl(cluster).faults.remove(id))),
+                )
+              }
+            >
+              {runStrings.value.common.remove}
+            </Button>
+          </li>
+        ))}
+      </ul>
+      {closed.length > 0 && <p class="hint">{runStrings.value.bar.offlineHint(closed.join(', '))}</p>}
+      {lines.length > shown && <p class="hint">{runStrings.value.inspector.more(lines.length - shown)}</p>}
+    </div>
+  );
+}
+
+function lineText(line: LinkFaultListItem | ClockFaultListItem, roster: Roster): string {
+  const { titles, clock, tabs } = runStrings.value.faults;
+  if (!('from' in line)) return clockText(line.fault, clock, roster.nameOf(line.fault.node));
+  const { fault, from, to, isBidirectional } = line;
+  const much = fault.kind === 'delay' ? ` ${runStrings.value.common.ms(fault.ms)}` : '';
+  const share = fault.kind === 'cut' ? 1 : fault.rate;
+  const rate = share < 1 ? ` ${Math.round(share * 100)} %` : '';
+  const names = (ids: readonly string[]): string =>
+    ids.length > maxNames
+      ? tabs(ids.length)
+      : ids
+          .map((id) => (id === anyNodeWildcard ? runStrings.value.common.all : roster.nameOf(id)))
+          .join(', ');
+  return `${titles[fault.kind]}${much}${rate}: ${names(from)} ${isBidirectional ? '↔' : '→'} ${names(to)}`;
+}
+
+function clockText(
+  { clockOffsetMs, rate }: ClockFault,
+  text: ReturnType<typeof runStrings.peek>['faults']['clock'],
+  name: string,
+): string {
+  const by = runStrings.value.common.ms(Math.round(Math.abs(clockOffsetMs)));
+  const moved = clockOffsetMs > 0 ? [text.isAhead(by)] : clockOffsetMs < 0 ? [text.isBehind(by)] : [];
+  return `${text.of(name)}: ${[...moved, ...(rate === 1 ? [] : [text.rate(rate)])].join(', ')}`;
+}

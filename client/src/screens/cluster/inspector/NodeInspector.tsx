@@ -1,0 +1,72 @@
+import { useCluster, useSelection } from '../../../stores/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { getEpochColourCssVar } from '../../../ui/theme.js';
+import { type ClusterMember, describeMemberState, useClusterMembers } from '../../members.js';
+import { NodeFaultControls } from './NodeFaultControls.js';
+import { formatBrowserName } from '../../lobby/tab-text.js';
+import { ActiveFaults } from './ActiveFaults.js';
+import { NodeStateFields } from './NodeStateFields.js';
+import { PendingEventsSection } from './PendingEvents.js';
+import { SingleStepHint } from '../playback/SingleStepHint.js';
+
+/**
+ * The panel for the selected node: its controls, its pending messages and timers, and its full state.
+ * Frequently changing content comes last and has a fixed height, so that the buttons do not move.
+ */
+export function NodeInspector() {
+  const cluster = useCluster();
+  const selection = useSelection();
+  const text = runStrings.value;
+  const members = useClusterMembers();
+  const member = members.find((each) => each.id === selection.node.value);
+  return (
+    <aside class="panel inspector" aria-label={text.inspector.title}>
+      {member !== undefined && <NodeHead member={member} />}
+      <div class="inspector-body">
+        {member === undefined ? (
+          <p class="empty">{text.inspector.choose}</p>
+        ) : (
+          <>
+            {cluster.control !== null && (
+              <>
+                <SingleStepHint />
+                <NodeFaultControls member={member} />
+              </>
+            )}
+            <PendingEventsSection node={member.id} name={member.name} />
+          </>
+        )}
+        <ActiveFaults />
+        {member !== undefined && <NodeStateFields member={member} />}
+      </div>
+    </aside>
+  );
+}
+
+function NodeHead(props: { readonly member: ClusterMember }) {
+  const { member } = props;
+  const text = runStrings.value;
+  const link = member.tab === undefined ? '' : text.link[member.tab.link];
+  const roundTrip = member.tab?.roundTripMs ?? null;
+  const about = [
+    describeMemberState(member),
+    member.tab === undefined ? '' : formatBrowserName(member.tab),
+    member.isSelf ? '' : link,
+    roundTrip === null ? '' : `${Math.ceil(roundTrip)} ms`,
+  ]
+    .filter((part) => part !== '')
+    .join(' · ');
+  return (
+    <div class="part head">
+      <span class={`dot big ${member.look}`} style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
+        {member.node?.observation == null ? '' : member.number}
+      </span>
+      <div class="head-text">
+        <h2 class="clip">{member.name}</h2>
+        <p class="clip" title={about}>
+          {about}
+        </p>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,203 @@
+import type { MessageDisplayInfo } from '@quorate/shared/core';
+import type { ComponentChildren } from 'preact';
+import type { ManualStepRequest } from '../../../api/types.js';
+import { getRunId, requireControl } from '../../../cluster/cluster.js';
+import { getInboxMessages, isNextMessageOnLink } from '../../../model/view-state/flights.js';
+import type { TrackedMessage } from '../../../model/view-state/state.js';
+import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../../stores/index.js';
+import { isSpectator } from '../../../stores/room.js';
+import { formatNumber, runStrings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { MessageMarker } from '../diagram/MessageMarker.js';
+import { getRunText } from '../../run-protocol.js';
+
+/** The number of digits of a digest to show, the same as in the table of sequence numbers. */
+const digitsShown = 4;
+/**
+ * The number of queued messages to list. The list always reserves this height, so that the content below does
+ * not jump with every heartbeat.
+ */
+const messagesShown = 3;
+/**
+ * The number of queued messages to list while the run is paused. The list is then scrollable, so that the
+ * user can pick a message to deliver.
+ */
+const messagesShownPaused = 40;
+
+/** A titled section with a node's timers and queued messages. */
+export function PendingEventsSection(props: { readonly node: string; readonly name: string }) {
+  const viewStore = useViewStore();
+  const text = runStrings.value.inspector;
+  const inbox = getInboxMessages(viewStore.panels.value, props.node);
+  return (
+    <div class="part pending-events">
+      <div class="pending-header">
+        <h3>{text.waiting(props.name)}</h3>
+        {inbox.length > messagesShown && <p class="hint">{text.count(inbox.length)}</p>}
+      </div>
+      <PendingEventsList node={props.node} />
+    </div>
+  );
+}
+
+/** Lists a node's timers and its queued messages in order of delivery, at a fixed height. */
+export function PendingEventsList(props: { readonly node: string }) {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const view = viewStore.panels.value;
+  const inbox = getInboxMessages(view, props.node);
+  const { paused } = cluster.status.value;
+  const shown = inbox.slice(0, paused ? messagesShownPaused : messagesShown);
+  const isEmpty = inbox.length === 0 && Object.keys(view.nodes.get(props.node)?.timers ?? {}).length === 0;
+  return (
+    <ul class={`pending-list ${paused ? 'paused' : ''}`}>
+      <Timers node={props.node} />
+      {shown.map((flight) => (
+        <QueuedMessage key={flight.id} flight={flight} isFirst={isNextMessageOnLink(view, flight)} />
+      ))}
+      {isEmpty && <li class="hint">{runStrings.value.inspector.nothingPending}</li>}
+    </ul>
+  );
+}
+
+function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirst: boolean }) {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const { id, info, from, to } = props.flight;
+  const sender = roster.nameOf(from);
+  const { messageNames, wording } = getRunText(useCluster());
+  const kind = messageNames?.[info.kind] ?? info.kind;
+  const { ballot } = info.summary;
+  const payload = typeof ballot === 'number' ? wording.epochLabel(ballot) : describePayload(info);
+  const about = [sender, payload].filter((part) => part !== '').join(' · ');
+  return (
+    <StepItem
+      title={`${kind} ${runStrings.value.inspector.from(sender)}`}
+      does={runStrings.value.step.deliver(kind)}
+      disabledReason={props.isFirst ? null : runStrings.value.errors['not-first']}
+      next={{ node: to, deliver: id, kind: info.kind }}
+      // Dropping a single message is offered only in the playground, because a class would hardly notice it.
+      otherwise={
+        cluster.rewind !== null
+          ? { does: runStrings.value.step.drop(kind), next: { node: to, lose: id, kind: info.kind } }
+          : undefined
+      }
+    >
+      <MessageMarker info={info} />
+      <span class="kind clip">{kind}</span>
+      <span class="about clip">{about}</span>
+    </StepItem>
+  );
+}
+
+/**
+ * A pending message or timer. While the run is paused, clicking it delivers the message or fires the timer.
+ */
+function StepItem(props: {
+  readonly title: string;
+  readonly does: string;
+  readonly disabledReason: string | null;
+  readonly next: ManualStepRequest;
+  readonly otherwise?: { readonly does: string; readonly next: ManualStepRequest } | undefined;
+  readonly class?: string;
+  readonly children: ComponentChildren;
+}) {
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  const { paused } = cluster.status.value;
+  const look = `pending-item ${props.class ?? ''}`;
+  if (!paused || isSpectator(room) || cluster.control === null) {
+    return (
+      <li class={look} title={props.title}>
+        {props.children}
+      </li>
+    );
+  }
+  const disabledReason = commands.controlsDisabledReason() ?? props.disabledReason;
+  const { otherwise } = props;
+  return (
+    <li class={otherwise === undefined ? '' : 'pending-choice'}>
+      <button
+        type="button"
+        class={`${look} stepping`}
+        title={disabledReason ?? props.does}
+        aria-disabled={disabledReason !== null}
+        onClick={() => {
+          if (disabledReason === null)
+            commands.act(() => requireControl(cluster).step(props.next, getRunId(cluster)));
+        }}
+      >
+        {props.children}
+      </button>
+      {otherwise !== undefined && (
+        <Button
+          kind="quiet"
+          disabledReason={disabledReason}
+          title={otherwise.does}
+          label={otherwise.does}
+          onClick={() => commands.act(() => requireControl(cluster).step(otherwise.next, getRunId(cluster)))}
+        >
+          ×
+        </Button>
+      )}
+    </li>
+  );
+}
+
+/** Describes a message's payload. Returns an empty string for votes and responses, which carry no entries. */
+function describePayload(info: MessageDisplayInfo): string {
+  const { sequence, digest } = info.summary;
+  // Show the sequence number and digest, so that users can spot a sender that equivocates.
+  if (typeof sequence === 'number' && typeof digest === 'string')
+    return `${formatNumber(sequence)}: ${digest.slice(0, digitsShown)}`;
+  return info.kind === 'AppendEntries' || info.entries > 0
+    ? runStrings.value.inspector.carries(info.entries)
+    : '';
+}
+
+/** Lists a node's timers with their remaining time. */
+function Timers(props: { readonly node: string }) {
+  const viewStore = useViewStore();
+  usePeriodicRerender(200);
+  const text = runStrings.value;
+  const labels = getRunText(useCluster()).timers;
+  const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
+  const nowMs = viewStore.displayedClusterMs();
+  // Show durations in real time, as the user experiences them.
+  const { timeScale } = viewStore.panels.value.clock;
+  return (
+    <>
+      {timers.map(([name, timer]) => {
+        const allMs = Math.max(1, timer.dueMs - timer.setMs);
+        const leftMs = Math.min(allMs, Math.max(0, timer.dueMs - nowMs));
+        return (
+          <StepItem
+            class="running"
+            key={name}
+            title={labels[name] ?? name}
+            does={text.step.fire(labels[name] ?? name)}
+            disabledReason={null}
+            next={{ node: props.node, fire: name }}
+          >
+            <svg class="timer" viewBox="-10 -10 20 20" aria-hidden="true">
+              <circle r="7" class="track" />
+              <circle
+                r="7"
+                class="left"
+                pathLength="1"
+                stroke-dasharray={`${leftMs / allMs} 1`}
+                transform="rotate(-90)"
+              />
+            </svg>
+            <span class="kind clip">{labels[name] ?? name}</span>
+            <span class="about clip">
+              {text.inspector.left(text.common.ms(leftMs / timeScale), text.common.ms(allMs / timeScale))}
+            </span>
+          </StepItem>
+        );
+      })}
+    </>
+  );
+}

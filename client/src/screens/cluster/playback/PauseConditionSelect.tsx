@@ -1,0 +1,71 @@
+import type { ProtocolKind } from '@quorate/shared/core';
+import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
+import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../../cluster/cluster.js';
+import { useCluster, useCommands } from '../../../stores/index.js';
+import { runStrings } from '../../../strings/index.js';
+import { getRunText } from '../../run-protocol.js';
+
+const violationOption = 'break';
+/** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */
+const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseTrigger[] } = {
+  log: pauseTriggers,
+  decision: ['vote', 'commit'],
+  broadcast: [],
+};
+
+/** A drop-down that resumes the run until a chosen milestone, such as a vote or a commit. */
+export function PauseConditionSelect() {
+  const cluster = useCluster();
+  const commands = useCommands();
+  const text = runStrings.value.step;
+  const { until } = cluster.status.value;
+  const disabledReason = commands.controlsDisabledReason();
+  const { rewind } = cluster;
+  const pausesOnViolation = rewind?.pausesOnViolation.value === true;
+  const shown = milestonesOf[getProtocolKind(cluster)];
+  if (shown.length === 0 && rewind === null) return null;
+  const awaited = until ?? (pausesOnViolation ? violationOption : '');
+  return (
+    <select
+      class={awaited === '' ? 'button pause-condition' : 'button pause-condition armed'}
+      value={awaited}
+      disabled={disabledReason !== null}
+      title={disabledReason ?? text.pauseWhen}
+      aria-label={text.pauseWhen}
+      onChange={({ currentTarget }) => {
+        rewind?.setPauseOnViolation(currentTarget.value === violationOption);
+        const chosen = pauseTriggers.find((each) => each === currentTarget.value);
+        commands.act(() =>
+          chosen === undefined
+            ? requireControl(cluster).resume(getRunId(cluster))
+            : requireControl(cluster).step({ until: chosen }, getRunId(cluster)),
+        );
+      }}
+    >
+      <option value="">{text.pauseWhen}</option>
+      {shown.map((milestone) => (
+        <option key={milestone} value={milestone}>
+          {until === milestone
+            ? text.stops(describePauseCondition(cluster, milestone))
+            : describePauseCondition(cluster, milestone)}
+        </option>
+      ))}
+      {rewind !== null && (
+        <option value={violationOption}>
+          {pausesOnViolation ? text.stops(text.invariantViolated) : text.invariantViolated}
+        </option>
+      )}
+    </select>
+  );
+}
+
+/**
+ * Describes an event at which the run can pause, in the protocol's own terms, such as `a candidate gets a
+ * vote`.
+ */
+export function describePauseCondition(cluster: Cluster, milestone: PauseTrigger): string {
+  const { pauseAtCandidacy, pauseAtVote, pauseAtLead, pauseAtCommit } = getRunText(cluster).wording;
+  return { candidacy: pauseAtCandidacy, vote: pauseAtVote, lead: pauseAtLead, commit: pauseAtCommit }[
+    milestone
+  ];
+}

@@ -1,0 +1,71 @@
+import type { ComponentChildren } from 'preact';
+import type { ClusterStatus } from '../../../api/types.js';
+import { getRunId, isRunActive } from '../../../cluster/cluster.js';
+import {
+  type Stores,
+  useCluster,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useViewStore,
+} from '../../../stores/index.js';
+import { getRoomInfo } from '../../../stores/room.js';
+import { runStrings, strings } from '../../../strings/index.js';
+import { PauseIcon } from '../../../ui/icons.js';
+import { formatSpeed } from '../../frame/SpeedSlider.js';
+import { describePauseCondition } from './PauseConditionSelect.js';
+
+/**
+ * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the
+ * simulation speed.
+ */
+export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren }) {
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const navigation = useNavigation();
+  const { paused, pace, stoppedAt } = cluster.status.value;
+  if (!isRunActive(cluster)) return null;
+  if (viewStore.past.shown.value !== null)
+    return (
+      <p class="playback-indicator paused" role="status">
+        ◀ {runStrings.value.narration.past}
+        {hint}
+      </p>
+    );
+  const replayed = getRoomInfo(room)?.projectorReplay ?? null;
+  if (replayed !== null && replayed.run === getRunId(cluster) && !navigation.isProjector)
+    return (
+      <p class="playback-indicator paused" role="status">
+        ◀ {runStrings.value.narration.projectorShowsPast}
+      </p>
+    );
+  if (paused)
+    return (
+      <p class="playback-indicator paused" role="status">
+        <PauseIcon /> {describePauseReason({ cluster, connection }, stoppedAt)}
+        {hint}
+      </p>
+    );
+  return navigation.isProjector ? <p class="playback-indicator">{formatSpeed(pace)}</p> : null;
+}
+
+/** Describes why the run is paused, if a reason was given. */
+export function describePauseReason(
+  { cluster, connection }: Stores<'cluster' | 'connection'>,
+  stoppedAt: ClusterStatus['stoppedAt'],
+): string {
+  const text = runStrings.value.step;
+  switch (stoppedAt) {
+    case null:
+      return strings.value.bar.paused;
+    case 'poll':
+      // The playground has no polls.
+      return connection !== null ? text.reasons.poll : strings.value.bar.paused;
+    case 'commands':
+      return text.reasons.commands;
+    default:
+      return text.stopped(describePauseCondition(cluster, stoppedAt));
+  }
+}

@@ -1,0 +1,133 @@
+import { getProtocolKind } from '../../../cluster/cluster.js';
+import { findFirstDivergence } from '../../../model/view-state/digests.js';
+import { DeliveriesPanel } from '../../../protocols/common/broadcast/DeliveriesPanel.js';
+import type { Stores } from '../../../stores/index.js';
+import { useCluster, useNavigation, useRoom, useRoster, useStores } from '../../../stores/index.js';
+import { canTypeFreely } from '../../../stores/room.js';
+import { runStrings } from '../../../strings/index.js';
+import { Tabs } from '../../../ui/Tabs.js';
+import type { Panel } from '../../feature.js';
+import { getAvailablePanels } from '../../feature.js';
+import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../../commands/MessageControls.js';
+import { ClusterPhaseIndicator } from './PhaseIndicator.js';
+import { ProtocolInput } from '../../commands/ProtocolInput.js';
+import { getRunProtocol } from '../../run-protocol.js';
+import { useDisplayedRun } from '../../use-displayed-run.js';
+import { CommittedCommands } from './CommittedCommands.js';
+import { findAgreementViolation } from '../safety/violation.js';
+
+/** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
+export function ResultsPane() {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const text = runStrings.value;
+  const stores = useStores();
+  const views = getViews(stores);
+  const ask = text.command.title(roster.self?.name ?? text.common.you);
+  const title = getProtocolKind(cluster) === 'log' ? text.results.title : null;
+  return (
+    <div class="panel results-pane">
+      {title !== null && (
+        <header>
+          <h2>{title}</h2>
+          {views.length > 1 && (
+            <Tabs
+              label={title}
+              of={views.map(({ name, label }) => [name, label(stores)])}
+              shown={shownOf(views, navigation.resultsView.value).name}
+              show={(view) => navigation.showResults(view)}
+            />
+          )}
+        </header>
+      )}
+      <ClusterPhaseIndicator />
+      <ProtocolResults />
+      {getProtocolKind(cluster) === 'log' && <CommittedCommands />}
+      {cluster.control !== null && <CommandInput title={ask} />}
+    </div>
+  );
+}
+
+/** Renders the input that suits the protocol and this tab's permissions. */
+function CommandInput(props: { readonly title: string }) {
+  const cluster = useCluster();
+  const room = useRoom();
+  const kind = getProtocolKind(cluster);
+  return kind === 'log' || !canTypeFreely(room) ? <MessageInput {...props} /> : <ProtocolInput {...props} />;
+}
+
+/**
+ * An input for submitting a preset or typed message. Key-value commands such as `put` have a second input,
+ * which is collapsed by default.
+ */
+function MessageInput(props: { readonly title: string }) {
+  const room = useRoom();
+  return (
+    <div class="results-input">
+      {canTypeFreely(room) ? <CustomMessageInput /> : <PresetButtons />}
+      <MessageStatusLine />
+      {canTypeFreely(room) && (
+        <details>
+          <summary>{runStrings.value.submit.typed}</summary>
+          <ProtocolInput {...props} />
+        </details>
+      )}
+    </div>
+  );
+}
+
+/** Renders the protocol's results in the selected form, such as the merged log or each node's own log. */
+export function ProtocolResults() {
+  const stores = useStores();
+  const { Content } = shownOf(getViews(stores), stores.navigation.resultsView.value);
+  return <Content />;
+}
+
+function NodeStates() {
+  const { Results } = getRunProtocol(useCluster());
+  return <Results run={useDisplayedRun()} />;
+}
+
+function MergedLog() {
+  const { History } = getRunProtocol(useCluster());
+  const run = useDisplayedRun();
+  return History === undefined ? null : <History run={run} />;
+}
+
+function Deliveries() {
+  return <DeliveriesPanel run={useDisplayedRun()} />;
+}
+
+const mergedLogView: Panel = {
+  name: 'history',
+  label: () => runStrings.value.results.history,
+  Content: MergedLog,
+};
+const nodesView: Panel = { name: 'nodes', label: () => runStrings.value.results.nodes, Content: NodeStates };
+const deliveriesView: Panel = {
+  name: 'deliveries',
+  label: () => runStrings.value.results.deliveries,
+  Content: Deliveries,
+};
+
+/** Returns the views that the results pane can show for the current run. The first is the default. */
+function getViews(stores: Stores): readonly Panel[] {
+  if (getProtocolKind(stores.cluster) !== 'log') return [nodesView];
+  const view = stores.viewStore.panels.value;
+  // There is no single merged log once Byzantine nodes have made the stores diverge.
+  const isOne =
+    getRunProtocol(stores.cluster).History !== undefined &&
+    findFirstDivergence(view.stores, stores.roster.nodes.value) === null &&
+    findAgreementViolation(stores) === null;
+  return [
+    ...(isOne ? [mergedLogView] : []),
+    nodesView,
+    ...(view.deliveries.size > 0 ? [deliveriesView] : []),
+    ...getAvailablePanels(stores, 'resultsViews'),
+  ];
+}
+
+function shownOf(views: readonly Panel[], chosen: string | null): Panel {
+  return views.find(({ name }) => name === chosen) ?? views[0] ?? nodesView;
+}

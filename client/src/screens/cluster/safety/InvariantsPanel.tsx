@@ -1,0 +1,297 @@
+import type { InvariantVerdict, TraceViolation } from '@quorate/shared/check';
+import type { ComponentChildren } from 'preact';
+import type { SafetyReport } from '../../../api/types.js';
+import type { Cluster } from '../../../cluster/cluster.js';
+import { eventToLocalTime, localToClusterTime } from '../../../model/view-state/clock.js';
+import { describeInvariant } from '../../../protocols/common/invariant-text.js';
+import {
+  type Stores,
+  useCluster,
+  useNavigation,
+  useRoster,
+  useSelection,
+  useTimeline,
+  useViewStore,
+} from '../../../stores/index.js';
+import { markUpNodeName, runStrings } from '../../../strings/index.js';
+import { Button } from '../../../ui/Button.js';
+import { Sentence } from '../../../ui/Sentence.js';
+import { Slot } from '../../feature.js';
+import { getRunText } from '../../run-protocol.js';
+import { getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
+import { getDisplayedSafetyReport } from './displayed-safety.js';
+
+const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
+
+/**
+ * Summarises the status of all invariants in a few words. `isAlarm` is true if one is violated or there is
+ * evidence against a node.
+ */
+export function summariseInvariants(
+  stores: Stores<'cluster' | 'viewStore'>,
+  { invariants, missing }: SafetyReport,
+): { readonly text: string; readonly isAlarm: boolean } {
+  const text = runStrings.value.safety;
+  const [violated, holding] = (['violated', 'holds'] as const).map(
+    (wanted) => invariants.filter(({ verdict }) => verdict === wanted).length,
+  );
+  if (violated !== undefined && violated > 0)
+    return { text: `✗ ${text.violatedInShort(violated)}`, isAlarm: true };
+  if (getAccusedNodesAtDisplayedTime(stores).nodes.length > 0)
+    return { text: `✗ ${text.byzantineInShort}`, isAlarm: true };
+  const isWhole = holding === invariants.length && missing === 0;
+  return { text: isWhole ? `✓ ${text.holdInShort(invariants.length)}` : text.title, isAlarm: false };
+}
+
+/**
+ * Lists the protocol's safety invariants and whether each holds. A violation comes with an explanation and
+ * links to the trace events that show it.
+ */
+export function InvariantsPanel() {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const safety = getDisplayedSafetyReport({ cluster, viewStore });
+  const text = runStrings.value.safety;
+  if (safety === null) return null;
+  const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
+    safety.invariants.filter(({ verdict }) => verdict === wanted);
+  return (
+    <section class="panel safety" aria-label={text.title}>
+      <Head safety={safety} />
+      <Slot name="aboveInvariants" />
+      <ul class="invariant-list">
+        {invariantsWith('violated').map((result) => (
+          <ViolatedInvariant key={result.invariant} invariant={result} safety={safety} />
+        ))}
+        {[...invariantsWith('unchecked'), ...invariantsWith('holds')].map((result) => (
+          <li key={result.invariant}>
+            <Verdict invariant={result} />
+            <p class="muted">{describeInvariant(getRunText(cluster).invariants, result).description}</p>
+          </li>
+        ))}
+      </ul>
+      <p class="muted">
+        {text.tolerance(safety.byzantineTolerated)}
+        {safety.excluded.length > 0 && ` ${text.leftOut(safety.excluded.length)}`}
+      </p>
+    </section>
+  );
+}
+
+function Head(props: { readonly safety: SafetyReport }) {
+  return (
+    <header>
+      <h2>{runStrings.value.safety.title}</h2>
+      <p role="status">
+        <Summary {...props} />
+      </p>
+    </header>
+  );
+}
+
+function Summary({ safety }: { readonly safety: SafetyReport }) {
+  const cluster = useCluster();
+  const text = runStrings.value.safety;
+  const { invariants, missing, reporters, excluded } = safety;
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
+  const isAlone = excluded.length > 0 && reporters < 2;
+  const violated = invariants.filter(({ verdict }) => verdict === 'violated').length;
+  const unreported = invariants.filter(({ verdict }) => verdict === 'unchecked').length;
+  const look = violated > 0 ? 'violated' : unreported > 0 || missing > 0 ? 'unchecked' : 'holds';
+  const summary =
+    violated > 0
+      ? text.someViolated(violated, invariants.length)
+      : isAlone
+        ? text.uncheckable
+        : missing > 0
+          ? text.incomplete(missing)
+          : unreported > 0
+            ? text.someHold(invariants.length - unreported, invariants.length)
+            : text.allHold(invariants.length);
+  return (
+    <span class={`verdict ${look}`}>
+      <span aria-hidden="true">{glyphs[look]}</span> {summary}
+      {/* A violated invariant shows this warning in its own line. */}
+      {violated === 0 && toleranceWarning !== null && `. ${toleranceWarning}`}
+    </span>
+  );
+}
+
+/** Returns a warning if more nodes are proven Byzantine than the protocol tolerates, or null otherwise. */
+function describeExceededTolerance(
+  { excluded, byzantineTolerated: tolerated }: SafetyReport,
+  cluster: Cluster,
+): string | null {
+  const { voters } = cluster.status.value;
+  if (excluded.length <= tolerated) return null;
+  return runStrings.value.safety.tooMany(excluded.length, voters.length, getRunText(cluster).name, tolerated);
+}
+
+type InvariantProps = {
+  readonly invariant: InvariantVerdict;
+  readonly safety: SafetyReport;
+};
+
+function ViolatedInvariant(props: InvariantProps) {
+  return (
+    <li>
+      <Verdict invariant={props.invariant}>
+        <LikelyCause {...props} />
+      </Verdict>
+      <Reasons invariant={props.invariant} />
+    </li>
+  );
+}
+
+function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
+  const text = runStrings.value.safety;
+  const { verdict, description } = props.invariant;
+  const { name } = describeInvariant(getRunText(useCluster()).invariants, props.invariant);
+  return (
+    <span class={`verdict ${verdict}`}>
+      <span aria-hidden="true">{glyphs[verdict]}</span> <strong title={description}>{name}</strong>{' '}
+      {text.verdicts[verdict]}
+      {props.children}
+    </span>
+  );
+}
+
+/** Names the likely cause of a violation, such as the nodes that may be Byzantine. */
+function LikelyCause({ invariant, safety }: InvariantProps) {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const text = runStrings.value.safety;
+  const toleranceWarning = describeExceededTolerance(safety, cluster);
+  if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
+  if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
+  const suspects = invariant.unless.map((id) => markUpNodeName(roster.nameOf(id)));
+  // If the protocol tolerates no Byzantine node, the nodes whose reports conflict may be victims and not the
+  // cause.
+  const { byzantineTolerated: tolerated } = safety;
+  const { voters } = cluster.status.value;
+  const why = tolerated === 0 ? text.eitherWay(suspects) : text.unless(suspects, tolerated, voters.length);
+  return <Sentence text={`: ${why}`} />;
+}
+
+function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const selection = useSelection();
+  const timeline = useTimeline();
+  const stores = { cluster, viewStore, roster, navigation, selection, timeline };
+  const text = runStrings.value.safety;
+  const [found] = invariant.violations;
+  if (found === undefined) return null;
+  const description = reasonOf(invariant, found, stores);
+  return (
+    <div class="reason">
+      <p>
+        <Sentence text={description} />
+        {invariant.count > 1 && <small> {text.andMore(invariant.count - 1)}</small>}
+      </p>
+      <div class="buttons">
+        {found.sides.map(({ event }) => (
+          <Button key={`${event.node} ${event.seq}`} onClick={() => jump(stores, event, description)}>
+            {text.show(roster.nameOf(event.node))}
+          </Button>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+/**
+ * Explains in one sentence why an invariant is violated. Returns an empty string if there is nothing to
+ * explain.
+ */
+export function explainViolation(
+  invariant: InvariantVerdict,
+  safety: SafetyReport,
+  stores: Stores<'cluster' | 'roster'>,
+): string {
+  const toleranceWarning = describeExceededTolerance(safety, stores.cluster);
+  return toleranceWarning === null ? describeFirstConflict(invariant, stores) : `${toleranceWarning}.`;
+}
+
+/**
+ * Describes the first set of conflicting trace events that violates an invariant. Returns an empty string if
+ * there is none.
+ */
+export function describeFirstConflict(
+  invariant: InvariantVerdict,
+  stores: Stores<'cluster' | 'roster'>,
+): string {
+  const [found] = invariant.violations;
+  return found === undefined ? '' : reasonOf(invariant, found, stores);
+}
+
+/** Describes one violation of an invariant, with the node names and numbers involved. */
+function reasonOf(
+  { kind }: InvariantVerdict,
+  { subject, sides }: TraceViolation,
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+): string {
+  const { reasons } = runStrings.value.safety;
+  const name = (id: string): string => markUpNodeName(roster.nameOf(id));
+  const [one, other] = sides;
+  if (one === undefined || other === undefined) return '';
+  const last = subject.split(' ').at(-1) ?? '';
+  const speakers = sides.map(({ nodes }) => nodes.map(name));
+  const [first = [], second = []] = speakers;
+  const me = name(one.event.node);
+  const { epoch } = getRunText(cluster).wording;
+  switch (kind) {
+    case 'leads':
+      return reasons.leads(name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'votes':
+      return reasons.votes(me, name(one.value), name(other.value), `${epoch} ${last}`);
+    case 'fresh-reads':
+      return reasons.stale(me, name(subject), one.value, name(other.event.node), other.value);
+    case 'one-value':
+      return subject === '' ? reasons.chosen(first, second) : reasons.accepted(last, first, second);
+    case 'applied':
+      if (subject.startsWith('sequence ')) return reasons.committed(last, first, second);
+      return reasons.applied(last, first, one.value.slice(0, 6), second, other.value.slice(0, 6));
+    case 'prepared':
+      return reasons.prepared(subject.split(' ')[0] ?? '', last, first, second);
+    case 'in-order':
+      return reasons.inOrder(me, other.value, one.value);
+    case 'epoch-monotonic':
+      return reasons.epoch(me, `${epoch} ${one.value}`, other.value);
+    case 'delivered-once':
+      return reasons.twice(me, last);
+    case 'same-content':
+      return reasons.content(first, second);
+    case 'fifo':
+      return reasons.fifo(me, other.value, one.value);
+  }
+}
+
+/**
+ * Jumps to a reported event: highlights it in the event log, centres the space-time diagram on it and selects
+ * its node.
+ */
+function jump(
+  {
+    cluster,
+    viewStore,
+    navigation,
+    selection,
+    timeline,
+  }: Stores<'cluster' | 'viewStore' | 'navigation' | 'selection' | 'timeline'>,
+  event: TraceViolation['sides'][number]['event'],
+  description: string,
+): void {
+  const { clock, run } = viewStore.panels.peek();
+  if (run === null) return;
+  const atMs = localToClusterTime(
+    clock,
+    eventToLocalTime(clock, event.node, event.wallMs + (cluster.rewind?.behindMs() ?? 0)),
+  );
+  timeline.jumpedTo.value = { run, node: event.node, atMs, description };
+  selection.chosenNode.value = event.node;
+  navigation.showPanel('messages');
+  viewStore.requestRedraw();
+}

@@ -1,0 +1,59 @@
+import type { TraceViolation } from '@quorate/shared/check';
+import { getProposalCommands } from '../../../model/narration/proposals.js';
+import type { Stores } from '../../../stores/index.js';
+import type { Roster } from '../../../stores/roster.js';
+import { markUpNodeName, runStrings } from '../../../strings/index.js';
+import { quoteUserText } from '../../../ui/redaction/redact.js';
+import { describeFirstConflict } from './InvariantsPanel.js';
+import { findAgreementViolation } from './violation.js';
+
+/**
+ * Returns the headline for an agreement violation: what conflicts, and which nodes are known to be Byzantine.
+ * Null without a violation.
+ */
+export function describeViolation(
+  stores: Stores<'cluster' | 'viewStore' | 'roster'>,
+): { readonly text: string; readonly why: string } | null {
+  const violation = findAgreementViolation(stores);
+  if (violation === null) return null;
+  const text = runStrings.value.safety.violation;
+  const { invariant, safety } = violation;
+  const descriptions =
+    invariant.kind === 'prepared'
+      ? invariant.violations.flatMap((each) => describeConflict(stores, each) ?? [])
+      : [];
+  const conflict = descriptions[0] ?? describeFirstConflict(invariant, stores);
+  if (safety.excluded.length === 0) return { text: text.title, why: conflict };
+  const byzantine = namesOf(stores.roster, safety.excluded);
+  const { voters } = stores.cluster.status.value;
+  return {
+    text: text.title,
+    why: `${conflict} ${text.byzantine(byzantine, voters.length, safety.byzantineTolerated)}`,
+  };
+}
+
+/** Names the commands on both sides of a conflict. Returns null if the trace no longer has them. */
+function describeConflict(
+  { viewStore, roster }: Stores<'viewStore' | 'roster'>,
+  { subject, sides }: TraceViolation,
+): string | null {
+  const [view = 0, sequence = 0] = subject.split(' ').map(Number);
+  const { proposals } = viewStore.panels.value.narration;
+  const [first, second] = sides
+    .flatMap(({ nodes, value }) => {
+      const commands = getProposalCommands(proposals, view, sequence, value);
+      return commands === null
+        ? []
+        : [{ nodes: namesOf(roster, nodes), commands: commands.map(quoteUserText) }];
+    })
+    .sort((a, b) => b.commands.length - a.commands.length);
+  if (first === undefined || second === undefined) return null;
+  return runStrings.value.safety.violation.conflict(sequence, first, second);
+}
+
+function namesOf(roster: Roster, nodes: readonly string[]): readonly string[] {
+  return nodes
+    .map((node) => roster.nameOf(node))
+    .sort()
+    .map(markUpNodeName);
+}

@@ -1,0 +1,115 @@
+import { formatValueText } from '@quorate/shared/store';
+import { useState } from 'preact/hooks';
+import { type CommandParseError, parseCommand } from '../../model/commands/parse-command.js';
+import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import type { SentCommand } from '../../stores/commands.js';
+import { type Stores, useCluster, useCommands, useRoster } from '../../stores/index.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { CheckIcon } from '../../ui/icons.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { commandFieldId } from './TextLineInput.js';
+import { getRunText } from '../run-protocol.js';
+
+/**
+ * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.
+ */
+const broadcastPattern = /^\s*say\s+(.*\S)\s*$/is;
+
+/** An input for store commands, followed by the results of the latest ones. */
+export function CommandBox(props: { readonly title: string }) {
+  const commands = useCommands();
+  const text = runStrings.value.command;
+  const [line, setLine] = useState('');
+  const [problem, setProblem] = useState<CommandParseError | null>(null);
+  const disabledReason = commands.sendDisabledReason();
+  const send = (): void => {
+    const message = broadcastPattern.exec(line)?.[1];
+    if (message !== undefined) {
+      setProblem(null);
+      setLine('');
+      return commands.act(() => commands.client().broadcast(message));
+    }
+    const parsed = parseCommand(line);
+    setProblem(parsed.ok ? null : parsed.problem);
+    if (!parsed.ok) return;
+    commands.submit(parsed.command);
+    setLine('');
+  };
+  return (
+    <form
+      class="command"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (disabledReason === null) send();
+      }}
+    >
+      <label for={commandFieldId}>{props.title}</label>
+      <div class="line">
+        <input
+          id={commandFieldId}
+          class="mono"
+          value={line}
+          placeholder={text.placeholder}
+          autocomplete="off"
+          autocapitalize="off"
+          spellcheck={false}
+          onInput={(event) => setLine(event.currentTarget.value)}
+        />
+        <Button disabledReason={disabledReason}>{text.send}</Button>
+      </div>
+      {problem === null ? (
+        <p class="hint" title={text.helpLong}>
+          {disabledReason ?? text.help}
+        </p>
+      ) : (
+        <p class="error" role="alert">
+          {text.problems[problem]}
+        </p>
+      )}
+      <ul class="results" aria-live="polite">
+        {commands.historyDisabledReason() === null &&
+          commands.sent.value.map((sent) => <Result key={sent.key} sent={sent} />)}
+      </ul>
+    </form>
+  );
+}
+
+function Result(props: { readonly sent: SentCommand }) {
+  const cluster = useCluster();
+  const roster = useRoster();
+  const { sent } = props;
+  const { outcome } = sent;
+  const isDone = outcome.type === 'result' && outcome.result.ok;
+  return (
+    <li class={outcome.type === 'error' ? 'error' : isDone ? 'done' : ''}>
+      <code>{redact(sent.text)}</code> {isDone && <CheckIcon />} {outcomeText(outcome, { cluster, roster })}
+    </li>
+  );
+}
+
+function outcomeText(
+  outcome: SentCommand['outcome'],
+  { cluster, roster }: Stores<'cluster' | 'roster'>,
+): string {
+  const text = runStrings.value.command;
+  if (outcome.type === 'waiting') {
+    const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
+    return waitReason === 'no-leader' ? getRunText(cluster).wording.waitsForLeader : text.pending[waitReason];
+  }
+  if (outcome.type === 'error') return outcome.message;
+  const { result } = outcome;
+  if (!result.ok) return text.mismatch(redact(formatValueText(result.value)));
+  switch (result.op) {
+    case 'get':
+      return result.version === 0 ? text.notFound : redact(formatValueText(result.value));
+    case 'list':
+      return result.paths.length === 0 ? text.empty : redact(result.paths.join(', '));
+    case 'sync':
+      return text.upToDate;
+    case 'delete':
+      return result.existed ? `${text.deleted}, ${text.entry(result.index)}` : text.didNotExist;
+    default:
+      return text.entry(result.index);
+  }
+}

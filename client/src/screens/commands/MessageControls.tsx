@@ -1,0 +1,267 @@
+import { formatValueText } from '@quorate/shared/store';
+import { useEffect, useState } from 'preact/hooks';
+import type { ChosenValue } from '../../api/types.js';
+import { getProtocolKind, getRunId } from '../../cluster/cluster.js';
+import { countVotersWithEntry, getLatestMessageCounts } from '../../model/membership/summaries.js';
+import { getCommandWaitReason } from '../../model/membership/waiting.js';
+import type { CommandStore, SentMessage } from '../../stores/commands.js';
+import {
+  type Stores,
+  useCluster,
+  useCommands,
+  useConnection,
+  useRoom,
+  useRoster,
+  useViewStore,
+} from '../../stores/index.js';
+import { canTypeFreely, getPresets } from '../../stores/room.js';
+import type { Roster } from '../../stores/roster.js';
+import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { CheckIcon } from '../../ui/icons.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { isPollPending } from '../cluster/playback/poll-pause.js';
+import { getQuorumConfig } from '../quorum.js';
+import { UserText } from '../UserText.js';
+import { getRunText } from '../run-protocol.js';
+import { findOwnPartition } from './own-partition.js';
+
+/**
+ * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster
+ * view.
+ */
+const maxMessageLength = 32;
+
+/** Buttons that submit the preset messages, plus a text field if this tab may type its own. */
+export function PresetButtons() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const commands = useCommands();
+  useSession({ cluster, commands });
+  const { values } = getPresets(room);
+  const sent = commands.visibleLastMessage?.text;
+  return (
+    <div class="message-controls">
+      <div class="message-presets">
+        {values.map((message) => (
+          <Button
+            key={message}
+            pressed={message === sent}
+            disabledReason={commands.sendDisabledReason()}
+            onClick={() => commands.sendMessage(message)}
+          >
+            {redact(message)}
+          </Button>
+        ))}
+      </div>
+      {canTypeFreely(room) && <CustomMessageInput />}
+    </div>
+  );
+}
+
+/**
+ * Opens this tab's client session in advance, instead of with its first command.
+ * Opening a session needs a quorum. Without one already open, a tab in a minority partition could not submit
+ * commands at all.
+ */
+function useSession({ cluster, commands }: Stores<'cluster' | 'commands'>): void {
+  const run =
+    getProtocolKind(cluster) === 'log' && commands.sendDisabledReason() === null
+      ? getRunId(cluster)
+      : undefined;
+  useEffect(() => {
+    if (run === undefined) return;
+    commands
+      .client()
+      .openSession()
+      .catch((cause: unknown) =>
+        console.warn('Could not open a session in advance; the first command will open it:', cause),
+      );
+  }, [cluster, run]);
+}
+
+/** A text field that submits a custom message from this tab's node. */
+export function CustomMessageInput() {
+  const roster = useRoster();
+  const commands = useCommands();
+  const text = runStrings.value.submit;
+  const [message, setMessage] = useState('');
+  const disabledReason = commands.sendDisabledReason();
+  return (
+    <form
+      class="message-custom"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (disabledReason !== null || message.trim() === '') return;
+        commands.sendMessage(message.trim());
+        setMessage('');
+      }}
+    >
+      <input
+        value={message}
+        maxLength={maxMessageLength}
+        placeholder={text.own}
+        aria-label={text.own}
+        autocomplete="off"
+        onInput={(event) => setMessage(event.currentTarget.value)}
+      />
+      <Button disabledReason={disabledReason}>
+        {text.submitVia(roster.self?.name ?? runStrings.value.common.you)}
+      </Button>
+    </form>
+  );
+}
+
+/**
+ * Shows the status of the last message submitted from this tab. It is always rendered, so that the layout
+ * does not shift.
+ */
+export function MessageStatusPanel() {
+  const cluster = useCluster();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const sent = commands.visibleLastMessage;
+  const { title, why, isDone } =
+    sent === null
+      ? emptyStatus(commands)
+      : describeMessageStatus({ cluster, connection, viewStore, roster }, sent);
+  return (
+    <div class="panel message-status" role="status">
+      <p class="message-status-title">
+        <Sentence text={title} /> {isDone && <CheckIcon />}
+      </p>
+      <p class="muted">
+        <Sentence text={why} />
+      </p>
+    </div>
+  );
+}
+
+/**
+ * A one-line version of the message status panel for narrow spaces. It is always rendered, so that the layout
+ * does not shift.
+ */
+export function MessageStatusLine() {
+  const cluster = useCluster();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const sent = commands.visibleLastMessage;
+  const { title, why } =
+    sent === null
+      ? { title: '', why: '' }
+      : describeMessageStatus({ cluster, connection, viewStore, roster }, sent);
+  return (
+    <p class="message-status-line muted" role="status">
+      <Sentence text={`${title} ${why}`} />
+    </p>
+  );
+}
+
+type MessageStatus = { readonly title: string; readonly why: string; readonly isDone: boolean };
+
+function emptyStatus(commands: CommandStore): MessageStatus {
+  return { title: '', why: commands.sendDisabledReason() ?? runStrings.value.submit.hint, isDone: false };
+}
+
+/** Describes the outcome of a submitted message, or why it is still waiting. */
+export function describeMessageStatus(
+  stores: Stores<'cluster' | 'connection' | 'viewStore' | 'roster'>,
+  { text: sent, outcome }: SentMessage,
+): MessageStatus {
+  const { cluster, roster } = stores;
+  const { submit: text, propose } = runStrings.value;
+  const { wording, guarantee = '' } = getRunText(cluster);
+  const status = cluster.status.value;
+  const message = markUpNodeName(redact(sent));
+  switch (outcome.type) {
+    case 'waiting':
+      return getProtocolKind(cluster) === 'log'
+        ? { title: text.pending(message), why: waitsWhy(stores, sent), isDone: false }
+        : { title: propose.pending(redact(sent)), why: '', isDone: false };
+    case 'error':
+      return { title: text.failed(message), why: outcome.message, isDone: false };
+    case 'chosen':
+      return { title: choiceText(roster, sent, outcome.choice), why: text.chosenWhy, isDone: true };
+    case 'sent': {
+      if (getProtocolKind(cluster) === 'broadcast') {
+        const why = isPollPending(stores) ? '' : guarantee;
+        return { title: text.broadcast(message), why, isDone: false };
+      }
+      const { voters, needed } = getQuorumConfig(stores);
+      // A quorum has stored every committed entry, even if the nodes' latest summaries are older.
+      const holders = Math.max(needed, countVotersWithEntry(status.nodes, voters, outcome.sequence));
+      return {
+        title: wording.ownCommitted(message),
+        why: wording.committedWhy(holders, voters.length, needed),
+        isDone: true,
+      };
+    }
+  }
+}
+
+function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: string): string {
+  const { cluster, viewStore, roster } = stores;
+  const { pendingWhy, noReply, replyPending } = getRunText(cluster).wording;
+  const last = viewStore.now.value.narration.events.at(-1);
+  const isCommitted =
+    last?.kind === 'committed' && last.entry.author === roster.self?.id && last.entry.text === sent;
+  if (isCommitted && cluster.status.value.stoppedAt === 'commit') return replyPending;
+  const { voters, needed } = getQuorumConfig(stores);
+  const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
+  return waitReason === 'on-its-way' ? noReply(needed, voters.length) : pendingWhy[waitReason];
+}
+
+/** Describes the value that was chosen and who proposed it. `own` is the value that this user proposed. */
+function choiceText(roster: Roster, own: string, choice: ChosenValue): string {
+  const text = runStrings.value.propose;
+  const value = formatValueText(choice.value);
+  if (choice.by === roster.self?.id) return text.own(redact(value));
+  const by = markUpNodeName(roster.nameOf(choice.by));
+  return value === own ? text.same(redact(value), by) : text.another(redact(own), redact(value), by);
+}
+
+/** Shows a tally of the users' messages, in which each user's latest committed message counts once. */
+export function CommittedMessageCounts() {
+  const cluster = useCluster();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const { submit } = runStrings.value;
+  const { nodes, voters } = cluster.status.value;
+  // During a partition, use only the summaries from this tab's side.
+  const own = findOwnPartition({ cluster, viewStore, roster })?.nodes ?? Object.keys(nodes);
+  // Any tab can be an observer and report any tally, so only voters count.
+  const reports = Object.entries(nodes).filter(([id]) => own.includes(id) && voters.includes(id));
+  const isRunning = (node: string): boolean =>
+    roster.tabs.some(
+      ({ id, presence, nodeState: playground }) =>
+        id === node && presence === 'here' && playground !== 'crashed',
+    );
+  const latest = getLatestMessageCounts(Object.fromEntries(reports), isRunning);
+  const tally = latest?.tally ?? [];
+  return (
+    <section class="panel message-tally" aria-label={submit.latestChoices}>
+      <h2>{submit.latestChoices}</h2>
+      {latest !== null && tally.length > 0 && (
+        <p class="muted">
+          <Sentence text={submit.reportedBy(markUpNodeName(roster.nameOf(latest.reporter)))} />
+        </p>
+      )}
+      {tally.length === 0 && <p class="muted">{submit.nothing}</p>}
+      <ul>
+        {tally.map(([message, count]) => (
+          <li key={message}>
+            <strong>
+              <UserText text={message} />
+            </strong>{' '}
+            {count}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,28 @@
+import { useCluster, useCommands, useConnection, useRoster, useViewStore } from '../../stores/index.js';
+import { runStrings } from '../../strings/index.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { TextLineInput } from './TextLineInput.js';
+import { describeMessageStatus } from './MessageControls.js';
+
+/** A text input that proposes the value to choose and shows the outcome. */
+export function ProposeBox() {
+  const cluster = useCluster();
+  const connection = useConnection();
+  const viewStore = useViewStore();
+  const roster = useRoster();
+  const commands = useCommands();
+  const text = runStrings.value.propose;
+  const proposal = commands.visibleLastMessage;
+  const { title, why } =
+    proposal === null
+      ? { title: text.help, why: '' }
+      : describeMessageStatus({ cluster, connection, viewStore, roster }, proposal);
+  return (
+    <TextLineInput
+      title={text.title(roster.self?.name ?? runStrings.value.common.you)}
+      placeholder={text.placeholder}
+      help={<Sentence text={`${title} ${why}`.trim()} />}
+      send={(line) => commands.sendMessage(line)}
+    />
+  );
+}

@@ -1,0 +1,51 @@
+import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
+import { useCommands } from '../../stores/index.js';
+import { runStrings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+
+/** The element id of the command input, which the `c` shortcut focuses. */
+export const commandFieldId = 'command';
+/** Maximum length of a line. Longer ones would be truncated and indistinguishable in the cluster view. */
+const maxLineLength = 200;
+
+type Props = {
+  readonly title: string;
+  readonly placeholder: string;
+  readonly help: ComponentChildren;
+  readonly send: (line: string) => void;
+};
+
+/** A one-line input whose text is sent to the cluster without being parsed. */
+export function TextLineInput(props: Props) {
+  const commands = useCommands();
+  const [line, setLine] = useState('');
+  const disabledReason = commands.sendDisabledReason();
+  return (
+    <form
+      class="command"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (disabledReason !== null || line.trim() === '') return;
+        props.send(line.trim());
+        setLine('');
+      }}
+    >
+      <label for={commandFieldId}>{props.title}</label>
+      <div class="line">
+        <input
+          id={commandFieldId}
+          value={line}
+          maxLength={maxLineLength}
+          placeholder={props.placeholder}
+          autocomplete="off"
+          onInput={(event) => setLine(event.currentTarget.value)}
+        />
+        <Button disabledReason={disabledReason}>{runStrings.value.command.send}</Button>
+      </div>
+      <p class="hint" role="status">
+        {disabledReason ?? props.help}
+      </p>
+    </form>
+  );
+}

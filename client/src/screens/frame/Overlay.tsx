@@ -1,0 +1,74 @@
+import { useEffect, useRef } from 'preact/hooks';
+import { useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo } from '../../stores/room.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { QrCode } from '../../ui/QrCode.js';
+import type { Action } from '../actions/action.js';
+import { ShortcutList } from '../actions/ShortcutList.js';
+import { LoadingMessage, Slot } from '../feature.js';
+import { ActionError } from './ActionError.js';
+import { HostKey } from '../lobby/invite/HostKey.js';
+import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+
+/**
+ * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
+ * is too large for a panel.
+ */
+export function Overlay(props: { readonly actions: readonly Action[] }) {
+  const room = useRoom();
+  const connection = useConnection();
+  const navigation = useNavigation();
+  const ref = useRef<HTMLDialogElement>(null);
+  const own = navigation.overlay.value;
+  // A projector view mirrors the dialog that the host or a co-host has open, without controls.
+  const which = own ?? (navigation.isProjector ? (getRoomInfo(room)?.projectorOverlay ?? null) : null);
+  const sent =
+    canManageRoom(room) && !navigation.isProjector && (own === 'code' || own === 'evidence') ? own : null;
+  useEffect(() => room?.setProjectorOverlay(sent), [room, sent]);
+  useEffect(() => {
+    const dialog = ref.current;
+    if (dialog === null) return;
+    if (which === null) dialog.close();
+    else if (!dialog.open) dialog.showModal();
+  }, [which]);
+  // The error page already shows why joining failed.
+  const isErrorPage = connection?.page.value === 'error';
+  const close = (): void => {
+    navigation.overlay.value = null;
+  };
+  return (
+    <>
+      <dialog ref={ref} class="overlay" onClose={close}>
+        {which === 'code' && <Code />}
+        {which === 'keys' && <ShortcutList actions={props.actions} />}
+        {which !== null && which !== 'code' && which !== 'keys' && (
+          <Slot name="dialog" props={{ name: which }}>
+            <LoadingMessage />
+          </Slot>
+        )}
+        {own !== null && <Button onClick={close}>{strings.value.common.close}</Button>}
+        {/* A modal dialog covers the rest of the page and makes it inert. */}
+        {which !== null && <ActionError />}
+      </dialog>
+      {which === null && !isErrorPage && <ActionError />}
+    </>
+  );
+}
+
+function Code() {
+  const text = strings.value.lobby;
+  const invite = useInvite();
+  return (
+    <div class="code-overlay">
+      <QrCode text={invite.link} label={invite.link} />
+      <div>
+        <p class="muted">{text.orOpen}</p>
+        <p class="address">{invite.address}</p>
+        <p class="muted">{text.andType}</p>
+        <p class="code">{formatRoomCode(invite.code)}</p>
+        <HostKey />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,205 @@
+import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import {
+  useCluster,
+  useConnection,
+  useNavigation,
+  useRoom,
+  useRoster,
+  useStores,
+} from '../../stores/index.js';
+import type { NavigationStore, ViewName } from '../../stores/navigation.js';
+import { canManageRoom, getGroups, getRoomInfo } from '../../stores/room.js';
+import { strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { Menu } from '../../ui/Menu.js';
+import { Tabs } from '../../ui/Tabs.js';
+import { useTransientText } from '../../ui/hooks/useTransientText.js';
+import { ActionButton } from '../actions/action.js';
+import {
+  clearFaults,
+  switchLanguage,
+  switchTheme,
+  togglePause,
+  toggleRoomCode,
+  toggleShortcutHelp,
+} from '../actions/page-actions.js';
+import { Slot, useIsPageReplaced } from '../feature.js';
+import { useInvite } from '../lobby/invite/invite.js';
+import { RejectedUpdatesBadge } from '../notices/RejectedUpdatesBadge.js';
+import { SpeedSlider } from './SpeedSlider.js';
+
+/**
+ * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause
+ * button.
+ */
+export function TopBar() {
+  const room = useRoom();
+  const connection = useConnection();
+  const stores = useStores();
+  const isPageReplaced = useIsPageReplaced();
+  const text = strings.value;
+  const info = getRoomInfo(room);
+  return (
+    <header class="bar">
+      <span class="brand">Quorate</span>
+      {info !== null && connection !== null && (
+        <button
+          type="button"
+          class="chip mono"
+          title={toggleRoomCode.label()}
+          onClick={() => toggleRoomCode.perform(stores)}
+        >
+          {info.code}
+        </button>
+      )}
+      <RunChip />
+      <RejectedUpdatesBadge />
+      {!isPageReplaced && <ViewTabs />}
+      <span class="space" />
+      {info !== null && <RunControls />}
+      {canManageRoom(room) && connection !== null && <ProjectorButton />}
+      <Menu title="⋯" label={text.bar.more}>
+        <PreferenceButtons />
+      </Menu>
+    </header>
+  );
+}
+
+/** A button that opens the projector view in a new window, which can be moved to a second display. */
+function ProjectorButton() {
+  const text = strings.value.bar;
+  const { query } = useInvite();
+  const [feedback, setFeedback] = useTransientText();
+  return (
+    <Button
+      title={text.projectorTitle}
+      onClick={() => {
+        const page = window.open(`?${query}&watch=1`, 'quorate-projector');
+        if (page === null) setFeedback(strings.peek().lobby.blocked);
+      }}
+    >
+      {feedback ?? `${text.projector} ↗`}
+    </Button>
+  );
+}
+
+function RunChip() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const roster = useRoster();
+  const navigation = useNavigation();
+  const text = strings.value;
+  const status = cluster.status.value;
+  const groups = getGroups(room);
+  if (!isRunActive(cluster) || status.protocol === null) return null;
+  const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
+  const watching = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const isAll = groups.length > 0 && showsAllGroups(navigation);
+  const shown = groups.find((group) => group.shown);
+  // Under a broadcast protocol, every tab is a node and none votes.
+  const isBroadcast = getProtocolKind(cluster) === 'broadcast';
+  const size = isBroadcast
+    ? text.bar.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
+    : text.bar.voters(status.voters.length);
+  const what = [
+    shown === undefined || isAll ? '' : text.groups.name(shown.number),
+    isAll ? text.groups.count(groups.length) : size,
+    watching === 0 || ((shown !== undefined || isBroadcast) && !isAll)
+      ? ''
+      : text.bar[isAll ? 'watching' : 'clients'](watching),
+  ];
+  return (
+    <span class="chip run">
+      <strong>
+        <Slot name="protocolName" />
+      </strong>
+      {what
+        .filter((part) => part !== '')
+        .map((part, i) => (
+          <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>
+        ))}
+    </span>
+  );
+}
+
+/**
+ * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
+ * own cluster.
+ */
+function showsAllGroups(navigation: NavigationStore): boolean {
+  const view = navigation.view.value;
+  return view === 'lobby' || (view === 'cluster' && navigation.isOverview.value);
+}
+
+function ViewTabs() {
+  const navigation = useNavigation();
+  const text = strings.value.views;
+  const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
+  return (
+    <Tabs
+      label={text.label}
+      of={views.map((view) => [view, text[view]])}
+      shown={navigation.view.value}
+      show={(view) => navigation.show(view)}
+      arePages
+    />
+  );
+}
+
+function RunControls() {
+  const stores = useStores();
+  const { cluster, room, commands, navigation } = stores;
+  const text = strings.value.bar;
+  const status = cluster.status.value;
+  const hostOnly = commands.hostOnlyReason();
+  // These controls apply to one run, so hide them while all groups are shown.
+  if (!isRunActive(cluster) || (getGroups(room).length > 0 && showsAllGroups(navigation))) return null;
+  return (
+    <div class={`controls ${canControl(cluster) ? '' : 'wide-only'}`}>
+      <SpeedSlider
+        pace={status.pace}
+        disabledReason={hostOnly}
+        set={(pace) => commands.act(() => requireControl(cluster).pace.set(pace, getRunId(cluster)))}
+      />
+      <ActionButton action={togglePause}>
+        {status.paused ? <PlayIcon /> : <PauseIcon />} {togglePause.label(stores)} <kbd>{text.space}</kbd>
+      </ActionButton>
+      <ActionButton action={clearFaults} />
+    </div>
+  );
+}
+
+/** The buttons that switch the language and theme. */
+export function LanguageAndThemeButtons() {
+  return (
+    <>
+      {[switchLanguage, switchTheme].map(({ label, title, perform }, i) => (
+        <button key={i} type="button" title={title()} onClick={perform}>
+          {label()}
+        </button>
+      ))}
+    </>
+  );
+}
+
+/** The buttons for the language, the theme and the keyboard shortcuts. */
+export function PreferenceButtons() {
+  const stores = useStores();
+  const label = toggleShortcutHelp.label();
+  return (
+    <div class="preferences">
+      <LanguageAndThemeButtons />
+      <button
+        type="button"
+        class="wide-only"
+        aria-label={label}
+        title={label}
+        onClick={() => toggleShortcutHelp.perform(stores)}
+      >
+        <kbd>?</kbd>
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,54 @@
+import { canControl } from '../../cluster/cluster.js';
+import { requireConnection } from '../../stores/connection.js';
+import { useCluster, useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { getTabs } from '../../stores/room.js';
+import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
+import { Button } from '../../ui/Button.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+
+/** How long to wait before showing the notice, which is enough for the host's page to reload. */
+const reloadGraceMs = 10_000;
+
+/**
+ * A notice that the room's host is absent.
+ * A user with the host's name is probably the host, in a browser that has lost its key. That user is directed
+ * to a co-host or offered a new room.
+ */
+export function HostAbsentNotice() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const connection = useConnection();
+  const commands = useCommands();
+  const navigation = useNavigation();
+  const tabs = getTabs(room);
+  const self = tabs.find((tab) => tab.self);
+  const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
+  const isLong = useSustainedCondition(host !== undefined, reloadGraceMs);
+  const text = runStrings.value.offline;
+  const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
+  const wasHost = host !== undefined && self?.chosenName === host.name;
+  if (
+    navigation.isProjector ||
+    host === undefined ||
+    !isLong ||
+    canControl(cluster) ||
+    (coHosts.length > 0 && !wasHost)
+  )
+    return null;
+  return (
+    <section class="prompt" role="status">
+      <p>
+        <Sentence text={wasHost ? text.youHosted : text.host(markUpNodeName(host.name))} />{' '}
+        {coHosts.length > 0 && (
+          <Sentence text={text.coHosts(coHosts.map(({ name }) => markUpNodeName(name)))} />
+        )}
+      </p>
+      {wasHost && coHosts.length === 0 && (
+        <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).openNew())}>
+          {strings.value.control.openNew}
+        </Button>
+      )}
+    </section>
+  );
+}
