@@ -30,7 +30,6 @@ const layers = {
     ['cluster'],
     ['model'],
     ['ui'],
-    ['strings'],
     ['stores'],
     ['protocols'],
     ['screens'],

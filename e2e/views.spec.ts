@@ -1,7 +1,7 @@
 import { expect, type Page, test } from '@playwright/test';
 import { byzantineStrategies } from '@quorate/shared/faults';
-import { byzantineEn } from '../client/src/strings/byzantine.en.js';
-import { byzantineKo } from '../client/src/strings/byzantine.ko.js';
+import { byzantineStateText } from '../client/src/screens/text.js';
+import { byzantineState as koreanByzantineState } from '../client/src/screens/text.ko.js';
 import { getResumeButton, openNodeInspector } from './support/cluster-view.js';
 import { useSimulatedRoom } from './support/simulated-room.js';
 
@@ -366,7 +366,7 @@ test("each Byzantine strategy's name is shown in full beside its node, in both l
       };
       await Promise.all(quorate.status().voters.map(makeByzantine));
     }, strategy);
-    for (const names of [byzantineEn.strategies, byzantineKo.strategies]) {
+    for (const names of [byzantineStateText.value.strategies, koreanByzantineState.strategies]) {
       // The label may wrap onto several lines.
       const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
       await expect(page.locator('.ring .byzantine .label').filter({ hasText: words })).toHaveCount(4);

@@ -3,19 +3,24 @@ import { usesRelay } from '../api/link-path.js';
 import { useChallenge } from '../lessons/challenges/session/context.js';
 import type { Action } from '../screens/actions/action.js';
 import { LoadingMessage, Slot } from '../screens/feature.js';
-import { HomePage } from '../screens/home/HomePage.js';
-import { Lobby } from '../screens/lobby/Lobby.js';
-import { NodeFailureNotice } from '../screens/notices/NodeFailureNotice.js';
 import { Overlay } from '../screens/frame/Overlay.js';
-import { ReopenedRoomPrompt } from '../screens/notices/ReopenedRoomPrompt.js';
 import { PreferenceButtons, TopBar } from '../screens/frame/TopBar.js';
+import { topBarText } from '../screens/frame/text.js';
+import { HomePage } from '../screens/home/HomePage.js';
+import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
+import { Lobby } from '../screens/lobby/Lobby.js';
+import { roomControlText, signalingText } from '../screens/lobby/text.js';
+import { NodeFailureNotice } from '../screens/notices/NodeFailureNotice.js';
+import { ReopenedRoomPrompt } from '../screens/notices/ReopenedRoomPrompt.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
 import { useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
 import { getRoomInfo } from '../stores/room.js';
-import { formatDateTime, language, strings } from '../strings/index.js';
+import { errorsText, noticesText } from '../stores/text.js';
 import { Button } from '../ui/Button.js';
-import { keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { loadFonts } from '../ui/mount-page.js';
+import { keepScreenAwake } from '../ui/platform/keep-awake.js';
+import { formatDateTime } from '../ui/text/format-time.js';
+import { language } from '../ui/text/language.js';
 import { loadRunScreens } from './load-run-screens.js';
 
 /** The root component of the application. `getActions` returns the actions for the shortcut help. */
@@ -50,7 +55,7 @@ export function Root(props: { readonly getActions: () => readonly Action[] }) {
       ) : (
         <header class="bar">
           <span class="brand">Quorate</span>
-          <span class="muted">{strings.value.tagline}</span>
+          <span class="muted">{topBarText.value.tagline}</span>
           <span class="space" />
           <PreferenceButtons />
         </header>
@@ -77,7 +82,7 @@ function NoticeLine() {
   if (notice === null) return null;
   return (
     <p class="error notice" role="alert">
-      {strings.value.notices[notice]}
+      {noticesText.value[notice]}
     </p>
   );
 }
@@ -88,7 +93,7 @@ function SignalingNotice() {
   if (info?.signalingEnabled !== false) return null;
   return (
     <p class="notice info" role="status">
-      {strings.value.signaling[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}
+      {signalingText.value[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}
     </p>
   );
 }
@@ -134,7 +139,7 @@ function WrongHostPage() {
   const room = useRoom();
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.control;
+  const text = roomControlText.value;
   return (
     <main class="home">
       <h1>{text.hostMismatch}</h1>
@@ -144,7 +149,7 @@ function WrongHostPage() {
       <p class="muted">{text.hostMismatchAdvice}</p>
       <div>
         <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).leave())}>
-          {strings.value.bar.leave}
+          {topBarText.value.leave}
         </Button>
       </div>
     </main>
@@ -154,12 +159,12 @@ function WrongHostPage() {
 function Joining() {
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.joining;
+  const text = joiningText.value;
   return (
     <main class="home">
       <h1>{text.title}</h1>
       <p class="intro" role="status">
-        {requireConnection(connection).progress.value ?? strings.value.home.working}
+        {requireConnection(connection).progress.value ?? homeText.value.working}
       </p>
       <div>
         <Button onClick={() => commands.act(() => requireConnection(connection).leave())}>
@@ -172,7 +177,7 @@ function Joining() {
 
 function ProblemPage() {
   const connection = useConnection();
-  const text = strings.value;
+  const text = errorPageText.value;
   const problem = requireConnection(connection).problem.value;
   // The URL still holds the room code, so the home page can offer it for correction.
   const asked = problem?.code === 'unknown-room' ? new URLSearchParams(location.search).get('room') : null;
@@ -182,11 +187,11 @@ function ProblemPage() {
   const isRemoved = problem?.code === 'removed';
   return (
     <main class="home">
-      <h1>{problem === null ? text.problem.title : headingOf(problem)}</h1>
+      <h1>{problem === null ? text.title : headingOf(problem)}</h1>
       {problem !== null && (
         <>
           <p class="intro" role="alert">
-            {text.errors[problem.code]}
+            {errorsText.value[problem.code]}
           </p>
           <ProblemDetail problem={problem} asked={asked} />
         </>
@@ -194,19 +199,19 @@ function ProblemPage() {
       <div class="buttons">
         {name !== null && (
           <a class="button main" href={`?${new URLSearchParams({ host: '1', name })}`}>
-            {text.problem.openNew}
+            {text.openNew}
           </a>
         )}
         {isRemoved && (
           <a class="button main" href={`./${location.search}`}>
-            {text.problem.retry}
+            {text.retry}
           </a>
         )}
         <a
           class={name === null && !isRemoved ? 'button main' : 'button'}
           href={asked === null ? './' : `?room=${encodeURIComponent(asked)}`}
         >
-          {text.problem.home}
+          {text.home}
         </a>
       </div>
     </main>
@@ -218,7 +223,7 @@ function ProblemPage() {
  * call that a failure.
  */
 function headingOf({ code }: RoomError): string {
-  const text = strings.value.problem;
+  const text = errorPageText.value;
   return code === 'ended' || code === 'removed' ? text.closedTitles[code] : text.title;
 }
 
@@ -227,12 +232,11 @@ function headingOf({ code }: RoomError): string {
  * not found.
  */
 function ProblemDetail(props: { readonly problem: RoomError; readonly asked: string | null }) {
-  const text = strings.value;
   const { problem, asked } = props;
   if (problem.atMs !== undefined && problem.atMs !== null)
-    return <p class="muted">{text.problem.endedAt(formatDateTime(problem.atMs))}</p>;
-  if (asked !== null) return <p class="muted">{text.problem.typed(asked)}</p>;
+    return <p class="muted">{errorPageText.value.endedAt(formatDateTime(problem.atMs))}</p>;
+  if (asked !== null) return <p class="muted">{errorPageText.value.typed(asked)}</p>;
   const addsDetail =
-    language.value === 'en' && problem.message !== '' && problem.message !== text.errors[problem.code];
+    language.value === 'en' && problem.message !== '' && problem.message !== errorsText.value[problem.code];
   return addsDetail ? <p class="muted">{problem.message}</p> : null;
 }

@@ -8,15 +8,17 @@ import {
   parsePlaygroundHash,
 } from '../features/playground/playground-url.js';
 import { createReplayProgressBar } from '../features/playground/replay-progress.js';
+import { branchesText } from '../features/playground/text.js';
 import { addVersionParam, findMismatchedVersionParam } from '../features/playground/url-version.js';
 import { createChallengeActions } from '../lessons/challenges/session/actions.js';
 import { ChallengeSession } from '../lessons/challenges/session/challenge-session.js';
 import { mountQuiz } from '../lessons/quiz/views/mount.js';
 import type { QuizState } from '../lessons/quiz/views/QuizPage.js';
 import { formatQuizQuery, parsePlaygroundRoute, parseQuizRoute } from '../lessons/routes.js';
+import { homeText } from '../screens/home/text.js';
 import { createStores, type Stores } from '../stores/index.js';
-import { restoreLanguage, runStrings, strings } from '../strings/index.js';
 import { onFileDropped } from '../ui/platform/file-drop.js';
+import { restoreLanguage } from '../ui/text/language.js';
 import { mountCluster } from './mount.js';
 import { mountRecordingViewer } from './mount-recording.js';
 
@@ -37,7 +39,7 @@ async function startChallengeOrPlayground(element: Element): Promise<void> {
   const removed = findRemovedFeatureUsedByLink(location.hash);
   if (removed !== null) {
     await restoreLanguage();
-    element.before(notice(runStrings.peek().branches.removed[removed]));
+    element.before(notice(branchesText.peek().removed[removed]));
   }
   const address = parsePlaygroundRoute(location.search);
   if ('tabs' in address) return startPlayground(address.tabs, element);
@@ -55,12 +57,12 @@ async function startPlayground(tabs: number, element: Element): Promise<void> {
   const shown = parsePlaygroundHash(location.hash);
   await restoreLanguage();
   if (shown === null) {
-    root?.before(notice(runStrings.peek().branches.damaged));
+    root?.before(notice(branchesText.peek().damaged));
     // Reset the fragment, because the screen that it names would be empty.
     history.replaceState(null, '', '#');
   }
   // Show a notice first, because replaying a large room or a long run takes a while.
-  const textContent = strings.peek().home.working;
+  const textContent = homeText.peek().working;
   root?.replaceChildren(Object.assign(document.createElement('p'), { className: 'notice', textContent }));
   await new Promise((resolve) => setTimeout(resolve));
   const createRoom = () => createSimulatedRoomWithNamedTab('Kim', 0, tabs, true);
@@ -145,14 +147,14 @@ const isRecorded = quizRoute === null && ['seed', 'scenario', 'recording'].some(
 async function show(element: Element): Promise<void> {
   if (isIncompatibleLink(location.search, location.hash)) {
     await restoreLanguage();
-    element.before(notice(runStrings.peek().branches.otherFormat));
+    element.before(notice(branchesText.peek().otherFormat));
     history.replaceState(null, '', `?tabs=${defaultTabCount}`);
     return startChallengeOrPlayground(element);
   }
   const other = isRecorded ? null : findMismatchedVersionParam(location.search);
   if (other !== null) {
     await restoreLanguage();
-    element.before(notice(runStrings.peek().branches.otherVersion(other)));
+    element.before(notice(branchesText.peek().otherVersion(other)));
   }
   if (quizRoute !== null) return startQuiz(quizRoute, element);
   return isRecorded ? showRecorded(element) : startChallengeOrPlayground(element);

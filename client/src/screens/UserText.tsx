@@ -1,8 +1,8 @@
 import { useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
 import { canManageRoom, getRoomInfo, requireRoom } from '../stores/room.js';
-import { runStrings } from '../strings/index.js';
 import { redact } from '../ui/redaction/redact.js';
 import { createRedactor } from '../ui/redaction/redactor.js';
+import { submitText } from './commands/text.js';
 
 type Props = {
   readonly text: string;
@@ -26,7 +26,7 @@ export function UserText({ text, short = text, isRepeat = false }: Props) {
   const shown = isHidden ? redacted : short;
   // The playground's only user wrote all the text, so there is nothing to moderate.
   if (!canManageRoom(room) || navigation.isProjector || connection === null) return <>{shown}</>;
-  const { hide, show } = runStrings.value.submit;
+  const { hide, show } = submitText.value;
   const press = async (): Promise<void> => {
     if (!isHidden) return requireRoom(room).api.hideWord(text);
     for (const word of getRoomInfo(room)?.hiddenWords ?? [])

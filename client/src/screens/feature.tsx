@@ -4,10 +4,11 @@ import type { TabInfo } from '../api/types.js';
 import type { ExplainedSentence } from '../protocols/protocol-view.js';
 import type { Stores } from '../stores/index.js';
 import { useStores } from '../stores/index.js';
-import { strings } from '../strings/index.js';
 import type { Size } from '../ui/hooks/useSize.js';
 import type { Action } from './actions/action.js';
 import type { DrawnMessage } from './draw/message-markers.js';
+import { viewsText } from './frame/text.js';
+import { homeText } from './home/text.js';
 import type { ClusterMember } from './members.js';
 
 /** The places in the screens that features can fill, with the props that each place passes. */
@@ -152,11 +153,10 @@ function getSlotContents<Name extends SlotName>(
 
 /** A placeholder for a slot whose content has not loaded yet. */
 export function LoadingMessage() {
-  const text = strings.value;
   // There is no retry, because browsers cache a failed import until the page is reloaded.
   return (
     <p class="intro" role={didFeaturesFail.value ? 'alert' : 'status'}>
-      {didFeaturesFail.value ? text.views.notLoaded : text.home.working}
+      {didFeaturesFail.value ? viewsText.value.notLoaded : homeText.value.working}
     </p>
   );
 }

@@ -8,9 +8,12 @@ import { emptyViewState, type NodeView, type ViewState } from '../model/view-sta
 import type { NodeStatus, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
 import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../stores/index.js';
-import { runStrings } from '../strings/index.js';
+import { commonText } from '../ui/text/common.text.js';
+import { faultsText } from './cluster/inspector/text.js';
 import { findAgreementViolation } from './cluster/safety/violation.js';
+import { nodeStateText } from './lobby/text.js';
 import { getRunProtocol } from './run-protocol.js';
+import { byzantineStateText, membershipStatusText, offlineText } from './text.js';
 
 /** A node of the cluster, with what its protocol says about it. */
 export type ClusterMember = Member & NodeStatus & { readonly protocol: ProtocolView };
@@ -130,27 +133,30 @@ function membershipRoleOf(id: string, status: ClusterStatus): MembershipRole {
 
 /** Returns a short description of a node's state, such as `leader · this tab`. */
 export function describeMemberState(member: ClusterMember): string {
-  const text = runStrings.value;
   const isGone = member.look === 'crashed' && member.tab?.presence === 'crashed';
-  const looks = isGone ? text.offline.state : lookText(member);
+  const looks = isGone ? offlineText.value.state : lookText(member);
   const { membershipRole } = member;
-  const roleText = membershipRole === 'learner' ? text.membershipStatus.learner : member.role;
+  const roleText = membershipRole === 'learner' ? membershipStatusText.value.learner : member.role;
   const changing =
-    membershipRole === 'joining' || membershipRole === 'leaving' ? text.membershipStatus[membershipRole] : '';
+    membershipRole === 'joining' || membershipRole === 'leaving'
+      ? membershipStatusText.value[membershipRole]
+      : '';
   const isRole = member.look === 'running' || member.look === 'candidate';
   const more = member.look === 'cut' && member.isRoleImplied !== true ? roleText : '';
   const named = (strategies: readonly ByzantineStrategy[]): string =>
-    strategies.map((strategy) => text.byzantine.strategies[strategy].name).join(', ');
+    strategies.map((strategy) => byzantineStateText.value.strategies[strategy].name).join(', ');
   const byzantineText =
     member.byzantineStrategies === null
       ? ''
       : member.byzantineStrategies.length === 0
-        ? text.byzantine.byzantine
-        : text.byzantine.state(named(member.byzantineStrategies));
-  const pastText = member.pastStrategies.length === 0 ? '' : text.byzantine.was(named(member.pastStrategies));
+        ? byzantineStateText.value.byzantine
+        : byzantineStateText.value.state(named(member.byzantineStrategies));
+  const pastText =
+    member.pastStrategies.length === 0 ? '' : byzantineStateText.value.was(named(member.pastStrategies));
   const correctText =
-    pastText === '' || member.byzantineStrategies !== null ? '' : text.byzantine.wasByzantine;
-  const clock = member.clockRate === 1 ? '' : text.faults.clock[member.clockRate < 1 ? 'isSlow' : 'isFast'];
+    pastText === '' || member.byzantineStrategies !== null ? '' : byzantineStateText.value.wasByzantine;
+  const clock =
+    member.clockRate === 1 ? '' : faultsText.value.clock[member.clockRate < 1 ? 'isSlow' : 'isFast'];
   // The Byzantine label comes first, because a narrow label truncates the end.
   return [
     byzantineText,
@@ -161,7 +167,7 @@ export function describeMemberState(member: ClusterMember): string {
     more,
     pastText,
     changing,
-    member.isSelf ? text.common.you : '',
+    member.isSelf ? commonText.value.you : '',
   ]
     .filter((part) => part !== '')
     .join(' · ');
@@ -170,5 +176,5 @@ export function describeMemberState(member: ClusterMember): string {
 function lookText({ look, protocol }: ClusterMember): string {
   const { wording } = protocol.text.value;
   if (look === 'leader') return wording.leader;
-  return look === 'stale-leader' ? wording.staleLeader : runStrings.value.look[look];
+  return look === 'stale-leader' ? wording.staleLeader : nodeStateText.value[look];
 }

@@ -1,11 +1,11 @@
 import type { Stores } from '../stores/index.js';
-import { runStrings } from '../strings/index.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
-import { getDisplayedSafetyReport } from './cluster/safety/displayed-safety.js';
 import { EventLogPanel } from './cluster/events/EventLogPanel.js';
-import { InvariantsPanel, summariseInvariants } from './cluster/safety/InvariantsPanel.js';
 import { SpaceTimePanel } from './cluster/events/SpaceTimePanel.js';
+import { getDisplayedSafetyReport } from './cluster/safety/displayed-safety.js';
+import { InvariantsPanel, summariseInvariants } from './cluster/safety/InvariantsPanel.js';
+import { panelsText } from './cluster/text.js';
 import type { Feature } from './feature.js';
 import { MeshDiagram } from './lobby/MeshDiagram.js';
 import { PermissionsEditor } from './lobby/permissions/PermissionsEditor.js';
@@ -33,8 +33,8 @@ export const runScreens: Feature = {
     permissionsEditor: () => <PermissionsEditor />,
   },
   sidePanels: [
-    { name: 'messages', label: () => runStrings.value.panels.messages, Content: SpaceTimePanel },
-    { name: 'events', label: () => runStrings.value.panels.events, Content: EventLogPanel },
+    { name: 'messages', label: () => panelsText.value.messages, Content: SpaceTimePanel },
+    { name: 'events', label: () => panelsText.value.events, Content: EventLogPanel },
     {
       name: 'invariants',
       label: (stores) => getInvariantSummary(stores)?.text ?? '',

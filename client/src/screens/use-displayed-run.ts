@@ -10,10 +10,10 @@ import {
 } from '../stores/index.js';
 import { isSpectator } from '../stores/room.js';
 import { findAgreementViolation } from './cluster/safety/violation.js';
-import { useClusterMembers } from './members.js';
 import { BroadcastNumbersButton } from './commands/BroadcastNumbersButton.js';
-import { UserText } from './UserText.js';
+import { useClusterMembers } from './members.js';
 import { getNarratedRun, getRunProtocol } from './run-protocol.js';
+import { UserText } from './UserText.js';
 
 /** Returns what a protocol's panels need to know about the displayed run. */
 export function useDisplayedRun(): DisplayedRun {

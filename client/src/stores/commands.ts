@@ -11,10 +11,12 @@ import {
   requireControl,
 } from '../cluster/cluster.js';
 import type { RoomSignals } from '../room/index.js';
-import { language, strings } from '../strings/index.js';
+import { commonText } from '../ui/text/common.text.js';
+import { language } from '../ui/text/language.js';
 import { getGroups, getOwnGroup, getTabs, isSpectator } from './room.js';
 import type { Roster } from './roster.js';
 import { onRunChange } from './run-change.js';
+import { errorsText, groupText } from './text.js';
 import type { ViewStore } from './view-store.js';
 
 /** A command submitted from this tab, with its outcome. */
@@ -161,9 +163,8 @@ export class CommandStore {
   /** Returns why host-only controls are disabled in this tab, or null if they are enabled. */
   hostOnlyReason(): string | null {
     if (canControl(this.#cluster)) return null;
-    const text = strings.value;
     const host = getTabs(this.#room).find((tab) => tab.host);
-    return host === undefined ? text.errors['not-host'] : text.common.onlyHost(host.name);
+    return host === undefined ? errorsText.value['not-host'] : commonText.value.onlyHost(host.name);
   }
 
   /** Returns why the cluster controls are disabled, or null if they are enabled. */
@@ -173,22 +174,22 @@ export class CommandStore {
 
   /** Returns why controls are disabled while an earlier time is displayed, or null if the view is live. */
   historyDisabledReason(): string | null {
-    return this.#viewStore.past.shown.value === null ? null : strings.value.common.isPast;
+    return this.#viewStore.past.shown.value === null ? null : commonText.value.isPast;
   }
 
   /** Returns why this tab cannot submit commands, or null if it can. */
   sendDisabledReason(): string | null {
-    const text = strings.value;
+    const text = commonText.value;
     const historyDisabledReason = this.historyDisabledReason();
     if (historyDisabledReason !== null) return historyDisabledReason;
-    if (isSpectator(this.#room)) return text.common.notWatching;
-    if (!isRunActive(this.#cluster)) return text.common.notRunning;
+    if (isSpectator(this.#room)) return text.notWatching;
+    if (!isRunActive(this.#cluster)) return text.notRunning;
     const { isMember, running } = this.#cluster.status.value;
-    if (isMember) return running ? null : text.common.crashed;
+    if (isMember) return running ? null : text.crashed;
     const ownGroup = getOwnGroup(this.#room);
     return ownGroup === undefined
-      ? text.groups.onlyWatches
-      : text.groups.elsewhere(text.groups.name(ownGroup.number));
+      ? groupText.value.onlyWatches
+      : groupText.value.elsewhere(groupText.value.name(ownGroup.number));
   }
 
   async #broadcastOrPropose(text: string): Promise<SentMessage['outcome']> {
@@ -226,11 +227,11 @@ const apiCallHint = /: quorate\.[\w.]+\(\)(?=\.$)/;
 export function formatErrorMessage(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   const code = typeof error === 'object' && error !== null && 'code' in error ? String(error.code) : '';
-  const known: string | undefined = isCode(code) ? strings.peek().errors[code] : undefined;
+  const known: string | undefined = isCode(code) ? errorsText.peek()[code] : undefined;
   if (known === undefined) return message;
   return language.peek() === 'en' && message !== '' ? message.replace(apiCallHint, '') : known;
 }
 
 function isCode(code: string): code is QuorateErrorCode {
-  return Object.hasOwn(strings.peek().errors, code);
+  return Object.hasOwn(errorsText.peek(), code);
 }

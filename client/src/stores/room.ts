@@ -1,7 +1,7 @@
 import { QuorateError } from '../api/error.js';
 import type { GroupInfo, RoomInfo, SuggestedCommandValues, TabInfo } from '../api/types.js';
 import type { RoomSignals } from '../room/index.js';
-import { strings } from '../strings/index.js';
+import { commonText } from '../ui/text/common.text.js';
 
 /* Queries about the room. Each also accepts null, so that a view works on a page that has no room. */
 
@@ -35,7 +35,7 @@ export function getOwnGroup(room: OptionalRoom): GroupInfo | undefined {
 }
 
 export function getHostName(room: OptionalRoom): string {
-  return getTabs(room).find((tab) => tab.host)?.name ?? strings.value.common.theHost;
+  return getTabs(room).find((tab) => tab.host)?.name ?? commonText.value.theHost;
 }
 
 export function isHost(room: OptionalRoom): boolean {
@@ -54,7 +54,7 @@ export function canManageRoom(room: OptionalRoom): boolean {
 
 /** Returns the preset messages that users can submit with one press. */
 export function getPresets(room: OptionalRoom): SuggestedCommandValues {
-  return getRoomInfo(room)?.presets ?? strings.value.control.words;
+  return getRoomInfo(room)?.presets ?? commonText.value.defaultPresets;
 }
 
 /** Whether the user may type their own messages and commands instead of choosing presets. */

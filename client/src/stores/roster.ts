@@ -3,8 +3,8 @@ import type { NodeInfo } from '../api/types.js';
 import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../model/membership/voters.js';
 import type { RoomSignals } from '../room/index.js';
-import { strings } from '../strings/index.js';
 import { abbreviateNames } from '../ui/abbreviate.js';
+import { commonText } from '../ui/text/common.text.js';
 import { getGroups } from './room.js';
 import type { ViewStore } from './view-store.js';
 
@@ -63,5 +63,5 @@ export class Roster {
 
 /** Returns a tab's display name. Spectators have no name and get a generic label. */
 export function tabName(tab: NodeInfo): string {
-  return tab.watching ? strings.value.common.watcher : tab.name;
+  return tab.watching ? commonText.value.watcher : tab.name;
 }

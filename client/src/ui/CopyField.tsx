@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { strings } from '../strings/index.js';
+import { commonText } from './text/common.text.js';
 
 type Props = { readonly label: string; readonly text: string; readonly hasFailed: boolean };
 
@@ -20,7 +20,7 @@ export function CopyField({ label, text, hasFailed }: Props) {
       />
       {hasFailed && (
         <p class="error" role="alert">
-          {strings.value.common.notCopied}
+          {commonText.value.notCopied}
         </p>
       )}
     </div>

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { parseSentenceMarkup } from '../strings/index.js';
+import { parseSentenceMarkup } from './text/sentence.js';
 
 type Props = {
   readonly text: string;

@@ -4,7 +4,7 @@ import { getEpochColourCssVar } from './theme.js';
 
 test('gives the first 21 epochs distinct colours in both themes', () => {
   const styles = ['tokens', 'epochs'].map((name) =>
-    readFileSync(new URL(`../screens/styles/${name}.css`, import.meta.url), 'utf8'),
+    readFileSync(new URL(`./styles/${name}.css`, import.meta.url), 'utf8'),
   );
   const names = Array.from({ length: 21 }, (_, i) => getEpochColourCssVar(i + 1).slice('var('.length, -1));
   const colours = names.map((name) =>

@@ -39,8 +39,10 @@ import {
   signFirstDocumentVersion,
 } from '../../room/index.js';
 import { RoomSignals } from '../../room/room-signals.js';
+import { joiningText } from '../../screens/home/text.js';
 import type { RoomConnection, RoomError, RoomNotice, StoredIdentity } from '../../stores/connection.js';
-import { strings } from '../../strings/index.js';
+import { errorsText } from '../../stores/text.js';
+import { commonText } from '../../ui/text/common.text.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
 import { describeBrowser } from './browser-name.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
@@ -76,7 +78,7 @@ function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
 
 /** Creates the first version of a new room's shared settings, signed by its host. */
 function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
-  const document = createRoomDocument(code, identity.nodeId, Date.now(), strings.value.control.words);
+  const document = createRoomDocument(code, identity.nodeId, Date.now(), commonText.value.defaultPresets);
   return new Promise((resolve, reject) =>
     signFirstDocumentVersion(createSigner(identity), document, (version) => {
       if (version === null)
@@ -109,7 +111,7 @@ export class BrowserConnection implements RoomConnection {
   readonly #waitingFor: Signal<string | null> = signal(null);
   readonly #isSlow = signal(false);
   readonly progress = computed(
-    () => this.#waitingFor.value ?? (this.#isSlow.value ? strings.value.joining.slow : null),
+    () => this.#waitingFor.value ?? (this.#isSlow.value ? joiningText.value.slow : null),
   );
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
   readonly #isPacketRefused = signal(false);
@@ -279,7 +281,7 @@ export class BrowserConnection implements RoomConnection {
       } catch (error) {
         if (!(error instanceof SignalingError && error.code === 'unreachable')) throw error;
       }
-      this.#waitingFor.value = strings.value.joining.noServer;
+      this.#waitingFor.value = joiningText.value.noServer;
       await new Promise((resolve) => setTimeout(resolve, serverRetryMs));
       this.#signaling.extendTimeouts();
     }
@@ -291,9 +293,9 @@ export class BrowserConnection implements RoomConnection {
       name,
       ...(fresh === undefined ? {} : { fresh }),
       onWaiting: ({ name: waitingFor, remainingMs }) => {
-        this.#waitingFor.value = strings.value.joining.waiting(waitingFor, Math.ceil(remainingMs / 1000));
+        this.#waitingFor.value = joiningText.value.waiting(waitingFor, Math.ceil(remainingMs / 1000));
       },
-      onSuperseded: () => this.#stopAsSuperseded(strings.value.joining.takenOver),
+      onSuperseded: () => this.#stopAsSuperseded(joiningText.value.takenOver),
     });
     this.#waitingFor.value = null;
     return this.#claimed;
@@ -359,7 +361,7 @@ export class BrowserConnection implements RoomConnection {
       const { members } = await (known ? join() : this.#untilServerResponds(join));
       if (known || !isNetworkCheckRoom(members, nodeId)) return true;
       await this.#signaling.leave();
-      throw new QuorateError('network-check-room', strings.value.errors['network-check-room']);
+      throw new QuorateError('network-check-room', errorsText.value['network-check-room']);
     } catch (error) {
       if (known && error instanceof SignalingError && transientErrorCodes.has(error.code)) return false;
       throw error;
@@ -457,8 +459,7 @@ export class BrowserConnection implements RoomConnection {
     room.halt();
     this.#room = null;
     await this.#signaling.leave();
-    if (hasWorkerDownloadFailed.value)
-      throw new QuorateError('load-failed', strings.value.errors['load-failed']);
+    if (hasWorkerDownloadFailed.value) throw new QuorateError('load-failed', errorsText.value['load-failed']);
     throw new QuorateError(failure.isDiskUnreadable ? 'browser-refused' : 'worker-failed', failure.reason);
   }
 

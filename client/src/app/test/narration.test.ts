@@ -13,7 +13,7 @@ import { chooseHeadline } from '../../screens/cluster/headline/HeadlineBar.js';
 import { getClusterMembers } from '../../screens/members.js';
 import { getNarratedRun } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
-import { parseSentenceMarkup } from '../../strings/index.js';
+import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 
 beforeEach(() => stubBrowser());
 

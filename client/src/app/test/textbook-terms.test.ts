@@ -8,7 +8,7 @@ import { findLeaders } from '../../model/narration/current-state.js';
 import { chooseHeadline } from '../../screens/cluster/headline/HeadlineBar.js';
 import { getLobbyText } from '../../screens/lobby/protocol-choice.js';
 import { describeMemberState, getClusterMembers } from '../../screens/members.js';
-import { parseSentenceMarkup } from '../../strings/index.js';
+import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 
 beforeEach(() => stubBrowser());
 

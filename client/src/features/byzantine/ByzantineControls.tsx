@@ -10,11 +10,13 @@ import {
   requireControl,
 } from '../../cluster/cluster.js';
 import { getByzantineStrategyChoices } from '../../model/faults/byzantine-strategies.js';
+import { faultsText } from '../../screens/cluster/inspector/text.js';
 import type { ClusterMember } from '../../screens/members.js';
+import { byzantineStateText } from '../../screens/text.js';
 import { type Stores, useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { byzantineText } from './text.js';
 
 type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
 
@@ -33,7 +35,7 @@ export function ByzantineControls(props: Props) {
   useEffect(() => {
     if (isOpen) ref.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const info = getRoomInfo(room);
   const canManage = info !== null && (info.host || info.coHost);
   if (!isRunActive(cluster) || (!isOwn && !member.isSelf && !canManage)) return null;
@@ -60,7 +62,7 @@ export function ByzantineControls(props: Props) {
  */
 function StrategyChoices(props: { readonly member: ClusterMember; readonly disabledReason: string | null }) {
   const cluster = useCluster();
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const { member, disabledReason } = props;
   const behaviours = byzantineBehavioursOf(cluster, member).filter(({ ended }) => !ended);
   const { featured, others } = getByzantineStrategyChoices(
@@ -103,7 +105,7 @@ function StrategyCheckbox(props: {
   const cluster = useCluster();
   const room = useRoom();
   const commands = useCommands();
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const { member, strategy, isOn, isDisabled } = props;
   const node = member.id;
   /**
@@ -140,7 +142,8 @@ function StrategyCheckbox(props: {
         onChange={() => commands.act(toggle)}
       />
       <span>
-        <strong>{text.strategies[strategy].name}</strong> {does ?? text.strategies[strategy].text}
+        <strong>{byzantineStateText.value.strategies[strategy].name}</strong>{' '}
+        {does ?? byzantineStateText.value.strategies[strategy].text}
       </span>
     </label>
   );
@@ -157,7 +160,7 @@ function Outcome(props: {
 }) {
   const cluster = useCluster();
   const commands = useCommands();
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const { member, disabledReason, behaviours } = props;
   const isSuspect = behaviours.length === 0 && suspicion(cluster, member) !== null;
   const isRevealed = behaviours.length > 0 && behaviours.every(({ revealed }) => revealed);
@@ -196,9 +199,9 @@ function outcomeText(
   member: ClusterMember,
   behaviours: readonly ByzantineNodeInfo[],
 ): string {
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const named = (strategies: readonly ByzantineStrategy[]): string =>
-    strategies.map((strategy) => text.strategies[strategy].name).join(', ');
+    strategies.map((strategy) => byzantineStateText.value.strategies[strategy].name).join(', ');
   if (behaviours.length > 0) {
     const isSecret = behaviours.some(({ revealed }) => !revealed);
     return `${text.now(named(behaviours.map(({ strategy }) => strategy)))} ${isSecret ? text.secret : text.revealed}`;
@@ -212,7 +215,7 @@ function outcomeText(
  * Also returns null for this tab's own node, and for a node that everyone already knows was Byzantine.
  */
 function suspicion(cluster: Cluster, { id, isSelf, pastStrategies }: ClusterMember): string | null {
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const against = cluster.evidence.value.filter(
     ({ run, sender }) => run === getRunId(cluster) && sender === id,
   );
@@ -231,11 +234,11 @@ function findDisabledReason(
   member: ClusterMember,
   canManage: boolean,
 ): string | null {
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const info = getRoomInfo(room);
   if (!canManage && info?.studentPermissions === 'nothing') return text.notAllowed;
   if (!canManage && byzantineBehavioursOf(cluster, member).some(({ ended, canEnd }) => !ended && !canEnd))
     return text.setByHost;
-  if (member.look === 'left') return runStrings.value.faults.hasLeft;
+  if (member.look === 'left') return faultsText.value.hasLeft;
   return member.tab !== undefined && member.tab.presence !== 'here' ? text.tabClosed : null;
 }

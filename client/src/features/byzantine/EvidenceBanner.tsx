@@ -1,7 +1,10 @@
-import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../../screens/cluster/safety/accused-nodes.js';
+import {
+  describeAccusedNodes,
+  getAccusedNodesAtDisplayedTime,
+} from '../../screens/cluster/safety/accused-nodes.js';
 import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { evidenceText } from './text.js';
 
 /**
  * A banner that announces that a node has equivocated. It hides the node's name at first, so that the class
@@ -13,7 +16,7 @@ export function EvidenceBanner() {
   const roster = useRoster();
   const navigation = useNavigation();
   const stores = { cluster, viewStore, roster };
-  const text = runStrings.value.evidence;
+  const text = evidenceText.value;
   if (getAccusedNodesAtDisplayedTime(stores).nodes.length === 0) return null;
   const { description, isRevealed } = describeAccusedNodes(stores);
   return (

@@ -6,11 +6,12 @@ import {
   parseEquivocationPosition,
 } from '../../model/faults/evidence.js';
 import { getProposalCommands } from '../../model/narration/proposals.js';
+import { safetyText } from '../../screens/cluster/safety/text.js';
 import { useCluster, useRoster, useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { redact } from '../../ui/redaction/redact.js';
 import { saveJson } from '../../ui/platform/save.js';
+import { redact } from '../../ui/redaction/redact.js';
+import { evidenceText } from './text.js';
 
 /** The number of digits of a digest or signature to display, enough to distinguish it from others. */
 const shownDigits = 12;
@@ -18,7 +19,7 @@ const shownDigits = 12;
 /** Pages through the evidence of equivocation, showing a node's two conflicting messages side by side. */
 export function EvidenceList() {
   const cluster = useCluster();
-  const text = runStrings.value.evidence;
+  const text = evidenceText.value;
   /** The index of the selected evidence, or null for the newest. */
   const chosen = useSignal<number | null>(null);
   const { run } = cluster.status.value;
@@ -73,7 +74,7 @@ function Step(props: {
 
 function Contradiction({ piece }: { readonly piece: Piece }) {
   const roster = useRoster();
-  const text = runStrings.value.evidence;
+  const text = evidenceText.value;
   const sender = roster.nameOf(piece.sender);
   const { kind, a, b } = parseEquivocationPosition(piece.slot);
   return (
@@ -137,12 +138,12 @@ function Contradiction({ piece }: { readonly piece: Piece }) {
 function RequestRow({ piece }: { readonly piece: Piece }) {
   const viewStore = useViewStore();
   const { proposals } = viewStore.panels.value.narration;
-  const text = runStrings.value.evidence;
+  const text = evidenceText.value;
   const { a: view, b: sequence } = parseEquivocationPosition(piece.slot);
   const digests = buildEvidenceRows(piece).find(({ name }) => name === 'digest')?.values ?? [];
   const requests = digests.flatMap((digest) => {
     const commands = getProposalCommands(proposals, view, sequence, digest);
-    return commands === null ? [] : [text.commands(commands.map(redact))];
+    return commands === null ? [] : [safetyText.value.commands(commands.map(redact))];
   });
   if (requests.length < 2) return null;
   return (
@@ -158,7 +159,7 @@ function RequestRow({ piece }: { readonly piece: Piece }) {
 }
 
 function headsOf(piece: Piece, nameOf: (node: string) => string): { title: string; note: string | null }[] {
-  const text = runStrings.value.evidence;
+  const text = evidenceText.value;
   if (piece.kind === 'unsigned')
     return piece.claims.map(({ reportedBy }) => ({ title: text.receivedBy(nameOf(reportedBy)), note: null }));
   return piece.statements.map(({ from }, i) => ({
@@ -173,11 +174,11 @@ function Row({ row }: { readonly row: EvidenceRow }) {
   return (
     <tr class={differs ? 'differs' : ''}>
       <th scope="row">
-        {runStrings.value.evidence.field(name)}
+        {evidenceText.value.field(name)}
         {differs && (
-          <span title={runStrings.value.evidence.differs}>
+          <span title={evidenceText.value.differs}>
             {' '}
-            ≠<span class="visually-hidden">{runStrings.value.evidence.differs}</span>
+            ≠<span class="visually-hidden">{evidenceText.value.differs}</span>
           </span>
         )}
       </th>

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
+import { byzantineStateText } from '../../screens/text.js';
 import { useCluster, useRoster } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
+import { byzantineText } from './text.js';
 
 /**
  * Shows whether the user's node is Byzantine while the button is held down. Every student has this button, so
@@ -9,12 +10,12 @@ import { runStrings } from '../../strings/index.js';
 export function SecretRoleButton() {
   const cluster = useCluster();
   const roster = useRoster();
-  const text = runStrings.value.byzantine;
+  const text = byzantineText.value;
   const [isHeld, setHeld] = useState(false);
   const [hold, release] = [() => setHeld(true), () => setHeld(false)];
   const strategies = cluster.byzantineNodes.value
     .filter(({ node, ended }) => node === roster.self?.id && !ended)
-    .map(({ strategy }) => text.strategies[strategy].name);
+    .map(({ strategy }) => byzantineStateText.value.strategies[strategy].name);
   const secret = strategies.length === 0 ? text.youAreCorrect : text.youAreByzantine(strategies.join(', '));
   return (
     <button

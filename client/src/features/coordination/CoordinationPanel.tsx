@@ -13,8 +13,8 @@ import {
   useRoster,
 } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { coordinationText } from './text.js';
 
 type Queues = { readonly attendance: DistributedQueue; readonly lock: DistributedQueue };
 
@@ -50,7 +50,7 @@ export function CoordinationPanel() {
 function Recipes() {
   const cluster = useCluster();
   const commands = useCommands();
-  const text = runStrings.value.coordination;
+  const text = coordinationText.value;
   const { attendance, lock } = queuesOf({ cluster, commands });
   useFollowed(attendance);
   useFollowed(lock);
@@ -100,7 +100,7 @@ function visibleEntriesOf(room: RoomSignals | null, queue: DistributedQueue): re
 function Attendance({ queue }: { readonly queue: DistributedQueue }) {
   const room = useRoom();
   const roster = useRoster();
-  const text = runStrings.value.coordination;
+  const text = coordinationText.value;
   const entries = visibleEntriesOf(room, queue);
   return (
     <div>
@@ -123,7 +123,7 @@ function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
   const cluster = useCluster();
   const room = useRoom();
   const roster = useRoster();
-  const text = runStrings.value.coordination;
+  const text = coordinationText.value;
   const entries = visibleEntriesOf(room, queue);
   const own = queue.own.value;
   const lost = queue.lost.value;

@@ -1,6 +1,6 @@
 import type { Feature } from '../../screens/feature.js';
-import { runStrings } from '../../strings/index.js';
 import { CoordinationPanel } from './CoordinationPanel.js';
+import { coordinationText } from './text.js';
 
 /** Demonstrates a lock and a presence list that are built on the replicated store. */
 export const coordination: Feature = {
@@ -8,7 +8,7 @@ export const coordination: Feature = {
   resultsViews: [
     {
       name: 'coordination',
-      label: () => runStrings.value.results.coordination,
+      label: () => coordinationText.value.button,
       // The panel shows this tab's live store, so it is unavailable for an earlier time.
       isAvailable: ({ cluster, viewStore }) =>
         cluster.status.value.isMember && viewStore.past.shown.value === null,

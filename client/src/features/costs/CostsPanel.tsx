@@ -3,8 +3,8 @@ import type { CommandCost } from '../../model/commands/costs.js';
 import { lookUpCost } from '../../model/commands/costs.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { useCluster, useCommands, useRoster } from '../../stores/index.js';
-import { formatNumber } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { formatNumber } from '../../ui/text/sentence.js';
 import {
   type MeasurementFailure,
   measureCommandCostInCluster,

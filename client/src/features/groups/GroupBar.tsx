@@ -1,6 +1,7 @@
 import type { GroupInfo } from '../../api/types.js';
 import { canControl, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { topBarText } from '../../screens/frame/text.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import {
   useCluster,
@@ -11,9 +12,10 @@ import {
   useSelection,
 } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { groupsText } from './text.js';
 
 /**
  * The bar above the cluster view while the room is split into groups that each run a cluster. It switches
@@ -26,7 +28,7 @@ export function GroupBar() {
   const commands = useCommands();
   const navigation = useNavigation();
   const selection = useSelection();
-  const text = strings.value.groups;
+  const text = groupsText.value;
   const groups = getGroups(room);
   const isOverview = navigation.isOverview.value;
   const members = new Set(groups.flatMap((group) => group.voters));
@@ -48,7 +50,7 @@ export function GroupBar() {
             aria-current={!isOverview && group.shown ? 'true' : undefined}
             onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
           >
-            {text.name(group.number)} <GroupBadges group={group} />
+            {groupText.value.name(group.number)} <GroupBadges group={group} />
           </button>
         ))}
       </nav>
@@ -61,18 +63,17 @@ export function GroupBar() {
 
 /** Badges that show whether a group is the user's own, is paused, or has active faults. */
 function GroupBadges(props: { readonly group: GroupInfo }) {
-  const text = strings.value;
   const { own, paused, faults } = props.group;
   return (
     <>
-      {own && <small>{text.groups.yours}</small>}
+      {own && <small>{groupsText.value.yours}</small>}
       {paused && (
-        <span role="img" aria-label={text.bar.paused} title={text.bar.paused}>
+        <span role="img" aria-label={topBarText.value.paused} title={topBarText.value.paused}>
           <PauseIcon />
         </span>
       )}
       {faults.length > 0 && (
-        <span class="faulty" role="img" aria-label={text.groups.faults(faults.length)}>
+        <span class="faulty" role="img" aria-label={groupsText.value.faults(faults.length)}>
           <BoltIcon />
         </span>
       )}
@@ -84,7 +85,7 @@ function PauseAll() {
   const cluster = useCluster();
   const room = useRoom();
   const commands = useCommands();
-  const text = strings.value.groups;
+  const text = groupsText.value;
   const groups = getGroups(room);
   const isPaused = groups.every((group) => group.paused);
   const change = (): Promise<unknown> =>

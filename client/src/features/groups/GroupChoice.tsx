@@ -1,6 +1,7 @@
 import { canControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { groupChoice, groupSizes } from '../../screens/lobby/group-choice.js';
+import { lobbyText } from '../../screens/lobby/text.js';
 import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import {
@@ -12,13 +13,14 @@ import {
   useSelection,
 } from '../../stores/index.js';
 import { getGroups, requireRoom } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
+import { groupsText } from './text.js';
 
 /** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
 export function GroupSizeSelector() {
   const roster = useRoster();
-  const text = strings.value.groups;
+  const text = groupsText.value;
   const able = getEligibleVoterTabs(roster.tabs).length;
   return (
     <fieldset class="group-choice" aria-label={text.howMany}>
@@ -51,7 +53,7 @@ export function GroupPreview() {
   const cluster = useCluster();
   const room = useRoom();
   const roster = useRoster();
-  const text = strings.value.groups;
+  const text = groupsText.value;
   const { plan } = getVoterChoice({ cluster, room, roster });
   if (plan === null) return null;
   const { groups, observers } = plan;
@@ -61,13 +63,13 @@ export function GroupPreview() {
         <h2>{text.plan(groups.length, observers.length)}</h2>
         {groupChoice.isManual && (
           <Button kind="quiet" onClick={() => groupChoice.suggest()}>
-            {strings.value.lobby.suggest}
+            {lobbyText.value.suggest}
           </Button>
         )}
       </header>
       <ul class="group-lines">
         {groups.map((members, i) => (
-          <GroupLine key={i} title={text.name(i + 1)} members={members} />
+          <GroupLine key={i} title={groupText.value.name(i + 1)} members={members} />
         ))}
         {observers.length > 0 && <GroupLine title={text.watch} members={observers} />}
       </ul>
@@ -106,7 +108,7 @@ export function RunningGroups() {
   const commands = useCommands();
   const navigation = useNavigation();
   const selection = useSelection();
-  const text = strings.value.groups;
+  const text = groupsText.value;
   return (
     <ul class="group-lines">
       {getGroups(room).map((group) => (
@@ -116,13 +118,13 @@ export function RunningGroups() {
             class="group-title"
             onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
           >
-            {text.name(group.number)}
+            {groupText.value.name(group.number)}
           </button>
           <GroupMemberNames members={group.voters} />
           {canControl(cluster) && (
             <Button
               kind="quiet"
-              label={`${text.stop}: ${text.name(group.number)}`}
+              label={`${text.stop}: ${groupText.value.name(group.number)}`}
               onClick={() => commands.act(() => requireRoom(room).api.groups.stop(group.run))}
             >
               {text.stop}

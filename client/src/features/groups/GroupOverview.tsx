@@ -6,8 +6,9 @@ import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { logText } from '../../protocols/common/log/text.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
 import { GroupRing } from '../../screens/cluster/diagram/GroupRing.js';
-import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
 import { formatSpeed } from '../../screens/frame/SpeedSlider.js';
+import { topBarText } from '../../screens/frame/text.js';
+import { type ClusterMember, getGroupMembers } from '../../screens/members.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import {
   useCluster,
@@ -19,17 +20,19 @@ import {
   useViewStore,
 } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
-import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { groupsText } from './text.js';
 
 /** Shows every group as a card that opens the group when clicked. */
 export function GroupOverview() {
   const room = useRoom();
   return (
-    <main class="overview" aria-label={runStrings.value.groups.overview}>
+    <main class="overview" aria-label={groupsText.value.overview}>
       {getGroups(room).map((group) => (
         <GroupCard key={group.run} group={group} />
       ))}
@@ -45,7 +48,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
   const commands = useCommands();
   const navigation = useNavigation();
   const selection = useSelection();
-  const text = runStrings.value.groups;
+  const text = groupsText.value;
   const { group } = props;
   const members = getGroupMembers({ cluster, viewStore, roster, navigation }, group);
   return (
@@ -57,7 +60,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
             class="group-open"
             onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
           >
-            {text.name(group.number)}
+            {groupText.value.name(group.number)}
           </button>
           {group.own && <small>{text.yours}</small>}
         </h2>
@@ -67,7 +70,7 @@ function GroupCard(props: { readonly group: GroupInfo }) {
         <GroupRing members={members} faults={group.faults} />
         {group.paused && (
           <p class="playback-indicator paused">
-            <PauseIcon /> {runStrings.value.bar.paused}
+            <PauseIcon /> {topBarText.value.paused}
           </p>
         )}
       </div>
@@ -90,7 +93,7 @@ type Props = { readonly group: GroupInfo; readonly members: readonly ClusterMemb
  */
 function GroupState({ group, members }: Props) {
   const roster = useRoster();
-  const text = runStrings.value.groups;
+  const text = groupsText.value;
   const protocol = getProtocolView(group.protocol);
   const { wording } = protocol.text.value;
   const pace = group.pace < 1 ? formatSpeed(group.pace) : '';
@@ -191,7 +194,7 @@ function stateOf(group: GroupInfo, members: readonly ClusterMember[]): State {
 
 /** Shows the number of active faults and of crashed nodes. */
 function GroupFaults({ group, members }: Props) {
-  const text = runStrings.value.groups;
+  const text = groupsText.value;
   const gone = members.filter((member) => !isNodeShownAsRunning(member.look)).length;
   const problems = [
     group.faults.length > 0 ? text.faults(group.faults.length) : '',
@@ -208,13 +211,12 @@ function GroupFaults({ group, members }: Props) {
 function PauseOne(props: { readonly group: GroupInfo }) {
   const cluster = useCluster();
   const commands = useCommands();
-  const text = runStrings.value;
   const { run, paused, number } = props.group;
-  const labels = paused ? text.bar.resume : text.bar.pause;
+  const labels = paused ? topBarText.value.resume : topBarText.value.pause;
   return (
     <Button
       pressed={paused}
-      label={`${labels}: ${text.groups.name(number)}`}
+      label={`${labels}: ${groupText.value.name(number)}`}
       title={labels}
       onClick={() =>
         commands.act(() =>

@@ -1,13 +1,14 @@
 import { maxGroups, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { groupChoice } from '../../screens/lobby/group-choice.js';
-import { strings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
+import { groupsText } from './text.js';
 
 const watches = 'watches';
 
 /** A drop-down with which the host assigns a tab to a group before a run starts. */
 export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: TabGroupAssignment }) {
-  const text = strings.value.groups;
+  const text = groupsText.value;
   const { tab, plan } = props;
   const at = plan.groups.findIndex((members) => members.includes(tab.id));
   const { length } = plan.groups;
@@ -22,7 +23,7 @@ export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: TabGr
     >
       {plan.groups.map((_, i) => (
         <option key={i} value={String(i)}>
-          {text.name(i + 1)}
+          {groupText.value.name(i + 1)}
         </option>
       ))}
       {length < maxGroups && <option value={String(length)}>{text.newGroup}</option>}

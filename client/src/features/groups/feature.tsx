@@ -5,15 +5,15 @@ import { groupChoice } from '../../screens/lobby/group-choice.js';
 import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import { getGroups, getTabs } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { GroupBar } from './GroupBar.js';
 import { GroupPreview, GroupSizeSelector, RunningGroups } from './GroupChoice.js';
 import { GroupOverview } from './GroupOverview.js';
 import { GroupSelect } from './GroupSelect.js';
+import { groupsText } from './text.js';
 
 /** Shows the next group's cluster, or the overview after the last group. */
 const showNextGroup: Action = {
-  label: () => strings.value.groups.nextShortcut,
+  label: () => groupsText.value.nextShortcut,
   shortcut: { keys: ['g'], when: ({ room }) => getGroups(room).length > 0 },
   isAvailable: ({ room }) => room !== null,
   perform: (stores) => {

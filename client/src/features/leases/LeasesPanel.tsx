@@ -3,9 +3,9 @@ import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-sta
 import { NodeRowHeader } from '../../protocols/common/NodeRowHeader.js';
 import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
-import { getEpochColourCssVar } from '../../ui/theme.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { getEpochColourCssVar } from '../../ui/theme.js';
+import { leasesText } from './text.js';
 
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;
@@ -17,7 +17,7 @@ const passedShare = 0.6;
  */
 export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: number }) {
   const viewStore = useViewStore();
-  const text = runStrings.value.leases;
+  const text = leasesText.value;
   const run = useDisplayedRun();
   const { members } = run;
   const leader = findCurrentLeader(viewStore.panels.value);

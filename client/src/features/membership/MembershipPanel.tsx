@@ -2,11 +2,12 @@ import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { NodeInfo } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../../model/membership/voters.js';
+import { lobbyText } from '../../screens/lobby/text.js';
 import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
 import { useCluster, useCommands, useRoom, useRoster } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
-import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { membershipText } from './text.js';
 
 /** The host's controls for adding and removing voters and transferring leadership during a run. */
 export function MembershipPanel() {
@@ -14,7 +15,7 @@ export function MembershipPanel() {
   const room = useRoom();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.membership;
+  const text = membershipText.value;
   const members = useClusterMembers();
   const { voters, incoming, learners } = cluster.status.value;
   const taken = new Set([...voters, ...getGroups(room).flatMap((group) => group.voters)]);
@@ -39,7 +40,7 @@ export function MembershipPanel() {
             disabledReason={changing}
             onClick={() => commands.act(() => requireControl(cluster).reconfigure(next, getRunId(cluster)))}
           >
-            {strings.value.lobby.rotateVoters}
+            {lobbyText.value.rotateVoters}
           </Button>
         )}
         {others.map((tab) => (
@@ -68,7 +69,7 @@ function Changing() {
   const cluster = useCluster();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.membership;
+  const text = membershipText.value;
   const { voters, incoming, learners } = cluster.status.value;
   if (incoming.length > 0) return <p class="hint">{text.jointConsensus}</p>;
   if (learners.length === 0) return null;
@@ -92,7 +93,7 @@ function UnsafeRecoveryOffer() {
   const cluster = useCluster();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.membership;
+  const text = membershipText.value;
   const here = new Set(roster.tabs.filter((tab) => tab.presence === 'here').map((tab) => tab.id));
   const voters = findVoterSetWithoutMajority(cluster.status.value, (id) => here.has(id));
   if (voters === null) return null;
@@ -118,7 +119,7 @@ function OneVoter(props: {
   const cluster = useCluster();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.membership;
+  const text = membershipText.value;
   const { member, changing, next } = props;
   const { voters } = cluster.status.value;
   const isHere = roster.tabs.some(({ id, presence }) => id === member.id && presence === 'here');

@@ -2,23 +2,23 @@ import type { Cluster, ClusterAction, ClusterRewind } from '../../cluster/cluste
 import type { Action } from '../../screens/actions/action.js';
 import { ActionButton } from '../../screens/actions/action.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { describeAction } from './describe-action.js';
+import { branchesText } from './text.js';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;
 
 export const undoLastAction: Action = {
-  label: () => runStrings.value.branches.undo,
+  label: () => branchesText.value.undo,
   title: (stores) => {
     const last = getUserActions(stores.cluster).at(-1);
     return last === undefined ? '' : `${describeAction(stores, last)} (Z)`;
   },
-  shortcut: { keys: ['z'], help: () => runStrings.value.branches.undoShortcut },
+  shortcut: { keys: ['z'], help: () => branchesText.value.undoShortcut },
   isAvailable: ({ cluster }) => cluster.rewind !== null,
   disabledReason: ({ cluster }) =>
-    getUserActions(cluster).length === 0 ? runStrings.value.branches.nothingDone : null,
+    getUserActions(cluster).length === 0 ? branchesText.value.nothingDone : null,
   perform: ({ cluster, commands }) => commands.act(async () => cluster.rewind?.undo()),
 };
 
@@ -38,7 +38,7 @@ export function BranchButtons({ rewind }: { readonly rewind: ClusterRewind }) {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const commands = useCommands();
-  const text = runStrings.value.branches;
+  const text = branchesText.value;
   const past = viewStore.past.shown.value;
   const actions = getUserActions(cluster);
   return (
@@ -69,7 +69,7 @@ function OmitActionSelect({
   const cluster = useCluster();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.branches;
+  const text = branchesText.value;
   return (
     <select
       class="button omit-action"

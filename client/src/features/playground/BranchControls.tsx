@@ -9,7 +9,6 @@ import {
   useTimeline,
   useViewStore,
 } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { BranchButtons } from './BranchButtons.js';
@@ -17,6 +16,7 @@ import type { BranchComparison } from './branch-comparison.js';
 import { compareWithParentBranch } from './branch-comparison.js';
 import { usePlayground } from './context.js';
 import { getBranchLabel } from './describe-action.js';
+import { branchesText } from './text.js';
 
 /**
  * The controls for the playground's branches (alternative histories of a simulation): buttons that create
@@ -27,7 +27,7 @@ export function BranchControls() {
   const roster = useRoster();
   const commands = useCommands();
   const navigation = useNavigation();
-  const text = runStrings.value.branches;
+  const text = branchesText.value;
   const playground = usePlayground();
   const { rewind } = cluster;
   if (playground === null || rewind === null) return null;
@@ -68,7 +68,7 @@ function ComparisonLine({ description, position }: BranchComparison) {
           )
         }
       >
-        {runStrings.value.branches.see}
+        {branchesText.value.see}
       </Button>
     </p>
   );

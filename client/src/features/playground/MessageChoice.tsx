@@ -4,10 +4,12 @@ import type { DrawnMessage } from '../../screens/draw/message-markers.js';
 import type { SlotProps } from '../../screens/feature.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
-import { markUpNodeName, runStrings } from '../../strings/index.js';
+import { errorsText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
 import { usePlayground } from './context.js';
 import { dropOrDeliverMessage, findMessageAtPoint } from './pressed-message.js';
+import { branchesText } from './text.js';
 
 /**
  * Lets the user click an in-flight message in the cluster diagram while the playground is paused. Keyboard
@@ -70,14 +72,14 @@ function MessageChoice({ message, height, close }: Props) {
   const roster = useRoster();
   const commands = useCommands();
   const playground = usePlayground();
-  const text = runStrings.value.branches.message;
+  const text = branchesText.value.message;
   const { flight, at } = message;
   const kind = getRunText(useCluster()).messageNames?.[flight.info.kind] ?? flight.info.kind;
   const name = (node: string): string => markUpNodeName(roster.nameOf(node));
   const description = text.between(kind, name(flight.from), name(flight.to));
   const disabledReason = isNextMessageOnLink(viewStore.panels.value, flight)
     ? null
-    : runStrings.value.errors['not-first'];
+    : errorsText.value['not-first'];
   const choose = (how: 'lose' | 'deliver') => (): void => {
     close();
     if (playground !== null)

@@ -1,9 +1,9 @@
 import { useState } from 'preact/hooks';
 import { useCommands } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePlayground } from './context.js';
 import { maxTabCount, playgroundNavigation } from './playground-url.js';
+import { playgroundSetupText } from './text.js';
 
 /**
  * The setup panel of the simulated cluster. It sets the number of simulated tabs, and has links to the
@@ -12,16 +12,17 @@ import { maxTabCount, playgroundNavigation } from './playground-url.js';
 export function PlaygroundSetup() {
   const commands = useCommands();
   const playground = usePlayground();
-  const text = runStrings.value.challenges;
   const [typed, setTyped] = useState(String(playground?.tabs ?? 1));
   const tabs = Number(typed);
   const disabledReason =
-    Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= maxTabCount ? null : text.tabsRange(maxTabCount);
+    Number.isSafeInteger(tabs) && tabs >= 1 && tabs <= maxTabCount
+      ? null
+      : playgroundSetupText.value.tabsRange(maxTabCount);
   if (playground === null) return null;
   return (
-    <section class="invite" aria-label={text.simulatedRoom}>
-      <h1>{text.simulatedRoom}</h1>
-      <p>{text.simulatedRoomText}</p>
+    <section class="invite" aria-label={playgroundSetupText.value.simulatedRoom}>
+      <h1>{playgroundSetupText.value.simulatedRoom}</h1>
+      <p>{playgroundSetupText.value.simulatedRoomText}</p>
       <form
         class="buttons"
         onSubmit={(event) => {
@@ -30,7 +31,7 @@ export function PlaygroundSetup() {
         }}
       >
         <label>
-          {text.tabs}{' '}
+          {playgroundSetupText.value.tabs}{' '}
           <input
             type="number"
             min={1}
@@ -39,25 +40,27 @@ export function PlaygroundSetup() {
             onInput={({ currentTarget }) => setTyped(currentTarget.value)}
           />
         </label>
-        <Button disabledReason={disabledReason}>{text.again}</Button>
+        <Button disabledReason={disabledReason}>{playgroundSetupText.value.again}</Button>
       </form>
       {disabledReason !== null && <p class="hint">{disabledReason}</p>}
       <div class="buttons">
-        <Button onClick={() => commands.act(() => playgroundNavigation.open(''))}>{text.toChallenges}</Button>
+        <Button onClick={() => commands.act(() => playgroundNavigation.open(''))}>
+          {playgroundSetupText.value.toChallenges}
+        </Button>
         <Button
-          title={runStrings.value.quiz.buttonTitle}
+          title={playgroundSetupText.value.quizTitle}
           onClick={() => commands.act(() => playgroundNavigation.openQuiz())}
         >
-          {runStrings.value.quiz.title}
+          {playgroundSetupText.value.quiz}
         </Button>
         <Button
-          title={text.answersTitle}
+          title={playgroundSetupText.value.answersTitle}
           onClick={() => commands.act(() => playgroundNavigation.openAnswers())}
         >
-          {text.answers}
+          {playgroundSetupText.value.answers}
         </Button>
         <a class="button" href="?recording">
-          {runStrings.value.recordings.open}
+          {playgroundSetupText.value.openRecording}
         </a>
       </div>
     </section>

@@ -3,8 +3,8 @@ import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { getTimelineEventLabel } from '../../screens/cluster/headline/Timeline.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
-import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { PlaygroundState } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 import {
@@ -13,6 +13,7 @@ import {
   type BranchHistory,
   findFirstBranchDifference,
 } from './difference.js';
+import { branchesText } from './text.js';
 
 /**
  * How a branch differs from its parent. `position` is the timeline position of the first difference, or null
@@ -33,7 +34,7 @@ export function compareWithParentBranch(
   const parent = branches.find(({ id }) => id === shown?.from);
   if (playground === null || shown?.cluster == null || shown.change === null || parent === undefined)
     return null;
-  const text = runStrings.value.branches.comparison;
+  const text = branchesText.value.comparison;
   const name = markUpNodeName(getBranchLabel(stores, parent));
   if (parent.cluster === null) return { description: text.notPlayed(name), position: null };
   const [here, there] = [shown.cluster.status.value, parent.cluster.status.value];
@@ -53,7 +54,7 @@ export function compareWithParentBranch(
 }
 
 function describeDifference(difference: BranchDifference): string {
-  const text = runStrings.value.branches.comparison;
+  const text = branchesText.value.comparison;
   const quoteEvent = (step: BranchEvent): string => markUpNodeName(step.description ?? text.anotherCommand);
   switch (difference.kind) {
     case 'other':
@@ -106,7 +107,7 @@ function descriptionsOf(
   narration: Narration,
   timelineEvent: TimelineEvent,
 ): readonly (string | null)[] {
-  const text = runStrings.value.branches.comparison;
+  const text = branchesText.value.comparison;
   const { branchCommitted } = getRunText(stores.cluster).wording;
   const row = (count: number, last: readonly string[]) => [
     ...Array<null>(count - last.length).fill(null),

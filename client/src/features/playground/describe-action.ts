@@ -1,11 +1,12 @@
 import { isProtocolName } from '@quorate/shared/core';
 import type { ClusterAction, ClusterBranch } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
+import { faultsText } from '../../screens/cluster/inspector/text.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
-import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { branchesText } from './text.js';
 
 const maxLabelLength = 24;
 
@@ -17,7 +18,7 @@ export function getBranchLabel(
   stores: Stores<'cluster' | 'roster'>,
   { change, from }: ClusterBranch,
 ): string {
-  const text = runStrings.value.branches;
+  const text = branchesText.value;
   if (from === null) return text.first;
   if (change === null) return text.another;
   const description = describeAction(stores, change);
@@ -30,7 +31,7 @@ export function describeAction(
   { action, args: [first, second] }: ClusterAction,
 ): string {
   const { roster } = stores;
-  const text = runStrings.value.branches.actions;
+  const text = branchesText.value.actions;
   const name = (id: unknown): string => roster.nameOf(typeof id === 'string' ? id : (roster.self?.id ?? ''));
   switch (action) {
     case 'crash':
@@ -67,7 +68,7 @@ export function describeAction(
 }
 
 function describeStep({ cluster, roster }: Stores<'cluster' | 'roster'>, step: unknown): string | null {
-  const text = runStrings.value.branches.actions;
+  const text = branchesText.value.actions;
   const node = roster.nameOf(String(fieldOf(step, 'node')));
   if (fieldOf(step, 'fire') !== undefined) return text.fire(node);
   const how = (['deliver', 'lose'] as const).find((each) => fieldOf(step, each) !== undefined);
@@ -84,7 +85,7 @@ function describeStep({ cluster, roster }: Stores<'cluster' | 'roster'>, step: u
 
 function describeFault(roster: Roster, fault: unknown): string | null {
   const kind = fieldOf(fault, 'kind');
-  const { marks } = runStrings.value.faults;
+  const { marks } = faultsText.value;
   if (kind !== 'cut' && kind !== 'delay' && kind !== 'drop') return null;
   const ends = [fieldOf(fault, 'from'), fieldOf(fault, 'to')];
   const names = roster.tabs.filter(({ id }) => ends.includes(id)).map(({ id }) => roster.nameOf(id));

@@ -1,9 +1,9 @@
 import type { Feature } from '../../screens/feature.js';
-import { runStrings } from '../../strings/index.js';
 import { undoLastAction } from './BranchButtons.js';
 import { BranchControls, BranchDifferenceMark } from './BranchControls.js';
 import { MessagePicker } from './MessageChoice.js';
 import { PlaygroundSetup } from './PlaygroundSetup.js';
+import { branchesText } from './text.js';
 
 /** The controls that only a simulated cluster has: undo, branches, and dropping or delivering one message. */
 export const playground: Feature = {
@@ -13,7 +13,7 @@ export const playground: Feature = {
     belowTimeline: () => <BranchControls />,
     overDiagram: ({ cluster }, props) =>
       cluster.rewind !== null && props.isPaused && <MessagePicker {...props} />,
-    pausedHint: ({ cluster }) => cluster.rewind !== null && <> · {runStrings.value.branches.message.press}</>,
+    pausedHint: ({ cluster }) => cluster.rewind !== null && <> · {branchesText.value.message.press}</>,
   },
   actions: [undoLastAction],
 };

@@ -4,7 +4,7 @@ import {
   encodeActionLog,
   isUnsupportedActionLogFormat,
 } from '../../cluster/action-log/action-log.js';
-import { runStrings } from '../../strings/index.js';
+import { playgroundSetupText } from './text.js';
 import { addVersionParam } from './url-version.js';
 
 export const defaultTabCount = 5;
@@ -77,7 +77,7 @@ export function savePlaygroundToUrl({ log, past }: PlaygroundUrlState, savedBran
 export async function navigateTo(search: string): Promise<void> {
   if (window.location.protocol !== 'file:')
     await fetch(window.location.pathname, { method: 'HEAD' }).catch(() => {
-      throw new Error(runStrings.peek().challenges.isGone);
+      throw new Error(playgroundSetupText.peek().isGone);
     });
   window.location.assign(search);
 }

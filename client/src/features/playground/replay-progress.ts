@@ -1,6 +1,6 @@
 import { yieldToEventLoop } from '../../browser/next-turn.js';
 import type { ReplayProgressListener } from '../../cluster/action-log/branches.js';
-import { runStrings } from '../../strings/index.js';
+import { branchesText } from './text.js';
 
 /** How long a replay runs before it yields to the page. Rendering more often would slow the replay down. */
 const yieldIntervalMs = 200;
@@ -33,7 +33,7 @@ export function createReplayProgressBar(page: Element): ReplayProgressListener {
 type Bar = { readonly element: Element; readonly progress: HTMLProgressElement; isStopped(): boolean };
 
 function createBar(page: Element): Bar {
-  const text = runStrings.peek().branches;
+  const text = branchesText.peek();
   const element = Object.assign(document.createElement('div'), { className: 'replay-progress panel' });
   const label = Object.assign(document.createElement('label'), { textContent: text.replaying });
   const progress = label.appendChild(document.createElement('progress'));

@@ -10,12 +10,12 @@ import {
   useViewStore,
 } from '../../stores/index.js';
 import { getPresets, requireRoom } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { getPollContext } from './poll-context.js';
 import { getChoiceLetter, getPollText } from './poll-text.js';
 import { suggestPolls } from './templates/index.js';
+import { pollsText } from './text.js';
 
 /** Maximum number of choices in a custom poll. */
 const maxChoices = 6;
@@ -38,7 +38,7 @@ export function NewPollForm() {
   const commands = useCommands();
   const navigation = useNavigation();
   const stores = { cluster, viewStore, roster, commands };
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const [about, setAbout] = useState('');
   const [choices, setChoices] = useState<readonly string[]>(['', '']);
   const given = choices.map((choice) => choice.trim()).filter((choice) => choice !== '');

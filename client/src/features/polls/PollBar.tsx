@@ -1,9 +1,9 @@
 import { useCluster, useRoom, useRoster } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { PollControls } from './PollControls.js';
 import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
+import { pollsText } from './text.js';
 
 /** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
 export function PollBar() {
@@ -18,7 +18,7 @@ export function PollBar() {
         <h2>
           <Sentence text={getPollText({ cluster, roster }, question).ask} />
         </h2>
-        <p>{runStrings.value.polls.answered(question.answered, question.participants)}</p>
+        <p>{pollsText.value.answered(question.answered, question.participants)}</p>
       </div>
       <PollControls question={question} />
     </section>

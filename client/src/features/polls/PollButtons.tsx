@@ -1,5 +1,6 @@
 import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import type { Action } from '../../screens/actions/action.js';
+import { narrationText } from '../../screens/cluster/headline/text.js';
 import {
   useCluster,
   useCommands,
@@ -9,13 +10,14 @@ import {
   useViewStore,
 } from '../../stores/index.js';
 import { canManageRoom, requireRoom } from '../../stores/room.js';
-import { parseSentenceMarkup, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { getPollContext } from './poll-context.js';
 import { getPoll } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { suggestPolls } from './templates/index.js';
+import { pollsText } from './text.js';
 
 /** A button that starts the built-in poll that best fits the current state of the run. */
 export function SuggestedPollButton() {
@@ -26,7 +28,7 @@ export function SuggestedPollButton() {
   const roster = useRoster();
   const commands = useCommands();
   const stores = { cluster, viewStore, roster, commands };
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   usePeriodicRerender(500);
   if (!canManageRoom(room) || getPoll(room) !== null) return null;
   // The playground has no class to poll.
@@ -55,14 +57,14 @@ function ResumeButton() {
     return null;
   return (
     <Button kind="main" onClick={() => commands.act(() => requireControl(cluster).resume(getRunId(cluster)))}>
-      {runStrings.value.narration.resume}
+      {narrationText.value.resume}
     </Button>
   );
 }
 
 /** Opens the dialog for choosing or writing a poll. */
 export const newPoll: Action = {
-  label: () => runStrings.value.lobby.ask,
+  label: () => pollsText.value.newPoll,
   isAvailable: ({ room, connection }) => canManageRoom(room) && getPoll(room) === null && connection !== null,
   disabledReason: ({ commands }) => commands.historyDisabledReason(),
   perform: ({ navigation }) => navigation.toggleOverlay('new-poll'),

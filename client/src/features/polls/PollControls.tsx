@@ -10,11 +10,11 @@ import {
   useViewStore,
 } from '../../stores/index.js';
 import { getTabs, requireRoom } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { closePollAndResume } from './close-poll.js';
 import { getPollText } from './poll-text.js';
 import { findUnresponsiveNodes } from './poll-validity.js';
+import { pollsText } from './text.js';
 
 /**
  * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
@@ -29,7 +29,7 @@ export function PollControls(props: { readonly question: PollInfo }) {
   const commands = useCommands();
   const navigation = useNavigation();
   const selection = useSelection();
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
   /**

@@ -1,12 +1,12 @@
 import type { PollInfo } from '../../api/types.js';
 import { computeLabelOffset, labelAnchors, layOutRing } from '../../model/layout/geometry.js';
 import { useNavigation, useRoster } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { fitTextParts } from '../../ui/fit-text.js';
 import { rootFontPx } from '../../ui/font.js';
-import { redact } from '../../ui/redaction/redact.js';
 import { useSize } from '../../ui/hooks/useSize.js';
+import { redact } from '../../ui/redaction/redact.js';
 import type { PollText } from './poll-text.js';
+import { pollsText } from './text.js';
 
 type Props = { readonly question: PollInfo; readonly texts: PollText };
 
@@ -17,7 +17,7 @@ type Props = { readonly question: PollInfo; readonly texts: PollText };
 export function PollDiagram({ question, texts }: Props) {
   const roster = useRoster();
   const navigation = useNavigation();
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const fontPx = rootFontPx() * (navigation.isProjector ? 1.3 : 1);
   const { nodeStates } = question;

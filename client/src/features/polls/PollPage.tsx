@@ -1,14 +1,14 @@
 import type { PollInfo } from '../../api/types.js';
 import { useCluster, useCommands, useNavigation, useRoom, useRoster } from '../../stores/index.js';
 import { canManageRoom, requireRoom } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { Sentence } from '../../ui/Sentence.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { Sentence } from '../../ui/Sentence.js';
 import { PollDiagram } from './PollDiagram.js';
 import { ProjectorPoll } from './ProjectorPoll.js';
 import { dismissedPoll, getPoll } from './poll-state.js';
 import { explainPollResult, getPollText, type PollText } from './poll-text.js';
+import { pollsText } from './text.js';
 
 /** How long a student's poll answer may stay unconfirmed before the page says that it is delayed, in ms. */
 const delayNoticeMs = 1_000;
@@ -30,7 +30,7 @@ export function PollPage() {
       {/* A co-host can withdraw the poll, because its owner may have left. */}
       {canManageRoom(room) && (
         <Button kind="quiet" onClick={() => commands.act(() => requireRoom(room).api.polls.withdraw())}>
-          {runStrings.value.polls.closePoll}
+          {pollsText.value.closePoll}
         </Button>
       )}
     </>
@@ -55,7 +55,7 @@ function OpenPoll({ question, texts }: Props) {
   const room = useRoom();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const { pending } = question;
   const chosen = pending ?? question.ownAnswer;
   const isDelayed = useSustainedCondition(pending !== null, delayNoticeMs);
@@ -94,7 +94,7 @@ function OpenPoll({ question, texts }: Props) {
 
 /** Asks the student to watch the projector while the run continues. */
 function ClosedPoll({ question, texts }: Props) {
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const own = question.ownAnswer === null ? undefined : texts.choices[question.ownAnswer];
   return (
     <main class="my-node poll-page poll-waiting">
@@ -107,7 +107,7 @@ function ClosedPoll({ question, texts }: Props) {
 function PollResult({ question, texts }: Props) {
   const cluster = useCluster();
   const roster = useRoster();
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const { ownAnswer, correctChoice } = question;
   const chosen = ownAnswer === null ? undefined : texts.choices[ownAnswer];
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];

@@ -1,15 +1,15 @@
 import type { PollInfo } from '../../api/types.js';
 import { formatRoomCode, useInvite } from '../../screens/lobby/invite/invite.js';
-import { runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { PollDiagram } from './PollDiagram.js';
 import type { PollText } from './poll-text.js';
+import { pollsText } from './text.js';
 
 /** Shows an open poll in the projector view, in type that is large enough for the back row. */
 export function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: PollText }) {
   const { question, texts } = props;
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const invite = useInvite();
   return (
     <main class="projector-poll">

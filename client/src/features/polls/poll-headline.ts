@@ -5,9 +5,9 @@ import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar
 import type { HeadlineText } from '../../screens/feature.js';
 import type { Stores } from '../../stores/index.js';
 import { ViewStore } from '../../stores/view-store.js';
-import { runStrings } from '../../strings/index.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { explainPollResult, getPollText } from './poll-text.js';
+import { pollsText } from './text.js';
 
 /**
  * Returns the headline during a class poll. It shows the question while the poll is open, and the correct
@@ -18,7 +18,7 @@ export function describePoll(
   question: PollInfo,
   alarm: HeadlineText | null,
 ): HeadlineText | null {
-  const text = runStrings.value.polls;
+  const text = pollsText.value;
   const { ask, before, choices } = getPollText(stores, question);
   if (question.phase !== 'revealed')
     return {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { PollInfo } from '../../api/types.js';
 import type { Stores } from '../../stores/index.js';
-import { parseSentenceMarkup } from '../../strings/index.js';
+import { parseSentenceMarkup } from '../../ui/text/sentence.js';
 import { explainPollResult, getPollText } from './poll-text.js';
 
 function storesFor(protocol: string, tabs: readonly string[]): Stores {

@@ -3,8 +3,9 @@ import type { Cluster } from '../../cluster/cluster.js';
 import { getRunProtocol, getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import type { Roster } from '../../stores/roster.js';
-import { markUpNodeName, type PollTopicText, runStrings } from '../../strings/index.js';
 import { redact } from '../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { type PollTopicText, pollsText } from './text.js';
 
 /** The text of a poll in the UI's language. */
 export type PollText = {
@@ -89,7 +90,7 @@ function findOutdatedElectionLoser(
  * not match.
  */
 function topicOf(cluster: Cluster, topic: string): PollTopicText | undefined {
-  const { polls } = runStrings.value;
+  const polls = pollsText.value;
   const shared = Object.hasOwn(polls.topics, topic) ? polls.topics[topic] : undefined;
   return shared && { ...shared, ...getRunText(cluster).polls?.[topic] };
 }

@@ -7,6 +7,7 @@ import { getPageActions } from '../../screens/actions/page-actions.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../../screens/frame/TopBar.js';
+import { topBarText } from '../../screens/frame/text.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import {
   type Stores,
@@ -16,10 +17,10 @@ import {
   useTimeline,
   useViewStore,
 } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { replayFailure, showFailure } from './failure.js';
+import { recordingsText } from './text.js';
 
 /** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
 export interface RecordingLoader {
@@ -40,7 +41,7 @@ type Props = { readonly runs: RecordingLoader };
 /** The page for viewing a finished run: a description of its failure, if any, above the cluster view. */
 export function RecordedPage({ runs }: Props) {
   const stores = runs.stores.value;
-  const text = runStrings.value.recordings;
+  const text = recordingsText.value;
   const recorded = stores.viewStore.past.finished.value?.source ?? null;
   const error = runs.error.value;
   useEffect(() => {
@@ -54,7 +55,7 @@ export function RecordedPage({ runs }: Props) {
         {recorded !== null && (
           <span class="chip run">
             <strong>{getProtocolName(recorded.protocol)}</strong>{' '}
-            <span>{runStrings.value.bar.voters(recorded.voters.length)}</span>
+            <span>{topBarText.value.voters(recorded.voters.length)}</span>
           </span>
         )}
         <span class="space" />
@@ -101,7 +102,7 @@ function FailureBanner({ failure }: { readonly failure: RecordedFailure }) {
   const viewStore = useViewStore();
   const navigation = useNavigation();
   const timeline = useTimeline();
-  const text = runStrings.value.recordings;
+  const text = recordingsText.value;
   const { invariants } = getRunText(useCluster());
   const { invariant, description, reason, atMs } = failure;
   const violated = invariant === null ? null : describeInvariant(invariants, { invariant, description });

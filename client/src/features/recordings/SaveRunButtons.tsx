@@ -4,10 +4,10 @@ import { isRunActive } from '../../cluster/cluster.js';
 import { type RecordedRun, serialiseRecording, toShiViz } from '../../cluster/recordings/index.js';
 import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { saveLines } from '../../ui/platform/save.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
+import { saveLines } from '../../ui/platform/save.js';
+import { recordingsText } from './text.js';
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {
@@ -15,7 +15,7 @@ export function SaveRunButtons() {
   const room = useRoom();
   const viewStore = useViewStore();
   const roster = useRoster();
-  const text = runStrings.value.recordings;
+  const text = recordingsText.value;
   const [feedback, setFeedback] = useTransientText();
   if (!isRunActive(cluster)) return null;
   const save = (ending: string, linesOf: (run: RecordedRun) => readonly string[]): void => {

@@ -12,10 +12,10 @@ import {
 import { runSimulationFromSeed, simulateScenario } from '../../cluster/recordings/simulated-run.js';
 import { reducers } from '../../screens/reducers.js';
 import { createStores, type Stores } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { showFailure } from './failure.js';
 import { buildFinishedRun } from './finished-run.js';
 import type { RecordingLoader } from './RecordedPage.js';
+import { recordingsText } from './text.js';
 
 const renderDelayMs = 50;
 /**
@@ -56,13 +56,13 @@ export class LocalRecordingLoader implements RecordingLoader {
 
   #playSeed(params: URLSearchParams): RecordedRun {
     const { recorded, hashDiffers } = runSimulationFromSeed(params);
-    const text = runStrings.peek().recordings;
+    const text = recordingsText.peek();
     if (hashDiffers) this.error.value = text.otherCode(params.get('version') ?? '?', quorateVersion);
     return recorded;
   }
 
   #playScenario(scenario: string, version: string): Promise<RecordedRun> {
-    const text = runStrings.peek().recordings;
+    const text = recordingsText.peek();
     if (version !== quorateVersion) this.error.value = text.otherVersion(version, quorateVersion);
     return simulateScenario(scenario);
   }
@@ -71,7 +71,7 @@ export class LocalRecordingLoader implements RecordingLoader {
     if (/^\s*<!doctype html/i.test(source)) throw new UnreadableRecordingError({ is: 'web-page' });
     if (!looksLikeRecording(source)) return simulateScenario(source);
     const { recorded, skippedLines } = parseRecording(source);
-    const text = runStrings.peek().recordings;
+    const text = recordingsText.peek();
     if (skippedLines > 0) this.error.value = text.skippedLines(skippedLines, recorded.version);
     return recorded;
   }
@@ -116,7 +116,7 @@ function storedFile(state: unknown): string | null {
 
 /** Returns a localised message for an error that occurred while loading a run. */
 function describeError(error: unknown): string {
-  const text = runStrings.peek().recordings;
+  const text = recordingsText.peek();
   if (error instanceof UnreadableRecordingError) return text.unreadable(error.problem);
   if (error instanceof RangeError) return text.cannotPlay(error.message);
   if (error instanceof ScenarioError) return text.noScenario(error.message);

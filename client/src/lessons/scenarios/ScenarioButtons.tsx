@@ -2,9 +2,11 @@ import { getProtocolKind, getRunId, requireControl } from '../../cluster/cluster
 import { newPoll, SuggestedPollButton } from '../../features/polls/PollButtons.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { ActionButton } from '../../screens/actions/action.js';
+import { diagramText } from '../../screens/cluster/diagram/text.js';
+import { narrationText } from '../../screens/cluster/headline/text.js';
 import { PauseConditionSelect } from '../../screens/cluster/playback/PauseConditionSelect.js';
-import { useClusterMembers } from '../../screens/members.js';
 import { SignalingButton } from '../../screens/lobby/invite/SignalingButton.js';
+import { useClusterMembers } from '../../screens/members.js';
 import {
   useCluster,
   useCommands,
@@ -14,7 +16,6 @@ import {
   useRoster,
   useViewStore,
 } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { scenarios } from './all.js';
@@ -23,7 +24,7 @@ import { startScenario } from './scenario.js';
 /** The buttons that start scenarios, such as crashing the leader or partitioning the network. */
 export function ScenarioButtons() {
   const isBroadcast = getProtocolKind(useCluster()) === 'broadcast';
-  const text = runStrings.value.cluster;
+  const text = diagramText.value;
   return (
     <fieldset class="scenario-buttons" aria-label={text.scenarios}>
       <PrimaryButton isBroadcast={isBroadcast} />
@@ -49,11 +50,10 @@ function PrimaryButton({ isBroadcast }: { readonly isBroadcast: boolean }) {
   const roster = useRoster();
   const commands = useCommands();
   const areAllDown = useClusterMembers().every(({ look }) => !isNodeShownAsRunning(look));
-  const text = runStrings.value;
   if (isBroadcast && roster.self?.nodeState === 'crashed')
     return (
       <Button onClick={() => commands.act(() => requireControl(cluster).restart())}>
-        {text.cluster.restart}
+        {diagramText.value.restart}
       </Button>
     );
   if (isBroadcast || !areAllDown) return <StartButtons isPrimary />;
@@ -63,7 +63,7 @@ function PrimaryButton({ isBroadcast }: { readonly isBroadcast: boolean }) {
       disabledReason={commands.controlsDisabledReason()}
       onClick={() => commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)))}
     >
-      {text.narration.restartAll}
+      {narrationText.value.restartAll}
     </Button>
   );
 }

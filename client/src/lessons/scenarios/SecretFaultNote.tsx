@@ -1,5 +1,5 @@
+import { byzantineText } from '../../features/byzantine/text.js';
 import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { getActiveSecretScenario } from './byzantine/scenario.js';
 
 /**
@@ -15,7 +15,7 @@ export function SecretFaultNote() {
   if (scenario === null) return null;
   return (
     <p class="hint cluster-note" role="status">
-      {runStrings.value.byzantine.scenarioActive[scenario]}
+      {byzantineText.value.scenarioActive[scenario]}
     </p>
   );
 }

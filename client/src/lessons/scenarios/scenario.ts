@@ -3,9 +3,9 @@ import { getRunId } from '../../cluster/cluster.js';
 import { dismissPollResult, pauseForPolls } from '../../features/polls/scenario-pauses.js';
 import type { PollTopic } from '../../features/polls/templates/index.js';
 import { findCurrentLeader } from '../../model/layout/node-appearance.js';
+import { diagramText } from '../../screens/cluster/diagram/text.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
 
 export type ScenarioStores = Stores<
@@ -63,7 +63,7 @@ export function needsLeader({ cluster, viewStore }: ScenarioStores): string | nu
 
 /** Returns why a scenario that needs three nodes cannot start, or null if it can. */
 export function needsThreeNodes({ roster }: ScenarioStores): string | null {
-  return roster.nodes.value.length < 3 ? runStrings.value.cluster.tooFew : null;
+  return roster.nodes.value.length < 3 ? diagramText.value.tooFew : null;
 }
 
 /** Returns this tab's node. Throws if the page only observes. */

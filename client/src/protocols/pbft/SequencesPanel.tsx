@@ -5,11 +5,11 @@ import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import type { Member } from '../../model/membership/member.js';
 import { findDivergentNodes, type NodeDigests } from '../../model/view-state/digests.js';
 import { rootFontPx } from '../../ui/font.js';
+import { useSize } from '../../ui/hooks/useSize.js';
 import { QuorumBar } from '../../ui/QuorumBar.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
-import { useSize } from '../../ui/hooks/useSize.js';
 import {
   type DivergenceByColumn,
   DivergenceSummary,

@@ -2,17 +2,17 @@ import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js'
 import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
 import type { Stores } from '../../stores/index.js';
 import { isSpectator } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
 import { setTheme, theme } from '../../ui/theme.js';
 import { features } from '../feature.js';
+import { themeText, topBarText } from '../frame/text.js';
 import type { Action } from './action.js';
 import { shortcutText } from './text.js';
 
 /* The actions that are part of the first download. The others come with the features. */
 
 export const togglePause: Action = {
-  label: ({ cluster }) => strings.value.bar[cluster.status.value.paused ? 'resume' : 'pause'],
+  label: ({ cluster }) => topBarText.value[cluster.status.value.paused ? 'resume' : 'pause'],
   shortcut: {
     keys: [' '],
     help: () => shortcutText.value.togglePause,
@@ -25,9 +25,9 @@ export const togglePause: Action = {
 
 // This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
 export const clearFaults: Action = {
-  label: () => strings.value.bar.clearFaults,
+  label: () => topBarText.value.clearFaults,
   title: ({ cluster, roster }) => {
-    const text = strings.value.bar;
+    const text = topBarText.value;
     const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
     return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
   },
@@ -56,15 +56,15 @@ const showView: Action = {
 };
 
 export const toggleRoomCode = {
-  label: () => strings.value.bar.code,
+  label: () => topBarText.value.code,
   shortcut: { keys: ['q'], help: () => shortcutText.value.roomCode, togglesDialog: 'code' },
   isAvailable: ({ connection }) => connection !== null,
   perform: ({ navigation }) => navigation.toggleOverlay('code'),
 } satisfies Action;
 
 export const switchTheme = {
-  label: () => strings.value.theme[theme.value === 'dark' ? 'light' : 'dark'],
-  title: () => strings.value.theme.title,
+  label: () => themeText.value[theme.value === 'dark' ? 'light' : 'dark'],
+  title: () => themeText.value.title,
   shortcut: { keys: ['t'], help: () => shortcutText.value.switchTheme },
   perform: () => setTheme(theme.value === 'dark' ? 'light' : 'dark'),
 } satisfies Action;
@@ -91,7 +91,7 @@ const closeDialogOrPanel: Action = {
 };
 
 export const toggleShortcutHelp = {
-  label: () => strings.value.bar.keys,
+  label: () => topBarText.value.keys,
   shortcut: { keys: ['?'], help: () => shortcutText.value.thisList, togglesDialog: 'keys' },
   perform: ({ navigation }) => navigation.toggleOverlay('keys'),
 } satisfies Action;

@@ -1,5 +1,6 @@
 import { isSpectator } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
+import { narrationText } from '../cluster/headline/text.js';
+import { safetyText } from '../cluster/safety/text.js';
 import { commandFieldId } from '../commands/TextLineInput.js';
 import type { Action } from './action.js';
 import { shortcutText } from './text.js';
@@ -32,20 +33,19 @@ const selectAdjacentNode: Action = {
 };
 
 export const stepBack: Action = {
-  label: () => `◀ ${runStrings.value.narration.before}`,
+  label: () => `◀ ${narrationText.value.before}`,
   shortcut: { keys: ['b'], help: () => shortcutText.value.stepBack },
   disabledReason: ({ timeline }) =>
-    timeline.previousEventIndex() === null ? runStrings.value.narration.nothingBefore : null,
+    timeline.previousEventIndex() === null ? narrationText.value.nothingBefore : null,
   perform: ({ timeline }) => timeline.stepBack(),
 };
 
 export const goToNow = {
-  label: ({ viewStore }) =>
-    viewStore.isFinished ? runStrings.value.recordings.toEnd : runStrings.value.safety.toNow,
+  label: ({ viewStore }) => (viewStore.isFinished ? narrationText.value.toEnd : safetyText.value.toNow),
   shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
   disabledReason: ({ viewStore, timeline }) =>
     viewStore.past.shown.value === null && timeline.jumpedTo.value === null
-      ? runStrings.value.narration.isNow
+      ? narrationText.value.isNow
       : null,
   perform: ({ timeline }) => timeline.goToNow(),
 } satisfies Action;

@@ -1,12 +1,13 @@
 import { useNavigation } from '../../stores/index.js';
 import { clusterViewPanes } from '../../stores/navigation.js';
-import { runStrings } from '../../strings/index.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { Slot } from '../feature.js';
 import { ClusterPanel } from './diagram/ClusterPanel.js';
+import { diagramText } from './diagram/text.js';
 import { HeadlineBar } from './headline/HeadlineBar.js';
 import { ResultsPane } from './results/ResultsPane.js';
 import { SidePanel, SidePanelButtons } from './SidePanel.js';
+import { panelsText, resultsText } from './text.js';
 
 /** The main screen, which shows either one run in detail or the overview of all groups. */
 export function ClusterView() {
@@ -24,8 +25,7 @@ export function ClusterView() {
 export function RunLayout() {
   const navigation = useNavigation();
   const { pane } = navigation;
-  const text = runStrings.value;
-  const titles = { cluster: text.cluster.title, results: text.results.title };
+  const titles = { cluster: diagramText.value.title, results: resultsText.value.title };
   return (
     <main class={`cluster-view shows-${pane.value}`}>
       <HeadlineBar />
@@ -34,7 +34,7 @@ export function RunLayout() {
       <div class="cluster-view-footer">
         <div class="pane-tabs">
           <Tabs
-            label={text.panels.viewSwitch}
+            label={panelsText.value.viewSwitch}
             of={clusterViewPanes.map((each) => [each, titles[each]])}
             shown={pane.value}
             show={(each) => {

@@ -1,8 +1,8 @@
 import type { JSX } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { useNavigation, useStores } from '../../stores/index.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { commonText } from '../../ui/text/common.text.js';
 import { getAvailablePanels } from '../feature.js';
 import { NodeInspector } from './inspector/NodeInspector.js';
 
@@ -59,8 +59,8 @@ function Drawer(props: { readonly panel: string; readonly children: JSX.Element 
       <button
         type="button"
         class="side-panel-close"
-        aria-label={strings.value.common.close}
-        title={strings.value.common.close}
+        aria-label={commonText.value.close}
+        title={commonText.value.close}
         onClick={() => navigation.showPanel(null)}
       >
         ×

@@ -1,7 +1,7 @@
 import { useCommands, useNavigation, useRoster } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { broadcastNumberedMessages, numberedMessageCount } from './broadcast-numbers.js';
+import { chatText } from './text.js';
 
 /**
  * A button that broadcasts a burst of numbered messages. If two users press it together, the result shows
@@ -11,7 +11,7 @@ export function BroadcastNumbersButton() {
   const roster = useRoster();
   const commands = useCommands();
   const navigation = useNavigation();
-  const text = runStrings.value.chat;
+  const text = chatText.value;
   const broadcast = (): void => {
     navigation.showResults('deliveries');
     commands.act(() => broadcastNumberedMessages(commands.client(), roster.self?.name ?? ''));

@@ -4,12 +4,12 @@ import { type CommandParseError, parseCommand } from '../../model/commands/parse
 import { getCommandWaitReason } from '../../model/membership/waiting.js';
 import type { SentCommand } from '../../stores/commands.js';
 import { type Stores, useCluster, useCommands, useRoster } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
-import { commandFieldId } from './TextLineInput.js';
 import { getRunText } from '../run-protocol.js';
+import { commandFieldId } from './TextLineInput.js';
+import { commandText } from './text.js';
 
 /**
  * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.
@@ -19,7 +19,7 @@ const broadcastPattern = /^\s*say\s+(.*\S)\s*$/is;
 /** An input for store commands, followed by the results of the latest ones. */
 export function CommandBox(props: { readonly title: string }) {
   const commands = useCommands();
-  const text = runStrings.value.command;
+  const text = commandText.value;
   const [line, setLine] = useState('');
   const [problem, setProblem] = useState<CommandParseError | null>(null);
   const disabledReason = commands.sendDisabledReason();
@@ -92,7 +92,7 @@ function outcomeText(
   outcome: SentCommand['outcome'],
   { cluster, roster }: Stores<'cluster' | 'roster'>,
 ): string {
-  const text = runStrings.value.command;
+  const text = commandText.value;
   if (outcome.type === 'waiting') {
     const waitReason = getCommandWaitReason(cluster.status.value, roster.tabs);
     return waitReason === 'no-leader' ? getRunText(cluster).wording.waitsForLeader : text.pending[waitReason];

@@ -16,16 +16,18 @@ import {
 } from '../../stores/index.js';
 import { canTypeFreely, getPresets } from '../../stores/room.js';
 import type { Roster } from '../../stores/roster.js';
-import { markUpNodeName, runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { CheckIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
 import { isPollPending } from '../cluster/playback/poll-pause.js';
 import { getQuorumConfig } from '../quorum.js';
-import { UserText } from '../UserText.js';
 import { getRunText } from '../run-protocol.js';
+import { UserText } from '../UserText.js';
 import { findOwnPartition } from './own-partition.js';
+import { proposeText, submitText } from './text.js';
 
 /**
  * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster
@@ -85,7 +87,7 @@ function useSession({ cluster, commands }: Stores<'cluster' | 'commands'>): void
 export function CustomMessageInput() {
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.submit;
+  const text = submitText.value;
   const [message, setMessage] = useState('');
   const disabledReason = commands.sendDisabledReason();
   return (
@@ -107,7 +109,7 @@ export function CustomMessageInput() {
         onInput={(event) => setMessage(event.currentTarget.value)}
       />
       <Button disabledReason={disabledReason}>
-        {text.submitVia(roster.self?.name ?? runStrings.value.common.you)}
+        {text.submitVia(roster.self?.name ?? commonText.value.you)}
       </Button>
     </form>
   );
@@ -165,7 +167,7 @@ export function MessageStatusLine() {
 type MessageStatus = { readonly title: string; readonly why: string; readonly isDone: boolean };
 
 function emptyStatus(commands: CommandStore): MessageStatus {
-  return { title: '', why: commands.sendDisabledReason() ?? runStrings.value.submit.hint, isDone: false };
+  return { title: '', why: commands.sendDisabledReason() ?? submitText.value.hint, isDone: false };
 }
 
 /** Describes the outcome of a submitted message, or why it is still waiting. */
@@ -174,7 +176,8 @@ export function describeMessageStatus(
   { text: sent, outcome }: SentMessage,
 ): MessageStatus {
   const { cluster, roster } = stores;
-  const { submit: text, propose } = runStrings.value;
+  const text = submitText.value;
+  const propose = proposeText.value;
   const { wording, guarantee = '' } = getRunText(cluster);
   const status = cluster.status.value;
   const message = markUpNodeName(redact(sent));
@@ -218,7 +221,7 @@ function waitsWhy(stores: Stores<'cluster' | 'viewStore' | 'roster'>, sent: stri
 
 /** Describes the value that was chosen and who proposed it. `own` is the value that this user proposed. */
 function choiceText(roster: Roster, own: string, choice: ChosenValue): string {
-  const text = runStrings.value.propose;
+  const text = proposeText.value;
   const value = formatValueText(choice.value);
   if (choice.by === roster.self?.id) return text.own(redact(value));
   const by = markUpNodeName(roster.nameOf(choice.by));
@@ -230,7 +233,7 @@ export function CommittedMessageCounts() {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const roster = useRoster();
-  const { submit } = runStrings.value;
+  const submit = submitText.value;
   const { nodes, voters } = cluster.status.value;
   // During a partition, use only the summaries from this tab's side.
   const own = findOwnPartition({ cluster, viewStore, roster })?.nodes ?? Object.keys(nodes);

@@ -1,8 +1,9 @@
 import { useCluster, useCommands, useConnection, useRoster, useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
-import { TextLineInput } from './TextLineInput.js';
+import { commonText } from '../../ui/text/common.text.js';
 import { describeMessageStatus } from './MessageControls.js';
+import { TextLineInput } from './TextLineInput.js';
+import { proposeText } from './text.js';
 
 /** A text input that proposes the value to choose and shows the outcome. */
 export function ProposeBox() {
@@ -11,7 +12,7 @@ export function ProposeBox() {
   const viewStore = useViewStore();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.propose;
+  const text = proposeText.value;
   const proposal = commands.visibleLastMessage;
   const { title, why } =
     proposal === null
@@ -19,7 +20,7 @@ export function ProposeBox() {
       : describeMessageStatus({ cluster, connection, viewStore, roster }, proposal);
   return (
     <TextLineInput
-      title={text.title(roster.self?.name ?? runStrings.value.common.you)}
+      title={text.title(roster.self?.name ?? commonText.value.you)}
       placeholder={text.placeholder}
       help={<Sentence text={`${title} ${why}`.trim()} />}
       send={(line) => commands.sendMessage(line)}

@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { useCommands } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { commandText } from './text.js';
 
 /** The element id of the command input, which the `c` shortcut focuses. */
 export const commandFieldId = 'command';
@@ -41,7 +41,7 @@ export function TextLineInput(props: Props) {
           autocomplete="off"
           onInput={(event) => setLine(event.currentTarget.value)}
         />
-        <Button disabledReason={disabledReason}>{runStrings.value.command.send}</Button>
+        <Button disabledReason={disabledReason}>{commandText.value.send}</Button>
       </div>
       <p class="hint" role="status">
         {disabledReason ?? props.help}

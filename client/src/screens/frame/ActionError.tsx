@@ -1,6 +1,6 @@
 import { useCommands } from '../../stores/index.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { commonText } from '../../ui/text/common.text.js';
 
 /**
  * Shows why the last action failed, above whichever screen is open, until it is dismissed or another action
@@ -17,7 +17,7 @@ export function ActionError() {
     <div class="action-error">
       <p role="alert">{message}</p>
       <Button kind="quiet" onClick={dismiss}>
-        {strings.value.common.dismiss}
+        {commonText.value.dismiss}
       </Button>
     </div>
   );

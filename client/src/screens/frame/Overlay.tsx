@@ -1,15 +1,16 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { useConnection, useNavigation, useRoom } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { QrCode } from '../../ui/QrCode.js';
+import { commonText } from '../../ui/text/common.text.js';
 import type { Action } from '../actions/action.js';
 import { ShortcutList } from '../actions/ShortcutList.js';
 import { LoadingMessage, Slot } from '../feature.js';
-import { ActionError } from './ActionError.js';
 import { HostKey } from '../lobby/invite/HostKey.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
+import { lobbyText } from '../lobby/text.js';
+import { ActionError } from './ActionError.js';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
@@ -47,7 +48,7 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
             <LoadingMessage />
           </Slot>
         )}
-        {own !== null && <Button onClick={close}>{strings.value.common.close}</Button>}
+        {own !== null && <Button onClick={close}>{commonText.value.close}</Button>}
         {/* A modal dialog covers the rest of the page and makes it inert. */}
         {which !== null && <ActionError />}
       </dialog>
@@ -57,7 +58,7 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
 }
 
 function Code() {
-  const text = strings.value.lobby;
+  const text = lobbyText.value;
   const invite = useInvite();
   return (
     <div class="code-overlay">

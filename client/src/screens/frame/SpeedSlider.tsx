@@ -5,7 +5,7 @@ import {
   speedSteps,
   speedToSliderPosition,
 } from '../../model/timeline/speed.js';
-import { strings } from '../../strings/index.js';
+import { topBarText } from './text.js';
 
 /**
  * How long the slider shows a requested speed that has not taken effect, for example because it was rejected.
@@ -21,7 +21,7 @@ type Props = {
 
 /** A slider that sets the run's speed in preset steps, from real time to a thousand times slower. */
 export function SpeedSlider(props: Props) {
-  const text = strings.value.bar;
+  const text = topBarText.value;
   const { pace, disabledReason } = props;
   const [requested, setRequested] = useState<number | null>(null);
   const isOn = requested !== null && speedToSliderPosition(pace) === requested;
@@ -60,5 +60,5 @@ export function SpeedSlider(props: Props) {
 /** Formats a speed for display, such as `real time` or `20× slower`. */
 export function formatSpeed(pace: number): string {
   const times = slowdownFactor(pace);
-  return times === 1 ? strings.value.bar.realTime : strings.value.bar.slower(times);
+  return times === 1 ? topBarText.value.realTime : topBarText.value.slower(times);
 }

@@ -10,12 +10,12 @@ import {
 } from '../../stores/index.js';
 import type { NavigationStore, ViewName } from '../../stores/navigation.js';
 import { canManageRoom, getGroups, getRoomInfo } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
+import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
 import { Tabs } from '../../ui/Tabs.js';
-import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { ActionButton } from '../actions/action.js';
 import {
   clearFaults,
@@ -27,8 +27,10 @@ import {
 } from '../actions/page-actions.js';
 import { Slot, useIsPageReplaced } from '../feature.js';
 import { useInvite } from '../lobby/invite/invite.js';
+import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdatesBadge.js';
 import { SpeedSlider } from './SpeedSlider.js';
+import { topBarText, viewsText } from './text.js';
 
 /**
  * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause
@@ -39,7 +41,6 @@ export function TopBar() {
   const connection = useConnection();
   const stores = useStores();
   const isPageReplaced = useIsPageReplaced();
-  const text = strings.value;
   const info = getRoomInfo(room);
   return (
     <header class="bar">
@@ -60,7 +61,7 @@ export function TopBar() {
       <span class="space" />
       {info !== null && <RunControls />}
       {canManageRoom(room) && connection !== null && <ProjectorButton />}
-      <Menu title="⋯" label={text.bar.more}>
+      <Menu title="⋯" label={topBarText.value.more}>
         <PreferenceButtons />
       </Menu>
     </header>
@@ -69,7 +70,7 @@ export function TopBar() {
 
 /** A button that opens the projector view in a new window, which can be moved to a second display. */
 function ProjectorButton() {
-  const text = strings.value.bar;
+  const text = topBarText.value;
   const { query } = useInvite();
   const [feedback, setFeedback] = useTransientText();
   return (
@@ -77,7 +78,7 @@ function ProjectorButton() {
       title={text.projectorTitle}
       onClick={() => {
         const page = window.open(`?${query}&watch=1`, 'quorate-projector');
-        if (page === null) setFeedback(strings.peek().lobby.blocked);
+        if (page === null) setFeedback(lobbyText.peek().blocked);
       }}
     >
       {feedback ?? `${text.projector} ↗`}
@@ -90,7 +91,7 @@ function RunChip() {
   const room = useRoom();
   const roster = useRoster();
   const navigation = useNavigation();
-  const text = strings.value;
+  const text = topBarText.value;
   const status = cluster.status.value;
   const groups = getGroups(room);
   if (!isRunActive(cluster) || status.protocol === null) return null;
@@ -101,14 +102,14 @@ function RunChip() {
   // Under a broadcast protocol, every tab is a node and none votes.
   const isBroadcast = getProtocolKind(cluster) === 'broadcast';
   const size = isBroadcast
-    ? text.bar.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
-    : text.bar.voters(status.voters.length);
+    ? text.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
+    : text.voters(status.voters.length);
   const what = [
-    shown === undefined || isAll ? '' : text.groups.name(shown.number),
-    isAll ? text.groups.count(groups.length) : size,
+    shown === undefined || isAll ? '' : groupText.value.name(shown.number),
+    isAll ? groupText.value.count(groups.length) : size,
     watching === 0 || ((shown !== undefined || isBroadcast) && !isAll)
       ? ''
-      : text.bar[isAll ? 'watching' : 'clients'](watching),
+      : text[isAll ? 'watching' : 'clients'](watching),
   ];
   return (
     <span class="chip run">
@@ -135,7 +136,7 @@ function showsAllGroups(navigation: NavigationStore): boolean {
 
 function ViewTabs() {
   const navigation = useNavigation();
-  const text = strings.value.views;
+  const text = viewsText.value;
   const views: readonly ViewName[] = ['lobby', 'cluster', 'my-node'];
   return (
     <Tabs
@@ -151,7 +152,7 @@ function ViewTabs() {
 function RunControls() {
   const stores = useStores();
   const { cluster, room, commands, navigation } = stores;
-  const text = strings.value.bar;
+  const text = topBarText.value;
   const status = cluster.status.value;
   const hostOnly = commands.hostOnlyReason();
   // These controls apply to one run, so hide them while all groups are shown.

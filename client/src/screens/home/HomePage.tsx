@@ -1,17 +1,17 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { requireConnection, type StoredIdentity } from '../../stores/connection.js';
 import { useCommands, useConnection } from '../../stores/index.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { enterRoom } from './enter.js';
 import { parseInvitation } from './invitation.js';
+import { homeText } from './text.js';
 
 const maxNameLength = 32;
 const identityPollIntervalMs = 2000;
 
 /** The home page, where a user opens a room, joins one, or rejoins under a name stored in this browser. */
 export function HomePage() {
-  const text = strings.value.home;
+  const text = homeText.value;
   return (
     <main class="home">
       <h1>Quorate</h1>
@@ -36,7 +36,7 @@ export function HomePage() {
 function HostForm() {
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.home;
+  const text = homeText.value;
   const [name, setName] = useState('');
   const disabledReason = name.trim() === '' ? text.needName : null;
   const open = (): void => enterRoom({ connection, commands }, { host: name.trim() });
@@ -62,7 +62,7 @@ function HostForm() {
 function JoinForm() {
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.home;
+  const text = homeText.value;
   const invitedTo = requireConnection(connection).invitedTo;
   const [code, setCode] = useState(invitedTo?.room ?? '');
   const [name, setName] = useState('');
@@ -140,7 +140,7 @@ function Field(props: FieldProps) {
 function StoredIdentities() {
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.home;
+  const text = homeText.value;
   const [identities, setIdentities] = useState<readonly StoredIdentity[]>([]);
   useEffect(() => {
     const refresh = (): void => {

@@ -5,11 +5,11 @@ import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/layo
 import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { rootFontPx } from '../../ui/font.js';
-import { getNameInitial } from '../../ui/initial.js';
 import { useSize } from '../../ui/hooks/useSize.js';
+import { getNameInitial } from '../../ui/initial.js';
 import { getLobbyText } from './protocol-choice.js';
+import { lobbyText } from './text.js';
 import { getVoterChoice } from './voter-choice.js';
 
 type LinkLook = 'up' | 'relayed' | 'forming' | 'none';
@@ -38,7 +38,7 @@ export function MeshDiagram() {
   const roster = useRoster();
   const stores = { cluster, room, roster };
   const { voters } = getVoterChoice(stores);
-  const text = strings.value.lobby;
+  const text = lobbyText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const tabs = getEligibleVoterTabs(getTabs(room));
   const unreached = getRoomInfo(room)?.unreachable ?? [];
@@ -117,7 +117,7 @@ function CheckLink() {
   if (!canManageRoom(room) || connection === null) return null;
   return (
     <a href="check/?host=1" target="_blank" rel="noopener">
-      {strings.value.lobby.check} ↗
+      {lobbyText.value.check} ↗
     </a>
   );
 }

@@ -19,13 +19,15 @@ import {
   useRoster,
 } from '../../stores/index.js';
 import { getGroups, getHostName, isSpectator, requireRoom } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
+import { commonText } from '../../ui/text/common.text.js';
 import { Slot } from '../feature.js';
 import { SpeedSlider } from '../frame/SpeedSlider.js';
 import { getRunText } from '../run-protocol.js';
 import { findGroupPlanProblem } from './group-choice.js';
 import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
+import { groupPlanText, lobbyText } from './text.js';
 import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
 
@@ -44,7 +46,6 @@ export function StartPanel() {
   const connection = useConnection();
   const roster = useRoster();
   const stores = { cluster, room, roster };
-  const text = strings.value;
   const choice = getVoterChoice(stores);
   const protocol = cluster.status.value.protocol ?? getChosenProtocol(room);
   // Before a run starts, only the tab that controls it knows the selected protocol.
@@ -54,9 +55,9 @@ export function StartPanel() {
       ? startDisabledReason(stores, choice.voters, protocol)
       : splitDisabledReason(choice.plan, protocol);
   return (
-    <section class="panel start" aria-label={text.lobby.chooseProtocol}>
+    <section class="panel start" aria-label={lobbyText.value.chooseProtocol}>
       <header>
-        <h2>{text.lobby.chooseProtocol}</h2>
+        <h2>{lobbyText.value.chooseProtocol}</h2>
       </header>
       <Protocols chosen={isKnown ? protocol : null} />
       <Slot name="startOptions" />
@@ -113,7 +114,7 @@ function Protocols(props: { readonly chosen: string | null }) {
 function Choices(props: VoterChoice & { readonly protocol: string }) {
   const cluster = useCluster();
   const room = useRoom();
-  const text = { ...strings.value, lobby: getLobbyText({ cluster, room }) };
+  const lobby = getLobbyText({ cluster, room });
   const { voters, plan, next } = props;
   const pace = isRunActive(cluster) ? cluster.status.value.pace : chosenTimeScale.value;
   const kind = findManifest(props.protocol)?.kind;
@@ -122,7 +123,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
   return (
     <div class="choices">
       <p>
-        {text.lobby.voters} <strong>{voters.length}</strong>
+        {lobby.voters} <strong>{voters.length}</strong>
         {kind !== 'broadcast' && (
           // Emphasise the text if there are too few voters to tolerate a Byzantine node.
           <span class={toleratesNoByzantine ? '' : 'muted'}>
@@ -133,12 +134,12 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
       </p>
       {canControl(cluster) && !isRunActive(cluster) && plan === null && !props.isSuggested && (
         <Button kind="quiet" onClick={() => chooseVoters(null)}>
-          {text.lobby.suggest}
+          {lobby.suggest}
         </Button>
       )}
       {canControl(cluster) && !isRunActive(cluster) && plan === null && next !== null && (
         <Button kind="quiet" onClick={() => chooseVoters(next)}>
-          {text.lobby.rotateVoters}
+          {lobby.rotateVoters}
         </Button>
       )}
       {canControl(cluster) && !isRunActive(cluster) && (
@@ -151,7 +152,7 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
         />
       )}
       {getProtocolView(props.protocol).election?.hasTimeout === true && (
-        <p class="muted">{text.lobby.electionTakes(text.common.ms(electionMs / pace))}</p>
+        <p class="muted">{lobby.electionTakes(commonText.value.ms(electionMs / pace))}</p>
       )}
     </div>
   );
@@ -166,15 +167,13 @@ function faultToleranceText(
   plan: TabGroupAssignment | null,
   protocol: string,
 ): string {
-  const text = strings.value;
-  if (voters.length === 0) return text.lobby.crashTolerance(null);
+  const text = lobbyText.value;
+  if (voters.length === 0) return text.crashTolerance(null);
   const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
   const { byzantineNodes, crashes } = computeFaultTolerance(protocol, least);
   const description =
-    byzantineNodes === null
-      ? text.lobby.crashTolerance(crashes)
-      : text.lobby.byzantineTolerance(byzantineNodes, crashes);
-  return plan === null ? description : text.groups.each(description);
+    byzantineNodes === null ? text.crashTolerance(crashes) : text.byzantineTolerance(byzantineNodes, crashes);
+  return plan === null ? description : groupPlanText.value.each(description);
 }
 
 function RunningButtons() {
@@ -182,12 +181,11 @@ function RunningButtons() {
   const room = useRoom();
   const commands = useCommands();
   const navigation = useNavigation();
-  const text = strings.value;
   const isGrouped = getGroups(room).length > 0;
   return (
     <>
       <Button kind="main" onClick={() => navigation.show('cluster')}>
-        {text.lobby.viewCluster}
+        {lobbyText.value.viewCluster}
       </Button>
       <Button
         disabledReason={commands.hostOnlyReason()}
@@ -197,7 +195,7 @@ function RunningButtons() {
           )
         }
       >
-        {isGrouped ? text.groups.stopAll : text.lobby.stop}
+        {isGrouped ? groupPlanText.value.stopAll : lobbyText.value.stop}
       </Button>
     </>
   );
@@ -216,7 +214,6 @@ function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
   const roster = useRoster();
   const commands = useCommands();
   const navigation = useNavigation();
-  const text = strings.value;
   const name = getProtocolName(protocol);
   const begin = (): Promise<unknown> =>
     plan === null
@@ -228,7 +225,7 @@ function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
       disabledReason={disabledReason}
       onClick={() => start({ cluster, commands, navigation }, begin)}
     >
-      {plan === null ? text.lobby.start(name) : text.groups.start(name, plan.groups.length)}
+      {plan === null ? lobbyText.value.start(name) : groupPlanText.value.start(name, plan.groups.length)}
     </Button>
   );
 }
@@ -255,9 +252,8 @@ function start(
 
 function runningText({ cluster, room }: Stores<'cluster' | 'room'>): string {
   const groups = getGroups(room);
-  const text = strings.value;
-  if (groups.length > 0) return text.groups.running(groups.length);
-  return text.lobby.running(getRunText(cluster).name);
+  if (groups.length > 0) return groupPlanText.value.running(groups.length);
+  return lobbyText.value.running(getRunText(cluster).name);
 }
 
 /** Returns why a run cannot start now, or null if it can. */
@@ -277,10 +273,11 @@ function startDisabledReason(
 
 /** Returns why the planned groups cannot start, or null if they can. */
 function splitDisabledReason(plan: TabGroupAssignment, protocol: string): string | null {
-  const text = strings.value.groups;
   const problem = findGroupPlanProblem(plan, protocol);
   if (problem === null) return null;
-  const group = text.name(problem.group);
-  if (problem.why === 'none') return text.none;
-  return problem.why === 'few' ? text.few(group, getMinVoterCount(protocol)) : text.many(group);
+  const group = groupText.value.name(problem.group);
+  if (problem.why === 'none') return groupPlanText.value.none;
+  return problem.why === 'few'
+    ? groupPlanText.value.few(group, getMinVoterCount(protocol))
+    : groupPlanText.value.many(group);
 }

@@ -2,8 +2,10 @@ import { useState } from 'preact/hooks';
 import type { TabInfo } from '../../api/types.js';
 import { useCommands, useRoom } from '../../stores/index.js';
 import { isHost, requireRoom } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { homeText } from '../home/text.js';
+import { roomControlText } from './text.js';
 
 const maxNameLength = 32;
 
@@ -13,7 +15,7 @@ const maxNameLength = 32;
 export function TabActions(props: { readonly tab: TabInfo; readonly close: () => void }) {
   const room = useRoom();
   const commands = useCommands();
-  const text = strings.value.control;
+  const text = roomControlText.value;
   const { tab, close } = props;
   const [name, setName] = useState<string | null>(null);
   const act = (action: () => Promise<void>): void =>
@@ -38,11 +40,11 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
           spellcheck={false}
           onInput={(event) => setName(event.currentTarget.value)}
         />
-        <Button kind="main" disabledReason={name.trim() === '' ? strings.value.home.needName : null}>
+        <Button kind="main" disabledReason={name.trim() === '' ? homeText.value.needName : null}>
           {text.save}
         </Button>
         <Button kind="quiet" onClick={() => setName(null)}>
-          {strings.value.common.close}
+          {commonText.value.close}
         </Button>
       </form>
     );

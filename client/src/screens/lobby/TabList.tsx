@@ -8,13 +8,15 @@ import { getEligibleVoterTabs } from '../../model/membership/voters.js';
 import { useCluster, useCommands, useRoom } from '../../stores/index.js';
 import { canManageRoom, getGroups, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
-import { strings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { getNameInitial } from '../../ui/initial.js';
+import { commonText } from '../../ui/text/common.text.js';
 import { Slot } from '../feature.js';
-import { formatBrowserName } from './tab-text.js';
 import { getLobbyText } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
+import { formatBrowserName } from './tab-text.js';
+import { linkText, nodeStateText, roomControlText } from './text.js';
 
 type Props = {
   readonly voters: readonly string[];
@@ -67,7 +69,7 @@ function Removed() {
             kind="quiet"
             onClick={() => commands.act(() => requireRoom(room).api.members.readmit(id))}
           >
-            {strings.value.control.readmit(name)}
+            {roomControlText.value.readmit(name)}
           </Button>
         ))}
       </div>
@@ -78,7 +80,8 @@ function Removed() {
 function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }) {
   const cluster = useCluster();
   const room = useRoom();
-  const text = { ...strings.value, lobby: getLobbyText({ cluster, room }) };
+  const lobby = getLobbyText({ cluster, room });
+  const text = roomControlText.value;
   const { tab } = props;
   const part = getTabRole(tab, props.voters);
   const votes = part === 'votes';
@@ -88,9 +91,9 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
   const [isOpen, setOpen] = useState(false);
   const about = [
     formatBrowserName(tab),
-    tab.self && tab.host ? text.common.you : '',
-    tab.host && !tab.self ? text.common.host : '',
-    tab.coHost ? text.control.coHost : '',
+    tab.self && tab.host ? commonText.value.you : '',
+    tab.host && !tab.self ? commonText.value.host : '',
+    tab.coHost ? text.coHost : '',
   ];
   return (
     <li class={tab.presence === 'here' ? '' : 'gone'}>
@@ -112,15 +115,15 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
             <input
               type="checkbox"
               checked={votes}
-              aria-label={text.lobby.willVote(tab.name)}
+              aria-label={lobby.willVote(tab.name)}
               onChange={() => props.choose(tab.id)}
             />
-            <span>{text.lobby.votes}</span>
+            <span>{lobby.votes}</span>
           </label>
         </Slot>
       ) : (
         <span class={votes ? 'will votes' : 'will'}>
-          {part === 'none' ? '' : group === undefined ? text.lobby[part] : text.groups.name(group.number)}
+          {part === 'none' ? '' : group === undefined ? lobby[part] : groupText.value.name(group.number)}
         </span>
       )}
       {canManageRoom(room) && (
@@ -128,8 +131,8 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
           type="button"
           class="more"
           aria-expanded={isOpen}
-          aria-label={text.control.actions(tab.name)}
-          title={text.control.actions(tab.name)}
+          aria-label={text.actions(tab.name)}
+          title={text.actions(tab.name)}
           onClick={() => setOpen(!isOpen)}
         >
           ⋯
@@ -141,15 +144,15 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
 }
 
 function connectionOf(tab: TabInfo): { readonly look: 'good' | 'solid' | 'hollow'; readonly text: string } {
-  const text = strings.value.link;
+  const text = linkText.value;
   if (tab.presence !== 'here') return { look: 'hollow', text: text[tab.presence] };
   const extra = [
     tab.watching ? text.watching : '',
-    tab.nodeState === 'crashed' ? strings.value.look.crashed : '',
+    tab.nodeState === 'crashed' ? nodeStateText.value.crashed : '',
     tab.hidden ? text.hidden : '',
     tab.roundTripMs === null ? '' : `${Math.ceil(tab.roundTripMs)}\u00a0ms`,
   ];
-  const own = tab.host ? strings.value.common.host : text.self;
+  const own = tab.host ? commonText.value.host : text.self;
   const description = [tab.self ? own : text[tab.link], ...extra].filter((part) => part !== '').join(' · ');
   if (tab.link === 'direct') return { look: 'good', text: description };
   return { look: isTabReachable(tab) ? 'solid' : 'hollow', text: description };

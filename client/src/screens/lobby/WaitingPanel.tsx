@@ -1,15 +1,16 @@
 import { requireConnection } from '../../stores/connection.js';
 import { useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { getHostName } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { topBarText } from '../frame/text.js';
 import { KeepScreenOnHint } from './KeepScreenOnHint.js';
+import { lobbyText } from './text.js';
 
 /** The panel that a student sees while waiting for the host to start a run. */
 export function WaitingPanel() {
   const room = useRoom();
   const hostName = getHostName(room);
-  const text = strings.value.lobby;
+  const text = lobbyText.value;
   return (
     <section class="panel start" aria-label={text.joined}>
       <h2>{text.joined}</h2>
@@ -25,7 +26,7 @@ export function WaitingPanel() {
 export function LeaveButton() {
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.bar;
+  const text = topBarText.value;
   return (
     <Button
       kind="quiet"

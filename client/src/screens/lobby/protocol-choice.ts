@@ -5,7 +5,7 @@ import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { Stores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
+import { broadcastLobbyText, lobbyText } from './text.js';
 
 const picked = signal<string | null>(null);
 
@@ -18,8 +18,9 @@ export function getChosenProtocol(room: RoomSignals | null): string {
  * Returns the lobby's UI text, adapted to the running or chosen protocol. For example, broadcast protocols
  * have no voters, so their text avoids that word.
  */
-export function getLobbyText({ cluster, room }: Stores<'cluster' | 'room'>): typeof strings.value.lobby {
-  const { lobby, broadcastLobby } = strings.value;
+export function getLobbyText({ cluster, room }: Stores<'cluster' | 'room'>): typeof lobbyText.value {
+  const lobby = lobbyText.value;
+  const broadcastLobby = broadcastLobbyText.value;
   const kind = isRunActive(cluster) ? getProtocolKind(cluster) : findManifest(getChosenProtocol(room))?.kind;
   return kind === 'broadcast' ? { ...lobby, ...broadcastLobby } : lobby;
 }

@@ -1,10 +1,11 @@
 import type { NodeInfo } from '../../api/types.js';
-import { strings } from '../../strings/index.js';
+import { devicesText, linkText } from './text.js';
 
 /** Formats a tab's browser and device for display: `Chrome/phone` becomes `Chrome, phone`. */
 export function formatBrowserName({ browser = '' }: Pick<NodeInfo, 'browser'>): string {
   const [brand = '', device = ''] = browser.split('/');
-  const { devices, otherBrowser } = strings.value;
+  const devices = devicesText.value;
+  const { otherBrowser } = linkText.value;
   const words = [brand === 'other' ? otherBrowser : brand, devices[device] ?? device];
   return words.filter((word) => word !== '').join(', ');
 }

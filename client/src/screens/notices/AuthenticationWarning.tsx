@@ -2,9 +2,11 @@ import { useSignal } from '@preact/signals';
 import type { AuthFailure } from '../../api/types.js';
 import { useRoom, useRoster } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { authFailuresText } from './text.js';
 
 /**
  * Shows a dismissible security warning when an attacker has impersonated another tab, intercepted a
@@ -17,7 +19,7 @@ export function AuthenticationWarning() {
   const entries = getRoomInfo(room)?.authFailures ?? [];
   const entry = entries.findLast((each) => !closed.value.includes(caseOf(each)));
   if (entry === undefined) return null;
-  const text = runStrings.value.authFailures;
+  const text = authFailuresText.value;
   const who = markUpNodeName(roster.nameOf(entry.node));
   const by = entry.via === null ? text.server : markUpNodeName(roster.nameOf(entry.via));
   const { problem } = entry;
@@ -33,7 +35,7 @@ export function AuthenticationWarning() {
           closed.value = [...closed.value, caseOf(entry)];
         }}
       >
-        {strings.value.common.close}
+        {commonText.value.close}
       </Button>
     </p>
   );

@@ -1,5 +1,5 @@
-import { runStrings } from '../../strings/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { offlineText } from '../text.js';
 
 const checkIntervalMs = 2_000;
 
@@ -12,7 +12,7 @@ export function AutoTranslationWarning() {
   if (document.querySelector('#app font') === null) return null;
   return (
     <p class="error notice" role="alert">
-      {runStrings.value.offline.translated}
+      {offlineText.value.translated}
     </p>
   );
 }

@@ -2,10 +2,12 @@ import { canControl } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
 import { useCluster, useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
 import { getTabs } from '../../stores/room.js';
-import { markUpNodeName, runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
-import { Sentence } from '../../ui/Sentence.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { roomControlText } from '../lobby/text.js';
+import { offlineText } from '../text.js';
 
 /** How long to wait before showing the notice, which is enough for the host's page to reload. */
 const reloadGraceMs = 10_000;
@@ -25,7 +27,7 @@ export function HostAbsentNotice() {
   const self = tabs.find((tab) => tab.self);
   const host = tabs.find((tab) => tab.host && tab.presence !== 'here');
   const isLong = useSustainedCondition(host !== undefined, reloadGraceMs);
-  const text = runStrings.value.offline;
+  const text = offlineText.value;
   const coHosts = tabs.filter((tab) => tab.coHost && tab.presence === 'here');
   const wasHost = host !== undefined && self?.chosenName === host.name;
   if (
@@ -46,7 +48,7 @@ export function HostAbsentNotice() {
       </p>
       {wasHost && coHosts.length === 0 && (
         <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).openNew())}>
-          {strings.value.control.openNew}
+          {roomControlText.value.openNew}
         </Button>
       )}
     </section>

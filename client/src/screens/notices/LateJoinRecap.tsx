@@ -3,10 +3,10 @@ import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
 import { describeEvent } from '../../protocols/common/describe-event.js';
 import { useCluster, useRoom, useRoster, useTimeline, useViewStore } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { describePartition } from '../cluster/headline/describe-partition.js';
+import { narrationText } from '../cluster/headline/text.js';
 import { useIsPageReplaced } from '../feature.js';
 import { getNarratedRun } from '../run-protocol.js';
 
@@ -26,7 +26,7 @@ function Headlines(props: { readonly joinedMs: number }) {
   const viewStore = useViewStore();
   const roster = useRoster();
   const timeline = useTimeline();
-  const text = runStrings.value.narration;
+  const text = narrationText.value;
   const timelineEvents = createRecapForLateJoiner(viewStore.now.value.narration, props.joinedMs);
   const dismiss = (): void => {
     timeline.lateJoin.value = null;

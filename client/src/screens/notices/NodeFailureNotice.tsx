@@ -2,8 +2,8 @@ import { requireControl } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
 import { useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { isHost } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { nodeFailureText } from '../frame/text.js';
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {
@@ -13,7 +13,7 @@ export function NodeFailureNotice() {
   const commands = useCommands();
   const failure = connection?.nodeFailure?.value ?? null;
   if (failure === null) return null;
-  const text = strings.value.nodeFailure;
+  const text = nodeFailureText.value;
   const { isDiskUnreadable, reason } = failure;
   return (
     <section class="prompt">

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { useNavigation, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { strings } from '../../strings/index.js';
+import { roomControlText } from '../lobby/text.js';
 
 /** The number of rejected updates to the room's settings that the user has already seen. */
 export const seenRejectionCount = signal(0);
@@ -12,7 +12,7 @@ export const seenRejectionCount = signal(0);
  */
 export function RejectedUpdatesBadge() {
   const navigation = useNavigation();
-  const text = strings.value.control;
+  const text = roomControlText.value;
   const count = useRejectedRoomUpdates().reduce((sum, entry) => sum + entry.count, 0);
   if (count === 0) return null;
   const hasUnseen = count > seenRejectionCount.value;

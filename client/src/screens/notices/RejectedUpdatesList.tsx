@@ -1,13 +1,16 @@
 import { useEffect } from 'preact/hooks';
 import { useRoster } from '../../stores/index.js';
-import { formatTimeOfDay, markUpNodeName, runStrings } from '../../strings/index.js';
 import { Sentence } from '../../ui/Sentence.js';
+import { formatTimeOfDay } from '../../ui/text/format-time.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { roomControlText } from '../lobby/text.js';
 import { seenRejectionCount, useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
+import { rejectedUpdatesText } from './text.js';
 
 /** Lists the rejected updates to the room's shared settings, newest first. */
 export function RejectedUpdatesList() {
   const roster = useRoster();
-  const text = runStrings.value.overlay;
+  const text = rejectedUpdatesText.value;
   const entries = useRejectedRoomUpdates();
   const count = entries.reduce((sum, entry) => sum + entry.count, 0);
   useEffect(() => {
@@ -16,7 +19,7 @@ export function RejectedUpdatesList() {
   return (
     <>
       <h2>{text.refusedTitle}</h2>
-      <p class="muted">{runStrings.value.control.refusedText}</p>
+      <p class="muted">{roomControlText.value.refusedText}</p>
       <ul class="refused-list">
         {[...entries].reverse().map((entry) => {
           const sentence = text.refusedKinds[entry.kind]?.(markUpNodeName(roster.nameOf(entry.from)));

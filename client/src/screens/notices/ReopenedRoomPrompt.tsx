@@ -1,7 +1,8 @@
 import { requireConnection } from '../../stores/connection.js';
 import { useCommands, useConnection } from '../../stores/index.js';
-import { formatDateTime, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
+import { formatDateTime } from '../../ui/text/format-time.js';
+import { roomControlText } from '../lobby/text.js';
 
 /**
  * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
@@ -10,7 +11,7 @@ import { Button } from '../../ui/Button.js';
 export function ReopenedRoomPrompt() {
   const connection = useConnection();
   const commands = useCommands();
-  const text = strings.value.control;
+  const text = roomControlText.value;
   const savedAtMs = connection?.reopened.value ?? null;
   if (savedAtMs === null) return null;
   return (

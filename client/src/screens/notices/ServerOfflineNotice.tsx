@@ -2,9 +2,10 @@ import { useState } from 'preact/hooks';
 import { isTabIsolated } from '../../api/link-path.js';
 import { useConnection, useNavigation, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
-import { runStrings, strings } from '../../strings/index.js';
 import { Button } from '../../ui/Button.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { serverOfflineText } from './text.js';
 
 /**
  * How long the signaling server must be unreachable before the notice appears, in ms. This hides short
@@ -30,7 +31,7 @@ export function ServerOfflineNotice() {
 }
 
 function Banner({ isIsolated }: { readonly isIsolated: boolean }) {
-  const text = runStrings.value.serverOffline;
+  const text = serverOfflineText.value;
   const [isDismissed, setDismissed] = useState(false);
   if (isDismissed && !isIsolated) return null;
   return (
@@ -38,7 +39,7 @@ function Banner({ isIsolated }: { readonly isIsolated: boolean }) {
       <p>{isIsolated ? text.isolated : text.connected}</p>
       {!isIsolated && (
         <Button kind="quiet" onClick={() => setDismissed(true)}>
-          {strings.value.common.close}
+          {commonText.value.close}
         </Button>
       )}
     </section>

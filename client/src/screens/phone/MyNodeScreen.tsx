@@ -1,21 +1,23 @@
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { useCluster, useNavigation, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { canTypeFreely, getOwnGroup, getPresets, requireRoom } from '../../stores/room.js';
-import { runStrings } from '../../strings/index.js';
+import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { GroupRing } from '../cluster/diagram/GroupRing.js';
+import { NodeFaultControls } from '../cluster/inspector/NodeFaultControls.js';
 import { PendingEventsList } from '../cluster/inspector/PendingEvents.js';
 import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
-import { Slot } from '../feature.js';
-import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
-import { KeepScreenOnHint } from '../lobby/KeepScreenOnHint.js';
-import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../commands/MessageControls.js';
-import { NodeFaultControls } from '../cluster/inspector/NodeFaultControls.js';
 import { OwnPhaseIndicator } from '../cluster/results/PhaseIndicator.js';
+import { CommittedMessageCounts, MessageStatusPanel, PresetButtons } from '../commands/MessageControls.js';
 import { ProtocolInput } from '../commands/ProtocolInput.js';
+import { commandText, submitText } from '../commands/text.js';
+import { Slot } from '../feature.js';
+import { KeepScreenOnHint } from '../lobby/KeepScreenOnHint.js';
+import { type ClusterMember, getGroupMembers, useClusterMembers } from '../members.js';
 import { useDisplayedRun } from '../use-displayed-run.js';
 import { RoleCard } from './RoleCard.js';
+import { myNodeText } from './text.js';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
 export function MyNodeScreen() {
@@ -35,7 +37,7 @@ export function MyNodeScreen() {
       <div class="my-node-header">
         <h1>
           {self.name}
-          {ownGroup !== undefined && <small> {runStrings.value.groups.name(ownGroup.number)}</small>}
+          {ownGroup !== undefined && <small> {groupText.value.name(ownGroup.number)}</small>}
         </h1>
         {member !== undefined && <WhereAmI />}
       </div>
@@ -76,7 +78,7 @@ function Voters() {
   if (run === null || protocol === null) return null;
   const faults = viewStore.faults.value;
   return (
-    <section class="voter-diagram" aria-label={runStrings.value.myNode.voters}>
+    <section class="voter-diagram" aria-label={myNodeText.value.voters}>
       <GroupRing
         members={getGroupMembers(
           { cluster, viewStore, roster, navigation },
@@ -92,7 +94,6 @@ function Voters() {
 function MessageSection() {
   const cluster = useCluster();
   const room = useRoom();
-  const text = runStrings.value;
   return (
     <section class="message-section" aria-label={getPresets(room).topic}>
       <h2>{getPresets(room).topic}</h2>
@@ -101,8 +102,8 @@ function MessageSection() {
       {getProtocolKind(cluster) === 'log' && <CommittedMessageCounts />}
       {canTypeFreely(room) && (
         <details>
-          <summary>{text.submit.typed}</summary>
-          <ProtocolInput title={text.command.ask} />
+          <summary>{submitText.value.typed}</summary>
+          <ProtocolInput title={commandText.value.ask} />
         </details>
       )}
     </section>
@@ -136,12 +137,11 @@ function OwnNode(props: { readonly member: ClusterMember }) {
 }
 
 function OwnInbox(props: { readonly member: ClusterMember }) {
-  const text = runStrings.value;
   const { id } = props.member;
   return (
-    <section class="panel inbox" aria-label={text.myNode.inbox}>
+    <section class="panel inbox" aria-label={myNodeText.value.inbox}>
       <header>
-        <h2>{text.myNode.inbox}</h2>
+        <h2>{myNodeText.value.inbox}</h2>
       </header>
       <PendingEventsList node={id} />
     </section>
@@ -150,7 +150,7 @@ function OwnInbox(props: { readonly member: ClusterMember }) {
 
 function WhereAmI() {
   const room = useRoom();
-  const text = runStrings.value.myNode;
+  const text = myNodeText.value;
   const [feedback, setFeedback] = useTransientText();
   return (
     <Button

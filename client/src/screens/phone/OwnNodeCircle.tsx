@@ -1,9 +1,9 @@
 import { layOutRing } from '../../model/layout/geometry.js';
 import { useCluster } from '../../stores/index.js';
-import { Canvas } from '../draw/Canvas.js';
 import { reducedMotion } from '../../ui/motion.js';
 import { getCurrentPalette } from '../../ui/theme.js';
 import { RingDiagram } from '../cluster/diagram/RingDiagram.js';
+import { Canvas } from '../draw/Canvas.js';
 import { paintRingAnimations } from '../draw/message-markers.js';
 import type { ClusterMember } from '../members.js';
 import { getRunProtocol } from '../run-protocol.js';

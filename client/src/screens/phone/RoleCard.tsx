@@ -7,13 +7,18 @@ import type { RoleCardText } from '../../protocols/protocol-text.js';
 import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';
 import type { ViewStore } from '../../stores/view-store.js';
-import { markUpNodeName, runStrings } from '../../strings/index.js';
-import { Sentence } from '../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
-import type { ClusterMember } from '../members.js';
+import { Sentence } from '../../ui/Sentence.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { markUpNodeName } from '../../ui/text/sentence.js';
+import { partitionsText } from '../cluster/diagram/text.js';
 import { findOwnPartition } from '../commands/own-partition.js';
+import { submitText } from '../commands/text.js';
+import type { ClusterMember } from '../members.js';
 import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
+import { offlineText } from '../text.js';
 import { OwnNodeCircle } from './OwnNodeCircle.js';
+import { myNodeText } from './text.js';
 
 /** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
 export function RoleCard(props: { readonly member: ClusterMember | undefined }) {
@@ -52,14 +57,14 @@ function roleTextOf(
   member: ClusterMember | undefined,
 ): RoleText {
   const { cluster, room, roster } = stores;
-  const { myNode: text, groups } = runStrings.value;
+  const text = myNodeText.value;
   const only = (title: string, part: string, of = ''): RoleText => ({ title, of, part, next: '' });
   if (!isRunActive(cluster))
     return only(text.nothing, '', text.nothingText(markUpNodeName(getHostName(room))));
   // A crashed node has no role, although the run continues without it.
   if (roster.self?.nodeState === 'crashed') return only(text.crashed, text.crashedText);
   if (getGroups(room).length > 0 && getOwnGroup(room) === undefined)
-    return only(groups.outside, groups.outsideText);
+    return only(text.outside, text.outsideText);
   const observation = member?.node?.observation ?? null;
   const { roleCard } = getRunText(cluster);
   // A protocol without a leader or votes has no roles to describe.
@@ -71,7 +76,7 @@ function roleTextOf(
 /** Describes the leader that this tab's commands reach and, during a partition, which side this tab is on. */
 function describeLeader(stores: Stores<'cluster' | 'viewStore' | 'roster'>): string {
   const { cluster, roster } = stores;
-  const { submit } = runStrings.value;
+  const submit = submitText.value;
   const { wording } = getRunText(cluster);
   const { leader, nodes, voters } = cluster.status.value;
   const isUp = (id: string): boolean => roster.tabs.some((tab) => tab.id === id && isTabRunning(tab));
@@ -97,7 +102,7 @@ function OwnPartitionNote() {
   const own = findOwnPartition({ cluster, viewStore, roster });
   if (own === undefined || getProtocolKind(cluster) === 'broadcast') return null;
   const { length } = cluster.status.value.voters;
-  return <p class="own-partition">{runStrings.value.partitions.own(own.up, length, own.hasQuorum)}</p>;
+  return <p class="own-partition">{partitionsText.value.own(own.up, length, own.hasQuorum)}</p>;
 }
 
 /** Returns the role text for a client or a non-voting server. */
@@ -106,7 +111,7 @@ function nonVoterRoleText(
   { electionTitles, roleDescriptions }: RoleCardText,
 ): RoleText {
   const { cluster, roster } = stores;
-  const text = runStrings.value.myNode;
+  const text = myNodeText.value;
   const { nodes } = cluster.status.value;
   const role = nodes[roster.self?.id ?? '']?.observation.role ?? '';
   return {
@@ -114,7 +119,7 @@ function nonVoterRoleText(
     of: describeLeader(stores),
     // Omit the description of a client when its partition has no quorum, because it would not be true.
     part: roleDescriptions[role] ?? (findOwnPartition(stores)?.hasQuorum === false ? '' : text.clientText),
-    next: lostVote(stores) ? runStrings.value.offline.youVoted : '',
+    next: lostVote(stores) ? offlineText.value.youVoted : '',
   };
 }
 
@@ -133,7 +138,8 @@ function serverRoleText(
   member: ClusterMember,
   observation: Observation,
 ): RoleText {
-  const { myNode: text, common } = runStrings.value;
+  const text = myNodeText.value;
+  const common = commonText.value;
   const { cluster, viewStore, roster } = stores;
   const { epochLabel } = getRunText(cluster).wording;
   const { role, epoch, leader, votes, votesNeeded } = observation;

@@ -1,14 +1,14 @@
 import { getProtocolName } from '../../protocols/registry.js';
 import { useCluster, useNavigation } from '../../stores/index.js';
-import { runStrings } from '../../strings/index.js';
 import { ClusterPanel } from '../cluster/diagram/ClusterPanel.js';
-import { HeadlineBar } from '../cluster/headline/HeadlineBar.js';
 import { Legend } from '../cluster/diagram/Legend.js';
+import { HeadlineBar } from '../cluster/headline/HeadlineBar.js';
+import { narrationText } from '../cluster/headline/text.js';
 import { PlaybackIndicator } from '../cluster/playback/PlaybackIndicator.js';
+import { ClusterPhaseIndicator } from '../cluster/results/PhaseIndicator.js';
 import { ProtocolResults } from '../cluster/results/ResultsPane.js';
 import { Slot } from '../feature.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
-import { ClusterPhaseIndicator } from '../cluster/results/PhaseIndicator.js';
 import { getRunProtocol } from '../run-protocol.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
 
@@ -31,7 +31,7 @@ export function ProjectorView() {
           <ClusterPanel />
           <div class="panel results-pane">
             {History !== undefined && phase === undefined ? (
-              <h2>{runStrings.value.narration.history}</h2>
+              <h2>{narrationText.value.history}</h2>
             ) : (
               <ClusterPhaseIndicator />
             )}

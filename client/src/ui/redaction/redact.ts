@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import { markUpNodeName, markUpUserText } from '../../strings/index.js';
+import { markUpNodeName, markUpUserText } from '../text/sentence.js';
 import { createRedactor, type Redactor } from './redactor.js';
 
 const asIs: Redactor = (text) => text;

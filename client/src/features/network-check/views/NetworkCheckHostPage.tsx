@@ -1,6 +1,6 @@
 import { isLoopback } from '../../../net/loopback.js';
 import { formatRoomCode, mayShowCertificateWarning } from '../../../screens/lobby/invite/invite.js';
-import { strings } from '../../../strings/index.js';
+import { lobbyText } from '../../../screens/lobby/text.js';
 import { Button } from '../../../ui/Button.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import {
@@ -71,7 +71,7 @@ function HostSummary({ check }: { readonly check: HostNetworkCheck }) {
 
 function Invitation({ opened: { code, addresses } }: { readonly opened: RunningNetworkCheck }) {
   const text = networkCheckText.value.host;
-  const { orOpen, andType, certificateWarning } = strings.value.lobby;
+  const { orOpen, andType, certificateWarning } = lobbyText.value;
   const link = new URL(`?${new URLSearchParams({ room: code })}`, addresses.page).href;
   return (
     <section class="check-invite" aria-label={text.scan}>

@@ -1,11 +1,11 @@
-import { strings } from '../../../strings/index.js';
+import { homeText } from '../../../screens/home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { networkCheckText } from './text.js';
 
 /** The start page of the network check, which offers to join a check by code or to host a new one. */
 export function NetworkCheckStartPage() {
   const { title, what, entry } = networkCheckText.value;
-  const { codeHint } = strings.value.home;
+  const { codeHint } = homeText.value;
   return (
     <main class="home">
       <h1>{title}</h1>

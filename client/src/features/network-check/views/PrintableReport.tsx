@@ -1,4 +1,4 @@
-import { formatDateTime } from '../../../strings/index.js';
+import { formatDateTime } from '../../../ui/text/format-time.js';
 import {
   computePhoneVerdict,
   getNetworkCheckStatus,

@@ -1,4 +1,4 @@
-import { language } from '../../../strings/index.js';
+import { language } from '../../../ui/text/language.js';
 import { getNetworkCheckStatus, type NetworkCheckName, type PartialNetworkCheckResults } from '../index.js';
 import { networkCheckText } from './text.js';
 

@@ -1,17 +1,17 @@
 import type { Action } from '../../../screens/actions/action.js';
-import { runStrings } from '../../../strings/index.js';
+import { challengesText } from '../text.js';
 import type { ChallengeControls } from './context.js';
 
 /** Returns the keyboard actions of a challenge's page: a digit plays that move, and `z` undoes the last one. */
 export function createChallengeActions(challenge: ChallengeControls): readonly Action[] {
   return [
     {
-      label: () => runStrings.value.challenges.moves,
+      label: () => challengesText.value.moves,
       shortcut: { keys: [...'123456789'] },
       perform: ({ commands }, key) => commands.act(() => challenge.playMove(Number(key) - 1)),
     },
     {
-      label: () => runStrings.value.challenges.undo,
+      label: () => challengesText.value.undo,
       shortcut: { keys: ['z'] },
       perform: ({ commands }) => commands.act(() => challenge.undo()),
     },

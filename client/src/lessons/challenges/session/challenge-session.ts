@@ -6,7 +6,6 @@ import { navigateTo } from '../../../features/playground/playground-url.js';
 import { addVersionParam } from '../../../features/playground/url-version.js';
 import { browserPageEnvironment } from '../../../room/browser/page.js';
 import { RoomSignals } from '../../../room/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { type ChallengeRoute, formatChallengeQuery } from '../../routes.js';
 import {
   ChallengeAttempt,
@@ -16,6 +15,7 @@ import {
   formatStudentAnswer,
   maxMovesPerAttempt,
 } from '../index.js';
+import { challengesText } from '../text.js';
 import type { ChallengeControls, ChallengeState } from './context.js';
 import { ChallengeGrader } from './grader.js';
 import { loadPlayerName, savePlayerName } from './player.js';
@@ -91,7 +91,7 @@ export class ChallengeSession {
       !(move in attempt.challenge.moves)
     )
       return;
-    if (attempt.moves.length >= maxMovesPerAttempt) throw new Error(runStrings.peek().challenges.tooLong);
+    if (attempt.moves.length >= maxMovesPerAttempt) throw new Error(challengesText.peek().tooLong);
     this.#publishState(true);
     try {
       await this.#playUntil(await attempt.makeMove(move));

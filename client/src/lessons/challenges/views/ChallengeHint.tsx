@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
-import { runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import { challengesText } from '../text.js';
 
 /** Number of failed attempts at a challenge after which a hint is offered. */
 const failuresToHint = 3;
@@ -19,7 +19,7 @@ export function ChallengeHint({ text, failures, moves }: Props) {
     </p>
   ) : (
     <Button kind="quiet" onClick={() => setAsked(true)}>
-      {runStrings.value.challenges.hint}
+      {challengesText.value.hint}
     </Button>
   );
 }

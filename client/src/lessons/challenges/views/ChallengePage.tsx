@@ -2,17 +2,20 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { useEffect, useRef } from 'preact/hooks';
 import { LeasesPanel } from '../../../features/leases/LeasesPanel.js';
 import { playgroundNavigation } from '../../../features/playground/playground-url.js';
+import { playgroundSetupText } from '../../../features/playground/text.js';
 import { localToClusterTime } from '../../../model/view-state/clock.js';
 import { ClusterPanel } from '../../../screens/cluster/diagram/ClusterPanel.js';
 import { ProtocolResults } from '../../../screens/cluster/results/ResultsPane.js';
+import { safetyText } from '../../../screens/cluster/safety/text.js';
 import { PreferenceButtons } from '../../../screens/frame/TopBar.js';
 import { useCommands, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
-import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { Tabs } from '../../../ui/Tabs.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { challenges } from '../all.js';
 import { type ChallengeControls, type ChallengeState, useChallenge } from '../session/context.js';
+import { challengesText } from '../text.js';
 import { ChallengeHint } from './ChallengeHint.js';
 import { DeliveredCommands } from './DeliveredCommands.js';
 import { StudentNameForm } from './StudentNameForm.js';
@@ -43,7 +46,7 @@ function ChallengeLayout({ controls, challenge }: Props) {
   const roster = useRoster();
   const commands = useCommands();
   const timeline = useTimeline();
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   const texts = challenges[challenge.name].text.value;
   const actors = challenge.actors.map((id) => markUpNodeName(roster.nameOf(id)));
   useEffect(() => {
@@ -74,10 +77,10 @@ function ChallengeLayout({ controls, challenge }: Props) {
           </a>
         )}
         <Button
-          title={runStrings.value.quiz.buttonTitle}
+          title={playgroundSetupText.value.quizTitle}
           onClick={() => commands.act(() => playgroundNavigation.openQuiz())}
         >
-          {runStrings.value.quiz.title}
+          {playgroundSetupText.value.quiz}
         </Button>
         <Button
           title={text.playgroundTitle}
@@ -132,7 +135,7 @@ function ChallengeLayout({ controls, challenge }: Props) {
                 disabledReason={challenge.done.length === 0 ? text.nothingDone : disabledReason}
                 onClick={() => commands.act(() => controls.restart())}
               >
-                {text.again}
+                {playgroundSetupText.value.again}
               </Button>
             </div>
           </section>
@@ -153,7 +156,7 @@ function ChallengeLayout({ controls, challenge }: Props) {
 function Outcome({ controls, challenge, actors }: Props & { readonly actors: readonly string[] }) {
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   const texts = challenges[challenge.name].text.value;
   const { state, reason, decisiveEvent } = challenge.verdict;
   const others = decisiveEvent?.nodes.map((id) => markUpNodeName(roster.nameOf(id))) ?? [];
@@ -208,7 +211,7 @@ function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
   const timeline = useTimeline();
   const { past, panels } = viewStore;
   if (past.shown.value !== null)
-    return <Button onClick={() => timeline.goToNow()}>{runStrings.value.safety.toNow}</Button>;
+    return <Button onClick={() => timeline.goToNow()}>{safetyText.value.toNow}</Button>;
   const goThere = (): void => {
     const numberOf = ({ node, incarnation, seq }: TraceEvent): string => `${node} ${incarnation} ${seq}`;
     const received = past.receivedEvents.find(
@@ -218,5 +221,5 @@ function ReplayDecisiveEventButton({ event }: { readonly event: TraceEvent }) {
     const toMs = localToClusterTime(panels.peek().clock, received.localMs + stateReportDelayMs);
     timeline.replay({ fromMs: toMs - replaySpanMs, toMs, durationMs: replayDurationMs });
   };
-  return <Button onClick={goThere}>{runStrings.value.challenges.showTurn}</Button>;
+  return <Button onClick={goThere}>{challengesText.value.showTurn}</Button>;
 }

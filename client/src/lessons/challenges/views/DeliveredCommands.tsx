@@ -1,6 +1,6 @@
 import { NodeRowHeader } from '../../../protocols/common/NodeRowHeader.js';
 import { useDisplayedRun } from '../../../screens/use-displayed-run.js';
-import { runStrings } from '../../../strings/index.js';
+import { challengesText } from '../text.js';
 
 /** The number of columns that fit on a phone. */
 const maxColumns = 4;
@@ -12,7 +12,7 @@ const maxColumns = 4;
 export function DeliveredCommands() {
   const run = useDisplayedRun();
   const { deliveries } = run.state;
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   const rows = run.members.map((member) => ({
     member,
     commands: deliveries.get(member.id)?.shown.map(({ preview }) => preview) ?? [],

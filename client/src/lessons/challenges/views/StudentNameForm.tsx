@@ -1,9 +1,11 @@
 import { useState } from 'preact/hooks';
+import { homeText } from '../../../screens/home/text.js';
 import { useCommands } from '../../../stores/index.js';
-import { markUpNodeName, runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { ChallengeSubmissions } from '../session/context.js';
+import { challengesText } from '../text.js';
 
 /**
  * Shows or asks for the student's name. Each name gets a slightly different version of a challenge, so that
@@ -11,7 +13,7 @@ import type { ChallengeSubmissions } from '../session/context.js';
  */
 export function StudentNameForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
   const commands = useCommands();
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   const [name, setName] = useState('');
   if (submissions.name !== '')
     return (
@@ -31,7 +33,7 @@ export function StudentNameForm({ submissions }: { readonly submissions: Challen
   return (
     <div class="student-name">
       <label>
-        {strings.value.home.name}
+        {homeText.value.name}
         <input
           value={name}
           maxLength={60}

@@ -1,15 +1,16 @@
-import { runStrings } from '../../../strings/index.js';
+import { playgroundSetupText } from '../../../features/playground/text.js';
 import { challenges } from '../all.js';
 import type { GradedSubmissions, SubmissionRow } from '../session/context.js';
+import { challengesText } from '../text.js';
 
 type Props = { readonly table: GradedSubmissions; readonly onPaste: (text: string) => void };
 
 /** The teacher's table of pasted challenge solutions, each with its grade and a link to its replay. */
 export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   return (
     <main class="home answers">
-      <h1>{text.answers}</h1>
+      <h1>{playgroundSetupText.value.answers}</h1>
       <label>
         {text.paste}
         <textarea rows={5} onInput={({ currentTarget }) => onPaste(currentTarget.value)} />
@@ -42,7 +43,7 @@ export function SubmissionsTable({ table: { rows, omitted }, onPaste }: Props) {
 }
 
 function Row({ row }: { readonly row: SubmissionRow }) {
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   if ('problem' in row)
     return (
       <tr>

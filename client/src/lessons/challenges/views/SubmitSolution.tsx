@@ -1,11 +1,12 @@
 import { useState } from 'preact/hooks';
 import { useCommands } from '../../../stores/index.js';
-import { runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
-import { copyText } from '../../../ui/platform/copy-text.js';
 import { useTransientText } from '../../../ui/hooks/useTransientText.js';
+import { copyText } from '../../../ui/platform/copy-text.js';
+import { commonText } from '../../../ui/text/common.text.js';
 import type { ChallengeSubmissions } from '../session/context.js';
+import { challengesText } from '../text.js';
 import { StudentNameForm } from './StudentNameForm.js';
 
 /**
@@ -13,7 +14,7 @@ import { StudentNameForm } from './StudentNameForm.js';
  * first.
  */
 export function SubmitSolution({ submissions }: { readonly submissions: ChallengeSubmissions }) {
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   return (
     <details class="submit-solution">
       <summary>{text.handIn}</summary>
@@ -31,7 +32,7 @@ export function SubmitSolution({ submissions }: { readonly submissions: Challeng
 
 function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmissions }) {
   const commands = useCommands();
-  const text = runStrings.value.challenges;
+  const text = challengesText.value;
   const [why, setWhy] = useState('');
   const [feedback, setFeedback] = useTransientText();
   const [hasFailed, setFailed] = useState(false);
@@ -39,7 +40,7 @@ function ExplanationForm({ submissions }: { readonly submissions: ChallengeSubmi
   const copy = async (): Promise<void> => {
     const isCopied = await copyText(submissions.encodeSubmission(why));
     setFailed(!isCopied);
-    setFeedback(isCopied ? strings.peek().common.copied : null);
+    setFeedback(isCopied ? commonText.peek().copied : null);
   };
   // Not a form: a sandboxed frame without `allow-forms` fires no submit event.
   return (

@@ -1,7 +1,7 @@
-import { runStrings } from '../../../strings/index.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { RaftQuestion } from '../index.js';
+import { quizText } from '../text.js';
 import { quizNodeName } from './quiz-text.js';
 
 const maxColumns = 5;
@@ -11,7 +11,7 @@ const maxColumns = 5;
  * node. The other is the sender's log, as far as the incoming message reveals it.
  */
 export function LogComparisonTable({ stop: { known, asked } }: { readonly stop: RaftQuestion }) {
-  const { you, raft: text } = runStrings.value.quiz;
+  const { you, raft: text } = quizText.value;
   const { last, entries, wants } = asked;
   const end = Math.max(known.log.at(-1)?.index ?? 0, last.index + entries.length);
   const columns = Array.from({ length: Math.min(maxColumns, end) }, (_, i) => end - i).reverse();
@@ -60,7 +60,7 @@ function Cell({
   value,
   isNew = false,
 }: Pick<RaftQuestion['asked']['entries'][number], 'term' | 'value'> & { readonly isNew?: boolean }) {
-  const text = runStrings.value.quiz.raft;
+  const text = quizText.value.raft;
   return (
     <span class={isNew ? 'log-entry new' : 'log-entry'} style={{ '--epoch': getEpochColourCssVar(term) }}>
       {value ?? <i>{text.newLeader}</i>}

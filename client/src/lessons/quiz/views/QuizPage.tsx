@@ -1,9 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
+import { playgroundSetupText } from '../../../features/playground/text.js';
 import { getProtocolName } from '../../../protocols/registry.js';
 import { LanguageAndThemeButtons } from '../../../screens/frame/TopBar.js';
-import { runStrings } from '../../../strings/index.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import type { QuizProtocol, QuizQuestion } from '../index.js';
+import { quizText } from '../text.js';
 import { QuizRunner } from './QuizRunner.js';
 
 /** The protocol and seed of a quiz, with the answers given so far. */
@@ -25,7 +26,7 @@ const protocols: readonly QuizProtocol[] = ['raft', 'paxos'];
 
 /** The quiz page, on which a student plays one node and chooses its response to each protocol message. */
 export function QuizPage({ first, play, updateUrl }: QuizSource) {
-  const text = runStrings.value.quiz;
+  const text = quizText.value;
   const [run, setRun] = useState(first);
   const [error, setError] = useState<string | null>(null);
   const { protocol, seed, answers } = run;
@@ -39,7 +40,7 @@ export function QuizPage({ first, play, updateUrl }: QuizSource) {
       <header class="bar">
         <span class="brand">Quorate</span>
         <Tabs
-          label={text.title}
+          label={playgroundSetupText.value.quiz}
           of={protocols.map((each) => [each, getProtocolName(each)])}
           shown={protocol}
           show={(next) => next !== protocol && setRun({ protocol: next, seed, answers: [] })}

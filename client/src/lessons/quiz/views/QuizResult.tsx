@@ -1,8 +1,8 @@
 import type { ComponentChildren } from 'preact';
 import { getProtocolName } from '../../../protocols/registry.js';
-import { runStrings } from '../../../strings/index.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import type { QuizQuestion } from '../index.js';
+import { quizText } from '../text.js';
 import {
   describeCorrectAnswer,
   describeIncomingMessage,
@@ -18,7 +18,7 @@ type Props = {
 
 /** Shows the quiz score and the protocol rules to revise for each wrong answer. */
 export function QuizResult({ stops, answers, children }: Props) {
-  const text = runStrings.value.quiz;
+  const text = quizText.value;
   const wrong = stops.filter(({ answer }, i) => answers[i] !== answer);
   const rules = [...new Set(wrong.map(describeProtocolRule))];
   const name = getProtocolName(stops[0]?.protocol ?? '');

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
-import { runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import type { QuizQuestion } from '../index.js';
+import { quizText } from '../text.js';
 import { QuizResult } from './QuizResult.js';
 import { QuizStepView } from './QuizStepView.js';
 
@@ -15,7 +15,7 @@ type Props = {
 
 /** Leads the student through the questions of a quiz and then shows the result. */
 export function QuizRunner({ play, answers, onAnswer, playNext }: Props) {
-  const text = runStrings.value.quiz;
+  const text = quizText.value;
   const [stops, setStops] = useState<readonly QuizQuestion[]>([]);
   const [at, setAt] = useState(answers.length);
   useEffect(() => play(setStops), []);

@@ -1,7 +1,7 @@
-import { runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import type { QuizQuestion } from '../index.js';
+import { quizText } from '../text.js';
 import { LogComparisonTable } from './LogComparisonTable.js';
 import {
   describeCorrectAnswer,
@@ -23,7 +23,7 @@ type Props = {
 
 /** One step of the quiz: an incoming message, the node's current state and the possible responses. */
 export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) {
-  const text = runStrings.value.quiz;
+  const text = quizText.value;
   const own = text[stop.protocol];
   return (
     <>

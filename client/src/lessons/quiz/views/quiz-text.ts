@@ -1,6 +1,7 @@
 import { getProtocolName } from '../../../protocols/registry.js';
-import { markUpNodeName, runStrings } from '../../../strings/index.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { QuizQuestion } from '../index.js';
+import { quizText } from '../text.js';
 
 /** The display names of the quiz's nodes, keyed by id. The node that the student plays has none. */
 const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: 'Minji', n5: 'Lea' };
@@ -8,12 +9,12 @@ const names: { readonly [node: string]: string } = { n2: 'Ada', n3: 'Jun', n4: '
 /** Returns a node's name for use in a sentence. */
 export function quizNodeName(node: string): string {
   const name = names[node];
-  return name === undefined ? runStrings.value.quiz.yourself : markUpNodeName(name);
+  return name === undefined ? quizText.value.yourself : markUpNodeName(name);
 }
 
 /** Returns a sentence that describes the incoming message. */
 export function describeIncomingMessage(stop: QuizQuestion): string {
-  const { raft, paxos } = runStrings.value.quiz;
+  const { raft, paxos } = quizText.value;
   if (stop.rule === 'propose') return paxos.whichValue(stop.wanted, stop.number);
   const { protocol, asked } = stop;
   const who = quizNodeName(asked.from);
@@ -29,7 +30,7 @@ export function describeIncomingMessage(stop: QuizQuestion): string {
 
 /** Returns a sentence that describes what the student's node has promised, accepted or voted for. */
 export function describeNodeState(stop: QuizQuestion): string {
-  const { raft, paxos } = runStrings.value.quiz;
+  const { raft, paxos } = quizText.value;
   if (stop.rule === 'propose')
     return stop.priorAccepts
       .map(({ from, number, value }) => paxos.reported(quizNodeName(from), number, value))
@@ -47,7 +48,7 @@ export function describeNodeState(stop: QuizQuestion): string {
 
 /** Returns the label of each possible answer. */
 export function getChoiceLabels(stop: QuizQuestion): { readonly [answer: string]: string } {
-  const { accept, reject, raft, paxos } = runStrings.value.quiz;
+  const { accept, reject, raft, paxos } = quizText.value;
   if (stop.rule === 'propose') {
     const values = [stop.wanted, ...stop.priorAccepts.map(({ value }) => value)];
     return Object.fromEntries(values.map((value) => [value, paxos.propose(value)]));
@@ -60,14 +61,14 @@ export function getChoiceLabels(stop: QuizQuestion): { readonly [answer: string]
 
 /** Returns feedback that states the protocol's correct response and whether the student chose it. */
 export function describeCorrectAnswer(stop: QuizQuestion, isRight: boolean): string {
-  const feedback = runStrings.value.quiz[isRight ? 'right' : 'wrong'];
+  const feedback = quizText.value[isRight ? 'right' : 'wrong'];
   const name = getProtocolName(stop.protocol);
   return stop.rule === 'propose' ? feedback.word(name, stop.answer) : feedback[stop.answer](name);
 }
 
 /** Returns the explanation of the protocol's answer. */
 export function explainAnswer(stop: QuizQuestion): string {
-  const { raft, paxos } = runStrings.value.quiz;
+  const { raft, paxos } = quizText.value;
   if (stop.rule === 'propose') return paxos.highestValue(stop.answer);
   const { protocol, scenario, known, asked } = stop;
   const who = quizNodeName(asked.from);
@@ -78,6 +79,6 @@ export function explainAnswer(stop: QuizQuestion): string {
 
 /** Returns the protocol rule that determined the answer, with its reference in the paper. */
 export function describeProtocolRule({ protocol, rule }: QuizQuestion): string {
-  const { raft, paxos } = runStrings.value.quiz;
+  const { raft, paxos } = quizText.value;
   return protocol === 'paxos' ? paxos.rules[rule] : raft.rules[rule];
 }

@@ -8,9 +8,9 @@ import {
 } from '../../../model/view-state/deliveries.js';
 import { relativeMessageRedundancy } from '../../../model/view-state/spread-stats.js';
 import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
+import { useIsVisible } from '../../../ui/hooks/useIsVisible.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { useIsVisible } from '../../../ui/hooks/useIsVisible.js';
 import type { PanelProps } from '../../protocol-view.js';
 import { deliveriesText } from './text.js';
 

@@ -7,23 +7,23 @@ import {
   type PartitionLayout,
 } from '../../../model/layout/partition-layout.js';
 import { useCluster, useNavigation, useViewStore } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
-import { Canvas } from '../../draw/Canvas.js';
 import { rootFontPx } from '../../../ui/font.js';
+import { useSize } from '../../../ui/hooks/useSize.js';
 import { reducedMotion } from '../../../ui/motion.js';
 import { getCurrentPalette } from '../../../ui/theme.js';
-import { useSize } from '../../../ui/hooks/useSize.js';
+import { Canvas } from '../../draw/Canvas.js';
 import type { DrawnMessage } from '../../draw/message-markers.js';
 import { isTrafficDense, paintRingAnimations } from '../../draw/message-markers.js';
 import { Slot } from '../../feature.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
 import { useDisplayedRun } from '../../use-displayed-run.js';
+import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
-import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
 import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './RejoinedVotersNotice.js';
 import { RingDiagram } from './RingDiagram.js';
+import { diagramText } from './text.js';
 import { useAnimatedPositions } from './use-animated-positions.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
 
@@ -32,7 +32,7 @@ export function ClusterPanel() {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const navigation = useNavigation();
-  const text = runStrings.value;
+  const text = diagramText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const all = useClusterMembers();
   // If the protocol chooses a single value, show only the voters, because learners would take up their space.
@@ -60,8 +60,8 @@ export function ClusterPanel() {
   const isFrozen = cluster.status.value.paused || viewStore.past.shown.value !== null;
   const drawn = useRef<readonly DrawnMessage[]>([]);
   return (
-    <section class="panel cluster" aria-label={text.cluster.title}>
-      <h2 class="visually-hidden">{text.cluster.title}</h2>
+    <section class="panel cluster" aria-label={text.title}>
+      <h2 class="visually-hidden">{text.title}</h2>
       <UnsafeRecoveryWarning />
       <ProtocolNotice />
       <RejoinedVotersNotice />
@@ -73,7 +73,7 @@ export function ClusterPanel() {
           if (event.target instanceof Element && event.target.closest('.disc') !== null) moved();
         }}
       >
-        {members.length === 0 && <p class="empty">{text.cluster.waitingFirst}</p>}
+        {members.length === 0 && <p class="empty">{text.waitingFirst}</p>}
         {size.width > 0 && members.length > 0 && (
           <RingDiagram {...{ members, ring, partitions, boxes }}>
             <Canvas
@@ -87,7 +87,7 @@ export function ClusterPanel() {
                   style: getRunProtocol(cluster).diagram,
                   isReducedMotion: reducedMotion.value,
                   // Omit the reason in the projector view, where it is too small to read.
-                  lostText: (reason) => (navigation.isProjector ? '' : text.cluster.lost[reason]),
+                  lostText: (reason) => (navigation.isProjector ? '' : text.lost[reason]),
                   fontPx,
                 });
               }}
@@ -104,7 +104,7 @@ export function ClusterPanel() {
         ) : (
           <p>
             {isTrafficDense(view)
-              ? `${text.cluster.perSecond(view.traffic.perSecond)}, ${text.cluster.summarised}`
+              ? `${text.perSecond(view.traffic.perSecond)}, ${text.summarised}`
               : getRunText(cluster).diagramNote}
           </p>
         )}

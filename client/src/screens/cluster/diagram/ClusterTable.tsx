@@ -1,18 +1,18 @@
 import { useCluster } from '../../../stores/index.js';
-import { formatNumber, runStrings } from '../../../strings/index.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
 import { type ClusterMember, describeMemberState } from '../../members.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { diagramText } from './text.js';
 
 /** A visually hidden table of the cluster's nodes, for screen readers. */
 export function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
   const cluster = useCluster();
-  const text = runStrings.value;
   const { tableColumnsOf } = getRunProtocol(cluster);
   const { columns, roles } = getRunText(cluster);
   return (
     <div class="visually-hidden">
       <table>
-        <caption>{text.cluster.asTable}</caption>
+        <caption>{diagramText.value.asTable}</caption>
         <thead>
           <tr>
             {columns.map((column) => (

@@ -10,8 +10,8 @@ import {
 } from '../../../model/layout/geometry.js';
 import { fitTextParts } from '../../../ui/fit-text.js';
 import { rootFontPx } from '../../../ui/font.js';
-import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
+import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { type ClusterMember, describeMemberState } from '../../members.js';
 import { NodeCircleSymbols } from './NodeCircleSymbols.js';
 

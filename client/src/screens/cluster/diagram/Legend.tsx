@@ -2,19 +2,20 @@ import { getLinkPathBetween } from '../../../api/link-path.js';
 import type { LinkPath } from '../../../api/types.js';
 import type { OverlayLink } from '../../../model/layout/diagram-style.js';
 import { useCluster, useNavigation } from '../../../stores/index.js';
-import { runStrings, strings } from '../../../strings/index.js';
 import { ByzantineIcon } from '../../../ui/byzantine-marks.js';
+import { linkText } from '../../lobby/text.js';
 import { useClusterMembers } from '../../members.js';
-import { MessageMarker } from './MessageMarker.js';
 import { getRunProtocol } from '../../run-protocol.js';
+import { MessageMarker } from './MessageMarker.js';
 import { usePassiveView } from './passive-view.js';
+import { diagramText } from './text.js';
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {
   const cluster = useCluster();
   const navigation = useNavigation();
   const { diagram, overlay, text } = getRunProtocol(cluster);
-  const { legend } = runStrings.value.cluster;
+  const { legend } = diagramText.value;
   return (
     <ul class="legend">
       {diagram.legend
@@ -53,7 +54,7 @@ function PassiveMark() {
       <svg class="mark passive-view" viewBox="0 0 24 12" aria-hidden="true">
         <circle cx="12" cy="6" r="4" />
       </svg>
-      {runStrings.value.cluster.legend.passive(passive.name)}
+      {diagramText.value.legend.passive(passive.name)}
     </li>
   );
 }
@@ -72,7 +73,7 @@ function Lost() {
       <span class="lost-mark" aria-hidden="true">
         ×
       </span>
-      {runStrings.value.cluster.legend.lost}
+      {diagramText.value.legend.lost}
     </li>
   );
 }
@@ -85,7 +86,7 @@ function ByzantineItem() {
   return (
     <li>
       <ByzantineIcon />
-      {runStrings.value.cluster.legend.byzantine}
+      {diagramText.value.legend.byzantine}
     </li>
   );
 }
@@ -101,7 +102,7 @@ function IndirectLinkItems() {
     .map((by) => (
       <li key={by}>
         <LinkMark look={by} />
-        {strings.value.link[by]}
+        {linkText.value[by]}
       </li>
     ));
 }

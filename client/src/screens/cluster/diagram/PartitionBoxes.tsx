@@ -3,8 +3,8 @@ import type { NetworkPartition } from '../../../model/faults/network-partitions.
 import type { Box } from '../../../model/layout/geometry.js';
 import { hasTwoLineTitle, titleLineHeightEm } from '../../../model/layout/partition-layout.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { getQuorumConfig } from '../../quorum.js';
+import { partitionsText } from './text.js';
 
 type Props = {
   readonly partitions: readonly NetworkPartition[];
@@ -21,7 +21,7 @@ export function PartitionBoxes({ partitions, boxes, fontPx }: Props) {
   const roster = useRoster();
   const kind = getProtocolKind(cluster);
   const { voters } = getQuorumConfig({ cluster, roster });
-  const text = runStrings.value.partitions;
+  const text = partitionsText.value;
   return (
     <g class="partitions">
       {partitions.map(({ nodes, clients, up, hasQuorum }, i) => {

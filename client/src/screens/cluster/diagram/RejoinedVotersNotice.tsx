@@ -10,9 +10,10 @@ import {
   useViewStore,
 } from '../../../stores/index.js';
 import { requireRoom } from '../../../stores/room.js';
-import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
+import { offlineText } from '../../text.js';
 
 /**
  * A notice about voters that lost their identity and rejoined as new nodes, with a button for the host to
@@ -25,7 +26,7 @@ export function RejoinedVotersNotice() {
   const roster = useRoster();
   const commands = useCommands();
   const navigation = useNavigation();
-  const text = runStrings.value.offline;
+  const text = offlineText.value;
   const { status } = cluster;
   const rejoined = findRejoinedVoters(roster.tabs, status.value.voters);
   if (rejoined.size === 0 || navigation.isProjector || viewStore.past.shown.value !== null) return null;
@@ -61,7 +62,7 @@ export function UnsafeRecoveryWarning() {
   const { node, lastIndex, committedIndex } = recoveredFrom;
   return (
     <p class="unsafe" role="status">
-      {runStrings.value.membership.recovered(roster.nameOf(node), lastIndex, committedIndex)}
+      {offlineText.value.recovered(roster.nameOf(node), lastIndex, committedIndex)}
     </p>
   );
 }

@@ -16,13 +16,14 @@ import {
   pointTowards,
 } from '../../../model/layout/geometry.js';
 import { useNavigation, useRoom, useSelection, useViewStore } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { fitTextLines, fitTextParts } from '../../../ui/fit-text.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { type ClusterMember, describeMemberState } from '../../members.js';
+import { faultsText } from '../inspector/text.js';
 import { isMemberDown, NodeCircleSymbols } from './NodeCircleSymbols.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
 import { usePassiveView } from './passive-view.js';
+import { diagramText } from './text.js';
 
 type Props = {
   readonly members: readonly ClusterMember[];
@@ -39,17 +40,12 @@ export function RingDiagram(props: Props) {
   const { members, ring, partitions = [], boxes = [] } = props;
   return (
     <>
-      <svg
-        class="link-layer"
-        width={ring.width}
-        height={ring.height}
-        aria-label={runStrings.value.cluster.links}
-      >
+      <svg class="link-layer" width={ring.width} height={ring.height} aria-label={diagramText.value.links}>
         <PartitionBoxes partitions={partitions} boxes={boxes} fontPx={ring.fontPx} />
         <Links {...props} />
       </svg>
       {props.children}
-      <svg class="ring" width={ring.width} height={ring.height} aria-label={runStrings.value.cluster.title}>
+      <svg class="ring" width={ring.width} height={ring.height} aria-label={diagramText.value.title}>
         {members.map((member, i) => {
           const at = ring.places[i];
           return at === undefined ? null : <Disc key={member.id} member={member} at={at} {...props} />;
@@ -142,7 +138,7 @@ function Link(props: {
             transform={`translate(${at.x} ${at.y}) rotate(${angle + turn})`}
             d={marks[kind]}
           >
-            <title>{runStrings.value.faults.marks[kind]}</title>
+            <title>{faultsText.value.marks[kind]}</title>
           </path>
         );
       })}

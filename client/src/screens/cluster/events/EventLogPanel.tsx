@@ -1,14 +1,15 @@
 import type { EventLogItem } from '../../../model/view-state/state.js';
 import { useCluster, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
 import type { TraceJump } from '../../../stores/timeline.js';
-import { formatNumber, markUpNodeName, runStrings } from '../../../strings/index.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import type { EventSentenceFormatters } from '../../../ui/text/sentence.js';
+import { formatNumber, markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
 import { getRunText } from '../../run-protocol.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
+import { eventLogText } from './text.js';
 
 const shown = 14;
 
@@ -17,7 +18,7 @@ export function EventLogPanel() {
   const viewStore = useViewStore();
   const roster = useRoster();
   const timeline = useTimeline();
-  const text = runStrings.value.events;
+  const text = eventLogText.value;
   const { events } = getRunText(useCluster());
   const view = viewStore.panels.value;
   const jump = timeline.jumpedTo.value;
@@ -62,7 +63,7 @@ function describeEventLogItem(
   protocolSentences: EventSentenceFormatters,
   nameOf: (id: string) => string,
 ): string {
-  const { sentences, unknown } = runStrings.value.events;
+  const { sentences, unknown } = eventLogText.value;
   const name = (id: string): string => markUpNodeName(nameOf(id));
   const me = name(item.node);
   const sentence = protocolSentences[item.code] ?? sentences[item.code];

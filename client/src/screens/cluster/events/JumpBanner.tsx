@@ -1,7 +1,7 @@
 import { useTimeline, useViewStore } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import { safetyText } from '../safety/text.js';
 
 /** Describes the event that the user has jumped to, with a button that returns to the live view. */
 export function JumpBanner() {
@@ -15,7 +15,7 @@ export function JumpBanner() {
       <span>
         <Sentence text={jump.description} />
       </span>
-      <Button onClick={() => timeline.goToNow()}>{runStrings.value.safety.toNow}</Button>
+      <Button onClick={() => timeline.goToNow()}>{safetyText.value.toNow}</Button>
     </p>
   );
 }

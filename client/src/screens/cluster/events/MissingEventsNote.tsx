@@ -1,12 +1,12 @@
 import { countMissingEvents } from '../../../model/view-state/trace-counts.js';
 import { deliveriesText } from '../../../protocols/common/broadcast/text.js';
 import { useViewStore } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
+import { traceGapsText } from './text.js';
 
 /** Shows how many trace events never reached this page. Renders nothing if none are missing. */
 export function MissingEventsNote() {
   const viewStore = useViewStore();
-  const text = runStrings.value.notShown;
+  const text = traceGapsText.value;
   const { events, reports } = countMissingEvents(viewStore.panels.value.tallies);
   // Hide the note for an earlier time, because the recording omits some events on purpose.
   if (viewStore.past.shown.value !== null || (events === 0 && reports === 0)) return null;

@@ -3,17 +3,20 @@ import type { TrackedMessage } from '../../../model/view-state/state.js';
 import type { ProtocolText } from '../../../protocols/protocol-text.js';
 import { useCluster, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
 import type { RenderFrame } from '../../../stores/view-store.js';
-import { runStrings } from '../../../strings/index.js';
-import { Canvas } from '../../draw/Canvas.js';
 import { rootFontPx } from '../../../ui/font.js';
-import { getCurrentPalette } from '../../../ui/theme.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
+import { getCurrentPalette } from '../../../ui/theme.js';
+import { Canvas } from '../../draw/Canvas.js';
 import { computeMessageLineSampling, MessageLineCache } from '../../draw/lines.js';
 import { computeVisibleWindowMs, paintSpaceTimeDiagram } from '../../draw/space-time-diagram.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
+import { nodeStateText } from '../../lobby/text.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { diagramText } from '../diagram/text.js';
+import { panelsText } from '../text.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
+import { spaceTimeText } from './text.js';
 
 /** The panel with the space-time diagram, which has one column per node and time running downwards. */
 export function SpaceTimePanel() {
@@ -21,7 +24,7 @@ export function SpaceTimePanel() {
   const viewStore = useViewStore();
   const roster = useRoster();
   const timeline = useTimeline();
-  const text = runStrings.value;
+  const text = spaceTimeText.value;
   const { ref, size } = useSize<HTMLDivElement>();
   const pointer = useRef<{ x: number; y: number } | null>(null);
   const completedLines = useMemo(() => new MessageLineCache(), []);
@@ -46,11 +49,11 @@ export function SpaceTimePanel() {
         nameOf,
         colours: getCurrentPalette(),
         fontPx: rootFontPx(),
-        nowText: clusterMs < frame.clusterMs ? '' : text.time.now,
+        nowText: clusterMs < frame.clusterMs ? '' : text.now,
         mark: jump,
         pointer: pointer.current,
         describeMessage: (flight) => flightText(flight, nameOf, messageNames),
-        crashText: text.look.crashed,
+        crashText: nodeStateText.value.crashed,
         style: getRunProtocol(cluster).diagram,
         phaseText: (kind) => legend[kind] ?? kind,
       },
@@ -58,12 +61,12 @@ export function SpaceTimePanel() {
     if (Math.abs(drawn - lines) > lines * 0.2) setLines(drawn);
   };
   return (
-    <section class="panel space-time" aria-label={text.time.label}>
+    <section class="panel space-time" aria-label={text.label}>
       <header>
-        <h2>{text.panels.messages}</h2>
+        <h2>{panelsText.value.messages}</h2>
         <p>
-          {text.time.legend} · {text.time.clock(formatSpeed(clock.timeScale))}
-          {step > 1 && ` · ${text.time.sampled(Math.round(lines / step), lines)}`}
+          {text.legend} · {text.clock(formatSpeed(clock.timeScale))}
+          {step > 1 && ` · ${text.sampled(Math.round(lines / step), lines)}`}
         </p>
         <MissingEventsNote />
       </header>
@@ -71,7 +74,7 @@ export function SpaceTimePanel() {
       <div
         class="diagram"
         ref={ref}
-        title={text.time.hint}
+        title={text.hint}
         onPointerMove={(event) => {
           pointer.current = { x: event.offsetX, y: event.offsetY };
         }}
@@ -92,10 +95,9 @@ function flightText(
   kinds: ProtocolText['messageNames'],
 ): string {
   const { info } = flight;
-  const text = runStrings.peek();
   const fields = Object.entries(info.summary).map(([key, value]) => `${key} ${value}`);
-  const answer = info.answer === undefined ? [] : [text.cluster.legend[info.answer]];
-  const lost = flight.reason === null ? [] : [text.cluster.lost[flight.reason]];
+  const answer = info.answer === undefined ? [] : [diagramText.peek().legend[info.answer]];
+  const lost = flight.reason === null ? [] : [diagramText.peek().lost[flight.reason]];
   const route = `${nameOf(flight.from)} → ${nameOf(flight.to)}`;
   return [kinds?.[info.kind] ?? info.kind, route, ...answer, ...fields.slice(0, 4), ...lost].join(' · ');
 }

@@ -3,24 +3,26 @@ import { findLeaders, headlineDisplayDurationMs } from '../../../model/narration
 import { computeReplayRange } from '../../../model/timeline/timeline-position.js';
 import { eventText } from '../../../protocols/common/text.js';
 import { type Stores, useCluster, useRoster, useStores, useViewStore } from '../../../stores/index.js';
-import { markUpNodeName, parseSentenceMarkup, runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
-import { Sentence } from '../../../ui/Sentence.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
+import { Sentence } from '../../../ui/Sentence.js';
+import { markUpNodeName, parseSentenceMarkup } from '../../../ui/text/sentence.js';
 import { ActionButton } from '../../actions/action.js';
 import { goToNow, stepBack } from '../../actions/run-actions.js';
 import type { HeadlineText } from '../../feature.js';
 import { features, Slot } from '../../feature.js';
 import { useClusterMembers } from '../../members.js';
 import { getQuorumConfig } from '../../quorum.js';
-import { UserText } from '../../UserText.js';
 import { getNarratedRun, getRunProtocol, getRunText } from '../../run-protocol.js';
-import { describePartition } from './describe-partition.js';
-import { describeViolation } from '../safety/describe-violation.js';
-import { isPollPending } from '../playback/poll-pause.js';
-import { Timeline } from './Timeline.js';
-import { useAlarmHeadline } from './use-alarm.js';
+import { UserText } from '../../UserText.js';
+import { partitionsText } from '../diagram/text.js';
 import { usePartitions } from '../diagram/use-partitions.js';
+import { isPollPending } from '../playback/poll-pause.js';
+import { describeViolation } from '../safety/describe-violation.js';
+import { describePartition } from './describe-partition.js';
+import { Timeline } from './Timeline.js';
+import { narrationText } from './text.js';
+import { useAlarmHeadline } from './use-alarm.js';
 
 /** A speed at which individual messages can be followed by eye. */
 const readableTimeScale = 1 / 20;
@@ -32,7 +34,7 @@ const readableTimeScale = 1 / 20;
 function TimeControls() {
   const stores = useStores();
   const { viewStore, timeline } = stores;
-  const text = runStrings.value.narration;
+  const text = narrationText.value;
   const { narration, clock } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
   const past = viewStore.past.shown.value;
@@ -68,7 +70,7 @@ export function HeadlineBar() {
   const partitionHeadline = usePartitionHeadline();
   const headlineText = chooseHeadline(stores, alarm, partitionHeadline);
   return (
-    <section class="headline" aria-label={runStrings.value.narration.title}>
+    <section class="headline" aria-label={narrationText.value.title}>
       <div
         class={headlineText?.isViolation === true ? 'headline-text violated' : 'headline-text'}
         aria-live="polite"
@@ -125,14 +127,14 @@ function usePartitionHeadline(): HeadlineText | null {
   const viewStore = useViewStore();
   const roster = useRoster();
   const partitions = usePartitions(useClusterMembers());
-  const text = runStrings.value.narration;
+  const text = narrationText.value;
   // Broadcast protocols have neither quorums nor a leader.
   if (getProtocolKind(cluster) === 'broadcast') return null;
   if (partitions.length > 0 && partitions.every(({ hasQuorum }) => !hasQuorum)) {
     const largest = Math.max(...partitions.map(({ up }) => up));
     return {
       text: eventText.value.noQuorum,
-      why: runStrings.value.partitions.noQuorumWhy(getQuorumConfig({ cluster, roster }).needed, largest),
+      why: partitionsText.value.noQuorumWhy(getQuorumConfig({ cluster, roster }).needed, largest),
     };
   }
   const [leader, ...others] = findLeaders(viewStore.panels.value.narration);

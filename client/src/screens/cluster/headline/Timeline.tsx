@@ -15,11 +15,11 @@ import {
   useTimeline,
   useViewStore,
 } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { Slot } from '../../feature.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
+import { narrationText } from './text.js';
 
 /** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
 const maxLabels = { wide: 6, projector: 4, narrow: 2 } as const;
@@ -32,7 +32,7 @@ export function Timeline() {
   const roster = useRoster();
   const navigation = useNavigation();
   const timeline = useTimeline();
-  const text = runStrings.value.narration;
+  const text = narrationText.value;
   const { narration } = viewStore.timelineView.value;
   const { events: timelineEvents } = narration;
   const past = viewStore.past.shown.value;
@@ -40,7 +40,7 @@ export function Timeline() {
   const maxShown =
     maxLabels[innerWidth < narrowPx ? 'narrow' : navigation.isProjector ? 'projector' : 'wide'];
   const nowMs = viewStore.liveMs();
-  const now = viewStore.isFinished ? runStrings.value.recordings.end : text.now;
+  const now = viewStore.isFinished ? narrationText.value.end : text.now;
   const position =
     past === null
       ? timelineEvents.length

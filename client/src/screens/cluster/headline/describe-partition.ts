@@ -1,8 +1,9 @@
 import { classifyPartition } from '../../../model/narration/cuts.js';
 import type { CutLinks } from '../../../model/timeline/timeline-events.js';
 import type { Stores } from '../../../stores/index.js';
-import { markUpNodeName, runStrings } from '../../../strings/index.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { getQuorumConfig } from '../../quorum.js';
+import { narrationText } from './text.js';
 
 /**
  * Returns a headline that describes how the cut links divide the voters, with its explanation. Returns null
@@ -12,7 +13,7 @@ export function describePartition(
   stores: Stores<'cluster' | 'roster'>,
   links: CutLinks,
 ): { readonly text: string; readonly why: string } | null {
-  const text = runStrings.value.narration.cut;
+  const text = narrationText.value.cut;
   const { voters } = getQuorumConfig(stores);
   const name = (node: string): string => markUpNodeName(stores.roster.nameOf(node));
   const shape = classifyPartition(links, voters);
@@ -43,7 +44,7 @@ export function describePartition(
 /** Returns a label of two or three words for a set of cut links. */
 export function getPartitionLabel(stores: Stores<'cluster' | 'roster'>, links: CutLinks): string {
   const { roster } = stores;
-  const text = runStrings.value.narration.timeline;
+  const text = narrationText.value.timeline;
   const shape = classifyPartition(links, getQuorumConfig(stores).voters);
   switch (shape.kind) {
     case 'none':

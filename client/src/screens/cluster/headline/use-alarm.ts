@@ -2,10 +2,10 @@ import { useRef } from 'preact/hooks';
 import { describeEquivocation } from '../../../protocols/common/describe-event.js';
 import { describeInvariant } from '../../../protocols/common/invariant-text.js';
 import { useCluster, useRoom, useRoster, useViewStore } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { getNarratedRun, getRunText } from '../../run-protocol.js';
 import { describeAccusedNodes, getAccusedNodesAtDisplayedTime } from '../safety/accused-nodes.js';
 import { explainViolation } from '../safety/InvariantsPanel.js';
+import { safetyText } from '../safety/text.js';
 
 /** How long the headline reports a new invariant violation or new evidence of equivocation, in ms. */
 const alarmMs = 20_000;
@@ -28,7 +28,7 @@ export function useAlarmHeadline(): { readonly text: string; readonly why: strin
   if (last.current.what !== what) last.current = { what, sinceMs: performance.now() };
   const isRecent = what !== '' && performance.now() - last.current.sinceMs < alarmMs;
   if (!isRecent || viewStore.past.shown.value !== null) return null;
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   const [first] = violated;
   const { events: timelineEvents } = viewStore.panels.value.narration;
   const equivocation = timelineEvents.findLast(

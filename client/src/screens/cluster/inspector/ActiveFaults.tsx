@@ -8,8 +8,10 @@ import {
 import { findVotersWithClosedTabs } from '../../../model/membership/closed-voters.js';
 import { useCluster, useCommands, useRoster } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
-import { runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { topBarText } from '../../frame/text.js';
+import { faultsText, inspectorText } from './text.js';
 
 const shown = 6;
 /** Maximum number of node names in the description of one fault. A longer list is shown as a count. */
@@ -23,7 +25,7 @@ export function ActiveFaults() {
   const cluster = useCluster();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.faults;
+  const text = faultsText.value;
   const lines = groupFaultsForDisplay(cluster.faults.value);
   const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
   if (lines.length === 0 && closed.length === 0) return null;
@@ -46,39 +48,34 @@ export function ActiveFaults() {
                 )
               }
             >
-              {runStrings.value.common.remove}
+              {commonText.value.remove}
             </Button>
           </li>
         ))}
       </ul>
-      {closed.length > 0 && <p class="hint">{runStrings.value.bar.offlineHint(closed.join(', '))}</p>}
-      {lines.length > shown && <p class="hint">{runStrings.value.inspector.more(lines.length - shown)}</p>}
+      {closed.length > 0 && <p class="hint">{topBarText.value.offlineHint(closed.join(', '))}</p>}
+      {lines.length > shown && <p class="hint">{inspectorText.value.more(lines.length - shown)}</p>}
     </div>
   );
 }
 
 function lineText(line: LinkFaultListItem | ClockFaultListItem, roster: Roster): string {
-  const { titles, clock, tabs } = runStrings.value.faults;
-  if (!('from' in line)) return clockText(line.fault, clock, roster.nameOf(line.fault.node));
+  const { titles, tabs } = faultsText.value;
+  if (!('from' in line)) return clockText(line.fault, roster.nameOf(line.fault.node));
   const { fault, from, to, isBidirectional } = line;
-  const much = fault.kind === 'delay' ? ` ${runStrings.value.common.ms(fault.ms)}` : '';
+  const much = fault.kind === 'delay' ? ` ${commonText.value.ms(fault.ms)}` : '';
   const share = fault.kind === 'cut' ? 1 : fault.rate;
   const rate = share < 1 ? ` ${Math.round(share * 100)} %` : '';
   const names = (ids: readonly string[]): string =>
     ids.length > maxNames
       ? tabs(ids.length)
-      : ids
-          .map((id) => (id === anyNodeWildcard ? runStrings.value.common.all : roster.nameOf(id)))
-          .join(', ');
+      : ids.map((id) => (id === anyNodeWildcard ? commonText.value.all : roster.nameOf(id))).join(', ');
   return `${titles[fault.kind]}${much}${rate}: ${names(from)} ${isBidirectional ? '↔' : '→'} ${names(to)}`;
 }
 
-function clockText(
-  { clockOffsetMs, rate }: ClockFault,
-  text: ReturnType<typeof runStrings.peek>['faults']['clock'],
-  name: string,
-): string {
-  const by = runStrings.value.common.ms(Math.round(Math.abs(clockOffsetMs)));
+function clockText({ clockOffsetMs, rate }: ClockFault, name: string): string {
+  const text = faultsText.value.clock;
+  const by = commonText.value.ms(Math.round(Math.abs(clockOffsetMs)));
   const moved = clockOffsetMs > 0 ? [text.isAhead(by)] : clockOffsetMs < 0 ? [text.isBehind(by)] : [];
   return `${text.of(name)}: ${[...moved, ...(rate === 1 ? [] : [text.rate(rate)])].join(', ')}`;
 }

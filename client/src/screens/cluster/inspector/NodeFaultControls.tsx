@@ -12,10 +12,12 @@ import {
 import { isNodeIsolated, isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { type Stores, useCluster, useCommands, useRoom, useRoster } from '../../../stores/index.js';
 import { getRoomInfo, isSpectator } from '../../../stores/room.js';
-import { runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
+import { commonText } from '../../../ui/text/common.text.js';
 import { Slot } from '../../feature.js';
 import type { ClusterMember } from '../../members.js';
+import { myNodeText } from '../../phone/text.js';
+import { faultsText, inspectorText } from './text.js';
 
 type Props = { readonly member: ClusterMember; readonly isOwn?: boolean };
 
@@ -28,7 +30,7 @@ export function NodeFaultControls(props: Props) {
   const room = useRoom();
   const roster = useRoster();
   const commands = useCommands();
-  const text = runStrings.value.faults;
+  const text = faultsText.value;
   const [isChoosing, setChoosing] = useState(false);
   const [isSettingClock, setSettingClock] = useState(false);
   const { member } = props;
@@ -41,11 +43,7 @@ export function NodeFaultControls(props: Props) {
   if (isSpectator(room)) return null;
   return (
     <div class="part faults">
-      <h3>
-        {props.isOwn === true
-          ? runStrings.value.myNode.faults
-          : runStrings.value.inspector.faultsFor(member.name)}
-      </h3>
+      <h3>{props.isOwn === true ? myNodeText.value.faults : inspectorText.value.faultsFor(member.name)}</h3>
       <div class="buttons">
         <CrashRestartButton member={member} mayCrash={mayCrash} />
         <FaultToggle kind="cut" {...toAll} disabledReason={cutOff}>
@@ -60,7 +58,7 @@ export function NodeFaultControls(props: Props) {
           </Button>
         )}
         <FaultToggle kind="delay" {...toAll} disabledReason={gone} title={text.slowTitle}>
-          {text.slow(runStrings.value.common.ms(presetDelayMs))}
+          {text.slow(commonText.value.ms(presetDelayMs))}
         </FaultToggle>
         <Button
           disabledReason={hostOnly}
@@ -82,7 +80,7 @@ export function NodeFaultControls(props: Props) {
 function CrashRestartButton(props: { readonly member: ClusterMember; readonly mayCrash: string | null }) {
   const cluster = useCluster();
   const commands = useCommands();
-  const text = runStrings.value.faults;
+  const text = faultsText.value;
   const { member, mayCrash } = props;
   if (isNodeShownAsRunning(member.look) || mayCrash !== null) {
     const disabledReason = mayCrash ?? goneReason(member);
@@ -111,7 +109,7 @@ function LinkChoice(props: { readonly member: ClusterMember; readonly disabledRe
   const roster = useRoster();
   const { member, disabledReason } = props;
   return (
-    <fieldset class="buttons" aria-label={runStrings.value.faults.to}>
+    <fieldset class="buttons" aria-label={faultsText.value.to}>
       {roster.nodes.value
         .filter((id) => id !== member.id)
         .map((id) => (
@@ -133,7 +131,7 @@ function ClockChoice(props: { readonly node: string; readonly disabledReason: st
   const cluster = useCluster();
   const commands = useCommands();
   const { node, disabledReason } = props;
-  const text = runStrings.value.faults.clock;
+  const text = faultsText.value.clock;
   return (
     <fieldset class="buttons" aria-label={text.choices}>
       {clockPresets.map((preset) => {
@@ -208,21 +206,21 @@ function DisabledReasonText(props: { readonly reason: string | null }) {
 
 /** Returns why this tab may not crash the node, or null if it may. */
 function crashRefusal({ cluster, room }: Stores<'cluster' | 'room'>, member: ClusterMember): string | null {
-  const text = runStrings.value.faults;
+  const text = faultsText.value;
   if (canControl(cluster)) return null;
   if (!member.isSelf) return text.notYours;
   return getRoomInfo(room)?.studentPermissions === 'nothing' ? text.notAllowed : null;
 }
 
 function goneReason(member: ClusterMember): string | null {
-  const text = runStrings.value.faults;
+  const text = faultsText.value;
   if (member.look === 'crashed') return text.isCrashed;
   return member.look === 'left' ? text.hasLeft : null;
 }
 
 /** Returns why the node cannot be restarted, or null if it can. A closed tab must be reopened by its user. */
 function restartReason(member: ClusterMember): string | null {
-  const text = runStrings.value.faults;
+  const text = faultsText.value;
   if (member.look === 'left') return text.hasLeft;
   return member.tab !== undefined && member.tab.presence !== 'here' ? text.tabClosed : null;
 }

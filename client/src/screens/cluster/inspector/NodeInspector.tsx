@@ -1,13 +1,14 @@
 import { useCluster, useSelection } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { type ClusterMember, describeMemberState, useClusterMembers } from '../../members.js';
-import { NodeFaultControls } from './NodeFaultControls.js';
 import { formatBrowserName } from '../../lobby/tab-text.js';
+import { linkText } from '../../lobby/text.js';
+import { type ClusterMember, describeMemberState, useClusterMembers } from '../../members.js';
+import { SingleStepHint } from '../playback/SingleStepHint.js';
 import { ActiveFaults } from './ActiveFaults.js';
+import { NodeFaultControls } from './NodeFaultControls.js';
 import { NodeStateFields } from './NodeStateFields.js';
 import { PendingEventsSection } from './PendingEvents.js';
-import { SingleStepHint } from '../playback/SingleStepHint.js';
+import { inspectorText } from './text.js';
 
 /**
  * The panel for the selected node: its controls, its pending messages and timers, and its full state.
@@ -16,15 +17,14 @@ import { SingleStepHint } from '../playback/SingleStepHint.js';
 export function NodeInspector() {
   const cluster = useCluster();
   const selection = useSelection();
-  const text = runStrings.value;
   const members = useClusterMembers();
   const member = members.find((each) => each.id === selection.node.value);
   return (
-    <aside class="panel inspector" aria-label={text.inspector.title}>
+    <aside class="panel inspector" aria-label={inspectorText.value.title}>
       {member !== undefined && <NodeHead member={member} />}
       <div class="inspector-body">
         {member === undefined ? (
-          <p class="empty">{text.inspector.choose}</p>
+          <p class="empty">{inspectorText.value.choose}</p>
         ) : (
           <>
             {cluster.control !== null && (
@@ -45,8 +45,7 @@ export function NodeInspector() {
 
 function NodeHead(props: { readonly member: ClusterMember }) {
   const { member } = props;
-  const text = runStrings.value;
-  const link = member.tab === undefined ? '' : text.link[member.tab.link];
+  const link = member.tab === undefined ? '' : linkText.value[member.tab.link];
   const roundTrip = member.tab?.roundTripMs ?? null;
   const about = [
     describeMemberState(member),

@@ -1,9 +1,10 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { deliveriesText } from '../../../protocols/common/broadcast/text.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
-import { formatNumber, runStrings } from '../../../strings/index.js';
 import { redact } from '../../../ui/redaction/redact.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
 import type { ClusterMember } from '../../members.js';
+import { inspectorText } from './text.js';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 
@@ -11,7 +12,7 @@ const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 export function NodeStateFields(props: { readonly member: ClusterMember }) {
   const cluster = useCluster();
   const roster = useRoster();
-  const text = runStrings.value.inspector;
+  const text = inspectorText.value;
   const { hiddenFields = [] } = props.member.protocol;
   const { fields, fieldValues, indices, wording } = props.member.protocol.text.value;
   const observation = props.member.node?.observation ?? null;

@@ -6,11 +6,15 @@ import { getInboxMessages, isNextMessageOnLink } from '../../../model/view-state
 import type { TrackedMessage } from '../../../model/view-state/state.js';
 import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../../stores/index.js';
 import { isSpectator } from '../../../stores/room.js';
-import { formatNumber, runStrings } from '../../../strings/index.js';
+import { errorsText } from '../../../stores/text.js';
 import { Button } from '../../../ui/Button.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
-import { MessageMarker } from '../diagram/MessageMarker.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
 import { getRunText } from '../../run-protocol.js';
+import { MessageMarker } from '../diagram/MessageMarker.js';
+import { stepText } from '../playback/text.js';
+import { inspectorText } from './text.js';
 
 /** The number of digits of a digest to show, the same as in the table of sequence numbers. */
 const digitsShown = 4;
@@ -28,7 +32,7 @@ const messagesShownPaused = 40;
 /** A titled section with a node's timers and queued messages. */
 export function PendingEventsSection(props: { readonly node: string; readonly name: string }) {
   const viewStore = useViewStore();
-  const text = runStrings.value.inspector;
+  const text = inspectorText.value;
   const inbox = getInboxMessages(viewStore.panels.value, props.node);
   return (
     <div class="part pending-events">
@@ -56,7 +60,7 @@ export function PendingEventsList(props: { readonly node: string }) {
       {shown.map((flight) => (
         <QueuedMessage key={flight.id} flight={flight} isFirst={isNextMessageOnLink(view, flight)} />
       ))}
-      {isEmpty && <li class="hint">{runStrings.value.inspector.nothingPending}</li>}
+      {isEmpty && <li class="hint">{inspectorText.value.nothingPending}</li>}
     </ul>
   );
 }
@@ -73,14 +77,14 @@ function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirs
   const about = [sender, payload].filter((part) => part !== '').join(' · ');
   return (
     <StepItem
-      title={`${kind} ${runStrings.value.inspector.from(sender)}`}
-      does={runStrings.value.step.deliver(kind)}
-      disabledReason={props.isFirst ? null : runStrings.value.errors['not-first']}
+      title={`${kind} ${inspectorText.value.from(sender)}`}
+      does={stepText.value.deliver(kind)}
+      disabledReason={props.isFirst ? null : errorsText.value['not-first']}
       next={{ node: to, deliver: id, kind: info.kind }}
       // Dropping a single message is offered only in the playground, because a class would hardly notice it.
       otherwise={
         cluster.rewind !== null
-          ? { does: runStrings.value.step.drop(kind), next: { node: to, lose: id, kind: info.kind } }
+          ? { does: stepText.value.drop(kind), next: { node: to, lose: id, kind: info.kind } }
           : undefined
       }
     >
@@ -152,16 +156,13 @@ function describePayload(info: MessageDisplayInfo): string {
   // Show the sequence number and digest, so that users can spot a sender that equivocates.
   if (typeof sequence === 'number' && typeof digest === 'string')
     return `${formatNumber(sequence)}: ${digest.slice(0, digitsShown)}`;
-  return info.kind === 'AppendEntries' || info.entries > 0
-    ? runStrings.value.inspector.carries(info.entries)
-    : '';
+  return info.kind === 'AppendEntries' || info.entries > 0 ? inspectorText.value.carries(info.entries) : '';
 }
 
 /** Lists a node's timers with their remaining time. */
 function Timers(props: { readonly node: string }) {
   const viewStore = useViewStore();
   usePeriodicRerender(200);
-  const text = runStrings.value;
   const labels = getRunText(useCluster()).timers;
   const timers = Object.entries(viewStore.panels.value.nodes.get(props.node)?.timers ?? {});
   const nowMs = viewStore.displayedClusterMs();
@@ -177,7 +178,7 @@ function Timers(props: { readonly node: string }) {
             class="running"
             key={name}
             title={labels[name] ?? name}
-            does={text.step.fire(labels[name] ?? name)}
+            does={stepText.value.fire(labels[name] ?? name)}
             disabledReason={null}
             next={{ node: props.node, fire: name }}
           >
@@ -193,7 +194,10 @@ function Timers(props: { readonly node: string }) {
             </svg>
             <span class="kind clip">{labels[name] ?? name}</span>
             <span class="about clip">
-              {text.inspector.left(text.common.ms(leftMs / timeScale), text.common.ms(allMs / timeScale))}
+              {inspectorText.value.left(
+                commonText.value.ms(leftMs / timeScale),
+                commonText.value.ms(allMs / timeScale),
+              )}
             </span>
           </StepItem>
         );

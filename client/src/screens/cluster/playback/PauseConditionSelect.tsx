@@ -2,8 +2,8 @@ import type { ProtocolKind } from '@quorate/shared/core';
 import { type PauseTrigger, pauseTriggers } from '@quorate/shared/runtime';
 import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../../cluster/cluster.js';
 import { useCluster, useCommands } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { getRunText } from '../../run-protocol.js';
+import { stepText } from './text.js';
 
 const violationOption = 'break';
 /** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */
@@ -17,7 +17,7 @@ const milestonesOf: { readonly [Kind in ProtocolKind]: readonly PauseTrigger[] }
 export function PauseConditionSelect() {
   const cluster = useCluster();
   const commands = useCommands();
-  const text = runStrings.value.step;
+  const text = stepText.value;
   const { until } = cluster.status.value;
   const disabledReason = commands.controlsDisabledReason();
   const { rewind } = cluster;

@@ -10,10 +10,12 @@ import {
   useViewStore,
 } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
-import { runStrings, strings } from '../../../strings/index.js';
 import { PauseIcon } from '../../../ui/icons.js';
 import { formatSpeed } from '../../frame/SpeedSlider.js';
+import { topBarText } from '../../frame/text.js';
+import { narrationText } from '../headline/text.js';
 import { describePauseCondition } from './PauseConditionSelect.js';
+import { stepText } from './text.js';
 
 /**
  * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the
@@ -30,7 +32,7 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
   if (viewStore.past.shown.value !== null)
     return (
       <p class="playback-indicator paused" role="status">
-        ◀ {runStrings.value.narration.past}
+        ◀ {narrationText.value.past}
         {hint}
       </p>
     );
@@ -38,7 +40,7 @@ export function PlaybackIndicator({ hint }: { readonly hint?: ComponentChildren 
   if (replayed !== null && replayed.run === getRunId(cluster) && !navigation.isProjector)
     return (
       <p class="playback-indicator paused" role="status">
-        ◀ {runStrings.value.narration.projectorShowsPast}
+        ◀ {narrationText.value.projectorShowsPast}
       </p>
     );
   if (paused)
@@ -56,13 +58,13 @@ export function describePauseReason(
   { cluster, connection }: Stores<'cluster' | 'connection'>,
   stoppedAt: ClusterStatus['stoppedAt'],
 ): string {
-  const text = runStrings.value.step;
+  const text = stepText.value;
   switch (stoppedAt) {
     case null:
-      return strings.value.bar.paused;
+      return topBarText.value.paused;
     case 'poll':
       // The playground has no polls.
-      return connection !== null ? text.reasons.poll : strings.value.bar.paused;
+      return connection !== null ? text.reasons.poll : topBarText.value.paused;
     case 'commands':
       return text.reasons.commands;
     default:

@@ -1,13 +1,13 @@
 import { isRunActive } from '../../../cluster/cluster.js';
 import { useCluster, useRoom } from '../../../stores/index.js';
 import { isSpectator } from '../../../stores/room.js';
-import { runStrings } from '../../../strings/index.js';
+import { stepText } from './text.js';
 
 /** While the run is paused, explains that messages and timers can be triggered one at a time. */
 export function SingleStepHint() {
   const cluster = useCluster();
   const room = useRoom();
-  const text = runStrings.value.step;
+  const text = stepText.value;
   if (!isRunActive(cluster) || !cluster.status.value.paused || isSpectator(room)) return null;
   return (
     <div class="part step">

@@ -1,11 +1,11 @@
 import { epochColourIndex } from '../../../model/layout/diagram-style.js';
 import { useCluster, useRoster, useViewStore } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/run-strings.js';
 import { elideCommonPrefix } from '../../../ui/abbreviate.js';
 import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
-import { UserText } from '../../UserText.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
+import { UserText } from '../../UserText.js';
+import { narrationText } from '../headline/text.js';
 
 /** The number of recent commands to display. */
 const maxShown = 12;
@@ -15,7 +15,7 @@ export function CommittedCommands() {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const roster = useRoster();
-  const text = runStrings.value.narration;
+  const text = narrationText.value;
   const { committedSoFar } = getRunText(cluster).wording;
   const { committed } = viewStore.panels.value.narration;
   const inOrder = [...committed.values()].sort((a, b) => a.index - b.index).slice(-maxShown);

@@ -3,9 +3,9 @@ import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
 import { isTabRunning } from '../../../model/membership/waiting.js';
 import type { ProtocolView } from '../../../protocols/protocol-view.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';
 import { getRunProtocol } from '../../run-protocol.js';
+import { narrationText } from '../headline/text.js';
 
 /** Lists the protocol's phases and marks the one that the cluster is in. */
 export function ClusterPhaseIndicator() {
@@ -36,7 +36,7 @@ function PhaseList(props: { readonly protocol: ProtocolView; readonly current: s
   const { phases } = props.protocol.text.value;
   if (phases === undefined) return null;
   return (
-    <ol class="phase-list" aria-label={runStrings.value.narration.phase}>
+    <ol class="phase-list" aria-label={narrationText.value.phase}>
       {Object.entries(phases).map(([phase, label]) => (
         <li key={phase} aria-current={phase === props.current ? 'step' : undefined}>
           {label}

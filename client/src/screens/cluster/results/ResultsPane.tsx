@@ -4,28 +4,29 @@ import { DeliveriesPanel } from '../../../protocols/common/broadcast/DeliveriesP
 import type { Stores } from '../../../stores/index.js';
 import { useCluster, useNavigation, useRoom, useRoster, useStores } from '../../../stores/index.js';
 import { canTypeFreely } from '../../../stores/room.js';
-import { runStrings } from '../../../strings/index.js';
 import { Tabs } from '../../../ui/Tabs.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../../commands/MessageControls.js';
+import { ProtocolInput } from '../../commands/ProtocolInput.js';
+import { commandText, submitText } from '../../commands/text.js';
 import type { Panel } from '../../feature.js';
 import { getAvailablePanels } from '../../feature.js';
-import { CustomMessageInput, MessageStatusLine, PresetButtons } from '../../commands/MessageControls.js';
-import { ClusterPhaseIndicator } from './PhaseIndicator.js';
-import { ProtocolInput } from '../../commands/ProtocolInput.js';
 import { getRunProtocol } from '../../run-protocol.js';
 import { useDisplayedRun } from '../../use-displayed-run.js';
-import { CommittedCommands } from './CommittedCommands.js';
 import { findAgreementViolation } from '../safety/violation.js';
+import { resultsText } from '../text.js';
+import { CommittedCommands } from './CommittedCommands.js';
+import { ClusterPhaseIndicator } from './PhaseIndicator.js';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
 export function ResultsPane() {
   const cluster = useCluster();
   const roster = useRoster();
   const navigation = useNavigation();
-  const text = runStrings.value;
   const stores = useStores();
   const views = getViews(stores);
-  const ask = text.command.title(roster.self?.name ?? text.common.you);
-  const title = getProtocolKind(cluster) === 'log' ? text.results.title : null;
+  const ask = commandText.value.title(roster.self?.name ?? commonText.value.you);
+  const title = getProtocolKind(cluster) === 'log' ? resultsText.value.title : null;
   return (
     <div class="panel results-pane">
       {title !== null && (
@@ -69,7 +70,7 @@ function MessageInput(props: { readonly title: string }) {
       <MessageStatusLine />
       {canTypeFreely(room) && (
         <details>
-          <summary>{runStrings.value.submit.typed}</summary>
+          <summary>{submitText.value.typed}</summary>
           <ProtocolInput {...props} />
         </details>
       )}
@@ -101,13 +102,13 @@ function Deliveries() {
 
 const mergedLogView: Panel = {
   name: 'history',
-  label: () => runStrings.value.results.history,
+  label: () => resultsText.value.history,
   Content: MergedLog,
 };
-const nodesView: Panel = { name: 'nodes', label: () => runStrings.value.results.nodes, Content: NodeStates };
+const nodesView: Panel = { name: 'nodes', label: () => resultsText.value.nodes, Content: NodeStates };
 const deliveriesView: Panel = {
   name: 'deliveries',
-  label: () => runStrings.value.results.deliveries,
+  label: () => resultsText.value.deliveries,
   Content: Deliveries,
 };
 

@@ -13,13 +13,14 @@ import {
   useTimeline,
   useViewStore,
 } from '../../../stores/index.js';
-import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { Slot } from '../../feature.js';
 import { getRunText } from '../../run-protocol.js';
 import { getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
+import { safetyText } from './text.js';
 
 const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
 
@@ -31,7 +32,7 @@ export function summariseInvariants(
   stores: Stores<'cluster' | 'viewStore'>,
   { invariants, missing }: SafetyReport,
 ): { readonly text: string; readonly isAlarm: boolean } {
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   const [violated, holding] = (['violated', 'holds'] as const).map(
     (wanted) => invariants.filter(({ verdict }) => verdict === wanted).length,
   );
@@ -51,7 +52,7 @@ export function InvariantsPanel() {
   const cluster = useCluster();
   const viewStore = useViewStore();
   const safety = getDisplayedSafetyReport({ cluster, viewStore });
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   if (safety === null) return null;
   const invariantsWith = (wanted: InvariantVerdict['verdict']): readonly InvariantVerdict[] =>
     safety.invariants.filter(({ verdict }) => verdict === wanted);
@@ -81,7 +82,7 @@ export function InvariantsPanel() {
 function Head(props: { readonly safety: SafetyReport }) {
   return (
     <header>
-      <h2>{runStrings.value.safety.title}</h2>
+      <h2>{safetyText.value.title}</h2>
       <p role="status">
         <Summary {...props} />
       </p>
@@ -91,7 +92,7 @@ function Head(props: { readonly safety: SafetyReport }) {
 
 function Summary({ safety }: { readonly safety: SafetyReport }) {
   const cluster = useCluster();
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   const { invariants, missing, reporters, excluded } = safety;
   const toleranceWarning = describeExceededTolerance(safety, cluster);
   const isAlone = excluded.length > 0 && reporters < 2;
@@ -124,7 +125,7 @@ function describeExceededTolerance(
 ): string | null {
   const { voters } = cluster.status.value;
   if (excluded.length <= tolerated) return null;
-  return runStrings.value.safety.tooMany(excluded.length, voters.length, getRunText(cluster).name, tolerated);
+  return safetyText.value.tooMany(excluded.length, voters.length, getRunText(cluster).name, tolerated);
 }
 
 type InvariantProps = {
@@ -144,7 +145,7 @@ function ViolatedInvariant(props: InvariantProps) {
 }
 
 function Verdict(props: { readonly invariant: InvariantVerdict; readonly children?: ComponentChildren }) {
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   const { verdict, description } = props.invariant;
   const { name } = describeInvariant(getRunText(useCluster()).invariants, props.invariant);
   return (
@@ -160,7 +161,7 @@ function Verdict(props: { readonly invariant: InvariantVerdict; readonly childre
 function LikelyCause({ invariant, safety }: InvariantProps) {
   const cluster = useCluster();
   const roster = useRoster();
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   const toleranceWarning = describeExceededTolerance(safety, cluster);
   if (toleranceWarning !== null) return <>: {toleranceWarning}</>;
   if (invariant.kind === 'fresh-reads') return <>: {text.clocks}</>;
@@ -181,7 +182,7 @@ function Reasons({ invariant }: { readonly invariant: InvariantVerdict }) {
   const selection = useSelection();
   const timeline = useTimeline();
   const stores = { cluster, viewStore, roster, navigation, selection, timeline };
-  const text = runStrings.value.safety;
+  const text = safetyText.value;
   const [found] = invariant.violations;
   if (found === undefined) return null;
   const description = reasonOf(invariant, found, stores);
@@ -233,7 +234,7 @@ function reasonOf(
   { subject, sides }: TraceViolation,
   { cluster, roster }: Stores<'cluster' | 'roster'>,
 ): string {
-  const { reasons } = runStrings.value.safety;
+  const { reasons } = safetyText.value;
   const name = (id: string): string => markUpNodeName(roster.nameOf(id));
   const [one, other] = sides;
   if (one === undefined || other === undefined) return '';

@@ -2,7 +2,7 @@ import type { EquivocationEvidence as EvidencePiece } from '../../../api/types.j
 import { getAccusedNodes } from '../../../model/faults/evidence.js';
 import { eventToLocalTime } from '../../../model/view-state/clock.js';
 import type { Stores } from '../../../stores/index.js';
-import { runStrings } from '../../../strings/index.js';
+import { safetyText } from './text.js';
 
 /**
  * Returns the nodes that the evidence accuses of equivocation in the displayed run, as of the displayed time.
@@ -43,5 +43,5 @@ export function describeAccusedNodes(stores: Stores<'cluster' | 'viewStore' | 'r
     byzantineNodes.some(({ node, revealed }) => revealed && node === id),
   );
   const names = isRevealed ? nodes.map((id) => roster.nameOf(id)) : null;
-  return { description: runStrings.value.evidence.summaries[kind](names, nodes.length), isRevealed };
+  return { description: safetyText.value.accused[kind](names, nodes.length), isRevealed };
 }

@@ -2,9 +2,10 @@ import type { TraceViolation } from '@quorate/shared/check';
 import { getProposalCommands } from '../../../model/narration/proposals.js';
 import type { Stores } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
-import { markUpNodeName, runStrings } from '../../../strings/index.js';
 import { quoteUserText } from '../../../ui/redaction/redact.js';
+import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { describeFirstConflict } from './InvariantsPanel.js';
+import { safetyText } from './text.js';
 import { findAgreementViolation } from './violation.js';
 
 /**
@@ -16,7 +17,7 @@ export function describeViolation(
 ): { readonly text: string; readonly why: string } | null {
   const violation = findAgreementViolation(stores);
   if (violation === null) return null;
-  const text = runStrings.value.safety.violation;
+  const text = safetyText.value.violation;
   const { invariant, safety } = violation;
   const descriptions =
     invariant.kind === 'prepared'
@@ -48,7 +49,7 @@ function describeConflict(
     })
     .sort((a, b) => b.commands.length - a.commands.length);
   if (first === undefined || second === undefined) return null;
-  return runStrings.value.safety.violation.conflict(sequence, first, second);
+  return safetyText.value.violation.conflict(sequence, first, second);
 }
 
 function namesOf(roster: Roster, nodes: readonly string[]): readonly string[] {

@@ -1,6 +1,6 @@
 import { useRoom } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
-import { strings } from '../../../strings/index.js';
+import { roomControlText } from '../text.js';
 
 /**
  * Shows the key that identifies the room's host, so that users can check that all screens show the same one.
@@ -8,7 +8,7 @@ import { strings } from '../../../strings/index.js';
  */
 export function HostKey() {
   const room = useRoom();
-  const text = strings.value.control;
+  const text = roomControlText.value;
   const info = getRoomInfo(room);
   if (info === null || info.hostKey === null || info.trust === null) return null;
   return (

@@ -2,17 +2,18 @@ import { useState } from 'preact/hooks';
 import { requireConnection } from '../../../stores/connection.js';
 import { useCommands, useConnection, useNavigation, useRoom } from '../../../stores/index.js';
 import { isSpectator } from '../../../stores/room.js';
-import { strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
+import { useTransientText } from '../../../ui/hooks/useTransientText.js';
 import { copyText } from '../../../ui/platform/copy-text.js';
 import { QrCode } from '../../../ui/QrCode.js';
-import { useTransientText } from '../../../ui/hooks/useTransientText.js';
+import { commonText } from '../../../ui/text/common.text.js';
 import { Slot } from '../../feature.js';
+import { lobbyText } from '../text.js';
 import { HostKey } from './HostKey.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
-import { SignalingButton } from './SignalingButton.js';
 import { ServerStatusLine } from './ServerStatusLine.js';
+import { SignalingButton } from './SignalingButton.js';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
@@ -21,7 +22,7 @@ export function InvitePanel() {
   const room = useRoom();
   const commands = useCommands();
   const navigation = useNavigation();
-  const text = strings.value.lobby;
+  const text = lobbyText.value;
   const invite = useInvite();
   const [feedback, setFeedback] = useTransientText();
   const [hasCopyFailed, setCopyFailed] = useState(false);
@@ -29,13 +30,13 @@ export function InvitePanel() {
     commands.act(async () => {
       const isCopied = await copyText(invite.link);
       setCopyFailed(!isCopied);
-      setFeedback(isCopied ? strings.peek().common.copied : null);
+      setFeedback(isCopied ? commonText.peek().copied : null);
     });
   const openTabs = (): void => {
     const opened = tabsToOpen.map((name) =>
       window.open(`?${invite.query}&name=${encodeURIComponent(name)}`, '_blank'),
     );
-    setFeedback(opened.includes(null) ? strings.peek().lobby.blocked : null);
+    setFeedback(opened.includes(null) ? lobbyText.peek().blocked : null);
   };
   const [host, scheme] = invite.address.split('//').reverse();
   return (
@@ -87,7 +88,7 @@ export function InvitePanel() {
 function AddressChoice() {
   const connection = useConnection();
   const addresses = requireConnection(connection).addresses.value;
-  const text = strings.value.lobby;
+  const text = lobbyText.value;
   if (addresses.length < 2) return null;
   return (
     <select

@@ -1,7 +1,7 @@
 import { useCommands, useRoom } from '../../../stores/index.js';
 import { getRoomInfo, requireRoom } from '../../../stores/room.js';
-import { strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
+import { signalingText } from '../text.js';
 
 /**
  * A button with which the room's host stops or resumes WebRTC signaling on the server. The server keeps
@@ -10,7 +10,7 @@ import { Button } from '../../../ui/Button.js';
 export function SignalingButton() {
   const room = useRoom();
   const commands = useCommands();
-  const text = strings.value.signaling;
+  const text = signalingText.value;
   const isStopped = getRoomInfo(room)?.signalingEnabled === false;
   return (
     <Button

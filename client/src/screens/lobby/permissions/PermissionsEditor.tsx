@@ -2,16 +2,17 @@ import { useState } from 'preact/hooks';
 import type { StudentPermissions } from '../../../api/types.js';
 import { useCommands, useRoom } from '../../../stores/index.js';
 import { getRoomInfo, isHost, requireRoom } from '../../../stores/room.js';
-import { runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
+import { roomControlText } from '../text.js';
 import { PresetsForm } from './PresetsForm.js';
+import { roomSettingsText } from './text.js';
 
 const choices: readonly StudentPermissions[] = ['nothing', 'own-node', 'everything'];
 
 /** The room settings that the host and co-hosts can change. Only the host can end the room. */
 export function PermissionsEditor() {
   const room = useRoom();
-  const { own } = strings.value.control;
+  const { own } = roomControlText.value;
   return (
     <>
       <StudentsChoice />
@@ -25,7 +26,7 @@ export function PermissionsEditor() {
 function StudentsChoice() {
   const room = useRoom();
   const commands = useCommands();
-  const text = runStrings.value.roomSettings;
+  const text = roomSettingsText.value;
   const students = getRoomInfo(room)?.studentPermissions;
   return (
     <fieldset class="student-permissions">
@@ -49,7 +50,7 @@ function StudentsChoice() {
 function EndRoom() {
   const room = useRoom();
   const commands = useCommands();
-  const text = runStrings.value.roomSettings;
+  const text = roomSettingsText.value;
   const [isAsking, setAsking] = useState(false);
   if (!isAsking) {
     return (

@@ -1,7 +1,7 @@
 import { useRoom } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, isSpectator } from '../../../stores/room.js';
-import { strings } from '../../../strings/index.js';
 import { Slot } from '../../feature.js';
+import { roomControlText } from '../text.js';
 
 /**
  * The lobby's permissions panel. The host and co-hosts get a lazily loaded editor, and other users see a
@@ -9,7 +9,7 @@ import { Slot } from '../../feature.js';
  */
 export function PermissionsPanel() {
   const room = useRoom();
-  const text = strings.value.control;
+  const text = roomControlText.value;
   const students = getRoomInfo(room)?.studentPermissions ?? 'nothing';
   return (
     <section class="panel permissions" aria-label={text.title}>

@@ -1,14 +1,17 @@
 import { useState } from 'preact/hooks';
 import { useCommands, useRoom } from '../../../stores/index.js';
 import { getPresets, getRoomInfo, requireRoom } from '../../../stores/room.js';
-import { runStrings, strings } from '../../../strings/index.js';
 import { Button } from '../../../ui/Button.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { submitText } from '../../commands/text.js';
+import { roomControlText } from '../text.js';
+import { roomSettingsText } from './text.js';
 
 /** A form in which the host or a co-host edits the preset messages that users submit with one press. */
 export function PresetsForm() {
   const room = useRoom();
   const commands = useCommands();
-  const text = runStrings.value.roomSettings;
+  const text = roomSettingsText.value;
   const [isOpen, setOpen] = useState(false);
   const { topic, values, allowFreeText } = getPresets(room);
   if (!isOpen)
@@ -49,8 +52,8 @@ export function PresetsForm() {
         <span>{text.allowTyping}</span>
       </label>
       <div class="buttons">
-        <Button kind="main">{strings.value.control.save}</Button>
-        <Button onClick={() => setOpen(false)}>{strings.value.common.close}</Button>
+        <Button kind="main">{roomControlText.value.save}</Button>
+        <Button onClick={() => setOpen(false)}>{commonText.value.close}</Button>
       </div>
       <HiddenWords />
     </form>
@@ -64,7 +67,7 @@ function HiddenWords() {
   const room = useRoom();
   const commands = useCommands();
   const hidden = getRoomInfo(room)?.hiddenWords ?? [];
-  const text = runStrings.value.submit;
+  const text = submitText.value;
   if (hidden.length === 0) return null;
   return (
     <section class="hidden-texts" aria-label={text.hidden}>

@@ -1,0 +1,29 @@
+import { defineText } from '../../ui/text/language.js';
+import { formatCount, formatNumber } from '../../ui/text/sentence.js';
+
+/** Text for groups, which are separate clusters that run side by side in one room. */
+export const groupsText = defineText('groups', {
+  nextShortcut: 'next group',
+  /** The short label for narrow layouts. */
+  label: 'Groups',
+  howMany: 'Number of clusters',
+  one: 'One cluster',
+  of: (size: number) => `Groups of ${size}`,
+  needs: (size: number) => `A group needs ${size} tabs.`,
+  plan: (groups: number, rest: number) =>
+    `${formatCount(groups, 'group')}, ${rest === 0 ? 'no tabs left over' : `${formatNumber(rest)} watching`}`,
+  watch: 'Watch',
+  byHand: 'To move a tab, choose another group in the list of tabs.',
+  groupOf: (name: string) => `${name}’s group`,
+  newGroup: 'new group',
+  watches: 'watching',
+  stop: 'Stop',
+  overview: 'Overview',
+  yours: 'yours',
+  delivered: (n: number) => `${formatNumber(n)} delivered`,
+  faults: (n: number) => formatCount(n, 'fault'),
+  offline: (n: number) => `${formatNumber(n)} offline`,
+  pauseAll: 'Pause all',
+  resumeAll: 'Resume all',
+  watching: (n: number) => `${formatCount(n, 'tab')} watching`,
+});

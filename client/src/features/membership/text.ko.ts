@@ -1,0 +1,24 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import type { membershipText } from './text.js';
+
+export const membership: typeof membershipText.value = {
+  button: '멤버십',
+  title: '멤버십과 리더',
+  transferLeadership: (name) => `${appendKoreanParticle(name, '을/를')} 리더로`,
+  removeVoter: (name) => `${name} 투표권 회수`,
+  replace: (gone, next) =>
+    `${appendKoreanParticle(gone, '을/를')} ${appendKoreanParticle(next, '으로/로')} 교체`,
+  addVoter: (name) => `${name} 투표권 부여`,
+  alreadyLeader: (name) => `${appendKoreanParticle(name, '은/는')} 이미 리더입니다.`,
+  tooFew: (n) => `다운을 견디려면 투표 노드가 ${n}개 이상 필요합니다.`,
+  tooMany: (n) => `투표 노드는 최대 ${n}개입니다.`,
+  changing: '멤버십 변경이 진행 중입니다.',
+  catchingUp: (names) =>
+    `${appendKoreanParticle(names, '이/가')} 로그를 따라잡기를 기다립니다. 그 뒤에 투표권을 받습니다.`,
+  cancel: '취소',
+  jointConsensus: '공동 합의(joint consensus): 이전 구성과 새 구성 양쪽의 과반수가 필요합니다.',
+  allVote: '모든 탭이 투표 노드입니다. 나중에 들어온 탭은 여기에 표시됩니다.',
+  majorityGone: (here, all) =>
+    `투표 노드 ${all}개 중 ${here}개만 접속해 있어 정족수 미달로 커밋할 수 없습니다. 닫힌 탭을 다시 여세요. 되살릴 수 없을 때만:`,
+  unsafeRecovery: '남은 노드로 강제 복구(위험)',
+};

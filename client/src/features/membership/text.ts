@@ -1,0 +1,22 @@
+import { defineText } from '../../ui/text/language.js';
+import { pluralize } from '../../ui/text/sentence.js';
+
+export const membershipText = defineText('membership', {
+  button: 'Membership',
+  title: 'Membership and leader',
+  transferLeadership: (name: string) => `Make ${name} leader`,
+  removeVoter: (name: string) => `Remove voter ${name}`,
+  replace: (offline: string, next: string) => `Replace ${offline} with ${next}`,
+  addVoter: (name: string) => `Add voter ${name}`,
+  alreadyLeader: (name: string) => `${name} is already the leader.`,
+  tooFew: (n: number) => `At least ${n} voters are needed to tolerate a crash.`,
+  tooMany: (n: number) => `The maximum is ${n} voters.`,
+  changing: 'A membership change is in progress.',
+  catchingUp: (names: string) => `Waiting for ${names} to catch up with the log before voting.`,
+  cancel: 'Cancel',
+  jointConsensus: 'Joint consensus: decisions need a majority of both the old and the new voters.',
+  allVote: 'Every tab is a voter. Tabs that join later are listed here.',
+  majorityGone: (here: number, all: number) =>
+    `${here} of ${all} voters ${pluralize(here, 'is', 'are')} online, and nothing commits without a quorum. Reopen the closed tabs. Only if they are permanently lost:`,
+  unsafeRecovery: 'Recover from the remaining nodes (unsafe)',
+});

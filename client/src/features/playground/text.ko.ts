@@ -1,0 +1,82 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import type { branchesText, playgroundSetupText } from './text.js';
+
+export const branches: typeof branchesText.value = {
+  title: '분기',
+  branchHere: '여기서 분기',
+  branchHereTitle: '이 시점에서 새 분기를 시작합니다. 현재 분기는 그대로 남습니다.',
+  undo: '되돌리기',
+  undoShortcut: '되돌리기(자유 실험에서만)',
+  without: '동작 하나 빼고 다시 실행…',
+  withoutTitle: '내 동작 하나만 빼고 똑같이 다시 실행합니다',
+  nothingDone: '아직 아무 동작도 하지 않았습니다.',
+  first: '첫 분기',
+  another: '새 분기',
+  leftOut: (what) => `제외: ${what}`,
+  goBackFirst: '먼저 이전 이벤트로 돌아가세요.',
+  comparison: {
+    same: (branch) => `${appendKoreanParticle(`“${branch}”`, '과/와')} 아직 차이가 없습니다.`,
+    first: (branch) => `${appendKoreanParticle(`“${branch}”`, '과/와')} 처음 달라진 지점입니다.`,
+    other: (here, there) => `이 분기: ${here}. 다른 분기: ${there}.`,
+    onlyHere: (here) => `이 분기: ${here}. 다른 분기에서는 그때까지 없었던 일입니다.`,
+    beyond: (here) => `이 분기: ${here}. 다른 분기는 아직 여기까지 진행되지 않았습니다.`,
+    onlyThere: (there) => `다른 분기: ${there}. 이 분기에서는 일어나지 않았습니다.`,
+    otherRun: (branch) => `${appendKoreanParticle(`“${branch}”`, '은/는')} 다른 실행입니다.`,
+    notPlayed: (branch) => `비교하려면 ${appendKoreanParticle(`“${branch}”`, '을/를')} 한 번 여세요.`,
+    broadcast: (word) => `“${word}” 브로드캐스트됨`,
+    anotherCommand: '다른 명령',
+  },
+  message: {
+    press: '메시지를 누르면 유실·전달 가능',
+    between: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message}`,
+    lose: '유실시키기',
+    deliver: '지금 전달',
+  },
+  damaged:
+    '링크가 잘렸거나 손상되어 처음부터 시작합니다. 링크 전체를 다시 복사하거나 다시 보내 달라고 하세요.',
+  otherVersion: (version) =>
+    `Quorate ${version} 버전에서 만든 링크입니다. 이 버전에서는 결과가 다를 수 있습니다.`,
+  otherFormat:
+    '다른 버전의 Quorate에서 만든 링크라 열 수 없어 처음부터 시작합니다. 그 버전에서 열거나 새 링크를 받으세요.',
+  removed: {
+    savedRun:
+      '수업에서 저장한 실행이나 숙제가 담긴 링크입니다. 이 기능은 더 이상 지원하지 않습니다. 선생님께 실행 기록 파일을 받거나 아래 도전 과제를 풀어 보세요.',
+    earlierRun:
+      '이전 실행의 한 시점을 가리키는 링크입니다. 이 기능은 더 이상 지원하지 않아 마지막 실행을 표시합니다.',
+  },
+  see: '보기',
+  replaying: '실행을 재생하는 중…',
+  stopHere: '여기서 멈추기',
+  tooLong:
+    '저장 한도인 한 시간이 지났습니다. 이후의 동작은 저장되지 않고, 새로고침하면 이 시점으로 돌아갑니다.',
+  actions: {
+    crash: (name) => `${name} 다운`,
+    restart: (name) => `${name} 재시작`,
+    message: '메시지',
+    deliver: (message, from, to) =>
+      `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 먼저 전달`,
+    lose: (message, from, to) => `${appendKoreanParticle(from, '이/가')} ${to}에게 보낸 ${message} 유실`,
+    fire: (name) => `${name}의 타이머 먼저 만료`,
+    byzantine: '노드 하나에 비잔틴 장애',
+    leads: (name) => `${name}에게 리더십 이양`,
+    starts: (protocol) => `${protocol} 시작`,
+    clearFaults: '모두 복구',
+    noFault: '장애 하나 해제',
+    other: '기타 동작',
+  },
+};
+
+export const playgroundSetup: typeof playgroundSetupText.value = {
+  tabsRange: (most) => `1부터 ${most}까지의 수를 입력하세요.`,
+  simulatedRoom: '시뮬레이션 방',
+  simulatedRoomText: '다른 탭은 모두 시뮬레이션이며 여기서 조작합니다.',
+  tabs: '탭 수',
+  again: '처음부터',
+  toChallenges: '도전 과제',
+  answersTitle: '선생님용: 모든 답을 표 하나로',
+  answers: '제출된 답 확인',
+  isGone: '서버가 오프라인이라 페이지를 다시 불러올 수 없습니다. 저장해 둔 오프라인 파일을 여세요.',
+  quizTitle: '노드 대신 메시지에 직접 응답해 봅니다',
+  quiz: '퀴즈: 노드가 되어 보기',
+  openRecording: '실행 기록 열기',
+};

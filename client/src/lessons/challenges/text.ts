@@ -1,0 +1,48 @@
+import { defineText } from '../../ui/text/language.js';
+import { pluralize } from '../../ui/text/sentence.js';
+
+/** Text for the challenges, in which the learner must reach a goal in a simulated cluster. */
+export const challengesText = defineText('challenges', {
+  title: 'Challenges',
+  goal: 'Goal',
+  moves: 'Actions',
+  done: 'Your actions',
+  delivered: 'Commands executed by each node, in order',
+  nothingDone: 'none yet',
+  watch: 'Watch what happens.',
+  solved: 'Solved.',
+  lost: 'The goal can no longer be reached.',
+  undo: 'Undo',
+  next: 'Next',
+  hint: 'Hint',
+  save: 'Save offline copy',
+  saveTitle: 'A single file that opens on any computer, without a network',
+  problems: {
+    damaged: 'This line is incomplete or damaged. Ask for it again.',
+    mismatch: 'Could not be verified. The line may have been damaged in transit: ask for it again.',
+    error: 'Quorate failed to replay this line. Ask for a shorter solution.',
+    homework: 'This answers homework set from a live run. Check it in the homework file that you saved.',
+    otherVersion: 'Another version of Quorate wrote this line. Check it with that version.',
+  },
+  omitted: (count: number) =>
+    `Too many lines: ${count} ${pluralize(count, 'is', 'are')} not shown. Paste the text in smaller parts.`,
+  line: 'Send this line to your teacher',
+  tooLong: 'Too many actions. Start over.',
+  handIn: 'Hand in',
+  handInFirst: 'First explain why it worked.',
+  clusterOf: (name: string) => `${name}’s cluster`,
+  otherName: 'Change name',
+  nameFirst: 'Enter your name.',
+  playAs: 'Start',
+  nameHint: 'Needed to hand in answers: each name gets its own arrangement of nodes.',
+  ownFirst: 'To hand it in, solve it under your own name.',
+  showTurn: 'See what happened',
+  why: 'Why did it work? One sentence',
+  copy: 'Copy',
+  paste: 'Paste all the lines that your students sent:',
+  columns: ['Name', 'Challenge', 'Result', 'Why it worked'],
+  isSolved: 'solved',
+  playground: 'Playground',
+  playgroundTitle: 'Experiment freely with a simulated cluster',
+  number: (n: number, of: number) => `Challenge ${n} of ${of}`,
+});

@@ -1,0 +1,44 @@
+import { defineText } from '../../../ui/text/language.js';
+import {
+  type EventSentenceFormatters,
+  formatCount,
+  formatEventField,
+  formatNumber,
+} from '../../../ui/text/sentence.js';
+
+export const eventLogText = defineText('eventLog', {
+  title: 'Events',
+  empty: 'No events yet.',
+  times: (n: number) => formatCount(n, 'time'),
+  sentences: {
+    crashed: (me) => `${me} crashed. Its disk is intact.`,
+    started: (me) => `${me} started with an empty disk.`,
+    restarted: (me) => `${me} restarted and recovered from its disk.`,
+    stopped: (me) => `${me} stopped.`,
+    'snapshot:taken': (me, d) => `${me} took a snapshot up to entry ${formatEventField(d, 'index')}.`,
+    'snapshot:sent': (me, d, name) => `${me} sent its snapshot to ${name(formatEventField(d, 'peer'))}.`,
+    'snapshot:installed': (me, d) =>
+      `${me} installed a snapshot up to entry ${formatEventField(d, 'index')}.`,
+    'snapshot:rejected': (me) => `${me} rejected a snapshot.`,
+  } as EventSentenceFormatters,
+  /**
+   * The fallback text for an event type that has no translation. It shows the node's name (`me`) and the
+   * event's raw code and data.
+   */
+  unknown: (me: string, code: string, data: string) => `${me}: ${code}${data === '' ? '' : ` (${data})`}`,
+});
+
+export const spaceTimeText = defineText('spaceTime', {
+  clock: (pace: string) => `cluster time, ${pace}`,
+  now: 'now',
+  sampled: (shown: number, all: number) => `${formatNumber(shown)} of ${formatNumber(all)} shown`,
+  label: 'Recent messages between the nodes; time runs downwards',
+  legend: '① = events at this time',
+  hint: 'Point at a line to read its message. A circled number counts the node’s events at that time.',
+});
+
+/** Text that warns that some of the nodes' trace events never reached this page. */
+export const traceGapsText = defineText('traceGaps', {
+  events: (count: number) => `${formatCount(count, 'event')} not shown`,
+  hint: 'Nodes skipped these events under load, or they occurred before this page opened. Each node’s state is still complete.',
+});

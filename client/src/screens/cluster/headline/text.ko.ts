@@ -1,0 +1,56 @@
+import { appendKoreanParticle } from '../../../ui/text/josa.js';
+import { summarizeNames } from '../../../ui/text/names.ko.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
+import type { narrationText } from './text.js';
+
+function shortNames(names: readonly string[]): string {
+  return names.length > 2 ? `노드 ${formatNumber(names.length)}개` : names.join(', ');
+}
+
+export const narration: typeof narrationText.value = {
+  title: '해설',
+  time: '타임라인',
+  recap: '지금까지의 진행',
+  gotIt: '확인',
+  history: '복제 로그',
+  commandCount: (count) => `명령 ${formatNumber(count)}개`,
+  nothingCommitted: '아직 없습니다.',
+  joinedCount: (count) => `${formatNumber(count)}명 참여`,
+  now: '현재',
+  past: '과거',
+  resume: '재개',
+  projectorShowsPast: '프로젝터에 과거 시점이 표시되고 있습니다.',
+  earlier: (count) => `이전 이벤트 ${formatNumber(count)}개`,
+  later: (count) => `이후 ${formatNumber(count)}개`,
+  before: '뒤로',
+  nothingBefore: '아직 이벤트가 없습니다.',
+  isNow: '현재 시점입니다.',
+  slowly: '천천히 다시 보기',
+  timeline: {
+    partitioned: (names) => `파티션: ${shortNames(names)}`,
+    parts: (count) => `파티션 ${count}개`,
+    link: (from, to, isBoth) => `${from} ${isBoth ? '↔' : '→'} ${to} 끊김`,
+    links: '일부 링크 끊김',
+    connected: '네트워크 복구',
+  },
+  cut: {
+    partitioned: (names) => `네트워크 파티션: ${summarizeNames(names)} 고립`,
+    partitionedWhy: '파티션(partition) 너머로는 어느 방향으로도 메시지가 가지 않습니다.',
+    parts: (count) => `네트워크가 파티션 ${count}개로 나뉘었습니다.`,
+    partsWhy: '파티션(partition) 사이에는 메시지가 오가지 않습니다.',
+    oneWay: (from, to) => `${from}의 메시지가 ${to}에게 가지 않습니다.`,
+    oneWayWhy: (from, to) => `${to}의 메시지는 ${from}에게 갑니다. 링크가 한 방향만 끊겼습니다.`,
+    link: (from, to) => `${appendKoreanParticle(from, '과/와')} ${to} 사이의 링크가 끊겼습니다.`,
+    linkWhy: '다른 노드는 둘 모두와 통신할 수 있습니다.',
+    from: (node, reached, others) => `${node}의 메시지는 다른 노드 ${others}개 중 ${reached}개에만 갑니다.`,
+    fromWhy: '나머지 노드로 가는 링크가 한 방향만 끊겼습니다.',
+    links: '일부 링크가 끊겼습니다.',
+    linksWhy: '직접 통신하지 못하는 노드들이 있지만 고립된 노드는 없습니다.',
+  },
+  leaderInMinorityWhy: (needed, of) =>
+    `이 파티션은 정족수(quorum, ${of}개 중 ${needed}개)에 못 미칩니다. 양쪽에서 명령을 보내 보세요.`,
+  restartAll: '모두 재시작',
+  phase: '단계',
+  toEnd: '끝으로',
+  end: '끝',
+};

@@ -1,0 +1,65 @@
+import { defineText } from '../../../ui/text/language.js';
+import { summarizeNames } from '../../../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../../../ui/text/sentence.js';
+
+/** Joins up to two node names into one string. A longer list becomes a count of nodes. */
+function shortNames(names: readonly string[]): string {
+  return names.length > 2 ? `${formatNumber(names.length)} nodes` : names.join(', ');
+}
+
+/**
+ * Sentences that narrate a run of a replicated log protocol. Callers pass node names and commands
+ * already formatted for display.
+ */
+export const narrationText = defineText('narration', {
+  title: 'Narration',
+  time: 'Timeline',
+  recap: 'What has happened so far',
+  gotIt: 'Got it',
+  history: 'Replicated log',
+  commandCount: (count: number) => formatCount(count, 'command'),
+  nothingCommitted: 'Nothing yet.',
+  joinedCount: (count: number) => `${formatNumber(count)} joined`,
+  now: 'now',
+  past: 'past',
+  resume: 'Resume',
+  projectorShowsPast: 'The projector is showing the past.',
+  earlier: (count: number) => formatCount(count, 'earlier event'),
+  later: (count: number) => `${formatNumber(count)} later`,
+  before: 'Back',
+  nothingBefore: 'Nothing has happened yet.',
+  isNow: 'You are viewing the present.',
+  slowly: 'Replay slowly',
+  /** Short labels for timeline events. */
+  timeline: {
+    partitioned: (names: readonly string[]) => `partition: ${shortNames(names)}`,
+    parts: (count: number) => `${count} partitions`,
+    link: (from: string, to: string, isBoth: boolean) => `${from} ${isBoth ? '↔' : '→'} ${to} cut`,
+    links: 'links cut',
+    connected: 'network healed',
+  },
+  /** Headlines for network partitions and cut links. */
+  cut: {
+    partitioned: (names: readonly string[]) =>
+      `Network partition: ${summarizeNames(names)} ${pluralize(names.length, 'is', 'are')} isolated.`,
+    partitionedWhy: 'No messages cross the partition in either direction.',
+    parts: (count: number) => `The network has ${count} partitions.`,
+    partsWhy: 'No messages get from one partition to another.',
+    oneWay: (from: string, to: string) => `${from} can’t reach ${to}.`,
+    oneWayWhy: (from: string, to: string) =>
+      `${to} can still reach ${from}: the link is cut in one direction only.`,
+    link: (from: string, to: string) => `The link between ${from} and ${to} is cut.`,
+    linkWhy: 'All other nodes can still reach both.',
+    from: (node: string, reached: number, others: number) =>
+      `${node} reaches only ${reached} of ${others} other nodes.`,
+    fromWhy: 'Its links to the rest are cut in one direction.',
+    links: 'Some links are cut.',
+    linksWhy: 'Some nodes can’t reach each other directly, but no node is isolated.',
+  },
+  leaderInMinorityWhy: (needed: number, of: number) =>
+    `Its partition has no quorum, which takes ${needed} of ${of}. Submit a command on each side.`,
+  restartAll: 'Restart all',
+  phase: 'Phase',
+  toEnd: 'Skip to end',
+  end: 'End',
+});

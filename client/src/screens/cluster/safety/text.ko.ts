@@ -1,0 +1,79 @@
+import { appendKoreanParticle } from '../../../ui/text/josa.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
+import type { safetyText } from './text.js';
+
+const listCommands = (commands: readonly string[]): string =>
+  commands.length === 0 ? '빈 요청(null)' : commands.map((command) => `“${command}”`).join(', ');
+
+export const safety: typeof safetyText.value = {
+  title: '안전성',
+  holdInShort: (all) => `불변식 ${all}개 유지`,
+  violatedInShort: (violated) => `불변식 ${violated}개 위반`,
+  byzantineInShort: '비잔틴 장애',
+  isViolated: (invariant) => `불변식 위반: ${invariant}.`,
+  violation: {
+    title: '일치성(agreement)이 위반되었습니다.',
+    conflict: (sequence, first, second) =>
+      `순번 ${formatNumber(sequence)}에서 ${first.nodes.join(', ')}의 요청은 ${listCommands(first.commands)}, ${second.nodes.join(', ')}의 요청은 ${listCommands(second.commands)}입니다.`,
+    byzantine: (names, all, tolerated) =>
+      `비잔틴 노드: ${names.join(', ')}(${all}개 중 ${names.length}개). n ≥ 3f + 1이므로 허용 한도는 f = ${tolerated}입니다.`,
+  },
+  byzantineWhy: '정상 노드는 모순된 메시지(equivocation)를 보내지 않습니다. 어느 노드일까요?',
+  toNow: '현재로',
+  verdicts: { holds: '유지', violated: '위반', unchecked: '아직 판단 불가' },
+  allHold: (all) => `불변식(invariant) ${all}개가 모두 유지됩니다`,
+  someHold: (some, all) => `불변식 ${all}개 중 ${some}개가 유지되고, 나머지는 아직 판단할 수 없습니다`,
+  someViolated: (some, all) => `불변식 ${all}개 중 ${some}개가 위반되었습니다`,
+  uncheckable: '검사할 수 없습니다',
+  incomplete: (missing) => `위반은 없지만 보고 ${missing}개가 빠졌습니다`,
+  unless: (who, tolerated, all) =>
+    who.length === 0
+      ? `노드 ${all}개 중 비잔틴 노드가 ${tolerated}개를 넘습니다`
+      : `노드 ${all}개 중 비잔틴 노드가 ${tolerated}개를 넘거나, ${who.join(' 또는 ')}의 보고가 거짓입니다`,
+  eitherWay: (who) =>
+    `비잔틴 노드가 다른 노드를 속였거나, ${who.length === 0 ? '여러 노드' : who.join(' 또는 ')}의 보고가 거짓입니다`,
+  clocks: '리스는 시계 오차가 작아야 안전한데, 오차가 큰 시계가 있습니다',
+  tooMany: (known, all, protocol, tolerated) =>
+    `노드 ${all}개 중 ${known}개가 비잔틴으로 밝혀졌고, ${appendKoreanParticle(protocol, '은/는')} ${tolerated === 0 ? '하나도 견디지 못합니다' : `f = ${tolerated}개까지 견딥니다`}`,
+  tolerance: (byzantineNodes) =>
+    byzantineNodes === 0
+      ? '이 클러스터는 비잔틴 노드를 견디지 못합니다.'
+      : `이 클러스터는 비잔틴 노드를 f = ${byzantineNodes}개까지 견딥니다(n ≥ 3f + 1).`,
+  leftOut: (count) => `비잔틴으로 밝혀진 노드 ${count}개의 보고는 제외했습니다.`,
+  andMore: (more) => `외 ${more}건.`,
+  show: (who) => `${who}에서 보기`,
+  reasons: {
+    leads: (one, other, epoch) =>
+      `${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '이/가')} 모두 ${epoch}의 리더입니다.`,
+    votes: (me, one, other, epoch) =>
+      `${appendKoreanParticle(me, '이/가')} ${epoch}에서 ${appendKoreanParticle(one, '과/와')} ${appendKoreanParticle(other, '을/를')} 모두 지지했습니다.`,
+    stale: (me, client, read, other, decided) =>
+      `오래된 읽기: ${appendKoreanParticle(me, '이/가')} 리스로 ${client === me ? '자기 클라이언트' : client}에게 ${read}번 엔트리 기준으로 응답했지만, ${other}에게는 이미 ${decided}번 엔트리가 있었습니다.`,
+    chosen: (one, other) =>
+      `${appendKoreanParticle(one.join(', '), '이/가')} 학습한 값이 ${other.join(', ')}의 값과 다릅니다.`,
+    accepted: (ballot, one, other) =>
+      `제안 번호 ${ballot}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 수락한 값이 ${other.join(', ')}의 값과 다릅니다.`,
+    applied: (index, one, a, other, b) =>
+      `${index}번 엔트리 적용 후 저장소 다이제스트가 ${one.join(', ')}에서는 ${a}, ${other.join(', ')}에서는 ${b}입니다.`,
+    prepared: (view, number, one, other) =>
+      `뷰 ${view}, 순번 ${number}에서 ${appendKoreanParticle(one.join(', '), '이/가')} prepare한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
+    committed: (sequence, one, other) =>
+      `순번 ${sequence}에서 ${appendKoreanParticle(one.join(', '), '이/가')} 커밋한 요청이 ${other.join(', ')}의 요청과 다릅니다.`,
+    inOrder: (me, now, before) =>
+      `${appendKoreanParticle(me, '이/가')} ${before}번 엔트리 바로 다음에 ${now}번을 적용했습니다.`,
+    epoch: (me, before, now) =>
+      `${appendKoreanParticle(me, '이/가')} ${before}에서 ${appendKoreanParticle(now, '으로/로')} 되돌아갔습니다.`,
+    twice: (me) => `${appendKoreanParticle(me, '이/가')} 같은 메시지를 두 번 전달했습니다.`,
+    content: (one, other) =>
+      `메시지 ID가 같은데 ${one.join(', ')}에 전달된 내용이 ${other.join(', ')}에 전달된 내용과 다릅니다.`,
+    fifo: (me, now, before) =>
+      `${appendKoreanParticle(me, '이/가')} ${before}번 메시지 다음에 ${now}번을 전달했습니다.`,
+  },
+  accused: {
+    signed: (names, count) =>
+      `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 비잔틴임이 서명으로 증명되었습니다`,
+    unsigned: (names, count) =>
+      `${appendKoreanParticle(names === null ? `노드 ${count}개` : names.join(', '), '이/가')} 모순된 메시지를 보냈다는 보고가 있습니다`,
+  },
+  commands: listCommands,
+};

@@ -1,0 +1,107 @@
+import { defineText } from '../../../ui/text/language.js';
+import { joinNames } from '../../../ui/text/names.en.js';
+import { formatCount, formatNumber, pluralize } from '../../../ui/text/sentence.js';
+
+const listCommands = (commands: readonly string[]): string =>
+  commands.length === 0 ? 'a null request' : commands.map((command) => `“${command}”`).join(', ');
+
+const reportsOf = (who: readonly string[]): string =>
+  `${joinNames(
+    who.map((name) => `${name}’s`),
+    'or',
+  )} reports`;
+
+/**
+ * One of the two conflicting sides in an agreement violation: a set of replicas, and the commands that
+ * they hold at the disputed sequence number.
+ */
+type Side = { readonly nodes: readonly string[]; readonly commands: readonly string[] };
+
+const holds = ({ nodes, commands }: Side): string =>
+  `${joinNames(nodes)} ${pluralize(nodes.length, 'has', 'have')} ${listCommands(commands)}`;
+
+/** Text for the safety panel, which shows whether each invariant holds. */
+export const safetyText = defineText('safety', {
+  title: 'Safety',
+  /** The label of the button that opens the safety panel, while all invariants hold. */
+  holdInShort: (all: number) => formatCount(all, 'invariant holds', 'invariants hold'),
+  violatedInShort: (violated: number) => `${formatCount(violated, 'invariant')} violated`,
+  byzantineInShort: 'Byzantine fault',
+  /** The headline for a violated invariant. */
+  isViolated: (invariant: string) => `Invariant violated: ${invariant}.`,
+  violation: {
+    title: 'Agreement violated.',
+    conflict: (sequence: number, first: Side, second: Side) =>
+      `At sequence number ${formatNumber(sequence)}, ${holds(first)} but ${holds(second)}.`,
+    byzantine: (names: readonly string[], all: number, tolerated: number) =>
+      `Byzantine: ${joinNames(names)} (${names.length} of ${all}). With n ≥ 3f + 1, only f = ${tolerated} ${pluralize(tolerated, 'is', 'are')} tolerated.`,
+  },
+  byzantineWhy: 'A correct node never sends conflicting messages (equivocation). Which node is it?',
+  toNow: 'Back to now',
+  verdicts: { holds: '(holds)', violated: '(violated)', unchecked: '(no data yet)' },
+  allHold: (all: number) =>
+    all === 1 ? 'The invariant holds' : `${all === 2 ? 'Both' : `All ${all}`} invariants hold`,
+  someHold: (some: number, all: number) =>
+    `${some} of ${formatCount(all, 'invariant')} ${pluralize(some, 'holds', 'hold')}. No data yet for the rest`,
+  someViolated: (some: number, all: number) => `${some} of ${formatCount(all, 'invariant')} violated`,
+  uncheckable: 'Can’t be checked',
+  incomplete: (missing: number) =>
+    `No violations, but ${formatCount(missing, 'report is', 'reports are')} missing`,
+  /**
+   * Gives the two possible causes of a violation under a Byzantine-tolerant protocol: too many nodes are
+   * Byzantine, or the nodes in `who` misreported their state.
+   */
+  unless: (who: readonly string[], tolerance: number, all: number) =>
+    who.length === 0
+      ? `more than ${tolerance} of ${all} nodes are Byzantine`
+      : `either more than ${tolerance} of ${all} nodes are Byzantine, or ${reportsOf(who)} are false`,
+  /** Explains a violation in a protocol that tolerates no Byzantine nodes. */
+  eitherWay: (who: readonly string[]) =>
+    `either a Byzantine node misled the others, or ${who.length === 0 ? 'several reports' : reportsOf(who)} are false`,
+  /** Explains a stale read that was served from a lease. */
+  clocks: 'leases are safe only with bounded clock skew, and one clock is too far off',
+  /** Explains a violation when more nodes are known to be Byzantine than the protocol tolerates. */
+  tooMany: (known: number, all: number, protocol: string, tolerance: number) =>
+    `${known} of ${all} nodes ${pluralize(known, 'is', 'are')} known to be Byzantine; ${protocol} tolerates ${tolerance === 0 ? 'none' : `f = ${tolerance}`}`,
+  tolerance: (byzantineNodes: number) =>
+    byzantineNodes === 0
+      ? 'This cluster tolerates no Byzantine nodes.'
+      : `This cluster tolerates f = ${formatCount(byzantineNodes, 'Byzantine node')} (n ≥ 3f + 1).`,
+  /** Says how many known Byzantine nodes the invariant checks ignore, without naming them. */
+  leftOut: (count: number) => `Reports from ${formatCount(count, 'known Byzantine node')} are ignored.`,
+  andMore: (more: number) => `And ${more} more.`,
+  show: (who: string) => `Show on ${who}`,
+  reasons: {
+    leads: (one: string, other: string, epoch: string) => `${one} and ${other} are both leaders of ${epoch}.`,
+    votes: (me: string, one: string, other: string, epoch: string) =>
+      `${me} supported both ${one} and ${other} in ${epoch}.`,
+    stale: (me: string, client: string, read: string, other: string, chosen: string) =>
+      `Stale read: ${me} used its lease to answer ${client === me ? 'its own client' : client} at entry ${read}, but ${other} already had entry ${chosen}.`,
+    chosen: (one: readonly string[], other: readonly string[]) =>
+      `${joinNames(one)} learned a different chosen value than ${joinNames(other)}.`,
+    accepted: (ballot: string, one: readonly string[], other: readonly string[]) =>
+      `In ballot ${ballot}, ${joinNames(one)} accepted a different value than ${joinNames(other)}.`,
+    applied: (index: string, one: readonly string[], a: string, other: readonly string[], b: string) =>
+      `After entry ${index}, the store’s digest is ${a} on ${joinNames(one)} but ${b} on ${joinNames(other)}.`,
+    prepared: (view: string, number: string, one: readonly string[], other: readonly string[]) =>
+      `At sequence number ${number} in view ${view}, ${joinNames(one)} prepared a different request than ${joinNames(other)}.`,
+    committed: (sequence: string, one: readonly string[], other: readonly string[]) =>
+      `At sequence number ${sequence}, ${joinNames(one)} committed a different request than ${joinNames(other)}.`,
+    inOrder: (me: string, now: string, before: string) =>
+      `${me} applied entry ${now} directly after entry ${before}.`,
+    epoch: (me: string, before: string, now: string) => `${me} went back from ${before} to ${now}.`,
+    twice: (me: string, _what: string) => `${me} delivered the same broadcast twice.`,
+    content: (one: readonly string[], other: readonly string[]) =>
+      `For the same message ID, ${joinNames(one)} delivered different content than ${joinNames(other)}.`,
+    fifo: (me: string, now: string, before: string) =>
+      `${me} delivered message ${now} after message ${before}.`,
+  },
+  /** One-line summaries. `names` is null while the accused nodes must stay anonymous. */
+  accused: {
+    signed: (names: readonly string[] | null, count: number) =>
+      `Signatures prove that ${names === null ? (count === 1 ? 'a node' : `${count} nodes`) : joinNames(names)} ${pluralize(count, 'is', 'are')} Byzantine`,
+    unsigned: (names: readonly string[] | null, count: number) =>
+      `${names === null ? (count === 1 ? 'A node' : `${count} nodes`) : joinNames(names)} reportedly sent conflicting messages`,
+  },
+  commands: listCommands,
+});

@@ -1,0 +1,48 @@
+import type { errorPageText, homeText, joiningText } from './text.js';
+
+export const home: typeof homeText.value = {
+  intro: '교실의 브라우저 탭으로 클러스터를 만들고, 실제 노드들이 합의(consensus)하는 과정을 함께 봅니다.',
+  hostTitle: '방 열기',
+  hostText: '프로토콜과 투표 노드, 속도를 정합니다.',
+  name: '이름',
+  hostButton: '방 열기',
+  joinTitle: '방에 들어가기',
+  joinText: '프로젝터 화면의 코드나 링크로 들어갑니다.',
+  code: '코드 또는 링크',
+  codeHint: 'maple-otter-42',
+  joinButton: '들어가기',
+  watchButton: '관람만 하기',
+  rejoinTitle: '다시 들어가기',
+  rejoinText: '이 브라우저에 저장된 노드입니다. 같은 이름으로 들어가면 디스크도 그대로입니다.',
+  inUse: (name) => `이 브라우저의 다른 탭에서 ${name} 노드를 쓰고 있습니다.`,
+  rejoinButton: (name, room) => `${room}의 ${name}`,
+  needName: '먼저 이름을 입력하세요.',
+  needCode: '먼저 코드를 입력하세요.',
+  check: '수업 전에 교실 네트워크 점검하기',
+  simulatedRoom: '혼자라면 시뮬레이션으로 해 보세요',
+  working: '잠시만요…',
+};
+
+export const joining: typeof joiningText.value = {
+  title: '들어가는 중',
+  leave: '취소',
+  waiting: (name, seconds) =>
+    `다른 탭이 아직 ${name} 노드를 쓰고 있을 수 있습니다. ${seconds}초 안에 응답이 없으면 이 탭이 이어받습니다.`,
+  takenOver: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
+  slow: '평소보다 오래 걸려 계속 기다리는 중입니다… 변화가 없으면 다른 탭을 닫고 새로고침하세요.',
+  noServer: '서버가 응답하지 않아 다시 시도하는 중입니다… 네트워크 연결과 서버가 켜져 있는지 확인하세요.',
+};
+
+export const errorPage: typeof errorPageText.value = {
+  title: '문제가 발생했습니다',
+  closedTitles: {
+    ended: '종료된 방입니다',
+    removed: '호스트가 이 탭을 내보냈습니다',
+  },
+  home: '첫 화면으로',
+  retry: '다시 시도',
+  openNew: '새 방 열기',
+  endedAt: (time) =>
+    `${time}에 종료되었습니다. 이 페이지가 열려 있는 동안, 다시 들어오는 탭에 이 사실을 알립니다.`,
+  typed: (code) => `입력한 코드: “${code}”. 코드는 maple-otter-42처럼 단어 두 개와 숫자입니다.`,
+};

@@ -1,0 +1,48 @@
+import { defineText } from '../../ui/text/language.js';
+
+export const homeText = defineText('home', {
+  intro: 'Turn a classroom’s browser tabs into a cluster, and watch real nodes reach consensus.',
+  hostTitle: 'Open a room',
+  hostText: 'You choose the protocol, the voters and the speed.',
+  name: 'Your name',
+  hostButton: 'Open a room',
+  joinTitle: 'Join a room',
+  joinText: 'Use the code on the projector, or a link.',
+  code: 'Code or link',
+  codeHint: 'maple-otter-42',
+  joinButton: 'Join',
+  watchButton: 'Watch only',
+  rejoinTitle: 'Rejoin',
+  rejoinText: 'These nodes are stored in this browser. Rejoin under the same name to get the same disk.',
+  inUse: (name: string) => `${name} is open in another tab of this browser.`,
+  rejoinButton: (name: string, room: string) => `${name} in ${room}`,
+  needName: 'Enter your name first.',
+  needCode: 'Enter the code first.',
+  check: 'Before class: check the network',
+  simulatedRoom: 'On your own? Try a simulated cluster',
+  working: 'One moment…',
+});
+
+export const joiningText = defineText('joining', {
+  title: 'Joining',
+  leave: 'Cancel',
+  waiting: (name: string, seconds: number) =>
+    `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
+  takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
+  slow: 'This is taking longer than usual. Still waiting… If nothing happens, close other tabs and reload.',
+  noServer: 'The server is not responding. Still trying… Check your network, and that the server is running.',
+});
+
+export const errorPageText = defineText('errorPage', {
+  title: 'Something went wrong',
+  closedTitles: {
+    ended: 'This room has ended',
+    removed: 'This tab was removed',
+  },
+  home: 'Home page',
+  retry: 'Try again',
+  openNew: 'Open a new room',
+  endedAt: (time: string) =>
+    `It ended on ${time}. While this page is open, it notifies every tab that rejoins.`,
+  typed: (code: string) => `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,
+});

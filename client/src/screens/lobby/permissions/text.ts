@@ -1,0 +1,22 @@
+import { defineText } from '../../../ui/text/language.js';
+
+/**
+ * Text for the room settings that the host and co-hosts control: permissions, preset words and ending
+ * the room.
+ */
+export const roomSettingsText = defineText('roomSettings', {
+  studentsMay: 'Students may',
+  students: {
+    nothing: 'only submit commands',
+    'own-node': 'crash their own node, or make it Byzantine in PBFT',
+    everything: 'do everything',
+  },
+  editPresets: 'Preset words…',
+  presetTopic: 'Topic',
+  presetList: 'Words, separated by commas',
+  allowTyping: 'Students may type their own',
+  end: 'End the room…',
+  endWarning: 'This closes the room for everyone and can’t be undone.',
+  endYes: 'End room',
+  endNo: 'Cancel',
+});

@@ -1,0 +1,44 @@
+import { appendKoreanParticle } from '../../ui/text/josa.js';
+import { formatNumber } from '../../ui/text/sentence.js';
+import type { authFailuresText, rejectedUpdatesText, serverOfflineText } from './text.js';
+
+export const serverOffline: typeof serverOfflineText.value = {
+  connected: '서버가 응답하지 않습니다. 서로 연결된 탭은 계속 동작하니, 이 탭을 닫거나 새로고침하지 마세요.',
+  isolated:
+    '서버가 응답하지 않아 다른 탭과 연결할 수 없습니다. 탭을 열어 두면 서버가 복구될 때 다시 연결됩니다.',
+};
+
+export const authFailures: typeof authFailuresText.value = {
+  server: '시그널링 서버',
+  kinds: {
+    'identity-mismatch': (who) => `상대가 ${appendKoreanParticle(who, '을/를')} 자처했지만 키가 다릅니다.`,
+    'proof-invalid': (who) => `상대는 자신이 ${who}임을 증명하지 못했습니다.`,
+    'proof-replayed': (who) => `상대가 다른 연결에 쓰인 ${who}의 신원 증명을 재사용했습니다.`,
+    'fingerprint-swapped': (who) =>
+      `${appendKoreanParticle(who, '과/와')}의 연결을 제3자가 가로챘을 수 있습니다.`,
+    'proof-refused': (who) =>
+      `${appendKoreanParticle(who, '으로/로')} 응답한 상대가 이 탭의 신원 증명을 거부했습니다.`,
+  },
+  tampered: {
+    changed: (who) => `${appendKoreanParticle(who, '이/가')} 보낸 패킷을 서버가 변조했습니다.`,
+    late: (who) =>
+      `${appendKoreanParticle(who, '이/가')} 보낸 패킷을 서버가 리플레이하거나 순서를 바꿨습니다.`,
+    misdirected: (who) => `서버가 다른 연결의 패킷을 ${who}의 이름으로 중계했습니다.`,
+  },
+  discarded: (who) =>
+    `${appendKoreanParticle(who, '이/가')} 그렇게 꾸몄을 수도 있습니다. 이 패킷은 폐기했습니다.`,
+  signaledBy: (by) => `시그널링은 ${appendKoreanParticle(by, '을/를')} 거쳤습니다. 연결하지 않았습니다.`,
+};
+
+export const rejectedUpdates: typeof rejectedUpdatesText.value = {
+  refusedTitle: '거부된 변경',
+  refusedKinds: {
+    forged: (who) => `${appendKoreanParticle(who, '이/가')} 위조된 변경 사항을 보냈습니다.`,
+    'other-host': (who) => `${appendKoreanParticle(who, '이/가')} 다른 호스트의 방 정보를 보냈습니다.`,
+    older: (who) => `${appendKoreanParticle(who, '이/가')} 방의 예전 상태를 다시 보냈습니다.`,
+    conflict: (who) =>
+      `${appendKoreanParticle(who, '이/가')} 먼저 바꾸어, 이 탭의 변경은 반영되지 않았습니다.`,
+    lost: (who) => `이 탭에서 전에 바꾼 내용이 ${who}의 방 정보에는 없습니다.`,
+  },
+  times: (n) => `${formatNumber(n)}회`,
+};

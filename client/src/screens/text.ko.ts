@@ -1,0 +1,60 @@
+import { appendKoreanParticle } from '../ui/text/josa.js';
+import { summarizeNames } from '../ui/text/names.ko.js';
+import { formatEntryRange } from '../ui/text/ranges.ko.js';
+import type { byzantineStateText, membershipStatusText, offlineText } from './text.js';
+
+export const offline: typeof offlineText.value = {
+  translated: '브라우저 번역 때문에 화면이 갱신되지 않습니다. 번역을 끄고 이 탭을 새로고침하세요.',
+  state: '오프라인',
+  voters: (who) =>
+    `${appendKoreanParticle(summarizeNames(who), '은/는')} 오프라인인데, 같은 이름의 탭이 투표권 없이 들어와 있습니다. 같은 사람이라면 브라우저가 이전 노드를 저장하지 않은 것입니다.`,
+  restoreVoter: '투표권 돌려주기',
+  unsafeRecovery: '접속 중인 노드로 강제 복구(위험)',
+  stopFirst: '실행을 종료하고 다시 시작하면 모두 투표할 수 있습니다.',
+  youVoted:
+    '이름이 같은 투표 노드가 오프라인입니다. 본인이라면 이 브라우저가 노드를 저장하지 않은 것입니다(시크릿 창 등). 호스트가 투표권을 돌려줄 수 있습니다.',
+  host: (name) =>
+    `호스트 ${appendKoreanParticle(name, '이/가')} 오프라인입니다. 돌아올 때까지 실행을 시작하거나 종료할 수 없습니다.`,
+  youHosted:
+    '이름이 같은 호스트가 오프라인입니다. 본인이라면 이 브라우저가 호스트 키를 저장하지 않은 것입니다(시크릿 창 등).',
+  coHosts: (who) => `${appendKoreanParticle(summarizeNames(who), '이/가')} 호스트를 대신할 수 있습니다.`,
+  recovered: (name, last, committed) =>
+    `강제 복구: ${last}번 엔트리까지 있던 ${name}의 로그에서 이어 갑니다. 그 뒤에 커밋된 엔트리는 유실되었습니다` +
+    (committed < last
+      ? `. ${appendKoreanParticle(formatEntryRange(committed + 1, last), '은/는')} 커밋되었는지 알 수 없습니다.`
+      : '.'),
+};
+
+export const membershipStatus: typeof membershipStatusText.value = {
+  learner: '학습자, 아직 투표권 없음',
+  joining: '투표 노드로 추가 중',
+  leaving: '투표 노드에서 제외 중',
+};
+
+export const byzantineState: typeof byzantineStateText.value = {
+  strategies: {
+    silent: { name: '침묵', text: '메시지를 전혀 보내지 않습니다.' },
+    delaying: { name: '지연', text: '모든 메시지를 최대 2초 늦게 보냅니다.' },
+    equivocating: {
+      name: '모순된 메시지',
+      text: '노드 절반에게 같은 요청을 다른 순서로 보냅니다(equivocation).',
+    },
+    'corrupt-digest': { name: '다이제스트 변조', text: '존재하지 않는 요청이나 위치를 가리킵니다.' },
+    'vote-for-all': { name: '무조건 찬성', text: '모든 제안에 찬성합니다.' },
+    'forge-votes': { name: '투표 위조', text: '다른 노드를 사칭해 같은 메시지를 보냅니다.' },
+    replay: { name: '리플레이', text: '전에 보낸 메시지를 다시 보냅니다(replay).' },
+    'corrupt-view-change': { name: '상태 은폐', text: '리더가 바뀔 때 자기 상태를 거짓으로 보고합니다.' },
+    'corrupt-checkpoint': { name: '거짓 체크포인트', text: '어느 노드에도 없는 상태를 보고합니다.' },
+    'corrupt-replies': { name: '거짓 응답', text: '클라이언트에 거짓 결과를 돌려줍니다.' },
+    targeted: { name: '표적 공격', text: '노드 절반에게는 메시지를 보내지 않거나 변조해서 보냅니다.' },
+    colluding: {
+      name: '공모',
+      text: '이 항목을 고른 노드끼리 공모(collusion)합니다. 프로토콜이 견디는 수보다 많아질 때까지 기다렸다가, 그중 하나가 리더일 때 공격합니다.',
+    },
+    random: { name: '무작위', text: '메시지마다 다른 비잔틴 동작을 합니다.' },
+  },
+  byzantine: '비잔틴',
+  state: (how) => `비잔틴: ${how}`,
+  was: (how) => `비잔틴이었음: ${how}`,
+  wasByzantine: '비잔틴이었음',
+};

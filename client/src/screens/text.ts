@@ -1,0 +1,64 @@
+import { defineText } from '../ui/text/language.js';
+import { summarizeNames } from '../ui/text/names.en.js';
+import { formatEntryRange } from '../ui/text/ranges.en.js';
+
+/**
+ * Text about tabs that are offline, and about tabs that rejoin as a new node because their browser
+ * lost the previous node's identity.
+ */
+export const offlineText = defineText('offline', {
+  translated: 'Browser translation stops this page from updating. Turn it off and reload this tab.',
+  /** Status label of a node whose tab is closed or whose phone is locked. */
+  state: 'offline',
+  voters: (who: readonly string[]) =>
+    `${summarizeNames(who)}: offline, but a non-voter with the same name has joined. If it is the same person, their browser did not store the old node.`,
+  restoreVoter: 'Restore as voter',
+  unsafeRecovery: 'Recover with the tabs that are online (unsafe)',
+  stopFirst: 'Stop the run and start a new one to let every tab vote.',
+  youVoted:
+    'A voter with your name is offline. If that was you, this browser did not store your node, as in a private window. The host can make you a voter again.',
+  host: (name: string) =>
+    `The host, ${name}, is offline. Runs can’t be started or stopped until ${name} returns.`,
+  youHosted:
+    'The host has your name and is offline. If that was you, this browser did not store the host key, as in a private window.',
+  coHosts: (who: readonly string[]) => `${summarizeNames(who)} can act for the host.`,
+  recovered: (name: string, last: number, committed: number) =>
+    `Unsafe recovery: this run continues from ${name}’s log, which ended at entry ${last}. Any later commits are lost` +
+    (committed < last ? `, and ${formatEntryRange(committed + 1, last)} may not have been committed.` : '.'),
+});
+
+/** Labels for a node whose membership is changing. */
+export const membershipStatusText = defineText('membershipStatus', {
+  learner: 'learner, no vote yet',
+  joining: 'becoming a voter',
+  leaving: 'leaving the voters',
+});
+
+/** Labels for Byzantine nodes and their strategies. */
+export const byzantineStateText = defineText('byzantineState', {
+  strategies: {
+    silent: { name: 'Stay silent', text: 'Sends no messages.' },
+    delaying: { name: 'Delay', text: 'Delays every message by up to two seconds.' },
+    equivocating: {
+      name: 'Equivocate',
+      text: 'Sends half of the nodes the same requests in a different order.',
+    },
+    'corrupt-digest': { name: 'Corrupt digests', text: 'Refers to requests and positions that don’t exist.' },
+    'vote-for-all': { name: 'Vote for all', text: 'Votes for every proposal.' },
+    'forge-votes': { name: 'Forge votes', text: 'Also sends its messages in every other node’s name.' },
+    replay: { name: 'Replay', text: 'Resends its earlier messages.' },
+    'corrupt-view-change': { name: 'Hide state', text: 'Misreports its state when the leader changes.' },
+    'corrupt-checkpoint': { name: 'False checkpoints', text: 'Reports a state that no node has.' },
+    'corrupt-replies': { name: 'False replies', text: 'Returns false results to clients.' },
+    targeted: { name: 'Target nodes', text: 'Sends half of the nodes nothing, or corrupt messages.' },
+    colluding: {
+      name: 'Collude',
+      text: 'Coordinates with the other nodes that select this. They attack once they number more than the protocol tolerates and one of them is the leader.',
+    },
+    random: { name: 'Random', text: 'Picks a different behaviour for each message.' },
+  },
+  byzantine: 'Byzantine',
+  state: (how: string) => `Byzantine: ${how}`,
+  was: (how: string) => `was Byzantine: ${how}`,
+  wasByzantine: 'was Byzantine',
+});

@@ -1,2 +1,0 @@
-export { ko as common } from './ko.js';
-export { runScreensKo as run } from './run.ko.js';
