@@ -140,9 +140,10 @@ test('nodes keep sending after they receive a message with the largest possible 
   await eve.send('protocol', encodeFrame({ ...late, clock: maxCounter }));
   const latestClock = () =>
     correct.page.evaluate(() => window.quorate.trace().findLast(({ clock }) => clock > 0)?.clock ?? 0);
-  // One message advances a Lamport clock by at most 2^32, so it cannot exhaust the counter.
+  // One message advances a Lamport clock by at most 2^32, so it cannot exhaust the counter. Each correct tab
+  // receives the message, so the increases can add up.
   await expect.poll(latestClock).toBeGreaterThan(2 ** 32);
-  expect(await latestClock()).toBeLessThan(2 ** 33);
+  expect(await latestClock()).toBeLessThan(tabs.length * 2 ** 32);
   for (let value = 0; value < 3; value += 1)
     expect(await correct.submit({ op: 'put', path: '/a', value })).toMatchObject({ ok: true });
 });
