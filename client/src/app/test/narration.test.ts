@@ -72,10 +72,7 @@ test('the on-screen commentary does not reveal that the primary equivocates whil
   const { app, stores, leader } = await start('pbft', 4);
   await app.sim.waitFor(app.quorate.pace.set(1 / 20));
   const scenario = byzantineScenarios.find(({ name }) => name === 'equivocation') ?? expect.fail();
-  await advanceTimeUntilFound(
-    'the button is enabled',
-    () => scenario.button(stores)?.disabledReason === null,
-  );
+  await advanceTimeUntilFound('the button is enabled', () => scenario.disabledReason?.(stores) === null);
   stores.commands.act(() => startScenario(scenario, stores));
   const event = await advanceTimeUntilFound('the equivocation is seen', () =>
     narrationOf(stores).events.find((each) => each.kind === 'equivocation'),

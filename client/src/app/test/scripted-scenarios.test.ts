@@ -11,7 +11,7 @@ import { getPoll } from '../../features/polls/poll-state.js';
 import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
 import { getActiveSecretScenario } from '../../lessons/scenarios/byzantine/scenario.js';
-import { needsLeader, startScenario } from '../../lessons/scenarios/scenario.js';
+import { createScenarioAction, needsLeader } from '../../lessons/scenarios/scenario.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
@@ -90,8 +90,9 @@ async function expectTimeline(stores: Stores, ...kinds: readonly TimelineEvent['
 function press(stores: Stores, name: string): void {
   const scenario =
     scenarios.find((each) => each.name === name) ?? expect.fail(`there is no scenario ${name}`);
-  expect(scenario.button(stores)?.disabledReason).toBeNull();
-  stores.commands.act(() => startScenario(scenario, stores));
+  const action = createScenarioAction(scenario);
+  expect([action.isAvailable?.(stores), action.disabledReason?.(stores)]).toEqual([true, null]);
+  action.perform(stores, null);
 }
 
 test('the timeline of the split-vote scenario shows the leader’s crash followed by exactly one new leader', async () => {

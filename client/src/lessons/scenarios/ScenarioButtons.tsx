@@ -7,19 +7,11 @@ import { narrationText } from '../../screens/cluster/headline/text.js';
 import { PauseConditionSelect } from '../../screens/cluster/playback/PauseConditionSelect.js';
 import { SignalingButton } from '../../screens/lobby/invite/SignalingButton.js';
 import { useClusterMembers } from '../../screens/members.js';
-import {
-  useCluster,
-  useCommands,
-  useConnection,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useViewStore,
-} from '../../stores/index.js';
+import { useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { scenarios } from './all.js';
-import { startScenario } from './scenario.js';
+import { createScenarioAction } from './scenario.js';
 
 /** The buttons that start scenarios, such as crashing the leader or partitioning the network. */
 export function ScenarioButtons() {
@@ -69,33 +61,13 @@ function PrimaryButton({ isBroadcast }: { readonly isBroadcast: boolean }) {
 }
 
 function StartButtons({ isPrimary }: { readonly isPrimary: boolean }) {
-  const commands = useCommands();
-  const stores = {
-    cluster: useCluster(),
-    room: useRoom(),
-    connection: useConnection(),
-    viewStore: useViewStore(),
-    roster: useRoster(),
-    navigation: useNavigation(),
-    commands,
-  };
   return (
     <>
-      {scenarios.map((scenario) => {
-        const button = (scenario.isPrimary === true) === isPrimary ? scenario.button(stores) : null;
-        if (button === null) return null;
-        const { label, disabledReason, ...tooltip } = button;
-        return (
-          <Button
-            key={scenario.name}
-            {...tooltip}
-            disabledReason={commands.controlsDisabledReason() ?? disabledReason}
-            onClick={() => commands.act(() => startScenario(scenario, stores))}
-          >
-            {label}
-          </Button>
-        );
-      })}
+      {scenarios
+        .filter((scenario) => (scenario.isPrimary === true) === isPrimary)
+        .map((scenario) => (
+          <ActionButton key={scenario.name} action={createScenarioAction(scenario)} />
+        ))}
     </>
   );
 }

@@ -45,10 +45,9 @@ function createByzantineScenario(
 ): Scenario {
   return {
     name,
-    button: (stores) =>
-      toleratesByzantine(stores.cluster)
-        ? { label: text.value[name], disabledReason: needsLeader(stores) }
-        : null,
+    label: () => text.value[name],
+    isAvailable: ({ cluster }) => toleratesByzantine(cluster),
+    disabledReason: needsLeader,
     setUp,
     polls: [poll],
   };

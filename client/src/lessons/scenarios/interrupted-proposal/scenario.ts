@@ -10,17 +10,17 @@ const slowMotion = 1 / 20;
 
 export const interruptedProposalScenario: Scenario = {
   name: 'interrupted-proposal',
-  button: (stores) => {
+  label: () => text.value.label,
+  title: () => text.value.title,
+  isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'decision',
+  disabledReason: (stores) => {
     const { cluster, roster, commands } = stores;
-    if (getProtocolKind(cluster) !== 'decision') return null;
-    const { label, title, needsFive, alreadyProposed } = text.value;
     const { voters } = cluster.status.value;
     const isFit =
       voters.length >= 5 && voters.length % 2 === 1 && voters.some((id) => id === roster.self?.id);
     const isBegun = getPaxosNodeStates(getClusterMembers(stores)).some(({ promised }) => promised > 0);
-    const unfitReason = isFit ? null : needsFive;
-    const disabledReason = commands.sendDisabledReason() ?? unfitReason ?? (isBegun ? alreadyProposed : null);
-    return { label, title, disabledReason };
+    const unfitReason = isFit ? null : text.value.needsFive;
+    return commands.sendDisabledReason() ?? unfitReason ?? (isBegun ? text.value.alreadyProposed : null);
   },
   setUp: async (stage, stores) => {
     if (stage.status.pace > slowMotion) await stage.setSpeed(slowMotion);

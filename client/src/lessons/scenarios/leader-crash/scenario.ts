@@ -6,13 +6,9 @@ import { getShownLeader, needsLeader, type Scenario } from '../scenario.js';
 export const leaderCrashScenario: Scenario = {
   name: 'crash',
   isPrimary: true,
-  button: (stores) =>
-    getProtocolKind(stores.cluster) === 'broadcast'
-      ? null
-      : {
-          label: getRunText(stores.cluster).wording.crashLeader,
-          disabledReason: needsLeader(stores),
-        },
+  label: ({ cluster }) => getRunText(cluster).wording.crashLeader,
+  isAvailable: ({ cluster }) => getProtocolKind(cluster) !== 'broadcast',
+  disabledReason: needsLeader,
   setUp: async (stage, stores) => {
     await stage.crash(getShownLeader(stores));
     // PBFT backups suspect the primary only while a request is pending, so submit one.

@@ -2,13 +2,7 @@ import { getProtocolKind } from '../../../cluster/cluster.js';
 import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
 import { getRunText } from '../../../screens/run-protocol.js';
 import { without } from '../../stage/nodes.js';
-import {
-  getShownLeader,
-  needsLeader,
-  needsThreeNodes,
-  type Scenario,
-  type ScenarioStores,
-} from '../scenario.js';
+import { getShownLeader, needsLeader, needsThreeNodes, type Scenario } from '../scenario.js';
 
 /**
  * Creates a scenario that partitions the leader and some followers from the rest. The run is paused first, so
@@ -16,15 +10,14 @@ import {
  */
 function createLeaderPartition(
   name: string,
-  label: (stores: ScenarioStores) => string,
+  label: Scenario['label'],
   countFollowers: (nodes: number) => number,
 ): Scenario {
   return {
     name,
-    button: (stores) =>
-      getProtocolKind(stores.cluster) === 'broadcast'
-        ? null
-        : { label: label(stores), disabledReason: needsLeader(stores) ?? needsThreeNodes(stores) },
+    label,
+    isAvailable: ({ cluster }) => getProtocolKind(cluster) !== 'broadcast',
+    disabledReason: (stores) => needsLeader(stores) ?? needsThreeNodes(stores),
     setUp: async (stage, stores) => {
       const leader = getShownLeader(stores);
       const nodes = stores.roster.nodes.value;

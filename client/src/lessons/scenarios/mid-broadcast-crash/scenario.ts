@@ -6,11 +6,10 @@ import { text } from './text.js';
 export const midBroadcastCrashScenario: Scenario = {
   name: 'mid-broadcast-crash',
   isPrimary: true,
-  button: (stores) => {
-    if (getProtocolKind(stores.cluster) !== 'broadcast') return null;
-    const { label, title } = text.value;
-    return { label, title, disabledReason: stores.commands.sendDisabledReason() ?? needsThreeNodes(stores) };
-  },
+  label: () => text.value.label,
+  title: () => text.value.title,
+  isAvailable: ({ cluster }) => getProtocolKind(cluster) === 'broadcast',
+  disabledReason: (stores) => stores.commands.sendDisabledReason() ?? needsThreeNodes(stores),
   setUp: async (stage, stores) => {
     const sender = getOwnNode(stores);
     await stage.resume();

@@ -4,10 +4,9 @@ import { text } from './text.js';
 
 export const splitVoteScenario: Scenario = {
   name: 'split-vote',
-  button: (stores) =>
-    stores.cluster.status.value.protocol === 'raft'
-      ? { label: text.value.label, disabledReason: needsLeader(stores) ?? needsThreeNodes(stores) }
-      : null,
+  label: () => text.value.label,
+  isAvailable: ({ cluster }) => cluster.status.value.protocol === 'raft',
+  disabledReason: (stores) => needsLeader(stores) ?? needsThreeNodes(stores),
   setUp: splitVote,
   // The script itself pauses for the poll.
   polls: [],

@@ -7,11 +7,11 @@ import { text } from './text.js';
 
 export const staleReadScenario: Scenario = {
   name: 'stale-read',
-  button: (stores) => {
-    if (!getClusterMembers(stores).some(({ node }) => node?.observation?.lease !== undefined)) return null;
-    const { label, title } = text.value;
-    return { label, title, disabledReason: needsLeader(stores) ?? needsThreeNodes(stores) };
-  },
+  label: () => text.value.label,
+  title: () => text.value.title,
+  isAvailable: (stores) =>
+    getClusterMembers(stores).some(({ node }) => node?.observation?.lease !== undefined),
+  disabledReason: (stores) => needsLeader(stores) ?? needsThreeNodes(stores),
   setUp: async (stage, stores) => {
     const leader = getShownLeader(stores);
     const writer = await stage.until(() => pickSubmittingNode(stores, without(stage.status.voters, leader)));
