@@ -107,19 +107,20 @@ test('round-trips a valid action log and decodes invalid text as null', () => {
 
 test('every `window.quorate` method is either recorded in the action log or read-only', () => {
   const { quorate } = createRoom().host;
-  const readOnlyMethods = 'nodeId room status history safety trace evidence inputs groups.list attach'.split(
-    ' ',
-  );
-  const callsOf = (api: object, within = ''): string[] =>
-    Object.getOwnPropertyNames(Object.getPrototypeOf(api)).flatMap((name) =>
-      name === 'constructor' ? [] : [`${within}${name}`],
-    );
-  const parts = Object.entries(quorate).flatMap(([name, part]) =>
-    name === 'pace' ? ['pace.set'] : callsOf(part, `${name}.`),
-  );
-  const members = Object.keys(quorate.members).map((name) => `members.${name}`);
-  const all = [...callsOf(quorate), ...parts.filter((name) => !name.startsWith('members.')), ...members];
-  expect(new Set(all)).toEqual(new Set([...recordedActionNames, ...readOnlyMethods]));
+  const readOnlyMethods =
+    'nodeId room status history safety trace evidence inputs groups.list breakpoints.list attach'.split(' ');
+  /** Lists the methods of an object, both its own and its class's, and those of its nested objects. */
+  const listMethods = (api: object, prefix = ''): string[] => {
+    const inherited =
+      api.constructor === Object ? [] : Object.getOwnPropertyNames(Object.getPrototypeOf(api));
+    return [...Object.keys(api), ...inherited.filter((name) => name !== 'constructor')].flatMap((name) => {
+      const member: unknown = Reflect.get(api, name);
+      return typeof member === 'object' && member !== null
+        ? listMethods(member, `${prefix}${name}.`)
+        : prefix + name;
+    });
+  };
+  expect(new Set(listMethods(quorate))).toEqual(new Set([...recordedActionNames, ...readOnlyMethods]));
 });
 
 test('truncates an action log that exceeds the maximum duration when encoding it', () => {
