@@ -126,7 +126,7 @@ type CostFigures = readonly [messages: number, bytes: number, writes: number, de
 
 /** The simulator's cost of one command by the number of voters, as listed in docs/costs.md. */
 export type CostTable = {
-  readonly [voters: number]: readonly [atLeader: CostFigures, viaFollower: CostFigures];
+  readonly [voters: number]: { readonly atLeader: CostFigures; readonly viaFollower: CostFigures };
 };
 
 /** Returns the cost that a table lists for a configuration, or undefined if it lists none. */
@@ -135,7 +135,7 @@ export function lookUpCost(
   voters: number,
   isViaFollower: boolean,
 ): CommandCost | undefined {
-  const figures = table[voters]?.[isViaFollower ? 1 : 0];
+  const figures = table[voters]?.[isViaFollower ? 'viaFollower' : 'atLeader'];
   if (figures === undefined) return undefined;
   const [messages, bytes, writes, delays] = figures;
   return { messages, bytes, writes, delays };

@@ -1,3 +1,4 @@
+import * as v from 'valibot';
 import { describe, expect, test } from 'vitest';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { maxGroups } from '../../api/plan-groups.js';
@@ -9,6 +10,7 @@ import {
   listActiveRuns,
   maxRunsInDocument,
   type RunEntry,
+  RunEntrySchema,
   updateRun,
   upsertRun,
 } from './document.js';
@@ -80,4 +82,9 @@ describe('the list of runs', () => {
     expect(runs.map((entry) => entry.id)).not.toContain('run1');
     expect(upsertRun(runs, { ...run('new', true), paused: true }).at(-1)?.paused).toBe(true);
   });
+});
+
+test('rejects a run of an unknown protocol with a message that names it', () => {
+  const { issues } = v.safeParse(RunEntrySchema.entries.protocol, 'epaxos');
+  expect(issues?.[0].message).toBe('this version of Quorate has no protocol named "epaxos"');
 });

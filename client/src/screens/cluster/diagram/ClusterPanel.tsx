@@ -17,7 +17,7 @@ import { isTrafficDense, paintRingAnimations } from '../../draw/message-markers.
 import { Slot } from '../../feature.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
-import { useDisplayedRun } from '../../use-displayed-run.js';
+import { ProtocolPanel } from '../../use-displayed-run.js';
 import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
 import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
@@ -39,6 +39,7 @@ export function ClusterPanel() {
   const isShown = ({ id }: ClusterMember): boolean =>
     getProtocolKind(cluster) !== 'decision' || cluster.status.value.voters.includes(id);
   const members = all.filter(isShown);
+  const { Notice } = getRunProtocol(cluster);
   const fontPx = rootFontPx();
   const crowned = members.flatMap(({ look }, i) => (look === 'leader' || look === 'stale-leader' ? [i] : []));
   const { steady: partitions, moved } = useFrozenWhilePointerMoves(usePartitions(members));
@@ -63,7 +64,7 @@ export function ClusterPanel() {
     <section class="panel cluster" aria-label={text.title}>
       <h2 class="visually-hidden">{text.title}</h2>
       <UnsafeRecoveryWarning />
-      <ProtocolNotice />
+      {Notice !== undefined && <ProtocolPanel of={Notice} />}
       <RejoinedVotersNotice />
       <Slot name="aboveDiagram" />
       <div
@@ -112,12 +113,6 @@ export function ClusterPanel() {
       <ClusterTable members={members} />
     </section>
   );
-}
-
-function ProtocolNotice() {
-  const { Notice } = getRunProtocol(useCluster());
-  const run = useDisplayedRun();
-  return Notice === undefined ? null : <Notice run={run} />;
 }
 
 /** Lays out a single ring or, if the network is partitioned, one ring per partition. */

@@ -12,7 +12,7 @@ import { commandText, submitText } from '../../commands/text.js';
 import type { Panel } from '../../feature.js';
 import { getAvailablePanels } from '../../feature.js';
 import { getRunProtocol } from '../../run-protocol.js';
-import { useDisplayedRun } from '../../use-displayed-run.js';
+import { ProtocolPanel } from '../../use-displayed-run.js';
 import { findAgreementViolation } from '../safety/violation.js';
 import { resultsText } from '../text.js';
 import { CommittedCommands } from './CommittedCommands.js';
@@ -86,18 +86,12 @@ export function ProtocolResults() {
 }
 
 function NodeStates() {
-  const { Results } = getRunProtocol(useCluster());
-  return <Results run={useDisplayedRun()} />;
+  return <ProtocolPanel of={getRunProtocol(useCluster()).Results} />;
 }
 
 function MergedLog() {
   const { History } = getRunProtocol(useCluster());
-  const run = useDisplayedRun();
-  return History === undefined ? null : <History run={run} />;
-}
-
-function Deliveries() {
-  return <DeliveriesPanel run={useDisplayedRun()} />;
+  return History === undefined ? null : <ProtocolPanel of={History} />;
 }
 
 const mergedLogView: Panel = {
@@ -109,7 +103,7 @@ const nodesView: Panel = { name: 'nodes', label: () => resultsText.value.nodes, 
 const deliveriesView: Panel = {
   name: 'deliveries',
   label: () => resultsText.value.deliveries,
-  Content: Deliveries,
+  Content: () => <ProtocolPanel of={DeliveriesPanel} />,
 };
 
 /** Returns the views that the results pane can show for the current run. The first is the default. */

@@ -1,4 +1,5 @@
-import type { DisplayedRun } from '../protocols/protocol-view.js';
+import type { FunctionComponent } from 'preact';
+import type { DisplayedRun, PanelProps } from '../protocols/protocol-view.js';
 import {
   useCluster,
   useCommands,
@@ -39,4 +40,9 @@ export function useDisplayedRun(): DisplayedRun {
     UserText,
     BurstButton: BroadcastNumbersButton,
   };
+}
+
+/** Renders one of a protocol's panels for the displayed run. */
+export function ProtocolPanel({ of: Panel }: { readonly of: FunctionComponent<PanelProps> }) {
+  return <Panel run={useDisplayedRun()} />;
 }
