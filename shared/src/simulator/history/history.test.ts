@@ -185,11 +185,11 @@ describe('ClusterHistory', () => {
     history.perform({ type: 'pause' });
     for (let second = 0; second < 200; second++) history.advance(1_000);
     expect(history.checkpointCount).toBe(64);
-    for (let i = 0; i < 30; i++) {
+    for (let i = 0; i < 50; i++) {
       history.seek(rewindBranch(history.branch, history.nowMs - 1));
       history.perform({ type: 'crash', node: client });
     }
-    expect(history.checkpointCount).toBeLessThanOrEqual(80);
+    expect(history.checkpointCount).toBe(96);
   });
 
   it('does not record an action that fails', () => {

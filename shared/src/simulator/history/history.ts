@@ -8,8 +8,8 @@ import { TraceBuffer } from './trace-buffer.js';
 
 /** Maximum number of checkpoints on the current branch. A rewind replays about this fraction of the run. */
 const maxCheckpoints = 64;
-/** Maximum number of checkpoints that belong only to other branches. */
-const maxOtherCheckpoints = 16;
+/** Maximum number of checkpoints on all branches together. Each takes up to a megabyte with five nodes. */
+const maxTotalCheckpoints = 96;
 const minCheckpointIntervalMs = 1_000;
 
 export type TimedAction = { readonly atMs: number; readonly action: SimulationAction };
@@ -38,7 +38,7 @@ export class ClusterHistory {
   private readonly listeners: HistoryListeners;
   private actions: readonly TimedAction[] = [];
   private traceBuffer = new TraceBuffer();
-  /** The checkpoints of all branches, in the order in which they were taken. */
+  /** The checkpoints of all branches, ending with those of the most recently used branches. */
   private saved: readonly SavedPoint[] = [];
   private isReplaying = false;
 
@@ -158,8 +158,7 @@ export class ClusterHistory {
     const own = [...this.checkpointsOn(branch), point];
     const others = this.saved.filter((each) => !own.includes(each));
     while (own.length > maxCheckpoints) own.splice(findMostCrowded(own), 1);
-    const kept = new Set([...own, ...others.slice(-maxOtherCheckpoints)]);
-    this.saved = [...this.saved, point].filter((each) => kept.has(each));
+    this.saved = [...others, ...own].slice(-maxTotalCheckpoints);
   }
 
   /** Returns the checkpoints from which `branch` can be reached, earliest first. */
