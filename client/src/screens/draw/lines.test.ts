@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { TrackedMessage } from '../../model/view-state/state.js';
 import { getProtocolView } from '../../protocols/registry.js';
+import type { SpaceTimeAxes, SpaceTimeScene } from './lines.js';
 import { computeMessageLineSampling, isMessageSampled, MessageLineCache } from './lines.js';
-import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
 
 /** The number of calls to each canvas method, across all contexts. */
 let calls: { [method: string]: number } = {};

@@ -1,7 +1,37 @@
+import type { DiagramStyle } from '../../model/layout/diagram-style.js';
 import { getMessageShape, messageColourIndex } from '../../model/layout/diagram-style.js';
 import type { TrackedMessage } from '../../model/view-state/state.js';
+import type { Palette } from '../../ui/theme.js';
 import { epochColour } from '../../ui/theme.js';
-import type { SpaceTimeAxes, SpaceTimeScene } from './space-time-diagram.js';
+
+export type SpaceTimeScene = {
+  readonly width: number;
+  readonly height: number;
+  readonly nodes: readonly string[];
+  /** The cache of lines for completed messages. */
+  readonly completedLines: MessageLineCache;
+  readonly nameOf: (node: string) => string;
+  readonly colours: Palette;
+  readonly fontPx: number;
+  readonly nowText: string;
+  /** The pointer's position, or null if it is outside the diagram. */
+  readonly pointer: { readonly x: number; readonly y: number } | null;
+  readonly describeMessage: (flight: TrackedMessage) => string;
+  readonly crashText: string;
+  readonly style: DiagramStyle;
+  readonly phaseText: (kind: string) => string;
+  /** An event to highlight, given by its node and cluster time. */
+  readonly mark?: { readonly node: string; readonly atMs: number } | null;
+};
+
+export type SpaceTimeAxes = {
+  readonly top: number;
+  readonly bottom: number;
+  readonly x: ReadonlyMap<string, number>;
+  readonly y: (clusterMs: number) => number;
+  readonly fromMs: number;
+  readonly toMs: number;
+};
 
 /** Above this number of message lines, the lines fade, down to `minOpacity`. */
 const maxOpaqueLines = 60;

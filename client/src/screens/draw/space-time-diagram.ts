@@ -3,12 +3,12 @@ import { findPhasesInRange, type ProtocolPhase } from '../../model/layout/phases
 import type { TrackedMessage, ViewState } from '../../model/view-state/state.js';
 import type { RenderFrame } from '../../stores/view-store.js';
 import { fontFamily } from '../../ui/font.js';
-import { epochColour, type Palette } from '../../ui/theme.js';
+import { epochColour } from '../../ui/theme.js';
+import type { SpaceTimeAxes, SpaceTimeScene } from './lines.js';
 import {
   computeMessageLineSampling,
   findNearestMessage,
   isMessageSampled,
-  type MessageLineCache,
   paintCross,
   paintMessageLine,
   strokeLine,
@@ -25,35 +25,6 @@ const windowRealMs = 9000;
  */
 const fullHeightEm = 26;
 const maxWindowMs = 1000;
-
-export type SpaceTimeScene = {
-  readonly width: number;
-  readonly height: number;
-  readonly nodes: readonly string[];
-  /** The cache of lines for completed messages. */
-  readonly completedLines: MessageLineCache;
-  readonly nameOf: (node: string) => string;
-  readonly colours: Palette;
-  readonly fontPx: number;
-  readonly nowText: string;
-  /** The pointer's position, or null if it is outside the diagram. */
-  readonly pointer: { readonly x: number; readonly y: number } | null;
-  readonly describeMessage: (flight: TrackedMessage) => string;
-  readonly crashText: string;
-  readonly style: DiagramStyle;
-  readonly phaseText: (kind: string) => string;
-  /** An event to highlight, given by its node and cluster time. */
-  readonly mark?: { readonly node: string; readonly atMs: number } | null;
-};
-
-export type SpaceTimeAxes = {
-  readonly top: number;
-  readonly bottom: number;
-  readonly x: ReadonlyMap<string, number>;
-  readonly y: (clusterMs: number) => number;
-  readonly fromMs: number;
-  readonly toMs: number;
-};
 
 /** Returns the span of cluster time that the diagram shows at the given speed and height in em. */
 export function computeVisibleWindowMs(timeScale: number, heightEm: number): number {

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { QrCode } from '../../ui/QrCode.js';
@@ -10,7 +10,6 @@ import { LoadingMessage, Slot } from '../feature.js';
 import { HostKey } from '../lobby/invite/HostKey.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
-import { ActionError } from './ActionError.js';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
@@ -70,6 +69,27 @@ function Code() {
         <p class="code">{formatRoomCode(invite.code)}</p>
         <HostKey />
       </div>
+    </div>
+  );
+}
+
+/**
+ * Shows why the last action failed, above whichever screen is open, until it is dismissed or another action
+ * starts.
+ */
+function ActionError() {
+  const commands = useCommands();
+  const message = commands.actionError.value;
+  if (message === null) return null;
+  const dismiss = (): void => {
+    commands.actionError.value = null;
+  };
+  return (
+    <div class="action-error">
+      <p role="alert">{message}</p>
+      <Button kind="quiet" onClick={dismiss}>
+        {commonText.value.dismiss}
+      </Button>
     </div>
   );
 }

@@ -1,8 +1,9 @@
 import { isTabIsolated } from '../../api/link-path.js';
 import { useConnection, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
+import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { offlineText } from '../text.js';
 import { AuthenticationWarning } from './AuthenticationWarning.js';
-import { AutoTranslationWarning } from './AutoTranslationWarning.js';
 import { HostAbsentNotice } from './HostAbsentNotice.js';
 import { LateJoinRecap } from './LateJoinRecap.js';
 import { ServerOfflineNotice } from './ServerOfflineNotice.js';
@@ -20,5 +21,21 @@ export function RoomNotices() {
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}
       <LateJoinRecap />
     </>
+  );
+}
+
+const checkIntervalMs = 2_000;
+
+/**
+ * Warns the user if the browser has translated the page despite its opt-out. Translation wraps each text in a
+ * `font` element, after which the text no longer updates.
+ */
+function AutoTranslationWarning() {
+  usePeriodicRerender(checkIntervalMs);
+  if (document.querySelector('#app font') === null) return null;
+  return (
+    <p class="error notice" role="alert">
+      {offlineText.value.translated}
+    </p>
   );
 }

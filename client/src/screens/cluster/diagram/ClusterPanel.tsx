@@ -10,19 +10,19 @@ import { useCluster, useNavigation, useViewStore } from '../../../stores/index.j
 import { rootFontPx } from '../../../ui/font.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { reducedMotion } from '../../../ui/motion.js';
+import { formatNumber } from '../../../ui/text/sentence.js';
 import { getCurrentPalette } from '../../../ui/theme.js';
 import { Canvas } from '../../draw/Canvas.js';
 import type { DrawnMessage } from '../../draw/message-markers.js';
 import { isTrafficDense, paintRingAnimations } from '../../draw/message-markers.js';
 import { Slot } from '../../feature.js';
-import { type ClusterMember, useClusterMembers } from '../../members.js';
+import { type ClusterMember, describeMemberState, useClusterMembers } from '../../members.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
 import { ProtocolPanel } from '../../use-displayed-run.js';
 import { PlaybackIndicator } from '../playback/PlaybackIndicator.js';
-import { ClusterTable } from './ClusterTable.js';
 import { Legend } from './Legend.js';
-import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './RejoinedVotersNotice.js';
 import { RingDiagram } from './RingDiagram.js';
+import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './recovery-notices.js';
 import { diagramText } from './text.js';
 import { useAnimatedPositions } from './use-animated-positions.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
@@ -124,4 +124,44 @@ function layOutCluster(
 ): PartitionLayout {
   if (partitions.length > 0) return layOutPartitions(partitions, area, crowned);
   return { ring: layOutRing(count, area.width, area.height, area.fontPx, crowned), boxes: [] };
+}
+
+/** A visually hidden table of the cluster's nodes, for screen readers. */
+function ClusterTable(props: { readonly members: readonly ClusterMember[] }) {
+  const cluster = useCluster();
+  const { tableColumnsOf } = getRunProtocol(cluster);
+  const { columns, roles } = getRunText(cluster);
+  return (
+    <div class="visually-hidden">
+      <table>
+        <caption>{diagramText.value.asTable}</caption>
+        <thead>
+          <tr>
+            {columns.map((column) => (
+              <th key={column} scope="col">
+                {column}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {props.members.map((member) => {
+            const observation = member.node?.observation ?? null;
+            const numbers = observation === null ? [] : tableColumnsOf(observation);
+            const role = observation?.role ?? '';
+            return (
+              <tr key={member.id}>
+                <th scope="row">{member.name}</th>
+                <td>{roles[role] ?? role}</td>
+                {columns.slice(2, -1).map((column, i) => (
+                  <td key={column}>{formatNumber(numbers[i] ?? 0)}</td>
+                ))}
+                <td>{describeMemberState(member)}</td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
 }
