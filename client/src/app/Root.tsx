@@ -8,8 +8,8 @@ import { PreferenceButtons, TopBar } from '../screens/frame/TopBar.js';
 import { topBarText } from '../screens/frame/text.js';
 import { HomePage } from '../screens/home/HomePage.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
-import { Lobby } from '../screens/lobby/Lobby.js';
 import { roomControlText, signalingText } from '../screens/lobby/text.js';
+import { LobbyPlaceholder } from '../screens/lobby/WaitingPanel.js';
 import { NodeFailureNotice } from '../screens/notices/NodeFailureNotice.js';
 import { ReopenedRoomPrompt } from '../screens/notices/ReopenedRoomPrompt.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
@@ -123,7 +123,9 @@ function Page() {
           ) : (
             <>
               <Slot name="aboveLobby" />
-              <Lobby />
+              <Slot name="lobby">
+                <LobbyPlaceholder />
+              </Slot>
             </>
           )}
         </Slot>

@@ -26,20 +26,18 @@ export type SlotProps = {
   dialog: { readonly name: string };
 
   aboveLobby: NoProps;
+  lobby: NoProps;
   /** Replaces the invitation in a lobby that no other device can join. */
   standaloneSetup: NoProps;
   inviteButtons: NoProps;
   /** Replaces the mesh diagram. */
   lobbyDiagram: NoProps;
-  meshDiagram: NoProps;
-  startPanel: NoProps;
   /** The running protocol's name in the top bar. */
   protocolName: NoProps;
   /** Below the choice of protocol. */
   startOptions: NoProps;
   /** Replaces the checkbox that makes a tab a voter. */
   voterChoice: { readonly tab: TabInfo };
-  permissionsEditor: NoProps;
 
   aboveClusterView: NoProps;
   /** Replaces the displayed run, in the cluster view and the projector view. */

@@ -7,15 +7,12 @@ import { getDisplayedSafetyReport } from './cluster/safety/displayed-safety.js';
 import { InvariantsPanel, summariseInvariants } from './cluster/safety/InvariantsPanel.js';
 import { panelsText } from './cluster/text.js';
 import type { Feature } from './feature.js';
-import { MeshDiagram } from './lobby/MeshDiagram.js';
-import { PermissionsEditor } from './lobby/permissions/PermissionsEditor.js';
-import { StartPanel } from './lobby/StartPanel.js';
+import { Lobby } from './lobby/Lobby.js';
 import { RejectedUpdatesList } from './notices/RejectedUpdatesList.js';
 import { RoomNotices } from './notices/RoomNotices.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
 import { ProjectorView } from './projector/ProjectorView.js';
-import { getRunText } from './run-protocol.js';
 
 /** The parts of the screens that a tab does not need in order to join. They load and register like a feature. */
 export const runScreens: Feature = {
@@ -27,10 +24,7 @@ export const runScreens: Feature = {
     notices: () => <RoomNotices />,
     background: ({ navigation }) => navigation.isProjector && <ProjectorReplaySync />,
     dialog: (_, { name }) => name === 'refused' && <RejectedUpdatesList />,
-    meshDiagram: () => <MeshDiagram />,
-    startPanel: () => <StartPanel />,
-    protocolName: ({ cluster }) => <>{getRunText(cluster).name}</>,
-    permissionsEditor: () => <PermissionsEditor />,
+    lobby: () => <Lobby />,
   },
   sidePanels: [
     { name: 'messages', label: () => panelsText.value.messages, Content: SpaceTimePanel },

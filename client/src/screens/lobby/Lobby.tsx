@@ -1,12 +1,12 @@
-import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
-import { isSpectator } from '../../stores/room.js';
-import { LoadingMessage, Slot } from '../feature.js';
+import { Slot } from '../feature.js';
 import { InvitePanel } from './invite/InvitePanel.js';
+import { MeshDiagram } from './MeshDiagram.js';
 import { PermissionsPanel } from './permissions/PermissionsPanel.js';
+import { StartPanel } from './StartPanel.js';
 import { TabList } from './TabList.js';
 import { chooseVoters, getVoterChoice } from './voter-choice.js';
-import { WaitingPanel } from './WaitingPanel.js';
+import { isWaitingForHost, WaitingPanel } from './WaitingPanel.js';
 
 /**
  * The lobby screen, with the invitation, the mesh diagram, the choice of voters and the settings for the next
@@ -18,22 +18,13 @@ export function Lobby() {
   const connection = useConnection();
   const roster = useRoster();
   const { voters, plan } = getVoterChoice({ cluster, room, roster });
-  const waits = !isRunActive(cluster) && !canControl(cluster) && !isSpectator(room);
   return (
     <main class={plan === null ? 'lobby' : 'lobby planning'}>
       {connection !== null ? <InvitePanel /> : <Slot name="standaloneSetup" />}
       <Slot name="lobbyDiagram">
-        <Slot name="meshDiagram" />
+        <MeshDiagram />
       </Slot>
-      {waits ? (
-        <WaitingPanel />
-      ) : (
-        <Slot name="startPanel">
-          <section class="panel start">
-            <LoadingMessage />
-          </section>
-        </Slot>
-      )}
+      {isWaitingForHost({ cluster, room }) ? <WaitingPanel /> : <StartPanel />}
       <TabList
         voters={voters}
         plan={plan}

@@ -1,7 +1,10 @@
+import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
-import { useCommands, useConnection, useRoom } from '../../stores/index.js';
-import { getHostName } from '../../stores/room.js';
+import type { Stores } from '../../stores/index.js';
+import { useCommands, useConnection, useRoom, useStores } from '../../stores/index.js';
+import { getHostName, isSpectator } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
+import { LoadingMessage } from '../feature.js';
 import { topBarText } from '../frame/text.js';
 import { KeepScreenOnHint } from './KeepScreenOnHint.js';
 import { lobbyText } from './text.js';
@@ -35,5 +38,21 @@ export function LeaveButton() {
     >
       {text.leave}
     </Button>
+  );
+}
+
+/** Whether this tab has joined and has nothing to do until the host starts a run. */
+export function isWaitingForHost({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
+  return !isRunActive(cluster) && !canControl(cluster) && !isSpectator(room);
+}
+
+/** The lobby until the rest of it has loaded. It confirms to a student that they have joined. */
+export function LobbyPlaceholder() {
+  const isWaiting = isWaitingForHost(useStores());
+  return (
+    <main class="home">
+      {isWaiting && <WaitingPanel />}
+      <LoadingMessage />
+    </main>
   );
 }

@@ -1,10 +1,10 @@
 import { useRoom } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, isSpectator } from '../../../stores/room.js';
-import { Slot } from '../../feature.js';
 import { roomControlText } from '../text.js';
+import { PermissionsEditor } from './PermissionsEditor.js';
 
 /**
- * The lobby's permissions panel. The host and co-hosts get a lazily loaded editor, and other users see a
+ * The lobby's permissions panel. The host and co-hosts get an editor, and other users see a
  * summary.
  */
 export function PermissionsPanel() {
@@ -17,7 +17,7 @@ export function PermissionsPanel() {
         <h2>{text.title}</h2>
       </header>
       {canManageRoom(room) ? (
-        <Slot name="permissionsEditor" />
+        <PermissionsEditor />
       ) : (
         <p class="muted">{text.own[isSpectator(room) ? 'watching' : students]}</p>
       )}
