@@ -1,12 +1,12 @@
 import type { ClientNotification, Effect, NodeId, ProcessEvent } from '../../src/core/index.js';
-import {
-  type Clock,
-  type Crypto,
-  type Network,
-  type RequestResult,
-  type RunSpec,
+import type {
+  Clock,
+  Crypto,
+  Network,
+  RequestResult,
+  RunSpec,
   Runtime,
-  type RuntimeOptions,
+  RuntimeOptions,
 } from '../../src/runtime/index.js';
 import type { VirtualNode } from '../../src/simulator/cluster/node.js';
 import { VirtualCluster } from '../../src/simulator/cluster/virtual-cluster.js';
