@@ -3,27 +3,33 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { availableParallelism } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
-import { parseArgs } from 'node:util';
-import { logToStderr, repositoryRoot, runProgram, runToolMain, ToolError } from './process.mjs';
+import {
+  logToStderr,
+  parseToolArguments,
+  repositoryRoot,
+  runProgram,
+  runToolMain,
+  ToolError,
+} from './process.mjs';
 import { ensureDependencies, installPackages, requireSupportedNodeVersion } from './setup.mjs';
 import { formatMutationScores, formatSurvivingMutants } from './survivors/report.mjs';
 
-/** @type {Readonly<Record<string, string>>} */
-const folders = {
-  log: 'shared/src/protocols/common/log',
-  raft: 'shared/src/protocols/raft',
-  zab: 'shared/src/protocols/zab',
-  paxos: 'shared/src/protocols/paxos',
-  'multi-paxos': 'shared/src/protocols/multi-paxos',
-  pbft: 'shared/src/protocols/pbft',
-  client: 'shared/src/protocols/common/client',
-  gossip: 'shared/src/protocols/gossip',
-  reliable: 'shared/src/protocols/reliable',
-  'best-effort': 'shared/src/protocols/best-effort',
-  detector: 'shared/src/detector',
-  store: 'shared/src/store',
-  runtime: 'shared/src/runtime',
-};
+/** @param {string} parent */
+function listSubfolders(parent) {
+  return readdirSync(path.join(repositoryRoot, parent), { withFileTypes: true })
+    .filter((entry) => entry.isDirectory() && entry.name !== 'common')
+    .map(({ name }) => `${parent}/${name}`);
+}
+
+/** The folders that `--folder` accepts, by name. */
+const folders = new Map(
+  [
+    ...listSubfolders('shared/src/protocols'),
+    ...listSubfolders('shared/src/protocols/common'),
+    ...['detector', 'store', 'runtime'].map((name) => `shared/src/${name}`),
+  ].map((folder) => [path.basename(folder), folder]),
+);
+const folderNames = [...folders.keys()].join(', ');
 
 const help = `npm run survivors -- --folder NAME [--files NAME,NAME] [--strings] [--workers N]
 
@@ -31,7 +37,7 @@ Mutation testing: changes a folder's code in one place at a time (negating a con
 bound by one) and runs the folder's unit tests on each mutant. Prints the share of killed mutants per file, and the
 location, original code and replacement of each survivor.
 
-  --folder   ${Object.keys(folders).join(', ')}
+  --folder   ${folderNames}
   --files    mutate only these files, such as leader,lease
   --strings  mutate string literals too
   --workers  number of processes (default: one per core)
@@ -44,7 +50,7 @@ The first run installs Stryker (scripts/survivors/package.json). If several test
  * simulator and the UI, and lists of names.
  */
 const excludedFiles =
-  /(^|\/)(testing|scenarios|bench)\/|\.test\.ts$|(^|\/)(index|protocol|observe|describe|claims|trace-invariants|sample-options|(disk-)?mirror|(mutat|invariant|checker-)[^/]*|[^/]*-(tracker|checker|acceptance))\.ts$/;
+  /(^|\/)(test|verification|scenarios|bench)\/|(^|\/)(index|manifest|protocol|observe|describe|claims|trace-invariants|(disk-)?mirror|(mutat|invariant|checker-)[^/]*|[^/]*-(tracker|checker|acceptance))\.ts$/;
 
 await runToolMain(async () => {
   const { folder, files, strings, workers } = readArguments();
@@ -56,27 +62,17 @@ await runToolMain(async () => {
 });
 
 function readArguments() {
-  const options = /** @type {const} */ ({
+  const values = parseToolArguments(help, {
     folder: { type: 'string' },
     files: { type: 'string' },
-    strings: { type: 'boolean', default: false },
-    workers: { type: 'string', default: String(availableParallelism()) },
-    help: { type: 'boolean', short: 'h' },
+    strings: { type: 'boolean' },
+    workers: { type: 'string' },
   });
-  try {
-    const { values } = parseArgs({ options });
-    if (values.help) {
-      process.stdout.write(help);
-      process.exit(0);
-    }
-    const folder = folders[values.folder ?? ''];
-    if (folder === undefined) throw new Error(`--folder must be one of ${Object.keys(folders).join(', ')}`);
-    const workers = Number(values.workers);
-    if (!Number.isInteger(workers) || workers < 1) throw new Error('--workers must be a positive integer');
-    return { folder, files: values.files?.split(','), strings: values.strings, workers };
-  } catch (error) {
-    throw new ToolError(error instanceof Error ? error.message : String(error));
-  }
+  const folder = folders.get(values.folder ?? '');
+  if (folder === undefined) throw new ToolError(`--folder must be one of ${folderNames}`);
+  const workers = Number(values.workers ?? availableParallelism());
+  if (!Number.isInteger(workers) || workers < 1) throw new ToolError('--workers must be a positive integer');
+  return { folder, files: values.files?.split(','), strings: values.strings === true, workers };
 }
 
 /**

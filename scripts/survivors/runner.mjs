@@ -1,5 +1,5 @@
 // A Stryker test runner that runs a folder's tests in-process, so that each mutant costs only the tests that
-// cover it.
+// cover it. Stryker's own Vitest runner restarts Vitest for each mutant, which is several times slower.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import process from 'node:process';
@@ -177,7 +177,7 @@ class FolderRunner {
         () => this.#modules?.import(file) ?? Promise.reject(new Error('The runner is not initialised.')),
       );
       for (const [index, test] of found.entries()) {
-        const id = `${path.basename(file)} ${index} ${test.name}`;
+        const id = `${path.relative('.', file)} ${index} ${test.name}`;
         if (!slow.includes(id)) this.#tests.push({ ...test, id, file, ms: times.get(id) ?? 0 });
       }
     }
