@@ -1,0 +1,79 @@
+import { expect, type Page } from '@playwright/test';
+import { openPanel } from '../support/cluster-view.js';
+import { reducedMotionOptions, test } from '../support/live.js';
+import { getHostTab, getItemOrThrow, openRoom, openTab, waitForJoin } from '../support/tabs.js';
+
+const phone = { width: 390, height: 844 };
+
+/**
+ * Checks the layout of the dialog that shows evidence of equivocation. The two conflicting messages must
+ * appear side by side, one line each, within the window.
+ */
+async function expectReadableEvidence(page: Page): Promise<void> {
+  const dialog = page.getByRole('dialog');
+  await expect(dialog).toContainText(/signed two conflicting (PRE-)?PREPAREs/);
+  await expect(dialog.getByRole('row', { name: /^request/ })).toContainText('a null request');
+  const cells = await dialog.locator('tr.differs td').all();
+  expect(cells).toHaveLength(2);
+  for (const cell of cells) {
+    await expect(cell).toBeInViewport({ ratio: 0.99 });
+    expect(await cell.evaluate(({ clientWidth, clientHeight }) => clientWidth > clientHeight)).toBe(true);
+  }
+}
+
+test('the projector view shows an agreement violation when two students make their Byzantine nodes collude @full', async ({
+  browser,
+  server,
+}) => {
+  test.setTimeout(240_000);
+  const context = await browser.newContext(reducedMotionOptions);
+  const tabs = await openRoom(context, server.url, ['Prof', 'Ana', 'Ben', 'Cho']);
+  const [laptop, ana, ben, cho] = [
+    getHostTab(tabs).page,
+    getItemOrThrow(tabs, 1).page,
+    getItemOrThrow(tabs, 2).page,
+    getItemOrThrow(tabs, 3).page,
+  ];
+  for (const page of [ana, ben, cho]) await page.setViewportSize(phone);
+  const { page: projector } = await openTab(
+    context,
+    `${server.url}/?room=${await getHostTab(tabs).code()}&watch=1`,
+  );
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  // Ana is the primary of view 0. The long timeout keeps a busy machine from deposing her.
+  const voters = [...ids.slice(1), ...ids.slice(0, 1)];
+  const options = { viewTimeoutMs: 16_000 };
+  await laptop.evaluate((how) => window.quorate.start(how), { protocol: 'pbft', voters, options });
+  await laptop.evaluate(() => window.quorate.pace.set(1));
+
+  for (const page of [ben, ana]) {
+    await page.getByRole('button', { name: 'Become Byzantine…' }).click();
+    await page.getByText(/more behaviours$/).click();
+    await page.getByRole('checkbox', { name: /^Collude/ }).check();
+    await expect(page.getByText(/^This node is Byzantine/)).toBeVisible();
+  }
+  for (const page of [laptop, cho, projector])
+    expect(await page.evaluate(() => window.quorate.room().byzantineNodes)).toEqual([]);
+
+  const expectViolation = async (page: Page): Promise<void> => {
+    await expect(page.getByRole('heading', { level: 1 })).toHaveText('Agreement violated.');
+    await expect(page.locator('.headline-text')).toContainText(/has “pizza” but .+ Byzantine: Ana and Ben/);
+    await expect(page.locator('.disc.byzantine')).toHaveCount(2);
+  };
+  await cho.getByRole('button', { name: 'pizza', exact: true }).click();
+  await expectViolation(projector);
+  await expectViolation(laptop);
+  await ana.getByRole('button', { name: 'kimbap', exact: true }).click();
+  await expect(ana.getByText('Your kimbap is committed.')).toBeVisible();
+  await projector.reload();
+  await waitForJoin(projector);
+  await expectViolation(projector);
+
+  await openPanel(laptop, 'Safety');
+  await laptop.getByRole('button', { name: 'Show who' }).click();
+  await expectReadableEvidence(laptop);
+  await expectReadableEvidence(projector);
+  await laptop.setViewportSize(phone);
+  await expectReadableEvidence(laptop);
+  await context.close();
+});

@@ -1,0 +1,98 @@
+import { type BrowserContext, expect } from '@playwright/test';
+import type { ProtocolKind, ProtocolName } from '@quorate/shared/core';
+import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
+import { broadcast } from '../support/broadcasts.js';
+import { floodWithGarbage } from '../support/garbage.js';
+import { HostileTab, recordDataChannels } from '../support/hostile.js';
+import { reducedMotionOptions, test } from '../support/live.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  hasDeliveredMessages,
+  openRoom,
+  type Tab,
+  waitForFullMesh,
+  waitForStoresToAgree,
+} from '../support/tabs.js';
+
+const minuteMs = 60_000;
+
+let context: BrowserContext;
+let correct: Tab[];
+let eve: HostileTab;
+
+test.beforeAll(async ({ browser, server }) => {
+  context = await browser.newContext(reducedMotionOptions);
+  await context.addInitScript(recordDataChannels);
+  correct = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
+  eve = await HostileTab.open(context, `${server.url}/?room=${await getHostTab(correct).code()}&name=eve`);
+  await waitForFullMesh([...correct, eve.tab]);
+});
+
+test.afterAll(() => context.close());
+
+type Workload = (count: number) => Promise<void>;
+
+/** Returns the next well-behaved tab in round-robin order, leaving out the one that sends garbage. */
+const nextCorrectTab = (count: number): Tab => getItemOrThrow(correct, count % correct.length);
+
+const writeAndRead: Workload = async (count) => {
+  const path = `/kept/${count % 8}`;
+  expect(await nextCorrectTab(count).submit({ op: 'put', path, value: count })).toMatchObject({ ok: true });
+  expect(await nextCorrectTab(count + 1).submit({ op: 'get', path })).toMatchObject({ value: count });
+};
+
+const broadcastToAll: Workload = async (count) => {
+  const word = `word ${count}`;
+  await broadcast(nextCorrectTab(count), word);
+  for (const { page } of correct) await page.waitForFunction(hasDeliveredMessages, [word]);
+};
+
+const propose: Workload = async (count) => {
+  const choice = await nextCorrectTab(count).page.evaluate((value) => window.quorate.propose(value), count);
+  expect(choice.value).toBe(0);
+};
+
+const workloadByKind: Record<ProtocolKind, Workload> = {
+  log: writeAndRead,
+  decision: propose,
+  broadcast: broadcastToAll,
+};
+
+// Long timeouts, so that a busy machine does not cause elections.
+const slowElections = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 500 };
+const optionsByProtocol: Record<ProtocolName, object> = {
+  raft: slowElections,
+  'multi-paxos': slowElections,
+  zab: { tickMs: 250, syncLimit: 20 },
+  pbft: { viewTimeoutMs: 10_000 },
+  paxos: {},
+  'best-effort': {},
+  reliable: {},
+  gossip: {},
+};
+
+for (const protocol of listProtocolNames()) {
+  const workload = workloadByKind[findManifest(protocol)?.kind ?? 'log'];
+  const options = optionsByProtocol[protocol];
+  test(`${protocol}: the cluster keeps working while one tab sends garbage for a minute @full`, async () => {
+    // Only PBFT tolerates a Byzantine voter. With the other protocols, Eve is a non-voter.
+    const tabs = protocol === 'pbft' ? [...correct, eve.tab] : correct;
+    const voters = await Promise.all(tabs.map((tab) => tab.id()));
+    await getHostTab(correct).page.evaluate(
+      (text) => window.quorate.start(JSON.parse(text)),
+      JSON.stringify({ protocol, voters, options }),
+    );
+    for (const { page } of correct) await page.waitForFunction(() => window.quorate.status().running);
+    await workload(0);
+    // Eve's garbage is derived from her valid messages, so she sends a valid request first.
+    if (workload === writeAndRead) await eve.tab.submit({ op: 'put', path: '/eve', value: 1 });
+    const written = await floodWithGarbage(eve, correct, protocol, { ms: minuteMs, uses: 10 }, workload);
+    expect(written).toBeGreaterThan(1_000);
+
+    for (const count of correct.keys()) await workload(count);
+    if (workload === writeAndRead) await waitForStoresToAgree(correct);
+    for (const tab of correct) expect(await tab.status()).toMatchObject({ running: true });
+    await getHostTab(correct).page.evaluate(() => window.quorate.stop());
+  });
+}

@@ -1,0 +1,68 @@
+import { expect } from '@playwright/test';
+import type { Page } from 'puppeteer-core';
+import { hidePages, launchBrowserWithBackgroundTabs, openPageInRoom } from '../support/background.js';
+import { test } from '../support/live.js';
+
+/**
+ * How long the test observes the background tabs, in milliseconds. The browser throttles such tabs to five
+ * timer callbacks in that time.
+ */
+const observedMs = 5_000;
+
+const statusOf = (page: Page) => page.evaluate(() => window.quorate.status());
+
+/**
+ * Returns the time, on the cluster's clock, at which the page's node last handled an input such as a message
+ * or a timer.
+ */
+const clusterMs = (page: Page) =>
+  page.evaluate(async () => (await window.quorate.inputs()).events.at(-1)?.now ?? 0);
+
+test('a leader in a hidden tab stays leader, and hidden followers commit @full', async ({
+  launchOptions,
+  server,
+}) => {
+  const browser = await launchBrowserWithBackgroundTabs(launchOptions);
+  try {
+    const first = await openPageInRoom(browser, `${server.url}/?host=1&name=ada`);
+    const code = await first.evaluate(() => window.quorate.room().code);
+    const pages = [first];
+    for (const name of ['jun', 'minji'])
+      pages.push(await openPageInRoom(browser, `${server.url}/?room=${code}&name=${name}`));
+    await hidePages(browser, pages);
+    for (const page of pages) {
+      await page.waitForFunction(
+        () => window.quorate.room().tabs.filter((tab) => tab.link === 'direct').length === 2,
+        { polling: 50 },
+      );
+    }
+    await first.evaluate(() =>
+      window.quorate.start({
+        protocol: 'raft',
+        // These are shorter than a hidden page's one-second timer throttling, so a runtime that used the
+        // page's timers would lose its followers.
+        options: { electionTimeoutMinMs: 400, electionTimeoutMaxMs: 800, heartbeatMs: 100 },
+      }),
+    );
+    await expect.poll(async () => (await statusOf(first)).leader).not.toBeNull();
+    const { leader, epoch } = await statusOf(first);
+    const ids = await Promise.all(pages.map((page) => page.evaluate(() => window.quorate.nodeId())));
+    const leading = pages[ids.indexOf(leader ?? '')] ?? first;
+    const following = pages.find((page) => page !== leading) ?? first;
+    const beganMs = await clusterMs(leading);
+    for (let i = 0; i < 10; i += 1) {
+      const result = await following.evaluate(
+        (value) => window.quorate.submit({ op: 'put', path: '/a', value }),
+        i,
+      );
+      expect(result).toMatchObject({ ok: true, version: i + 1 });
+    }
+    await expect.poll(() => clusterMs(leading)).toBeGreaterThan(beganMs + observedMs);
+    for (const page of pages) {
+      expect(await page.evaluate(() => document.visibilityState)).toBe('hidden');
+      expect(await statusOf(page)).toMatchObject({ leader, epoch });
+    }
+  } finally {
+    await browser.close();
+  }
+});

@@ -1,0 +1,222 @@
+import { type Browser, chromium, expect, type LaunchOptions } from '@playwright/test';
+import { type BrowserApiFailure, injectApiFailure } from '../support/api-failures.js';
+import { insecureHostname, insecureHostnameArg } from '../support/harness.js';
+import { reducedMotionOptions, test } from '../support/live.js';
+import { openTab, waitForJoin } from '../support/tabs.js';
+
+/**
+ * Browser APIs that a node cannot work without. If one fails, the page explains what to do. All other APIs
+ * have fallbacks.
+ */
+const requiredApis = [
+  'IDBFactory.prototype.open',
+  'IDBDatabase.prototype.transaction',
+  'IDBObjectStore.prototype.get',
+  'IDBObjectStore.prototype.put',
+  'Worker',
+];
+const optionalApis = [
+  'localStorage',
+  'LockManager.prototype.request',
+  'LockManager.prototype.query',
+  'BroadcastChannel',
+  'SubtleCrypto.prototype.generateKey',
+  'SubtleCrypto.prototype.exportKey',
+  'SubtleCrypto.prototype.importKey',
+  'SubtleCrypto.prototype.sign',
+  'SubtleCrypto.prototype.verify',
+  'RTCPeerConnection',
+  'StorageManager.prototype.getDirectory',
+];
+/** Browser APIs that the node worker uses for its disk and its signatures. */
+const workerApis = [
+  'IDBFactory.prototype.open',
+  'StorageManager.prototype.getDirectory',
+  'FileSystemFileHandle.prototype.createSyncAccessHandle',
+  'SubtleCrypto.prototype.generateKey',
+  'SubtleCrypto.prototype.sign',
+  'SubtleCrypto.prototype.verify',
+];
+const failureModes = ['once', 'always', 'never'] as const;
+/** Number of cases that run concurrently. Each case starts a new browser context. */
+const concurrency = 2;
+
+function withPlainHost(options: LaunchOptions): LaunchOptions {
+  return { ...options, args: [...(options.args ?? []), insecureHostnameArg] };
+}
+
+/** Returns a pattern for the outcome that the user should see when this required browser API fails. */
+function expectedFailureText({ call, mode }: BrowserApiFailure): RegExp {
+  if (mode === 'never') return /^still waiting$/;
+  return call === 'Worker' ? /^This tab’s node could not st$/ : /^This browser refuses[^,]+$/;
+}
+
+/** Opens a room while one API fails, and returns the outcome that the user sees. */
+async function openRoomWithFailure(
+  browser: Browser,
+  url: string,
+  refusal: BrowserApiFailure,
+): Promise<string> {
+  const context = await browser.newContext({ ...reducedMotionOptions, bypassCSP: true });
+  const errors: string[] = [];
+  context.on('weberror', (error) => errors.push(error.error().message));
+  try {
+    await injectApiFailure(context, refusal);
+    const page = await context.newPage();
+    await page.goto(url);
+    const isOver = page.waitForFunction(
+      () => {
+        const alertText = document.querySelector('main [role=alert]')?.textContent ?? '';
+        if (alertText !== '') return alertText.slice(0, 28);
+        // A call that never returns is indistinguishable from a slow one. The timeouts of all fallbacks have
+        // passed by now.
+        const status = document.querySelector('main [role=status]')?.textContent ?? '';
+        if (status.includes('longer than usual') && performance.now() > 30_000) return 'still waiting';
+        try {
+          const { tabs } = window.quorate.room();
+          return tabs.find((tab) => tab.self)?.nodeState === 'idle' ? 'in the room' : false;
+        } catch {
+          return false;
+        }
+      },
+      undefined,
+      { polling: 100, timeout: 60_000 },
+    );
+    return [String(await (await isOver).jsonValue()), ...errors].join(', ');
+  } finally {
+    await context.close();
+  }
+}
+
+for (const isPlain of [false, true])
+  test(`when any browser API fails ${isPlain ? 'on plain HTTP' : 'in a secure context'}, the page joins the room or explains why it cannot @full`, async ({
+    server,
+    launchOptions,
+  }) => {
+    test.setTimeout(20 * 60_000);
+    const browser = await chromium.launch(withPlainHost(launchOptions));
+    const address = new URL('/?host=1&name=ada', server.url);
+    if (isPlain) address.hostname = insecureHostname;
+    const refusals: BrowserApiFailure[] = failureModes.flatMap((mode) => [
+      ...[...requiredApis, ...optionalApis].map((call) => ({ call, mode })),
+      ...workerApis.map((call) => ({ call, mode, inWorker: true })),
+    ]);
+    const next = refusals[Symbol.iterator]();
+    const wrong: string[] = [];
+    const tryNext = async (): Promise<void> => {
+      for (const refusal of next) {
+        const { call, mode } = refusal;
+        const isNeeded = mode !== 'once' && refusal.inWorker !== true && requiredApis.includes(call);
+        const isDisk = isPlain && mode !== 'once' && refusal.inWorker === true && call.startsWith('IDB');
+        const expected = isNeeded || isDisk ? expectedFailureText(refusal) : /^in the room$/;
+        const outcome = await openRoomWithFailure(browser, address.href, refusal);
+        if (!expected.test(outcome))
+          wrong.push(`${refusal.inWorker ? 'in the worker, ' : ''}${call} ${mode}: ${outcome}`);
+      }
+    };
+    await Promise.all(Array.from({ length: concurrency }, tryNext));
+    await browser.close();
+    expect(wrong).toEqual([]);
+  });
+
+test('a browser that blocks storage can join as a spectator, and explains what to allow in order to join as a node', async ({
+  browser,
+  context,
+  server,
+}) => {
+  const host = await openTab(context, `${server.url}/?host=1&name=kim`);
+  const blocked = await browser.newContext(reducedMotionOptions);
+  for (const call of ['localStorage', 'IDBFactory.prototype.open', 'BroadcastChannel'])
+    await injectApiFailure(blocked, { call, mode: 'always' });
+  const page = await blocked.newPage();
+  await page.goto(server.url);
+  await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+  await page.getByLabel('Code or link').fill(await host.code());
+  await page.locator('#join-name').fill('ada');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toContainText('Allow site data (cookies) for this address');
+  await page.getByRole('link', { name: 'Home page' }).click();
+  await page.getByLabel('Code or link').fill(await host.code());
+  await page.getByRole('button', { name: 'Watch only' }).click();
+  await waitForJoin(page);
+  await blocked.close();
+});
+
+test('a node loses no data when IndexedDB transactions abort, as they do when a phone wakes up', async ({
+  launchOptions,
+  server,
+}) => {
+  const browser = await chromium.launch(withPlainHost(launchOptions));
+  const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+  const context = await browser.newContext({ ...reducedMotionOptions, ...phone, bypassCSP: true });
+  const call = 'IDBDatabase.prototype.transaction';
+  // In the worker, the failing transaction is a log write.
+  await injectApiFailure(context, { call, mode: 'once', skipCalls: 12, inWorker: true });
+  const address = new URL('/?host=1&name=kim', server.url);
+  address.hostname = insecureHostname;
+  const { page } = await openTab(context, address.href);
+  await page.evaluate(() => window.quorate.start({ protocol: 'raft', voters: [window.quorate.nodeId()] }));
+  await page.getByRole('button', { name: 'My node' }).click();
+  await expect(page.getByText('Keep this screen on')).toBeVisible();
+  const put = (value: number) =>
+    page.evaluate((written) => window.quorate.submit({ op: 'put', path: '/a', value: written }), value);
+  for (let value = 1; value <= 20; value += 1) expect(await put(value)).toMatchObject({ ok: true });
+  await page.evaluate(() => {
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...given) {
+      IDBDatabase.prototype.transaction = transaction;
+      const undone = transaction.apply(this, given);
+      undone.abort();
+      return undone;
+    };
+    document.dispatchEvent(new Event('visibilitychange'));
+  });
+  expect(await put(21)).toMatchObject({ ok: true });
+  await page.reload();
+  await waitForJoin(page);
+  await expect(async () => {
+    const read = await page.evaluate(() => window.quorate.submit({ op: 'get', path: '/a' }));
+    expect(read).toMatchObject({ value: 21 });
+  }).toPass();
+  await browser.close();
+});
+
+/** Returns the time at which this browser last stored a room. */
+function savedAtMs(): Promise<number> {
+  return new Promise((resolve) => {
+    const opening = indexedDB.open('quorate-rooms');
+    opening.onsuccess = () => {
+      const database = opening.result;
+      const asked = database.transaction('rooms').objectStore('rooms').getAll();
+      asked.onsuccess = () => {
+        database.close();
+        resolve(Math.max(...asked.result.map((room) => room.savedAtMs)));
+      };
+    };
+  });
+}
+
+test('the room is still stored after the browser has closed the database connection', async ({
+  context,
+  server,
+}) => {
+  await context.addInitScript(() => {
+    const { open } = IDBFactory.prototype;
+    const opened: IDBOpenDBRequest[] = [];
+    IDBFactory.prototype.open = function (...given) {
+      const request = open.apply(this, given);
+      opened.push(request);
+      return request;
+    };
+    Object.assign(window, { closeDatabases: () => opened.map(({ result }) => result.close()) });
+  });
+  const { page } = await openTab(context, `${server.url}/?host=1&name=kim`);
+  await page.evaluate('closeDatabases()');
+  const before = await page.evaluate(savedAtMs);
+  await page.evaluate(() => window.quorate.setStudentPermissions('everything'));
+  await expect(async () => expect(await page.evaluate(savedAtMs)).toBeGreaterThan(before)).toPass();
+  const address = page.url();
+  await page.close();
+  const back = await openTab(context, address);
+  expect((await back.room()).studentPermissions).toBe('everything');
+});

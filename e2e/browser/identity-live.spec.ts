@@ -1,0 +1,130 @@
+import { expect } from '@playwright/test';
+import { test } from '../support/live.js';
+import {
+  getHostTab,
+  getItemOrThrow,
+  openRoom,
+  openTab,
+  startRaft,
+  waitForFullMesh,
+  waitForJoin,
+  waitForStoresToAgree,
+} from '../support/tabs.js';
+
+test('tabs that share a name, including a duplicated tab, become distinct nodes @full', async ({
+  context,
+  server,
+}) => {
+  const first = getHostTab(await openRoom(context, server.url, ['tiger']));
+  const second = await openTab(context, first.page.url());
+  // A duplicated tab has the original's URL and a copy of its session storage.
+  const opening = context.waitForEvent('page');
+  await second.page.evaluate(() => window.open(location.href));
+  const third = await waitForJoin(await opening);
+  const tabs = [first, second, third];
+  const ids = await Promise.all(tabs.map((tab) => tab.id()));
+  expect(new Set(ids).size).toBe(3);
+  const named = tabs.map((tab) => new URL(tab.page.url()).searchParams.get('name'));
+  expect(named).toEqual(['tiger', 'tiger 2', 'tiger 3']);
+  await waitForFullMesh(tabs);
+  await startRaft(tabs);
+  expect(await third.submit({ op: 'put', path: '/a', value: 1 })).toMatchObject({ ok: true });
+  expect((await first.status()).voters).toHaveLength(3);
+  await second.page.reload();
+  expect(await (await waitForJoin(second.page)).id()).toBe(ids[1]);
+  await waitForStoresToAgree(tabs);
+});
+
+test('opening a room rewrites the URL so that reloading it restores the same node', async ({
+  context,
+  server,
+}) => {
+  const first = getHostTab(await openRoom(context, server.url, ['ada']));
+  const [id, code] = [await first.id(), await first.code()];
+  const address = new URL(first.page.url());
+  expect(Object.fromEntries(address.searchParams)).toEqual({ room: code, name: 'ada', key: id.slice(0, 16) });
+  await first.close();
+  const back = await openTab(context, address.href);
+  expect(back.page.url()).toBe(address.href);
+  expect(await back.id()).toBe(id);
+  expect((await back.room()).host).toBe(true);
+});
+
+test('the home page offers to rejoin under the names stored in this browser', async ({ context, server }) => {
+  const tabs = await openRoom(context, server.url, ['ada', 'jun']);
+  const [first, second] = [getHostTab(tabs), getItemOrThrow(tabs, 1)];
+  const [code, id] = [await first.code(), await second.id()];
+  await second.close();
+  const page = await context.newPage();
+  await page.goto(server.url);
+  const kept = page.getByRole('region', { name: 'Rejoin' });
+  await expect(kept.getByRole('button')).toHaveCount(2);
+  await kept.getByRole('button', { name: `jun in ${code}` }).click();
+  const back = await waitForJoin(page);
+  expect(await back.id()).toBe(id);
+  await waitForFullMesh([first, back]);
+  expect(await first.tabInfo(id)).toMatchObject({ name: 'jun', presence: 'here' });
+});
+
+test("the browser's Back button goes from a room to the home page, and Forward rejoins as the same node @full", async ({
+  context,
+  server,
+}) => {
+  const first = getHostTab(await openRoom(context, server.url, ['ada']));
+  const code = await first.code();
+  const page = await context.newPage();
+  await page.goto(server.url);
+  await page.getByLabel('Code or link').fill(code);
+  await page.locator('#join-name').fill('jun');
+  await page.keyboard.press('Enter');
+  const id = await (await waitForJoin(page)).id();
+  await page.goBack();
+  await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+  expect(new URL(page.url()).search).toBe('');
+  await page.goForward();
+  expect(await (await waitForJoin(page)).id()).toBe(id);
+  await waitForFullMesh([first, await waitForJoin(page)]);
+});
+
+test('joining with an unknown room code shows an error that names the code, and Back returns to the home page @full', async ({
+  page,
+  server,
+}) => {
+  await page.goto(server.url);
+  await page.getByLabel('Code or link').fill('maple-otter-43');
+  await page.locator('#join-name').fill('jun');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText('maple-otter-43', { exact: false })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+});
+
+test('other tabs show a tab as "left" after it clicks Leave, and as "crashed" after it is closed @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
+  const [first, leaving, closing] = [getHostTab(tabs), getItemOrThrow(tabs, 1), getItemOrThrow(tabs, 2)];
+  const [left, closed] = [await leaving.id(), await closing.id()];
+  await leaving.page.getByRole('button', { name: 'Leave' }).click();
+  await closing.close();
+  await expect.poll(async () => (await first.tabInfo(left))?.presence).toBe('left');
+  await expect.poll(async () => (await first.tabInfo(closed))?.presence).toBe('crashed');
+  await expect(leaving.page.getByRole('heading', { name: 'Join a room' })).toBeVisible();
+});
+
+test("a link without a name, like the QR code's, fills in the room code and focuses the name field", async ({
+  context,
+  server,
+}) => {
+  const host = await openTab(context, `${server.url}/?host=1&name=ada`);
+  const code = await host.code();
+  const page = await context.newPage();
+  await page.goto(`${server.url}/?room=${code}`);
+  await expect(page.getByLabel('Code or link')).toHaveValue(code);
+  await expect(page.locator('#join-name')).toBeFocused();
+  await page.keyboard.type('Minji');
+  await page.keyboard.press('Enter');
+  const joined = await waitForJoin(page);
+  expect(await joined.code()).toBe(code);
+});

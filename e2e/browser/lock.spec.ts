@@ -1,0 +1,40 @@
+import { expect } from '@playwright/test';
+import { test } from '../support/live.js';
+import { generousRaftTimeouts, getItemOrThrow, openRoom, startRun } from '../support/tabs.js';
+
+const timeouts = {
+  raft: generousRaftTimeouts,
+  'multi-paxos': generousRaftTimeouts,
+  zab: {},
+  pbft: {},
+} as const;
+
+for (const [protocol, options] of Object.entries(timeouts))
+  test(`${protocol}: when the lock holder closes its tab, the next waiter gets the lock with a higher fencing token @full`, async ({
+    context,
+    server,
+  }) => {
+    const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
+    await startRun(tabs, protocol, options);
+    const [{ page: sharedScreen }, holder, next] = [
+      getItemOrThrow(tabs, 0),
+      getItemOrThrow(tabs, 2),
+      getItemOrThrow(tabs, 3),
+    ];
+    // The shared screen only observes and does not join the queue.
+    await sharedScreen.getByRole('button', { name: 'Cluster', exact: true }).click();
+    await sharedScreen.getByRole('button', { name: 'Presence and locks', exact: true }).click();
+    for (const { page } of [holder, next]) {
+      await page.getByRole('button', { name: 'My node', exact: true }).click();
+      await page.getByRole('button', { name: 'Check in' }).click();
+      await page.getByRole('button', { name: 'Request lock' }).click();
+      await expect(page.getByRole('button', { name: /Leave queue|Release lock/ })).toBeVisible();
+    }
+    const fencingToken = async (of: typeof next): Promise<number> =>
+      Number(/ticket (\d+)/.exec(await of.page.getByText(/You hold the lock/).innerText())?.[1]);
+    const before = await fencingToken(holder);
+    await expect(sharedScreen.getByText('2 present')).toBeVisible();
+    await holder.close();
+    await expect(sharedScreen.getByText('1 present')).toBeVisible();
+    expect(await fencingToken(next)).toBeGreaterThan(before);
+  });

@@ -1,0 +1,116 @@
+import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { reducedMotionOptions, test } from '../support/live.js';
+import { getHostTab, getItemOrThrow, openRoom, type Tab } from '../support/tabs.js';
+
+let context: BrowserContext;
+let tabs: Tab[];
+
+test.beforeAll(async ({ browser, server }) => {
+  context = await browser.newContext(reducedMotionOptions);
+  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
+});
+
+test.afterAll(() => context.close());
+
+test.afterEach(async () => {
+  const { page } = getHostTab(tabs);
+  await page.evaluate(() => window.quorate.clearFaults());
+  await page.evaluate(() => window.quorate.stop());
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().run === null);
+});
+
+/** Selects a protocol in the host's lobby and starts it with all four tabs. */
+async function startFromLobby(name: string): Promise<Page> {
+  const { page } = getHostTab(tabs);
+  await page.getByRole('button', { name: 'Room', exact: true }).click();
+  await page.getByRole('button', { name }).first().click();
+  await page.getByRole('checkbox').last().check();
+  await page.getByRole('button', { name: `Start ${name}` }).click();
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().running);
+  await page.evaluate(() => window.quorate.pace.set(1));
+  return page;
+}
+
+/** Returns the messages that the cluster view lists as delivered by the named node, from top to bottom. */
+function column(page: Page, name: string): Promise<string[]> {
+  const panel = page.locator('.delivery-column').filter({ has: page.locator(`h3:text-is("${name}")`) });
+  return panel.locator('ol .delivery > .clip').allInnerTexts();
+}
+
+async function sendMessage(page: Page, text: string): Promise<void> {
+  await page.getByPlaceholder('Hello everyone').fill(text);
+  await page.getByRole('button', { name: 'Submit', exact: true }).click();
+}
+
+test('best-effort broadcast: when the sender crashes midway, the cluster view shows which node missed the message @full', async () => {
+  const page = await startFromLobby('Best-effort broadcast');
+  await sendMessage(page, 'good morning');
+  for (const name of ['ada', 'jun', 'minji', 'sora'])
+    await expect.poll(() => column(page, name)).toEqual(['good morning']);
+  await expect(page.getByText('same on every node')).toBeVisible();
+  await page.getByRole('button', { name: 'Crash sender mid-broadcast' }).click();
+  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
+  await expect(page.getByText('1 not delivered')).toBeVisible();
+  const lacking = page.locator('.delivery-column ul');
+  await expect(lacking).toHaveCount(1);
+  await expect(lacking.getByText('not delivered here')).toHaveCount(1);
+});
+
+test('reliable broadcast: when the sender crashes midway, a receiver relays the message to the others @full', async () => {
+  const page = await startFromLobby('Reliable broadcast');
+  await page.getByRole('button', { name: 'Crash sender mid-broadcast' }).click();
+  await expect(page.getByRole('button', { name: 'Restart', exact: true })).toBeVisible();
+  // The run pauses automatically while a node lacks the message, so that the class can be polled.
+  const resumeIfPaused = async (): Promise<void> => {
+    const { paused } = await page.evaluate(() => window.quorate.status());
+    if (paused) await page.evaluate(() => window.quorate.resume());
+  };
+  for (const name of ['jun', 'minji', 'sora'])
+    await expect.poll(() => resumeIfPaused().then(() => column(page, name))).toEqual(['hello']);
+});
+
+test('best-effort broadcast: a node with a delayed link delivers two messages in a different order @full', async () => {
+  const page = await startFromLobby('Best-effort broadcast');
+  const [first, second, listener] = [
+    getItemOrThrow(tabs, 1),
+    getItemOrThrow(tabs, 2),
+    getItemOrThrow(tabs, 3),
+  ];
+  const [from, to] = [await first.id(), await listener.id()];
+  await page.evaluate(
+    ([a, b]) => window.quorate.faults.set([{ kind: 'delay', from: a ?? '', to: b ?? '', ms: 2_000 }]),
+    [from, to],
+  );
+  await expect
+    .poll(() => first.page.evaluate(() => window.quorate.broadcast('one').then(() => 'said')))
+    .toBe('said');
+  await expect.poll(() => column(page, 'minji')).toEqual(['one']);
+  await second.page.evaluate(() => window.quorate.broadcast('two'));
+  await expect.poll(() => column(page, 'sora')).toEqual(['two', 'one']);
+  for (const name of ['ada', 'jun', 'minji'])
+    await expect.poll(() => column(page, name)).toEqual(['one', 'two']);
+  await expect(page.getByText('1 in a different order')).toBeVisible();
+});
+
+test('broadcasts through Raft appear in the same order on every node, without duplicates after a restart @full', async () => {
+  const page = await startFromLobby('Raft');
+  await expect.poll(() => page.evaluate(() => window.quorate.status().leader)).not.toBeNull();
+  await page.getByText('Type a command').click();
+  const field = page.getByPlaceholder('put /class/a 42');
+  await field.fill('say good morning');
+  await field.press('Enter');
+  await Promise.all(
+    tabs.slice(1).map((tab, i) => tab.page.evaluate((text) => window.quorate.broadcast(text), `word ${i}`)),
+  );
+  await page.getByRole('button', { name: 'Deliveries' }).click();
+  await expect.poll(async () => (await column(page, 'ada')).length).toBe(4);
+  const order = await column(page, 'ada');
+  expect(order).toContain('good morning');
+  for (const name of ['jun', 'minji', 'sora']) await expect.poll(() => column(page, name)).toEqual(order);
+  await expect(page.getByText('same on every node')).toBeVisible();
+  const back = getItemOrThrow(tabs, 2);
+  await back.page.evaluate(() => window.quorate.crash());
+  await back.page.evaluate(() => window.quorate.restart());
+  await back.page.waitForFunction(() => window.quorate.status().commitIndex > 0);
+  await expect.poll(() => column(page, 'minji')).toEqual(order);
+});

@@ -1,0 +1,28 @@
+import { expect } from '@playwright/test';
+import { openPanel } from '../support/cluster-view.js';
+import { test } from '../support/live.js';
+import { generousRaftTimeouts, getHostTab, openRoom, startRun } from '../support/tabs.js';
+
+test('Multi-Paxos: a leader with a slow clock serves a stale read, which the UI explains @full', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji']);
+  const holder = await startRun(tabs, 'multi-paxos', generousRaftTimeouts);
+  const { page } = getHostTab(tabs);
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await page.getByText('Scenarios', { exact: true }).click();
+  await page.getByRole('button', { name: 'Slow the leader’s clock' }).click();
+  await page.getByRole('button', { name: /^Poll: What does .* read/ }).click({ timeout: 60_000 });
+  await page.getByRole('button', { name: 'Resume and reveal' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ read\? pizza\.$/);
+  expect(await holder.submit({ op: 'get', path: '/lunch' })).toMatchObject({ value: 'pizza' });
+  await openPanel(page, 'Safety');
+  const safety = page.getByRole('region', { name: 'Safety' });
+  await expect(safety).toContainText(/Fresh reads \(violated\)/i);
+  await expect(safety).toContainText(/used its lease/);
+  await page.getByRole('button', { name: 'Heal all', exact: true }).click();
+  await expect(async () => {
+    expect(await holder.submit({ op: 'get', path: '/lunch' })).toMatchObject({ value: 'bulgogi' });
+  }).toPass();
+});

@@ -1,0 +1,126 @@
+import { expect, type Page } from '@playwright/test';
+import { test } from '../support/live.js';
+import { getItemOrThrow, openRoom, openTab } from '../support/tabs.js';
+
+/** Names of the tabs to open: the host and two students, or ten tabs in the full test suite. */
+const names =
+  process.env['QUORATE_FULL'] === '1'
+    ? ['kim', 'ada', 'jun', 'minji', 'tomas', 'lea', 'oto', 'sofia', 'hajun', 'nele']
+    : ['kim', 'ada', 'jun'];
+const phone = { width: 390, height: 844 };
+
+/**
+ * Waits until the status headline names a leader. This can take long, because an overloaded machine may cause
+ * a second election in slow motion.
+ */
+const expectLeaderHeadline = async (page: Page): Promise<void> =>
+  expect(headingOf(page)).toHaveText(/ is the leader\.$/, { timeout: 60_000 });
+const headingOf = (page: Page) => page.getByRole('heading', { level: 1 });
+
+/**
+ * Brings the page to the front and clicks a button. Clicking in a background page would be slow, because it
+ * renders only once a second.
+ */
+async function press(page: Page, name: string | RegExp, exact = false): Promise<void> {
+  await page.bringToFront();
+  await page.getByRole('button', { name, exact }).click();
+}
+
+/** Matches the headline just after the leader has crashed, when a node may already be requesting votes. */
+const crashed = /^The leader, .+, has crashed\.$| started PreVote\.$| became (a candidate|candidates)\.$/;
+
+test('after the leader crashes, the cluster pauses for a poll in which students predict the next leader', async ({
+  context,
+  server,
+}) => {
+  const tabs = await openRoom(context, server.url, names);
+  const [host, ...students] = tabs;
+  if (host === undefined) throw new Error('Expected a host tab.');
+  const { code } = await host.room();
+  for (const { page } of students.slice(-5)) await page.setViewportSize(phone);
+  const projector = await openTab(context, `${server.url}/?room=${code}&watch=1`);
+
+  // A warm-up poll tests every phone and whether the last row can read the projector.
+  await press(host.page, 'New poll…');
+  await press(host.page, 'Which word is on the projector?');
+  const word = await projector.page.locator('.projector-value').innerText();
+  for (const each of students) await press(each.page, word);
+  await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
+  await press(host.page, 'Close', true);
+  await press(host.page, 'Done');
+
+  const { page } = host;
+  await press(page, 'Start Raft');
+  await expectLeaderHeadline(page);
+  const oldLeader = (await headingOf(page).innerText()).replace(/ is the leader\.$/, '');
+
+  await press(page, 'Crash the leader');
+  await expect(headingOf(page)).toHaveText(`The leader, ${oldLeader}, has crashed.`);
+  await press(page, 'Poll: Who is the next leader?');
+
+  await expect(headingOf(projector.page)).toHaveText('Who is the next leader?');
+  for (const each of students) {
+    await expect(headingOf(each.page)).toHaveText('Who is the next leader?');
+    await press(each.page, /^A/);
+  }
+  await expect(projector.page.getByText(`${students.length} / ${students.length}`)).toBeVisible();
+  await press(page, 'Discuss');
+  const { page: first } = getItemOrThrow(students, 0);
+  await press(first, /^B/);
+  await expect(first.getByRole('button', { name: /^B/ })).toHaveAttribute('aria-pressed', 'true');
+  await press(page, 'Resume and reveal');
+
+  // Two remaining nodes can split the vote repeatedly, which takes a long time in slow motion.
+  await expect(headingOf(projector.page)).toHaveText(
+    new RegExp(`^Who is the next leader\\? (?!${oldLeader}).+\\.$`),
+    {
+      timeout: 60_000,
+    },
+  );
+  const next = ((await headingOf(projector.page).innerText()).match(/\? (.*)\.$/) ?? [])[1] ?? '';
+  for (const each of students) await expect(each.page.getByRole('definition').first()).toHaveText(next);
+
+  // The projector view follows the host's replay.
+  await press(page, 'Done');
+  await press(page, 'Replay slowly');
+  // The replay of a long election shows only its end.
+  await expect(headingOf(projector.page)).toHaveText(crashed);
+  for (const each of students)
+    await expect(each.page.getByText('The projector is showing the past.')).toBeVisible();
+  await press(page, 'Back to now', true);
+  await expectLeaderHeadline(projector.page);
+
+  // It also follows a co-host's phone that acts as a remote control.
+  const remote = first;
+  await press(page, 'Room', true);
+  await press(page, `Actions for ${names[1]}`);
+  await press(page, 'Make co-host');
+  await press(page, 'Cluster', true);
+  await press(remote, 'Cluster', true);
+  // Retry, because the phone learns of its new permission a moment later.
+  await expect(async () => {
+    await press(remote, `${oldLeader} crashed`, true);
+    await expect(headingOf(projector.page)).toHaveText(crashed, { timeout: 1_000 });
+  }).toPass();
+  // A projector view that is opened during the replay shows the same moment.
+  await projector.page.reload();
+  await expect(headingOf(projector.page)).toHaveText(crashed);
+  await press(remote, 'Back to now', true);
+  await expectLeaderHeadline(projector.page);
+
+  // The host can show the room code in large type for latecomers.
+  await page.keyboard.press('q');
+  await expect(projector.page.getByRole('dialog')).toContainText(code.replaceAll('-', ' '));
+  await page.keyboard.press('q');
+  await expect(projector.page.getByRole('dialog')).toBeHidden();
+
+  // A tab that joins now can still go back to the crash.
+  const late = await openTab(context, `${server.url}/?room=${code}&name=late`);
+  await press(late.page, 'Cluster', true);
+  await expectLeaderHeadline(late.page);
+  // Retry, because the new tab fetches the earlier trace one node at a time.
+  await expect(async () => {
+    await press(late.page, `${oldLeader} crashed`, true);
+    await expect(headingOf(late.page)).toHaveText(crashed, { timeout: 500 });
+  }).toPass();
+});

@@ -1,0 +1,65 @@
+import { type BrowserContext, expect } from '@playwright/test';
+import { reducedMotionOptions, test } from '../support/live.js';
+import { getHostTab, openRoom, type Tab } from '../support/tabs.js';
+
+/* Checks that a one-button scenario stages exactly the same situation every time on real tabs. */
+
+const protocols = ['best-effort', 'reliable', 'gossip'] as const;
+const rounds = 20;
+
+let context: BrowserContext;
+let tabs: Tab[];
+
+test.beforeAll(async ({ browser, server }) => {
+  context = await browser.newContext(reducedMotionOptions);
+  tabs = await openRoom(context, server.url, ['ada', 'jun', 'minji', 'sora']);
+});
+
+test.afterAll(() => context.close());
+
+/** Returns, for each tab, whether its own node has delivered a message in the current run. */
+function haveDelivered(): Promise<boolean[]> {
+  const hasDelivered = (): boolean => {
+    const { quorate } = window;
+    const [self, { run }] = [quorate.nodeId(), quorate.status()];
+    return quorate
+      .trace()
+      .some((event) => event.type === 'delivery' && event.node === self && event.run === run);
+  };
+  return Promise.all(tabs.map(({ page }) => page.evaluate(hasDelivered)));
+}
+
+/** Starts a run at full speed, presses the button, and checks who has the message before and after resuming. */
+async function crashSenderMidBroadcast(protocol: (typeof protocols)[number]): Promise<void> {
+  const { page } = getHostTab(tabs);
+  const voters = await Promise.all(tabs.map((tab) => tab.id()));
+  await page.evaluate((options) => window.quorate.start(options), { protocol, voters });
+  if (protocol === 'gossip') await page.waitForFunction(hasNeighbours, tabs.length - 1);
+  await page.getByRole('button', { name: 'Crash sender mid-broadcast' }).click();
+  await expect(page.getByRole('button', { name: 'Poll: Will sora ever deliver hello?' })).toBeVisible();
+  for (const tab of tabs) await tab.page.waitForFunction(() => window.quorate.status().stoppedAt === 'poll');
+  expect(await haveDelivered()).toEqual([true, true, true, false]);
+  await page.evaluate(() => window.quorate.resume());
+  await expect.poll(haveDelivered).toEqual([true, true, true, protocol !== 'best-effort']);
+  await page.evaluate(() => window.quorate.stop());
+}
+
+/** Page script that returns whether this tab's node has this many neighbours in the gossip overlay. */
+function hasNeighbours(count: number): boolean {
+  const { quorate } = window;
+  const state = quorate
+    .trace()
+    .findLast((event) => event.type === 'state' && event.node === quorate.nodeId());
+  if (state?.type !== 'state' || state.run !== quorate.status().run) return false;
+  const { eager, lazy } = state.observation.detail;
+  return `${eager} ${lazy}`.trim().split(/ +/).length === count;
+}
+
+test('a sender that crashes mid-broadcast reaches exactly the intended nodes, which then relay the message', () =>
+  crashSenderMidBroadcast('reliable'));
+
+for (const protocol of protocols)
+  test(`${protocol}: a sender that crashes mid-broadcast reaches exactly the intended nodes, ${rounds} times in a row @full`, async () => {
+    for (let round = 1; round <= rounds; round++)
+      await test.step(`round ${round}`, () => crashSenderMidBroadcast(protocol));
+  });

@@ -1,0 +1,79 @@
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { expect, type Page, test } from '@playwright/test';
+import { repositoryRoot } from '../support/root.js';
+import { useSimulatedRoom } from '../support/simulated-room.js';
+
+const open = useSimulatedRoom();
+const offlineFile = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
+
+test('the error message of a failed action is visible on every screen, even when a dialog is open', async ({
+  page,
+}) => {
+  await open(page, 'tabs=3&fixture=leader-elected');
+  await page.locator('body[data-fixture=ready]').waitFor();
+  await page.evaluate(() => {
+    window.quorate.resume = () => Promise.reject(new Error('The test refuses to resume.'));
+  });
+  await page.keyboard.press('Space');
+  const alert = page.getByRole('alert').filter({ hasText: 'The test refuses to resume.' });
+  await expect(alert).toBeInViewport();
+  for (const screen of await page.getByRole('navigation', { name: 'Views' }).getByRole('button').all()) {
+    await screen.dispatchEvent('click');
+    await expect(alert).toBeInViewport();
+  }
+  await page.keyboard.press('w');
+  await expect(page.locator('html.projected')).toBeAttached();
+  await expect(alert).toBeInViewport();
+  await page.keyboard.press('w');
+  await page.keyboard.press('?');
+  await page.getByRole('dialog').getByRole('button', { name: 'Dismiss' }).click();
+  await expect(alert).toHaveCount(0);
+});
+
+function overflowPx(page: Page): Promise<number> {
+  return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+}
+
+// WCAG 1.4.10: a 1280 px window at 400% zoom.
+test.describe('at a width of 320 px', () => {
+  test.use({ viewport: { width: 320, height: 568 } });
+
+  test('the home page and the challenges do not scroll sideways', async ({ page }) => {
+    await open(page, 'page=home');
+    expect(await overflowPx(page)).toBe(0);
+    await page.goto(`${offlineFile}?challenge=splitVote`);
+    await page.getByRole('button', { name: /^Resume/ }).waitFor();
+    expect(await overflowPx(page)).toBe(0);
+  });
+
+  for (const locale of ['en', 'ko']) {
+    test.describe(locale, () => {
+      test.use({ locale });
+
+      test('no screen scrolls sideways @full', async ({ page }) => {
+        const overflows: string[] = [];
+        const measure = async (name: string): Promise<void> => {
+          const px = await overflowPx(page);
+          if (px > 0) overflows.push(`${name}: ${px} px`);
+        };
+        for (const query of ['page=home', 'page=error', 'page=lobby', 'page=lobby&host=0']) {
+          await open(page, query);
+          await measure(query);
+        }
+        for (const name of ['long-names', 'two-leaders', 'pbft', 'paxos', 'partial-broadcast', 'poll'])
+          for (const role of ['host=1', 'host=0']) {
+            await open(page, `tabs=9&fixture=${name}&${role}`);
+            await page.locator('body[data-fixture=ready]').waitFor();
+            await measure(`${name}, ${role}`);
+          }
+        for (const query of ['challenge=splitVote', 'tabs', 'recording']) {
+          await page.goto(`${offlineFile}?${query}`);
+          await page.locator('main :is(button, a, input)').first().waitFor({ state: 'attached' });
+          await measure(query);
+        }
+        expect(overflows).toEqual([]);
+      });
+    });
+  }
+});

@@ -1,0 +1,107 @@
+import { expect, test } from '@playwright/test';
+import { getResumeButton } from '../support/cluster-view.js';
+import { useSimulatedRoom } from '../support/simulated-room.js';
+
+const open = useSimulatedRoom();
+
+test('the status headline names the leader and the crashed nodes @full', async ({ page }) => {
+  await open(page, 'slow=10&commands=0');
+  const narration = page.getByRole('region', { name: 'Narration' });
+  const headline = narration.getByRole('heading');
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(headline).toHaveText('The leader, Ada, has crashed.');
+  await getResumeButton(page).click();
+  await expect(headline).toHaveText(/^(?!Ada).* is the leader\.$/);
+  const leads = await headline.innerText();
+  await page.keyboard.press('b');
+  await expect(headline).toHaveText(leads);
+  await page.keyboard.press('b');
+  await expect(headline).toHaveText('The leader, Ada, has crashed.');
+  // The past is shown without a leader and is read-only. The run is paused in the meantime.
+  await expect(page.locator('.disc.leader')).toHaveCount(0);
+  await expect(page.getByRole('button', { name: /^Crash the leader/ })).toHaveAttribute(
+    'aria-disabled',
+    'true',
+  );
+  expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
+  await narration.getByRole('button', { name: 'Back to now' }).click();
+  await expect(headline).toHaveText(leads);
+  await expect(page.locator('.disc.leader')).toHaveCount(1);
+  expect(await page.evaluate(() => window.quorate.status().paused)).toBe(false);
+  await narration.getByRole('button', { name: 'Replay slowly' }).click();
+  await expect(headline).toHaveText('The leader, Ada, has crashed.');
+  await expect(headline).toHaveText(leads);
+});
+
+test('during a partition, each side shows whether it has a quorum, and the history shows the diverging writes', async ({
+  page,
+}) => {
+  await open(page, 'slow=5&commands=0&tabs=9&voters=5');
+  await page.getByText('Scenarios', { exact: true }).click();
+  await page.getByRole('button', { name: 'Partition the leader into a minority' }).click();
+  const partitions = page.locator('.partition');
+  await expect(partitions).toHaveCount(2);
+  await expect(partitions.filter({ hasText: /2 of 5(: )?no quorum/ })).toContainText('+ 1 client');
+  await expect(partitions.filter({ hasText: /3 of 5(: )?has quorum/ })).toContainText('+ 3 clients');
+  const submitValue = (tab: number, value: string) =>
+    page.evaluate(
+      ([at, word]) => {
+        const { quorate } = window.dev.sim.tab(at);
+        quorate.submit({ op: 'put', path: '/lunch', value: word }).catch(() => undefined);
+      },
+      [tab, value] as const,
+    );
+  // The run pauses so that each side can submit a value, and again whenever a poll becomes available.
+  const resume = getResumeButton(page);
+  await submitValue(0, 'pizza');
+  await resume.click();
+  const branches = page.locator('.branches > li');
+  await expect(branches.filter({ hasText: 'pizza' })).toContainText('uncommitted on Ada');
+  await submitValue(4, 'bulgogi');
+  await expect(async () => {
+    if (await resume.isVisible()) await resume.click();
+    await expect(branches.filter({ hasText: 'bulgogi' })).toContainText(/(?<!un)committed/, {
+      timeout: 1_000,
+    });
+  }).toPass();
+  await expect(branches).toHaveCount(2);
+  await page.getByRole('button', { name: 'Heal all' }).click();
+  await expect(partitions).toHaveCount(0);
+  await expect(branches).toHaveCount(0);
+});
+
+test('the split vote scenario offers a classroom poll on which node will win the election @full', async ({
+  page,
+}) => {
+  await open(page, 'tabs=5&slow=20&commands=0');
+  await page.getByText('Scenarios', { exact: true }).click();
+  await page.getByRole('button', { name: 'Cause a split vote' }).click();
+  await expect(page.getByRole('button', { name: 'Poll: Who wins the election?' })).toBeVisible({
+    timeout: 60_000,
+  });
+  await expect(getResumeButton(page)).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/ and .* became candidates\.$/);
+});
+
+test('the projector view shows the status headline without controls, and the host can toggle that view with a key', async ({
+  page,
+}) => {
+  await open(page, 'watch=1');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/is the leader\.$/);
+  await expect(page.getByText('maple otter 42')).toBeVisible();
+  const focused = () => page.evaluate(() => document.activeElement?.tagName);
+  await page.keyboard.press('Tab');
+  expect(await focused()).toBe('BODY');
+  await open(page, 'slow=5');
+  await page.keyboard.press('w');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeHidden();
+  await page.keyboard.press('w');
+  await expect(page.getByRole('button', { name: /^Pause/ })).toBeVisible();
+});
+
+test('the projector view shows the speed and whether the run is paused', async ({ page }) => {
+  await open(page, 'slow=20&watch=1');
+  await expect(page.getByText('20× slower')).toBeVisible();
+  await page.evaluate(() => window.dev.sim.host.quorate.pause());
+  await expect(page.getByRole('status').filter({ hasText: 'paused' })).toBeVisible();
+});

@@ -1,0 +1,273 @@
+import { readFile } from 'node:fs/promises';
+import path from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { AxeBuilder } from '@axe-core/playwright';
+import { expect, test } from '@playwright/test';
+import { quorateVersion } from '@quorate/shared/core';
+import {
+  challengeNames,
+  challenges,
+  createChallengeSetup,
+} from '../../client/src/lessons/challenges/index.js';
+import {
+  failingAttempts,
+  failureReasonsWithoutTraceEvent,
+  referenceSolutions,
+} from '../../client/testing/challenges/solutions.js';
+import { startFirefox } from '../support/firefox.js';
+import { repositoryRoot } from '../support/root.js';
+import { startWebKit } from '../support/safari.js';
+
+/** File URL of the single-file build of the playground, which works offline. */
+const file = pathToFileURL(path.join(repositoryRoot, 'client/dist/file/playground/index.html')).href;
+const phone = { width: 390, height: 844 };
+
+test.use({ viewport: phone, offline: true, reducedMotion: 'reduce' });
+
+test('the offline page opens from a file, and a challenge can be solved with its buttons', async ({
+  page,
+}) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  await page.goto(`${file}?challenge=splitVote`);
+  const continueButton = page.getByRole('button', { name: /^Resume/, disabled: false });
+  await continueButton.click();
+  await expect(page.getByText(/vote first/)).toBeVisible();
+  // Replay the decisive event, then return to the present.
+  await page.getByRole('button', { name: 'See what happened' }).click();
+  await page.getByRole('button', { name: 'Back to now' }).click();
+  // The URL records the moves made so far.
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await expect(page).not.toHaveURL(/moves/);
+
+  await page.getByLabel('Your name').pressSequentially('Zoe 12');
+  await page.getByRole('button', { name: 'Start', exact: true }).click();
+  await expect(page.getByText('Zoe 12’s cluster')).toBeVisible();
+  const moves: readonly string[] = createChallengeSetup(challenges.splitVote, 'Zoe 12').challenge.moves.map(
+    ({ name }) => name,
+  );
+  const opening = referenceSolutions.splitVote.slice(0, -1).map((move) => moves.indexOf(move));
+  await page.goto(`${file}?challenge=splitVote&moves=${opening.join('.')}`);
+  await continueButton.click();
+  await expect(page.getByText('Solved.')).toBeVisible();
+  await page.reload();
+  await expect(page.getByText('Solved.')).toBeVisible();
+
+  // Typing in the answer for the teacher must not trigger the keyboard shortcuts for moves.
+  await page.getByText('Hand in', { exact: true }).click();
+  await page.getByLabel(/^Why/).pressSequentially('2 of 4');
+  await expect(page.getByText('Solved.')).toBeVisible();
+
+  await page.goto(`${file}?grade`);
+  const answer = (moves: string, name: string) =>
+    `quorate-${quorateVersion} splitVote ${moves} | ${name} | two of four |`;
+  await page.getByLabel(/^Paste/).fill(`${answer('1.3.2.0', 'Zoe')} ${answer('1', 'Tom')}`);
+  await expect(page.getByRole('row', { name: /Zoe/ }).getByText('solved', { exact: true })).toBeVisible();
+  await expect(page.getByRole('row', { name: /Tom/ }).getByText('Could not be verified')).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
+  expect(errors).toEqual([]);
+});
+
+test('the Copy button falls back to copying a text selection when a sandboxed iframe blocks the clipboard', async ({
+  page,
+}) => {
+  const html = await readFile(new URL(file), 'utf8');
+  const moves: readonly string[] = createChallengeSetup(challenges.splitVote, 'Zoe').challenge.moves.map(
+    ({ name }) => name,
+  );
+  const solved = referenceSolutions.splitVote.map((move) => moves.indexOf(move)).join('.');
+  const src = `https://quorate.test/?challenge=splitVote&name=Zoe&moves=${solved}`;
+  await page.route('https://quorate.test/**', (route) =>
+    route.fulfill({ contentType: 'text/html', body: html }),
+  );
+  await page.setContent(
+    `<textarea></textarea><iframe sandbox="allow-scripts" src="${src}" width="360" height="600"></iframe>`,
+  );
+  const frame = page.frameLocator('iframe');
+  await frame.getByText('Hand in', { exact: true }).click();
+  await frame.getByLabel(/^Why/).fill('two of four');
+  const line = `quorate-${quorateVersion} splitVote ${solved} | Zoe | two of four |`;
+  await expect(frame.getByLabel('Send this line')).toHaveValue(line);
+  await frame.getByRole('button', { name: 'Copy' }).click();
+  await expect(frame.getByRole('button', { name: 'Copied' })).toBeFocused();
+  await page.locator('textarea').press('ControlOrMeta+v');
+  await expect(page.locator('textarea')).toHaveValue(line);
+
+  await frame.locator('body').evaluate(() => Object.assign(document, { execCommand: () => false }));
+  await frame.getByRole('button', { name: /^Cop/ }).click();
+  await expect(frame.getByRole('alert')).toContainText('blocked copying');
+  await expect(frame.getByRole('alert')).toBeInViewport();
+});
+
+test('shows a notice when JavaScript is disabled, as in a file preview', async ({ browser }) => {
+  const page = await browser.newPage({ javaScriptEnabled: false, offline: true, viewport: phone });
+  await page.goto(file);
+  await expect(page.getByText('scripts are off')).toBeVisible();
+  await page.close();
+});
+
+for (const name of challengeNames)
+  test(`following the published solution solves the challenge ${name} @full`, async ({ page }) => {
+    await page.goto(`${file}?challenge=${name}&name=Minji`);
+    const moves: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
+      (move) => move.name,
+    );
+    for (const move of referenceSolutions[name]) {
+      const button = page.locator('.challenge-moves > .button').nth(moves.indexOf(move));
+      // The buttons are disabled while the previous move plays out.
+      await expect(button).not.toHaveAttribute('aria-disabled', 'true', { timeout: 60_000 });
+      await button.click();
+    }
+    await expect(page.getByText('Solved.')).toBeVisible({ timeout: 60_000 });
+  });
+
+for (const name of challengeNames)
+  test(`every failed attempt at the challenge ${name} offers to replay the event that caused the failure @full`, async ({
+    page,
+  }) => {
+    const all: readonly string[] = createChallengeSetup(challenges[name], 'Minji').challenge.moves.map(
+      (move) => move.name,
+    );
+    for (const [, because, ...moves] of failingAttempts[name]) {
+      if (failureReasonsWithoutTraceEvent.has(because)) continue;
+      await page.goto(
+        `${file}?challenge=${name}&name=Minji&moves=${moves.map((move) => all.indexOf(move)).join('.')}`,
+      );
+      await page.getByRole('button', { name: 'See what happened' }).click();
+      await expect(page.getByRole('button', { name: 'Back to now' }), because).toBeVisible();
+    }
+  });
+
+test("the quiz shows the protocol's answer after each of the learner's answers @full", async ({ page }) => {
+  await page.goto(`${file}?challenge=lostEntry`);
+  await page.getByRole('button', { name: 'Quiz: be the node' }).click();
+  const marks = page.getByRole('listitem');
+  await expect(marks).toHaveCount(8);
+  expect((await new AxeBuilder({ page }).analyze()).violations).toEqual([]);
+  for (let at = 0; at < 8; at += 1) {
+    await page.getByRole('button', { name: /^(Don’t vote|Reject)$/ }).click();
+    await expect(page.getByText(/Raft (also )?says (yes|no)/)).toBeVisible();
+    await page.getByRole('button', { name: 'Next' }).click();
+  }
+  await expect(page.getByRole('heading', { name: '4 of 8' })).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
+  await page.getByRole('button', { name: 'Try again' }).click();
+  await expect(page).toHaveURL(/quiz=raft&seed=2/);
+});
+
+test('the quiz resumes from the URL and warns if another version of Quorate created that URL', async ({
+  page,
+}) => {
+  await page.goto(`${file}?quiz=paxos&seed=1&answers=no.no&v=9.9.9`);
+  await expect(page.getByRole('alert')).toContainText('Quorate 9.9.9');
+  await expect(page.getByRole('list', { name: '3 of 8' })).toBeVisible();
+  await page.locator('.quiz-choices .button').first().click();
+  await expect(page).toHaveURL(/answers=no\.no\.[a-z]+&/);
+});
+
+test('log values in a challenge have no buttons for redacting them', async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(`${file}?challenge=staleRead&moves=0`);
+  await expect(page.getByRole('region', { name: 'Replicated log' }).getByText('pizza')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'pizza', exact: true })).toHaveCount(0);
+});
+
+test('the playground can fork a simulation at an earlier time and keeps both branches in the URL @full', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await page.goto(`${file}?tabs=3`);
+  await page.getByRole('button', { name: 'Start Raft' }).click();
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(
+    page.getByRole('heading', { name: /has crashed|started PreVote|became a candidate/ }),
+  ).toBeVisible();
+  await page.getByRole('button', { name: /Back$/ }).click();
+  await page.getByRole('button', { name: /Back$/ }).click();
+  await expect(page).toHaveURL(/~0@/);
+  await page.reload();
+  const continueButton = page.getByRole('button', { name: 'Branch from here' });
+  await expect(continueButton).toBeEnabled();
+  const place = await continueButton.boundingBox();
+  await continueButton.click();
+  await expect(page.getByRole('button', { name: 'New branch' })).toHaveAttribute('aria-current', 'true');
+  await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+  // The button must not move, so that the second click of a double click cannot hit another control.
+  expect(await continueButton.boundingBox()).toEqual(place);
+  await page.reload();
+  await expect(page.getByRole('heading', { name: /is the leader\.$/ })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'First branch' })).toBeVisible();
+});
+
+test('opening a truncated URL shows instructions, and the rest of the page still works', async ({ page }) => {
+  await page.goto(`${file}?tabs=3#cluster~AQAAAXZ9T01OwkAYXXgH`);
+  await expect(page.getByRole('alert')).toContainText('Copy the whole link');
+  await expect(page.getByRole('button', { name: 'Start Raft' })).toBeVisible();
+  for (const address of ['?name=Zoe#~~AQAAAXZ9', '?name=Tom#~~AQAAA']) {
+    await page.goto(`${file}${address}`);
+    await expect(page.getByRole('alert')).toContainText('Quorate no longer opens');
+    await expect(page.locator('.challenge-moves')).toBeVisible();
+  }
+});
+
+test('the page can save a recorded trace and open it again', async ({ page }) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  const scenario = 'cluster 3 raft\nrun until leader\ncall leader as old\ncrash old\nexpect old is up';
+  await page.goto(`${file}?${new URLSearchParams({ scenario })}`);
+  await expect(page.getByRole('alert')).toContainText('expect old is up');
+  await expect(page.getByRole('heading', { name: /The leader, .+, has crashed/ })).toBeVisible();
+  // A recording is read-only, so the inspector has no buttons.
+  await page.locator('.disc .fill').first().click();
+  await expect(page.getByRole('heading', { name: /^Pending at/ })).toBeVisible();
+  await expect(page.locator('.inspector').getByRole('button')).toHaveCount(0);
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'Events' }).click();
+  const saving = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save recording' }).click();
+  const saved = await readFile(await (await saving).path(), 'utf8');
+  const open = (source: string): Promise<void> =>
+    page
+      .locator('input[type=file]')
+      .setInputFiles({ name: 'run.jsonl', mimeType: 'text/plain', buffer: Buffer.from(source) });
+  await page.goto(`${file}?recording`);
+  await open(saved);
+  await expect(page.getByRole('alert')).toContainText('expect old is up');
+  await open('<!doctype html><script id="taken-home"></script>');
+  await expect(page.getByText(/is a web page, not a recording/)).toBeVisible();
+  await open(saved.replace('"type":"started"', '"type":"begun"').replace('"node"', '"mode"'));
+  await expect(page.getByText(/^Line \d+ can’t be read/)).toBeVisible();
+  await expect(page.getByRole('heading', { name: /The leader, .+, has crashed/ })).toBeVisible();
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(phone.width);
+  expect(errors).toEqual([]);
+});
+
+// Tagged @full because `npm test` can only rely on Chromium being installed.
+test('a challenge can be solved on the offline page in Firefox @full', async () => {
+  const browser = await startFirefox();
+  try {
+    const page = await browser.newPage();
+    await page.goto(`${file}?challenge=splitVote&moves=3.2.1`);
+    await page.waitForSelector('.challenge-moves');
+    await page.keyboard.press('1');
+    await page.waitForSelector('.challenge-verdict .solved');
+  } finally {
+    await browser.close();
+  }
+});
+
+test('a challenge can be solved on the offline page in WebKit @full', async () => {
+  const safari = await startWebKit(phone.width, phone.height);
+  const readVerdict = (): string | undefined => document.querySelector('.challenge-verdict')?.textContent;
+  try {
+    await safari.goto(`${file}?challenge=splitVote&moves=3.2.1`);
+    await expect.poll(() => safari.run(readVerdict)).toBeDefined();
+    await safari.run(() =>
+      document.querySelector<HTMLElement>('.challenge-moves > .button:nth-of-type(1)')?.click(),
+    );
+    await expect.poll(() => safari.run(readVerdict), { timeout: 30_000 }).toContain('Solved.');
+  } finally {
+    await safari.close();
+  }
+});

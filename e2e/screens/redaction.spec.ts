@@ -1,0 +1,156 @@
+import { expect, type JSHandle, type Page, test } from '@playwright/test';
+import { openDemoCase, type ViewerRole } from '../support/cases.js';
+import { useSimulatedRoom } from '../support/simulated-room.js';
+
+const open = useSimulatedRoom();
+
+/** All user-supplied texts that occur in the demo cases. */
+const userTexts = [
+  'kimbap',
+  'tea',
+  'pizza',
+  'bulgogi',
+  'soup',
+  'rice',
+  'red',
+  'hello',
+  'good morning',
+  'spaghetti with tomatoes and basil',
+  'spaghetti with tomatoes and onion',
+];
+
+/**
+ * Matches the app's own help text. It happens to contain "say hello", which users also type in the demos, so
+ * the search for unredacted user text must skip it.
+ */
+const helpText = /say hello(?=: atomic broadcast|$)/;
+
+/** Hides all user-supplied texts and waits until this page has received the change. */
+async function hideAll(page: Page): Promise<void> {
+  await page.evaluate(async (words) => {
+    const { sim } = window.dev;
+    for (const word of words) await sim.waitFor(sim.host.quorate.hideWord(word));
+  }, userTexts);
+  await page.waitForFunction(
+    (count) => window.dev.room.info.value?.hiddenWords.length === count,
+    userTexts.length,
+  );
+}
+
+/** Waits for two animation frames, so that the last input has been rendered. */
+function waitForRender(page: Page): Promise<unknown> {
+  return page.evaluate(
+    () => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(() => done(null)))),
+  );
+}
+
+/** Starts collecting every element that shows one of `words` in its text or an attribute, however briefly. */
+function watchFor(page: Page, words: readonly string[]): Promise<JSHandle<Set<string>>> {
+  return page.evaluateHandle(
+    ({ all, own }) => {
+      const word = new RegExp(`\\b(?:${all.join('|')})(?![a-z])`, 'i');
+      const found = new Set<string>();
+      const look = (): void => {
+        for (const element of document.body.querySelectorAll('*')) {
+          const texts = [...element.childNodes].filter((node) => node instanceof Text);
+          // Placeholders are the app's own text too.
+          const attributes = [...element.attributes].filter(({ name }) => name !== 'placeholder');
+          const shown = [...texts, ...attributes].map(({ nodeValue }) => nodeValue?.replace(own, '') ?? '');
+          if (shown.some((each) => word.test(each))) found.add(element.outerHTML.slice(0, 300));
+        }
+      };
+      look();
+      const changes = { subtree: true, childList: true, characterData: true, attributes: true };
+      new MutationObserver(look).observe(document.body, changes);
+      return found;
+    },
+    { all: words, own: helpText },
+  );
+}
+
+/**
+ * Visits every screen and panel, including the projector view, the poll and earlier moments on the timeline.
+ */
+async function visitAllScreens(page: Page): Promise<void> {
+  for (const key of ['1', '3', '2', 'b', 'b', 'w', 'w', 'n', 'ArrowRight', 'Escape']) {
+    await page.keyboard.press(key);
+    await waitForRender(page);
+  }
+  const ways = page.locator('.results-pane .views button, .panel-buttons button');
+  for (const way of await ways.all()) {
+    await way.click();
+    await waitForRender(page);
+  }
+  await page.keyboard.press('Escape');
+  const ask = page.getByRole('button', { name: /^Poll: / });
+  if ((await ask.count()) === 0) return;
+  await ask.click();
+  await page.keyboard.press('w');
+  await waitForRender(page);
+}
+
+/**
+ * Opens a demo scenario as each kind of viewer, and returns the elements that still show text that should be
+ * redacted.
+ */
+async function findLeaks(page: Page, name: string, roles: readonly ViewerRole[]): Promise<readonly string[]> {
+  const leaks: string[] = [];
+  for (const role of roles) {
+    await openDemoCase(open, page, name, role);
+    if (role === 'host') await page.setViewportSize({ width: 1440, height: 900 });
+    await hideAll(page);
+    await waitForRender(page);
+    const found = await watchFor(page, userTexts);
+    await visitAllScreens(page);
+    for (const html of await found.evaluate((all) => [...all])) leaks.push(`${name}, ${role}: ${html}`);
+  }
+  return leaks;
+}
+
+test('the host can hide a word and show it again, with the pointer or the keyboard', async ({ page }) => {
+  await openDemoCase(open, page, 'two-leaders', 'host');
+  const history = page.getByRole('region', { name: 'Replicated log' });
+  const word = history.getByRole('button', { name: 'bulgogi' });
+  await word.click();
+  await expect(page.getByText('bulgogi')).toHaveCount(0);
+  await expect(page.getByTitle(/bulgogi/)).toHaveCount(0);
+  const covered = history.getByRole('button', { name: '***' });
+  await expect(covered).toHaveAttribute('title', /Unhide/);
+  await covered.press('Enter');
+  await expect(word).toBeVisible();
+  // A hidden word that is no longer on screen must still be restorable.
+  await word.click();
+  await page.keyboard.press('1');
+  await page.getByRole('button', { name: 'Preset words…' }).click();
+  await page.getByRole('button', { name: 'Unhide: bulgogi' }).click();
+  await expect(page.getByRole('button', { name: /^Unhide/ })).toHaveCount(0);
+  await page.keyboard.press('2');
+  await expect(word).toBeVisible();
+});
+
+test("only user-supplied text can be hidden, not the app's own text or a poll's answer", async ({ page }) => {
+  await openDemoCase(open, page, 'poll', 'host');
+  await page.evaluate(async () => {
+    const { sim } = window.dev;
+    const { quorate } = sim.host;
+    await sim.waitFor(quorate.hideWord('no leader'));
+    await sim.waitFor(quorate.polls.close());
+    await sim.waitFor(quorate.polls.reveal(4));
+  });
+  const heading = page.locator('.headline h1');
+  await expect(heading).toContainText(/no leader\.$/i);
+  await expect(heading.getByRole('button')).toHaveCount(0);
+});
+
+test("redacted text appears on none of the host's screens in the demo with two leaders", async ({ page }) => {
+  expect(await findLeaks(page, 'two-leaders', ['host'])).toEqual([]);
+});
+
+test('text that the host has hidden appears on no screen in any demo case @full', async ({ page }) => {
+  test.setTimeout(0);
+  await open(page, 'page=home');
+  const leaks: string[] = [];
+  for (const name of await page.evaluate(() => window.uiFixtures))
+    leaks.push(...(await findLeaks(page, name, ['host', 'voter', 'client'])));
+  expect(leaks).toEqual([]);
+});

@@ -1,0 +1,528 @@
+import { expect, type Page, test } from '@playwright/test';
+import { byzantineStrategies } from '@quorate/shared/faults';
+import { byzantineStateText } from '../../client/src/screens/text.js';
+import { byzantineState as koreanByzantineState } from '../../client/src/screens/text.ko.js';
+import { getResumeButton, openNodeInspector } from '../support/cluster-view.js';
+import { useSimulatedRoom } from '../support/simulated-room.js';
+
+const open = useSimulatedRoom();
+// These tests take as long as all other single-page tests together.
+test.describe.configure({ mode: 'parallel' });
+
+async function expectNoSidewaysScroll(page: Page): Promise<void> {
+  const over = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
+  expect(over).toBeLessThanOrEqual(0);
+}
+
+test('the cluster view shows the leader, a crash, and the recovery after faults are cleared', async ({
+  page,
+}) => {
+  await open(page, 'slow=10');
+  const table = page.getByRole('table', { name: 'Cluster as a table' });
+  await expect(table.getByRole('row', { name: /^Ada leader/ })).toBeAttached();
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  await expect(table.getByRole('row', { name: /^Ada .*crashed/ })).toBeAttached();
+  await getResumeButton(page).click();
+  const next = table.getByRole('row', { name: /^(?!Ada).* leader/ });
+  await expect(next).toBeAttached();
+  const [name, , term] = await next.locator('th, td').allInnerTexts();
+  await page.getByRole('button', { name: 'Events', exact: true }).click();
+  await expect(
+    page.getByRole('listitem').filter({ hasText: `${name} became the leader of term ${term}.` }),
+  ).toBeVisible();
+  await page.getByRole('button', { name: 'Heal all' }).click();
+  await expect(table.getByRole('row', { name: /^Ada .*follower/ })).toBeAttached();
+});
+
+test('the gossip view shows the overlay network and how a broadcast spreads through it @full', async ({
+  page,
+}) => {
+  await open(page, 'protocol=gossip&tabs=9');
+  const legend = page.locator('.cluster .legend');
+  const passiveView = page
+    .locator('dl > *')
+    .filter({ has: page.getByRole('term').filter({ hasText: 'passive view' }) })
+    .getByRole('definition');
+  for (const name of ['Ada', 'Jun']) {
+    await page.getByRole('button', { name: new RegExp(`^${name}, `) }).press('Enter');
+    await expect(legend.getByText(`${name}’s passive view`)).toBeVisible();
+    // Retry, because the passive view changes from time to time.
+    await expect(async () => {
+      const known = (await passiveView.innerText()).split(', ');
+      expect(await page.locator('.ring .passive-view circle').count()).toBe(known.length);
+    }).toPass();
+  }
+  const spread = await page.getByText(/“good morning”: 9 nodes, .* copies; redundancy/).innerText();
+  const [, copies, redundancy] = /(\d+) copies; redundancy (.+)/.exec(spread) ?? [];
+  expect(redundancy).toBe(String(Math.round((Number(copies) / 8 - 1) * 100) / 100));
+});
+
+test('isolating a node adds an entry to the fault list, which counts the affected messages and can be cleared', async ({
+  page,
+}) => {
+  await open(page, 'slow=5');
+  await openNodeInspector(page, 'Ada');
+  await page.getByRole('button', { name: 'Isolate', exact: true }).click();
+  await expect(page.getByText('Cut: Ada ↔ all')).toBeVisible();
+  await expect(page.getByText(/\d+ messages affected/)).toBeVisible();
+  await page.getByRole('button', { name: 'Clear', exact: true }).click();
+  await expect(page.getByText('Cut: Ada ↔ all')).toBeHidden();
+});
+
+test('the command box submits a command and explains a syntax error', async ({ page }) => {
+  await open(page, 'slow=5');
+  await page.keyboard.press('c');
+  await page.keyboard.type('put /class/a 42');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText(/put \/class\/a 42.*entry \d+/)).toBeVisible();
+  await page.keyboard.type('put /class/a');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toHaveText(/put needs a value/);
+});
+
+test('keyboard shortcuts pause the run and change the selected node, the language and the theme', async ({
+  page,
+}) => {
+  await open(page, 'slow=5');
+  await page.keyboard.press(' ');
+  await expect(getResumeButton(page)).toBeVisible();
+  await page.locator('.disc[aria-label^="Ada, "] .fill').click();
+  await page.keyboard.press('ArrowRight');
+  await expect(
+    page.getByRole('complementary').getByRole('heading', { name: 'Jun', exact: true }),
+  ).toBeVisible();
+  await page.keyboard.press('l');
+  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
+  const before = await page.locator('html').getAttribute('data-theme');
+  await page.keyboard.press('t');
+  await expect(page.locator('html')).not.toHaveAttribute('data-theme', before ?? '');
+
+  const isUnhandled = (key: string, ctrlKey: boolean) =>
+    page.evaluate(
+      (given) =>
+        document.body.dispatchEvent(
+          new KeyboardEvent('keydown', { ...given, code: 'KeyL', cancelable: true, bubbles: true }),
+        ),
+      { key, ctrlKey },
+    );
+  expect(await isUnhandled('l', true)).toBe(true);
+  // macOS reports this character for the same key when Korean input is active.
+  expect(await isUnhandled('ㅣ', false)).toBe(false);
+  await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
+});
+
+test('the Space key pauses the run, unless a text field or a keyboard-focused button needs it', async ({
+  page,
+}) => {
+  // Slow motion gives a busy machine time to pause before a new leader is elected.
+  await open(page, 'slow=10');
+  const pause = page.getByRole('button', { name: /Pause/ });
+  const resume = getResumeButton(page);
+  await page.getByRole('button', { name: 'Crash the leader' }).click();
+  // The run pauses automatically once the crashed node's last messages have arrived.
+  await expect(resume).toBeVisible();
+  await page.keyboard.press(' ');
+  await expect(pause).toBeVisible();
+  await page.keyboard.press(' ');
+  await expect(resume).toBeVisible();
+  const crashed = () =>
+    page.evaluate(() => window.quorate.room().tabs.filter(({ nodeState }) => nodeState === 'crashed').length);
+  await expect.poll(crashed).toBe(1);
+
+  const jun = page.getByRole('button', { name: /^Jun, / });
+  await page.locator('.disc[aria-label^="Ada, "] .fill').click();
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press(' ');
+  await expect(pause).toBeVisible();
+  await expect(jun).toHaveAttribute('aria-pressed', 'true');
+
+  // Closing a dialog returns the focus to the button that opened it.
+  await page.getByTitle('Show the code').click();
+  await expect(page.getByRole('dialog')).toBeVisible();
+  // Press both keys at once, so that the page may not have handled the dialog's close event yet.
+  await Promise.all([page.keyboard.press('Escape'), page.keyboard.press(' ')]);
+  await expect(resume).toBeVisible();
+  await expect(page.getByRole('dialog')).toBeHidden();
+
+  await page.getByRole('button', { name: 'Room', exact: true }).click();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press(' ');
+  await expect(jun).toBeVisible();
+  await page.keyboard.press('c');
+  await page.keyboard.type('put /a b');
+  await expect(page.getByRole('textbox', { name: /^Submit a command/ })).toHaveValue('put /a b');
+  expect(await page.evaluate(() => window.quorate.status().paused)).toBe(true);
+});
+
+/** Counts how often this tab's node has been paused. */
+function countPauses(page: Page): Promise<number> {
+  return page.evaluate(() => {
+    const { quorate } = window;
+    const self = quorate.nodeId();
+    return quorate.trace().filter((event) => event.type === 'pace' && event.node === self && event.paused)
+      .length;
+  });
+}
+
+test('a held key triggers its shortcut only once, except for the arrow keys @full', async ({ page }) => {
+  await open(page, 'slow=5');
+  const hold = async (key: string): Promise<void> => {
+    for (let i = 0; i < 4; i += 1) await page.keyboard.down(key);
+    await page.keyboard.up(key);
+  };
+  await hold(' ');
+  await expect(getResumeButton(page)).toBeVisible();
+  await page.keyboard.press(' ');
+  await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
+  expect(await countPauses(page)).toBe(1);
+  await hold('ArrowRight');
+  await expect(page.getByRole('button', { name: /^Lea, / })).toHaveAttribute('aria-pressed', 'true');
+  await page.getByTitle('Language, theme, shortcuts').click();
+  await page.getByRole('button', { name: '한국어' }).focus();
+  await hold('Enter');
+  await expect(page.getByRole('heading', { name: '클러스터', exact: true })).toBeVisible();
+  await hold('c');
+  await expect(page.locator('#command')).toBeFocused();
+  await expect(page.locator('#command')).toHaveValue('');
+});
+
+test('shortcuts are disabled while a dialog is open, except for the one that closes it', async ({ page }) => {
+  await open(page, 'slow=5');
+  await page.keyboard.press('?');
+  const dialog = page.getByRole('dialog');
+  await dialog.getByRole('heading', { name: 'Keyboard shortcuts' }).click();
+  const theme = await page.locator('html').getAttribute('data-theme');
+  for (const key of [' ', 't', 'l', 'q', 'c', '1']) await page.keyboard.press(key);
+  await expect(dialog.getByRole('heading', { name: 'Keyboard shortcuts' })).toBeVisible();
+  await page.keyboard.press('?');
+  await expect(dialog).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Cluster', exact: true })).toHaveAttribute(
+    'aria-current',
+    'page',
+  );
+  await expect(page.locator('html')).toHaveAttribute('data-theme', theme ?? '');
+  expect(await countPauses(page)).toBe(0);
+});
+
+test('a guest sees why buttons are disabled and can crash their own node', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, 'host=0&slow=5');
+  await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
+  await expect(page.getByText('Only Ada, the host, can do this.').last()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Isolate' })).toHaveAttribute('aria-disabled', 'true');
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
+  await page.getByRole('button', { name: 'Restart' }).click();
+  await expect(page.getByRole('heading', { name: 'You are a follower' })).toBeVisible();
+});
+
+test('the command box and the buttons do not move while messages are in flight @full', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, 'slow=5');
+  await page.keyboard.press('c');
+  await page.locator('#command').blur();
+  await openNodeInspector(page, 'Ada');
+  const box = page.getByRole('textbox', { name: /^Submit a command/ });
+  const cutOff = page.getByRole('button', { name: 'Isolate', exact: true });
+  const tops = () =>
+    page.evaluate(
+      async (selectors) => {
+        const seen = selectors.map(() => new Set<number>());
+        const untilMs = performance.now() + 1500;
+        while (performance.now() < untilMs) {
+          await new Promise(requestAnimationFrame);
+          for (const [i, selector] of selectors.entries())
+            seen[i]?.add(Math.round(document.querySelector(selector)?.getBoundingClientRect().top ?? -1));
+        }
+        return seen.map((each) => each.size);
+      },
+      ['#command', '.faults button'],
+    );
+  await expect(box).toBeInViewport();
+  expect(await tops()).toEqual([1, 1]);
+  for (const name of ['Jun', '민지 Minji', 'Tomás']) {
+    await page.keyboard.press('ArrowRight');
+    await expect(page.getByRole('complementary').getByRole('heading', { name, exact: true })).toBeVisible();
+    await cutOff.click();
+  }
+  await box.fill('put /class/a');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('alert')).toBeInViewport();
+  await box.fill('put /class/a 1');
+  await page.keyboard.press('Enter');
+  await expect(
+    page.locator('.results').getByRole('listitem').filter({ hasText: 'put /class/a 1' }),
+  ).toBeInViewport({ ratio: 1 });
+});
+
+test('a tab shows a crash notice when its node has crashed', async ({ page }) => {
+  await open(page, 'slow=5#my-node');
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'Your node has crashed' })).toBeVisible();
+  await expect(page.getByText('its disk is intact', { exact: false })).toBeVisible();
+  await expect(page.getByText('5 voters')).toBeVisible();
+  await expect(page.getByRole('button', { name: /Pause/ })).toBeVisible();
+});
+
+test("a non-voter's phone shows the voters, submits a value with one tap and shows the result", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await open(page, 'host=0&page=lobby&tabs=6#my-node');
+  await page.evaluate(async () => {
+    const { host, tabs } = window.dev.sim;
+    const others = tabs.flatMap(({ id }) => (id === window.quorate.nodeId() ? [] : [id]));
+    await host.quorate.start({ protocol: 'raft', voters: others.slice(0, 3) });
+  });
+  await expect(page.getByRole('heading', { name: 'You are a client' })).toBeVisible();
+  await expect(page.getByRole('img', { name: /leader/ })).toBeVisible();
+  await page.getByRole('button', { name: 'bulgogi' }).click();
+  await expect(page.getByRole('status').filter({ hasText: 'Your bulgogi is committed.' })).toBeInViewport();
+  await expect(page.getByRole('region', { name: 'Latest choices' })).toContainText('bulgogi 1');
+  await page.evaluate(async () => {
+    const [alone = '', ...others] = window.quorate.status().voters;
+    const cuts = others.flatMap((other) =>
+      [alone, window.quorate.nodeId() ?? ''].map((from) => ({ kind: 'cut', from, to: other }) as const),
+    );
+    const back = others.map((from) => ({ kind: 'cut', from, to: alone }) as const);
+    await window.dev.sim.host.quorate.faults.set([...cuts, ...back]);
+  });
+  await expect(page.getByText(/^You are in .*: 1 of 3 nodes\. Without a quorum/)).toBeVisible();
+  await page.evaluate(() => window.dev.sim.host.quorate.stop());
+  await expect(page.getByRole('heading', { name: 'Nothing is running' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'bulgogi' })).toBeHidden();
+});
+
+test('a tab that loses the distributed lock shows which fencing token has expired @full', async ({
+  page,
+}) => {
+  await open(page, 'tabs=3#my-node');
+  await page.getByRole('button', { name: 'Request lock' }).click();
+  const held = page.getByText(/You hold the lock/);
+  const number = /\d+/.exec(await held.innerText())?.[0];
+  await page.getByRole('button', { name: 'Crash', exact: true }).click();
+  await page.getByRole('button', { name: 'Restart', exact: true }).click();
+  await expect(page.getByText(`this tab was away, so you lost ticket ${number}.`)).toBeVisible();
+});
+
+test('the button that clears faults lists the closed tabs that it cannot restart @full', async ({ page }) => {
+  await open(page, 'slow=5&closed=2');
+  const clearFaultsButton = page.getByRole('button', { name: 'Heal all' });
+  await expect(clearFaultsButton).toHaveAttribute('title', /Offline: Tomás, Lea/);
+  await openNodeInspector(page, 'Ada');
+  await expect(page.getByRole('complementary').getByText(/Offline: Tomás, Lea/)).toBeVisible();
+});
+
+test('one button replaces a voter whose tab has closed @full', async ({ page }) => {
+  await open(page, 'tabs=5&voters=3&closed=1&slow=5&commands=0');
+  await page.getByRole('button', { name: 'Membership', exact: true }).click();
+  await page.getByRole('button', { name: /^Replace .* with Tomás$/ }).click();
+  await expect(page.getByRole('button', { name: 'Remove voter Tomás' })).toBeVisible();
+  await expect(page.getByRole('button', { name: /^Replace/ })).toHaveCount(0);
+});
+
+test("guests see a notice when the room's host has left @full", async ({ page }) => {
+  await open(page, 'page=lobby&host=0');
+  await page.evaluate(() => window.dev.sim.host.close());
+  await expect(page.getByText('The host, Ada, is offline.')).toBeVisible({ timeout: 30_000 });
+  await page.evaluate(() => window.dev.sim.host.open());
+  await expect(page.getByText('The host, Ada, is offline.')).toHaveCount(0);
+});
+
+test('the buttons for delay and link faults toggle their fault', async ({ page }) => {
+  await open(page, 'slow=5');
+  await openNodeInspector(page, 'Ada');
+  const slow = page.getByRole('button', { name: 'Delay 120 ms' });
+  await slow.click();
+  await expect(slow).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(1);
+  await expect(page.locator('.fault-mark')).toHaveCount(4);
+  await slow.click();
+  await expect(slow).toHaveAttribute('aria-pressed', 'false');
+  await expect(page.getByText('Delay 120 ms: Ada ↔ all')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Cut a link…' }).click();
+  const link = page.getByRole('group', { name: 'Link to' }).getByRole('button', { name: 'Jun' });
+  await link.click();
+  await expect(link).toHaveAttribute('aria-pressed', 'true');
+  await expect(page.locator('.fault-mark')).toHaveCount(1);
+});
+
+test("each Byzantine strategy's name is shown in full beside its node, in both languages @full", async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, 'page=lobby&tabs=4');
+  await page.evaluate(async () => {
+    await window.quorate.start({ protocol: 'pbft' });
+    await window.quorate.pause();
+  });
+  for (const strategy of byzantineStrategies) {
+    await page.evaluate(async (how) => {
+      const { quorate } = window;
+      const makeByzantine = async (byzantineNode: string): Promise<void> => {
+        await quorate.byzantine.remove(byzantineNode);
+        await quorate.byzantine.add(byzantineNode, how);
+        await quorate.reveal(byzantineNode);
+      };
+      await Promise.all(quorate.status().voters.map(makeByzantine));
+    }, strategy);
+    for (const names of [byzantineStateText.value.strategies, koreanByzantineState.strategies]) {
+      // The label may wrap onto several lines.
+      const words = new RegExp(names[strategy].name.replaceAll(' ', ' ?'));
+      await expect(page.locator('.ring .byzantine .label').filter({ hasText: words })).toHaveCount(4);
+      await page.keyboard.press('l');
+    }
+  }
+});
+
+for (const [width, height, tag] of [
+  [390, 844, ''],
+  [1440, 900, ' @full'],
+] as const) {
+  test(`the list of Byzantine strategies scrolls into view when opened at ${width} by ${height}${tag}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await open(page, 'slow=5#my-node');
+    // Wait for the first log entry, which makes the log above the list grow.
+    await expect(page.getByRole('region', { name: 'My log' }).getByRole('listitem').first()).toBeVisible();
+    await page.getByRole('button', { name: 'Become Byzantine…' }).click();
+    await expect(page.getByRole('button', { name: 'Reveal' })).toBeInViewport({ ratio: 1 });
+  });
+}
+
+test('a side panel opens and closes without shifting the layout @full', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, 'slow=5');
+  const places = () =>
+    page.evaluate(() =>
+      ['.ring', '.results-pane', '#command', '.panel-buttons'].map((selector) =>
+        JSON.stringify(document.querySelector(selector)?.getBoundingClientRect()),
+      ),
+    );
+  const rules = page.getByRole('region', { name: 'Safety' });
+  const button = page.getByRole('button', { name: '5 invariants hold' });
+  await expect(button).toBeVisible();
+  const before = await places();
+  await button.click();
+  await expect(rules.getByRole('listitem')).toHaveCount(5);
+  expect(await places()).toEqual(before);
+  await button.click();
+  await expect(rules).toBeHidden();
+  await button.click();
+  await page.keyboard.press('Escape');
+  await expect(rules).toBeHidden();
+  await button.click();
+  await page.reload();
+  await page.getByRole('button', { name: 'Close' }).click();
+  await expect(rules).toBeHidden();
+});
+
+test('selecting a log entry by its index shows the command that this tab submitted @full', async ({
+  page,
+}) => {
+  await open(page, 'slow=5&commands=0');
+  await page.keyboard.press('c');
+  await page.keyboard.type('put /class/a 42');
+  await page.keyboard.press('Enter');
+  const done = page.getByText(/put \/class\/a 42.*entry \d+/);
+  await expect(done).toBeVisible();
+  const index = /entry (\d+)/.exec((await done.textContent()) ?? '')?.[1] ?? '';
+  await page.getByRole('button', { name: 'Logs by node' }).click();
+  await page.getByRole('button', { name: `Follow entry ${index}`, exact: true }).click();
+  await expect(page.getByRole('status').filter({ hasText: `Entry ${index}` })).toContainText(
+    'put /class/a 42',
+  );
+});
+
+test('each arrow key press moves the speed slider to the next preset speed', async ({ page }) => {
+  await open(page, 'slow=20');
+  const slider = page.getByRole('slider', { name: 'Speed' });
+  await slider.focus();
+  for (const words of ['40× slower', '80× slower', '160× slower', '320× slower', '1,000× slower']) {
+    await page.keyboard.press('ArrowRight');
+    await expect(slider).toHaveAttribute('aria-valuetext', words);
+  }
+  await page.keyboard.press('Home');
+  await expect(slider).toHaveAttribute('aria-valuetext', 'real time');
+  await expect.poll(() => page.evaluate(() => window.quorate.status().pace)).toBe(1);
+});
+
+test('the lobby starts the selected protocol with the selected voters', async ({ page }) => {
+  await open(page, 'page=lobby&tabs=6');
+  await expect(page.getByText('tolerates 2 crashes')).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Lea is a voter' }).uncheck();
+  await page.getByRole('checkbox', { name: 'Tomás is a voter' }).uncheck();
+  await expect(page.getByText('tolerates 1 crash', { exact: false })).toBeVisible();
+  await page.getByRole('checkbox', { name: '민지 Minji is a voter' }).uncheck();
+  await expect(page.getByText('Two voters tolerate no crashes', { exact: false }).last()).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Lea is a voter' }).check();
+  await page.getByRole('button', { name: 'Start Raft' }).click();
+  await expect(page.getByText('Raft 3 voters')).toBeVisible();
+});
+
+test('the home page prompts for a missing room code, and joins when the user pastes an invite link and presses Enter', async ({
+  page,
+}) => {
+  await open(page, 'page=home');
+  await expect(page.getByText('Enter the code first.').first()).toBeVisible();
+  await page.getByLabel('Code or link').fill('http://192.168.1.20:3000/?room=maple-otter-42');
+  await page.locator('#join-name').fill('Minji');
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { name: 'Scan to join' })).toBeVisible();
+});
+
+test('"Find my node" highlights the tab\'s own node in the cluster view', async ({ page }) => {
+  await open(page, 'host=0&slow=5#my-node');
+  await page.getByRole('button', { name: 'Find my node' }).click();
+  await page.keyboard.press('2');
+  await expect(page.getByRole('button', { name: /^민지 Minji, / }).locator('.flash')).toBeAttached();
+});
+
+for (const [width, height, tag] of [
+  [390, 844, ''],
+  [1280, 720, ' @full'],
+  [1600, 1000, ' @full'],
+] as const) {
+  test(`no screen scrolls sideways at ${width} by ${height}${tag}`, async ({ page }) => {
+    await page.setViewportSize({ width, height });
+    for (const query of [
+      'page=home',
+      'page=lobby&tabs=12',
+      'slow=40',
+      'slow=40#my-node',
+      'watch=1',
+      'page=error',
+    ]) {
+      await open(page, query);
+      await expect(page.locator('main')).toBeVisible();
+      await expectNoSidewaysScroll(page);
+    }
+  });
+}
+
+test('the cluster view fits a laptop screen without scrolling', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await open(page, 'slow=40&tabs=9');
+  await expect(page.getByRole('button', { name: 'Messages' })).toBeInViewport({ ratio: 1 });
+  expect(
+    await page.evaluate(() => document.documentElement.scrollHeight - window.innerHeight),
+  ).toBeLessThanOrEqual(0);
+});
+
+test('shows a warning when the browser translates the page, because translated text stops updating @full', async ({
+  page,
+}) => {
+  await open(page, 'slow=5');
+  // Modify the DOM in the same way as Chrome's page translation.
+  await page.evaluate(() => {
+    for (const element of document.querySelectorAll('#app strong, #app p, #app button')) {
+      for (const text of [...element.childNodes].filter((node) => node instanceof Text)) {
+        const translated = document.createElement('font');
+        text.replaceWith(translated);
+        translated.append(text);
+      }
+    }
+  });
+  await expect(page.getByRole('alert')).toContainText('Browser translation stops this page');
+});
