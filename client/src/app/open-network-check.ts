@@ -7,7 +7,7 @@ import {
   PhoneNetworkCheck,
   resolveNetworkCheckAddresses,
 } from '../features/network-check/index.js';
-import { type NetworkCheckPage } from '../features/network-check/views/mount.js';
+import type { NetworkCheckPage } from '../features/network-check/views/mount.js';
 import { SignalingClient } from '../net/index.js';
 import { createObserverIdentity } from '../node/index.js';
 import { loadPreference, savePreference } from '../preferences.js';

@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { buildFinishedRun } from '../../features/recordings/finished-run.js';
 import { RecordedCluster } from '../recorded-cluster.js';
 import { parseRecording, serialiseRecording, UnreadableRecordingError } from './json-lines.js';
-import { type RecordedRun } from './recorded-run.js';
+import type { RecordedRun } from './recorded-run.js';
 import { toShiViz } from './shiviz.js';
 import { runSimulationFromSeed } from './simulated-run.js';
 

@@ -6,7 +6,7 @@ import { getQuorumConfig } from '../../screens/quorum.js';
 import { getRunProtocol } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { getByzantineKnowledge } from './byzantine-knowledge.js';
-import { type PollSuggestionInput } from './templates/index.js';
+import type { PollSuggestionInput } from './templates/index.js';
 
 /**
  * Collects the live state of the displayed run that classroom polls depend on. It reads signals, so a calling

@@ -4,7 +4,7 @@ import { logText } from '../../protocols/common/log/text.js';
 import { describeCurrentState } from '../../screens/cluster/headline/HeadlineBar.js';
 import type { HeadlineText } from '../../screens/feature.js';
 import type { Stores } from '../../stores/index.js';
-import { ViewStore } from '../../stores/view-store.js';
+import type { ViewStore } from '../../stores/view-store.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { explainPollResult, getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
