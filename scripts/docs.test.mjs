@@ -74,7 +74,8 @@ it('every file and folder mentioned in the documentation exists', () => {
   const missing = files.flatMap((file) =>
     [...read(file).matchAll(named)]
       .map(([, name = '']) => name)
-      .filter((name) => !fileExists(file, name))
+      // NAME is a placeholder for the name of a protocol or feature.
+      .filter((name) => !name.includes('NAME') && !fileExists(file, name))
       .map((name) => `${file}: ${name}`),
   );
   expect(missing).toEqual([]);

@@ -13,7 +13,8 @@ test('the error message of a failed action is visible on every screen, even when
   await open(page, 'tabs=3&fixture=leader-elected');
   await page.locator('body[data-fixture=ready]').waitFor();
   await page.evaluate(() => {
-    window.quorate.resume = () => Promise.reject(new Error('The test refuses to resume.'));
+    const { control } = window.dev.cluster;
+    control.resume = () => Promise.reject(new Error('The test refuses to resume.'));
   });
   await page.keyboard.press('Space');
   const alert = page.getByRole('alert').filter({ hasText: 'The test refuses to resume.' });
