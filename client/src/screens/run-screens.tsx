@@ -13,6 +13,7 @@ import { RoomNotices } from './notices/RoomNotices.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
 import { ProjectorView } from './projector/ProjectorView.js';
+import { getRunText } from './run-protocol.js';
 
 /** The parts of the screens that a tab does not need in order to join. They load and register like a feature. */
 export const runScreens: Feature = {
@@ -25,6 +26,7 @@ export const runScreens: Feature = {
     background: ({ navigation }) => navigation.isProjector && <ProjectorReplaySync />,
     dialog: (_, { name }) => name === 'refused' && <RejectedUpdatesList />,
     lobby: () => <Lobby />,
+    protocolName: ({ cluster }) => <>{getRunText(cluster).name}</>,
   },
   sidePanels: [
     { name: 'messages', label: () => panelsText.value.messages, Content: SpaceTimePanel },
