@@ -1,4 +1,5 @@
-import { isSpectator } from '../../stores/room.js';
+import { getRunId } from '../../cluster/cluster.js';
+import { getRoomInfo, isSpectator } from '../../stores/room.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { safetyText } from '../cluster/safety/text.js';
 import { commandFieldId } from '../commands/TextLineInput.js';
@@ -43,10 +44,13 @@ export const stepBack: Action = {
 export const goToNow = {
   label: ({ viewStore }) => (viewStore.isFinished ? narrationText.value.toEnd : safetyText.value.toNow),
   shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
-  disabledReason: ({ viewStore, timeline }) =>
-    viewStore.past.shown.value === null && timeline.jumpedTo.value === null
-      ? narrationText.value.isNow
-      : null,
+  disabledReason: ({ cluster, room, roster, viewStore, timeline }) => {
+    const isLive = viewStore.past.shown.value === null && timeline.jumpedTo.value === null;
+    // The projector may still show a replay that this tab requested, for example before it switched groups.
+    const replay = getRoomInfo(room)?.projectorReplay ?? null;
+    const hasOwnReplay = replay !== null && replay.run === getRunId(cluster) && replay.by === roster.self?.id;
+    return isLive && !hasOwnReplay ? narrationText.value.isNow : null;
+  },
   perform: ({ timeline }) => timeline.goToNow(),
 } satisfies Action;
 
