@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   getDeliveredMessages,
   tabsExcept,
@@ -93,4 +93,16 @@ test('rejects a breakpoint that is invalid, names an unknown node, comes from a 
   await expect(sim.tab(1).quorate.breakpoints.add(hold)).rejects.toMatchObject({ code: 'not-host' });
   for (let i = 0; i < 16; i++) await add(hold);
   await expect(add(hold)).rejects.toMatchObject({ code: 'bad-breakpoint' });
+});
+
+test('records the first of several simultaneous hits without a warning', async () => {
+  const { sim, quorate, add } = await start('best-effort', 5);
+  const warn = vi.spyOn(console, 'warn');
+  onTestFinished(() => warn.mockRestore());
+  sim.network.latencyMs = () => 10;
+  await add({ action: 'pause', on: { event: 'receive', minEntries: 1 } });
+  await sim.waitFor(quorate.broadcast('tea'));
+  sim.advance(1_000);
+  expect(quorate.status().paused).toBe(true);
+  expect(warn).not.toHaveBeenCalled();
 });

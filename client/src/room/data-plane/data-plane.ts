@@ -110,8 +110,9 @@ export class DataPlane {
     const signers = [version.document.host, ...version.charter.coHosts];
     if (signers.find((node) => links.isPresent(node)) !== self) return;
     document.change({ kind: 'breakpointHit', run: id, breakpoint, node: by }, self, (error) => {
-      // The breakpoint was removed, or another node hit it first.
-      if (error !== null) console.warn(`The breakpoint's hit was not recorded: ${error.message}`);
+      // Another node may have hit the breakpoint first, or it may have been removed or its run stopped.
+      if (error === null || error.code === 'not-pending' || error.code === 'not-running') return;
+      console.warn(`The breakpoint's hit was not recorded: ${error.message}`);
     });
   }
 
