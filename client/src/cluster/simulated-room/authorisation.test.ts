@@ -2,6 +2,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
 import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
+import { createRunEntry } from '../../../testing/room/run-entry.js';
 import {
   getTabByIndex,
   tabsExcept,
@@ -10,6 +11,7 @@ import {
 } from '../../../testing/simulated-room/room-helpers.js';
 import { sendForgedMessage } from '../../../testing/simulated-room/send-message.js';
 import type { Json } from '../../api/types.js';
+import { changeRoomDocument } from '../../room/api/when-done.js';
 import { type ControlMessage, encodeControlMessage } from '../../room/control-plane/messages.js';
 import { createSimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
@@ -207,4 +209,18 @@ test('a non-voting tab cannot pause a run by falsely reporting that a breakpoint
   outsider.mesh.send(host.id, 'control', encodeControlMessage({ type: 'breakpointHit', run, breakpoint }));
   sim.advance(500);
   expect(host.room.run).toMatchObject({ paused: false, breakpoints: [{ id: breakpoint, hitBy: null }] });
+});
+
+test('neither a student nor the host can make the room document too large for other tabs', async () => {
+  const sim = createSimulatedRoom(2, 1, { isFast: true });
+  await sim.waitFor(sim.host.quorate.setStudentPermissions('everything'));
+  sim.advance(500);
+  for (const [tab, bytes] of [
+    [sim.tab(1), 600_000],
+    [sim.host, 1_100_000],
+  ] as const) {
+    const run = createRunEntry('run1', [tab.id], { options: new Uint8Array(bytes) });
+    const started = sim.waitFor(changeRoomDocument(tab.room, { kind: 'start', run }));
+    await expect(started).rejects.toMatchObject({ code: 'too-large' });
+  }
 });

@@ -40,6 +40,12 @@ const ownNodeChangeLimits = { maxMessages: 32, messagesPerSecond: 1 } as const;
  * it is being signed.
  */
 const maxAttempts = 16;
+/**
+ * Maximum size of a document that this tab publishes, in bytes. Other tabs reject one of about 1 MiB. A
+ * student's limit is lower, so that the host can still revoke permissions or remove a tab.
+ */
+const maxDocumentBytes = 768 * 1024;
+const maxDocumentBytesForStudents = 512 * 1024;
 /** The longest time that a document version is assumed to take to reach every tab, in real ms. */
 const propagationMs = 5_000;
 /**
@@ -223,6 +229,8 @@ export class RoomDocumentReplica {
       if (version === null)
         return done(new QuorateError('internal', 'The browser could not sign. Reload this tab.'));
       if (this.#version !== base) return this.#make(change, by, triesLeft - 1, done);
+      if (version.signed.body.length > (by === self ? maxDocumentBytes : maxDocumentBytesForStudents))
+        return done(new QuorateError('too-large', 'The room document would be too large.'));
       if (compareDocumentVersions(version, base) <= 0)
         return done(
           new QuorateError(
