@@ -1,7 +1,7 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
 import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import {
   getTabByIndex,
@@ -223,4 +223,20 @@ test('neither a student nor the host can make the room document too large for ot
     const started = sim.waitFor(changeRoomDocument(tab.room, { kind: 'start', run }));
     await expect(started).rejects.toMatchObject({ code: 'too-large' });
   }
+});
+
+test('a student with full permissions cannot submit a command as another node', async () => {
+  const { sim, run, outsider } = await startWithOutsider('raft');
+  await sim.waitFor(sim.host.quorate.setStudentPermissions('everything'));
+  sim.advance(500);
+  const request = vi.spyOn(sim.host.room.nodeHandle ?? expect.fail(), 'request');
+  const action = { kind: 'control', run, action: { kind: 'propose', operation: new Uint8Array() } } as const;
+  const message = encodeControlMessage({ type: 'command', id: 1_000, command: { type: 'node', action } });
+  outsider.mesh.send(sim.host.id, 'control', message);
+  sim.advance(500);
+  expect(request).not.toHaveBeenCalled();
+  await sim.waitFor(sim.host.quorate.members.appoint(outsider.id));
+  outsider.mesh.send(sim.host.id, 'control', message);
+  sim.advance(500);
+  expect(request).toHaveBeenCalledOnce();
 });
