@@ -145,12 +145,15 @@ export function describeMemberState(member: ClusterMember): string {
   const more = member.look === 'cut' && member.isRoleImplied !== true ? roleText : '';
   const named = (strategies: readonly ByzantineStrategy[]): string =>
     strategies.map((strategy) => byzantineStateText.value.strategies[strategy].name).join(', ');
+  // A full list would wrap onto the neighbouring node.
+  const abbreviated = (strategies: readonly ByzantineStrategy[]): string =>
+    named(strategies.slice(0, 1)) + (strategies.length > 1 ? ` +${strategies.length - 1}` : '');
   const byzantineText =
     member.byzantineStrategies === null
       ? ''
       : member.byzantineStrategies.length === 0
         ? byzantineStateText.value.byzantine
-        : byzantineStateText.value.state(named(member.byzantineStrategies));
+        : byzantineStateText.value.state(abbreviated(member.byzantineStrategies));
   const pastText =
     member.pastStrategies.length === 0 ? '' : byzantineStateText.value.was(named(member.pastStrategies));
   const correctText =
