@@ -140,7 +140,8 @@ export const byzantineMutants: readonly Mutant[] = [
     ],
     nodes: 4,
     maxSeeds: 200,
-    foundBy: ['linearizability'],
+    // The one false reply may also claim that the client's session has expired.
+    foundBy: ['linearizability', 'session-liveness'],
   },
   {
     name: 'accept-a-second-pre-prepare',
