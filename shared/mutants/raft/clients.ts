@@ -1,7 +1,17 @@
 import { leaseTimingMutants } from '../lease-controls.js';
-import type { Mutant } from '../mutant.js';
+import type { Mutant, SourceEdit } from '../mutant.js';
 
 const reads = 'protocols/raft/extensions/reads';
+
+/**
+ * Disables a second line of defence. A client opens a new session when its sequence numbers have been used up,
+ * which would hide a bug that lets another client use them.
+ */
+const keepUsedUpSession: SourceEdit = {
+  file: 'protocols/common/client/session',
+  find: '|| isResultDiscarded(answer);',
+  replace: ';',
+};
 
 /** Mutants of Raft's reads, leases and sessions (dissertation, chapter 6). */
 export const raftClientMutants: readonly Mutant[] = [
@@ -135,6 +145,7 @@ export const raftClientMutants: readonly Mutant[] = [
         find: 'if (session?.client !== client) return',
         replace: 'if (session === undefined) return',
       },
+      keepUsedUpSession,
     ],
     nodes: 3,
     maxSeeds: 600,
@@ -151,6 +162,7 @@ export const raftClientMutants: readonly Mutant[] = [
         find: 'return command === null || command.client === client;',
         replace: 'return true;',
       },
+      keepUsedUpSession,
     ],
     nodes: 3,
     maxSeeds: 600,
