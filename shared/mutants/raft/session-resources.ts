@@ -120,7 +120,8 @@ export const sessionResourceMutants: readonly Mutant[] = [
     edits: [{ file: owned, find: 'return [...owned.ephemerals].sort();', replace: 'return [];' }],
     nodes: 3,
     maxSeeds: 100,
-    foundBy: ['progress'],
+    // A store also refuses to restore a snapshot that holds a resource without an owner.
+    foundBy: ['progress', 'node-assertion'],
   },
   {
     name: 'omit-expiry-notification',
