@@ -51,7 +51,7 @@ export const runtimeMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 20,
-    foundBy: ['commit-needs-quorum', 'durable-before-send'],
+    foundBy: ['durability', 'commit-needs-quorum', 'durable-before-send'],
   },
   {
     name: 'runtime-skips-snapshot-restore',
@@ -90,7 +90,7 @@ export const runtimeMutants: readonly Mutant[] = [
     ],
     nodes: 3,
     maxSeeds: 300,
-    foundBy: ['fresh-reads', 'linearizability'],
+    foundBy: ['lease-exclusivity', 'fresh-reads', 'linearizability'],
   },
   {
     name: 'read-what-the-store-refused',
