@@ -118,8 +118,8 @@ export const runtimeMutants: readonly Mutant[] = [
         replace: '',
       },
     ],
-    nodes: 5,
-    maxSeeds: 200,
+    nodes: 3,
+    maxSeeds: 800,
     foundBy: ['progress'],
   },
   {
