@@ -2,7 +2,6 @@ import { type BrowserContext, expect } from '@playwright/test';
 import type { ProtocolKind, ProtocolName } from '@quorate/shared/core';
 import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import { broadcast } from '../support/broadcasts.js';
-import { floodWithGarbage } from '../support/garbage.js';
 import { HostileTab, recordDataChannels } from '../support/hostile.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import {
@@ -14,6 +13,7 @@ import {
   waitForFullMesh,
   waitForStoresToAgree,
 } from '../support/tabs.js';
+import { floodWithGarbage } from './garbage-flood.js';
 
 const minuteMs = 60_000;
 

@@ -2,8 +2,8 @@ import { expect, type Page } from '@playwright/test';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
 import { interceptSignaling } from '../support/malicious-server.js';
-import { ManInTheMiddle } from '../support/man-in-the-middle.js';
 import { getHostTab, openRoom, openTab, type Tab, waitForFullMesh, waitForJoin } from '../support/tabs.js';
+import { ManInTheMiddle } from './man-in-the-middle.js';
 
 test('two tabs detect a man-in-the-middle attack by the server and connect through a third tab instead @full', async ({
   context,

@@ -2,8 +2,6 @@ import process from 'node:process';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type APIRequestContext, expect } from '@playwright/test';
 import { test as base } from '../support/live.js';
-import { ServerFuzzer } from '../support/server-fuzzer/fuzzer.js';
-import { FuzzTargetServer } from '../support/server-fuzzer/target.js';
 import {
   getHostTab,
   getItemOrThrow,
@@ -14,6 +12,8 @@ import {
   waitForJoin,
   waitForStoresToAgree,
 } from '../support/tabs.js';
+import { ServerFuzzer } from './server-fuzzer/fuzzer.js';
+import { FuzzTargetServer } from './server-fuzzer/target.js';
 
 const seed = Number(process.env['QUORATE_FUZZ_SEED'] ?? 1);
 const durationMs = 1000 * Number(process.env['QUORATE_FUZZ_SECONDS'] ?? 60);

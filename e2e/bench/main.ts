@@ -5,9 +5,8 @@ import { type RunningServer, startServer } from '../support/server.js';
 import { createProfile, describeMachine } from './browser.js';
 import { Cluster } from './cluster.js';
 import { measureLatency, measureThroughput, warmUp } from './commits.js';
-import { measureCpuCost } from './cost.js';
-import { formatCostReport } from './cost-report.js';
-import { measureFailovers } from './failover.js';
+import { measureCpuCost } from './cost/cost.js';
+import { formatCostReport } from './cost/report.js';
 import {
   type BenchOptions,
   parseOptions,
@@ -18,15 +17,16 @@ import {
 } from './options.js';
 import { compareWithOtherSystems } from './peers/peers.js';
 import { formatComparisonJson, formatComparisonReport } from './peers/report.js';
-import { benchmarkProtocols } from './protocols.js';
-import { formatProtocolsJson, formatProtocolsReport } from './protocols-report.js';
+import { benchmarkProtocols } from './protocols/protocols.js';
+import { formatProtocolsJson, formatProtocolsReport } from './protocols/report.js';
 import { type BaselineResult, measureBaseline } from './quorum.js';
+import { measureFailovers } from './raft/failover.js';
+import { formatRaftJson, formatRaftReport, type RaftResult, type StorageSetupResult } from './raft/report.js';
 import { formatRenderingReport, measureRendering } from './rendering.js';
-import { formatRaftJson, formatRaftReport, type RaftResult, type StorageSetupResult } from './report.js';
 import type { StorageSetup } from './report-parts.js';
 import { median, summariseSamples } from './statistics.js';
-import { measureTelemetryOverhead } from './telemetry.js';
-import { formatTelemetryReport } from './telemetry-report.js';
+import { formatTelemetryReport } from './telemetry/report.js';
+import { measureTelemetryOverhead } from './telemetry/telemetry.js';
 
 /** Writes progress to stderr, so that stdout contains only the report. */
 function log(text: string): void {

@@ -1,8 +1,8 @@
 import { type Browser, chromium, expect, type LaunchOptions } from '@playwright/test';
-import { type BrowserApiFailure, injectApiFailure } from '../support/api-failures.js';
 import { insecureHostname, insecureHostnameArg } from '../support/harness.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openTab, waitForJoin } from '../support/tabs.js';
+import { type BrowserApiFailure, injectApiFailure } from './api-failures.js';
 
 /**
  * Browser APIs that a node cannot work without. If one fails, the page explains what to do. All other APIs

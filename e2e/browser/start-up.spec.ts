@@ -1,8 +1,8 @@
 import { expect } from '@playwright/test';
-import { injectApiFailure } from '../support/api-failures.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { reducedMotionOptions, test } from '../support/live.js';
 import { openTab, type Tab, waitForJoin } from '../support/tabs.js';
+import { injectApiFailure } from './api-failures.js';
 
 const getDirectory = { call: 'StorageManager.prototype.getDirectory', mode: 'always' } as const;
 

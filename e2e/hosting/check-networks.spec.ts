@@ -3,9 +3,11 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { expect, type Page } from '@playwright/test';
-import { launchInNamespace } from '../support/browser-in.js';
 import { test as live } from '../support/live.js';
-import { canCreateNetworkNamespaces, NetworkNamespaces } from '../support/namespaces.js';
+import { canCreateNetworkNamespaces, launchInNamespace, NetworkNamespaces } from '../support/namespaces.js';
+import { startServer } from '../support/server.js';
+import { startCoturn } from './coturn.js';
+import { createNetworkMachine } from './machines.js';
 import {
   countPrintedPages,
   expectCheckResult,
@@ -13,10 +15,7 @@ import {
   networkCheckTimeout,
   openPage,
   readQrLink,
-} from '../support/network-check.js';
-import { startServer } from '../support/server.js';
-import { startCoturn } from './coturn.js';
-import { createNetworkMachine } from './machines.js';
+} from './network-check.js';
 
 const [laptop, firstPhone, secondPhone, turnMachine] = [0, 1, 2, 3];
 

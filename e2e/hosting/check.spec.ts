@@ -1,8 +1,12 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect, type Page } from '@playwright/test';
+import { blockWebSocket } from '../support/connections.js';
 import { startFirefox } from '../support/firefox.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
+import { startWebKit } from '../support/safari.js';
+import { startServer } from '../support/server.js';
+import { openTab } from '../support/tabs.js';
 import {
   countPrintedPages,
   expectCheckResult,
@@ -10,11 +14,7 @@ import {
   networkCheckTimeout,
   openPage,
   readQrLink,
-} from '../support/network-check.js';
-import { blockWebSocket } from '../support/no-websocket.js';
-import { startWebKit } from '../support/safari.js';
-import { startServer } from '../support/server.js';
-import { openTab } from '../support/tabs.js';
+} from './network-check.js';
 
 const phone = { viewport: { width: 390, height: 844 } };
 const heading = (): string | undefined => document.querySelector('h1')?.textContent;

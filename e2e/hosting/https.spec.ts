@@ -6,10 +6,10 @@ import type { Page as FirefoxPage } from 'puppeteer-core';
 import { startFirefox } from '../support/firefox.js';
 import { insecureHostnameArg } from '../support/harness.js';
 import { test } from '../support/live.js';
-import { networkCheckTimeout, openPage, readQrLink } from '../support/network-check.js';
 import { startWebKit } from '../support/safari.js';
 import { startHttpsServer } from '../support/server.js';
 import { generousRaftTimeouts, openTab, waitForJoin } from '../support/tabs.js';
+import { networkCheckTimeout, openPage, readQrLink } from './network-check.js';
 
 declare global {
   interface Window {

@@ -1,10 +1,10 @@
 import { expect, type Page } from '@playwright/test';
+import { blockWebSocket } from '../support/connections.js';
 import { test } from '../support/live.js';
-import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
-import { blockWebSocket } from '../support/no-websocket.js';
-import { startProxy } from '../support/proxy.js';
 import { startServer } from '../support/server.js';
 import { openTab, waitForFullMesh, waitForJoin } from '../support/tabs.js';
+import { expectCheckResult, openPage, readQrLink } from './network-check.js';
+import { startProxy } from './proxy.js';
 
 /** Waits until the page's QR code holds a link that starts with `prefix`. */
 async function expectInvitation(page: Page, prefix: string): Promise<void> {

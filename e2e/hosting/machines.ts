@@ -9,9 +9,8 @@ import { promisify } from 'node:util';
 import { chromium, expect } from '@playwright/test';
 import puppeteer from 'puppeteer-core';
 import { asPlaywrightPage } from '../support/background.js';
-import type { LaunchOptions } from '../support/browser-in.js';
 import { reducedMotionOptions } from '../support/live.js';
-import type { NetworkNamespaces } from '../support/namespaces.js';
+import type { LaunchOptions, NetworkNamespaces } from '../support/namespaces.js';
 import { openTab, type Tab, waitForJoin } from '../support/tabs.js';
 
 const run = promisify(execFile);

@@ -1,7 +1,7 @@
 import { expect } from '@playwright/test';
+import { blockWebSocket } from '../support/connections.js';
 import { startFirefox } from '../support/firefox.js';
 import { test } from '../support/live.js';
-import { blockWebSocket } from '../support/no-websocket.js';
 import { startWebKit } from '../support/safari.js';
 import { startServer } from '../support/server.js';
 import {

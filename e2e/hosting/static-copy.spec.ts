@@ -2,13 +2,13 @@ import { cp, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
+import { blockWebSocket } from '../support/connections.js';
 import { serveFolder } from '../support/harness.js';
 import { test as live } from '../support/live.js';
-import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
-import { blockWebSocket } from '../support/no-websocket.js';
 import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
 import { openTab, startRaft, waitForFullMesh, waitForJoin, waitForStoresToAgree } from '../support/tabs.js';
+import { expectCheckResult, openPage, readQrLink } from './network-check.js';
 
 type Copy = {
   /** The origin of a generic static web server. */

@@ -3,10 +3,10 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { test as live } from '../support/live.js';
-import { expectCheckResult, openPage, readQrLink } from '../support/network-check.js';
 import { repositoryRoot } from '../support/root.js';
 import { startServer } from '../support/server.js';
 import { hasPreloadedChunks, openTab, startRaft, waitForFullMesh, waitForJoin } from '../support/tabs.js';
+import { expectCheckResult, openPage, readQrLink } from './network-check.js';
 
 /** Copies the built client to `folder`, with another hash in the name of every script and style sheet. */
 async function copyWithOtherHashes(folder: string): Promise<void> {

@@ -1,6 +1,6 @@
 import { type BrowserContext, expect, test } from '@playwright/test';
 import { type HarnessServer, serveHarness } from '../support/harness.js';
-import { MeshTab } from '../support/mesh-pages.js';
+import { MeshTab } from './mesh-pages.js';
 
 let server: HarnessServer;
 

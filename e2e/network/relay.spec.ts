@@ -1,8 +1,7 @@
 import { expect } from '@playwright/test';
-import { disableWebRtc } from '../support/connections.js';
+import { blockWebSocket, disableWebRtc } from '../support/connections.js';
 import { test } from '../support/live.js';
 import { interceptRelay, type RelayPacket } from '../support/malicious-server.js';
-import { blockWebSocket } from '../support/no-websocket.js';
 import { startServer } from '../support/server.js';
 import { openTab, startRaft, waitForJoin, waitForLinks, waitForStoresToAgree } from '../support/tabs.js';
 

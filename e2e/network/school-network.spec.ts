@@ -1,6 +1,5 @@
-import { launchInNamespace } from '../support/browser-in.js';
 import { test } from '../support/live.js';
-import { canCreateNetworkNamespaces, NetworkNamespaces } from '../support/namespaces.js';
+import { canCreateNetworkNamespaces, launchInNamespace, NetworkNamespaces } from '../support/namespaces.js';
 import { openTab, waitForFullMesh } from '../support/tabs.js';
 
 // Network namespaces need root.

@@ -6,9 +6,13 @@ import {
   type MessagesByPartitionSide,
   mergePartitionMessages,
 } from '../support/broadcasts.js';
-import { type LaunchOptions, launchInNamespace } from '../support/browser-in.js';
 import { test } from '../support/live.js';
-import { canCreateNetworkNamespaces, NetworkNamespaces } from '../support/namespaces.js';
+import {
+  canCreateNetworkNamespaces,
+  type LaunchOptions,
+  launchInNamespace,
+  NetworkNamespaces,
+} from '../support/namespaces.js';
 import type { RunningServer } from '../support/server.js';
 import {
   generousRaftTimeouts,

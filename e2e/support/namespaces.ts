@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { promisify } from 'node:util';
+import { type BrowserContext, chromium } from '@playwright/test';
+import { reducedMotionOptions } from './live.js';
 
 const run = promisify(execFile);
 const ip = (...args: readonly string[]): Promise<unknown> => run('ip', args);
@@ -122,4 +124,20 @@ export class NetworkNamespaces {
     if (space === undefined) throw new RangeError(`There is no namespace ${index}.`);
     return space;
   }
+}
+
+export type LaunchOptions = NonNullable<Parameters<typeof chromium.launch>[0]>;
+
+/** Launches Chromium inside one of the network namespaces. */
+export async function launchInNamespace(
+  namespaces: NetworkNamespaces,
+  index: number,
+  launchOptions: LaunchOptions,
+): Promise<{ readonly context: BrowserContext; readonly close: () => Promise<void> }> {
+  const command = process.env['QUORATE_CHROMIUM'] ?? chromium.executablePath();
+  const browser = await chromium.launch({
+    ...launchOptions,
+    executablePath: await namespaces.createLauncher(index, command),
+  });
+  return { context: await browser.newContext(reducedMotionOptions), close: () => browser.close() };
 }

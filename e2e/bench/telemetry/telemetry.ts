@@ -1,11 +1,11 @@
 import os from 'node:os';
 import type { BrowserContext, Page } from '@playwright/test';
-import { generousRaftTimeouts, openTab, type Tab } from '../support/tabs.js';
-import { Cluster } from './cluster.js';
-import { measureLatency, warmUp } from './commits.js';
-import type { BenchSampleSizes, TelemetryOptions } from './options.js';
-import { type SampleSummary, summariseSamples } from './statistics.js';
-import { readTrafficStats, recordPeerConnections, type TrafficCount } from './traffic.js';
+import { generousRaftTimeouts, openTab, type Tab } from '../../support/tabs.js';
+import { Cluster } from '../cluster.js';
+import { measureLatency, warmUp } from '../commits.js';
+import type { BenchSampleSizes, TelemetryOptions } from '../options.js';
+import { type SampleSummary, summariseSamples } from '../statistics.js';
+import { readTrafficStats, recordPeerConnections, type TrafficCount } from '../traffic.js';
 
 /**
  * The commit latency and load measured in one configuration of the benchmark, such as with or without

@@ -1,6 +1,6 @@
-import type { MachineInfo } from './browser.js';
+import type { MachineInfo } from '../browser.js';
+import { alignColumns, formatMachine, formatPercent } from '../report-parts.js';
 import type { CpuCostResult } from './cost.js';
-import { alignColumns, formatMachine, formatPercent } from './report-parts.js';
 import type { CpuTime } from './threads.js';
 
 /**

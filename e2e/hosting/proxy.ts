@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, request as forward, type IncomingMessage } from 'node:http';
 import { type AddressInfo, connect, type Socket } from 'node:net';
 import { pipeline } from 'node:stream';
-import { insecureHostname } from './harness.js';
+import { insecureHostname } from '../support/harness.js';
 
 export type ReverseProxy = {
   /** The proxy's origin. It works only in browsers launched with `insecureHostnameArg`. */

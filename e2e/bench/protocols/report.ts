@@ -1,4 +1,4 @@
-import type { MachineInfo } from './browser.js';
+import type { MachineInfo } from '../browser.js';
 import {
   alignColumns,
   formatMachine,
@@ -8,9 +8,9 @@ import {
   type ReportRow,
   type StorageSetup,
   storageSetupLabels,
-} from './report-parts.js';
-import type { SampleSummary } from './statistics.js';
-import type { TrafficCount } from './traffic.js';
+} from '../report-parts.js';
+import type { SampleSummary } from '../statistics.js';
+import type { TrafficCount } from '../traffic.js';
 
 /**
  * The protocols that the benchmark compares. `tentative` is PBFT with tentative execution, which replies as

@@ -1,6 +1,6 @@
-import type { Tab } from '../support/tabs.js';
-import type { Cluster } from './cluster.js';
-import { findEndOfLongestGap } from './statistics.js';
+import type { Tab } from '../../support/tabs.js';
+import type { Cluster } from '../cluster.js';
+import { findEndOfLongestGap } from '../statistics.js';
 
 /**
  * How a tab is terminated. `closed`: the user closes it. `killed`: its process crashes, including the worker,

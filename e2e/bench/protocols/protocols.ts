@@ -1,12 +1,16 @@
 import type { BrowserContext } from '@playwright/test';
 import { byzantineQuorumSize, majority } from '@quorate/shared/core';
-import type { Json } from '../../client/src/api/types.js';
-import { insecureHostname } from '../support/harness.js';
-import type { RunningServer } from '../support/server.js';
-import { generousRaftTimeouts } from '../support/tabs.js';
-import { Cluster } from './cluster.js';
-import { measureLatency, measureThroughput, warmUp } from './commits.js';
-import type { BenchSampleSizes, ProtocolComparisonOptions } from './options.js';
+import type { Json } from '../../../client/src/api/types.js';
+import { insecureHostname } from '../../support/harness.js';
+import type { RunningServer } from '../../support/server.js';
+import { generousRaftTimeouts } from '../../support/tabs.js';
+import { Cluster } from '../cluster.js';
+import { measureLatency, measureThroughput, warmUp } from '../commits.js';
+import type { BenchSampleSizes, ProtocolComparisonOptions } from '../options.js';
+import { measureQuorumRoundTrips } from '../quorum.js';
+import type { StorageSetup } from '../report-parts.js';
+import { summariseSamples } from '../statistics.js';
+import { measureTraffic, recordPeerConnections } from '../traffic.js';
 import {
   type ClusterBenchmarkResult,
   formatClusterTable,
@@ -14,11 +18,7 @@ import {
   type ProtocolVariant,
   protocolVariants,
   type QuorumKind,
-} from './protocols-report.js';
-import { measureQuorumRoundTrips } from './quorum.js';
-import type { StorageSetup } from './report-parts.js';
-import { summariseSamples } from './statistics.js';
-import { measureTraffic, recordPeerConnections } from './traffic.js';
+} from './report.js';
 
 type Logger = (text: string) => void;
 

@@ -1,5 +1,5 @@
-import type { MachineInfo } from './browser.js';
-import type { RaftOptions } from './options.js';
+import type { MachineInfo } from '../browser.js';
+import type { RaftOptions } from '../options.js';
 import {
   formatMachine,
   formatMs,
@@ -8,8 +8,8 @@ import {
   type ReportRow,
   type StorageSetup,
   storageSetupLabels,
-} from './report-parts.js';
-import type { SampleSummary } from './statistics.js';
+} from '../report-parts.js';
+import type { SampleSummary } from '../statistics.js';
 
 export type StorageSetupResult = {
   readonly origin: StorageSetup;

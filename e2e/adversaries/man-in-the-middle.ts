@@ -1,5 +1,5 @@
 import type { BrowserContext, Page } from '@playwright/test';
-import type { SignalingEvent, SignalingInterceptor } from './malicious-server.js';
+import type { SignalingEvent, SignalingInterceptor } from '../support/malicious-server.js';
 
 type Candidate = RTCIceCandidateInit;
 type Signal = {

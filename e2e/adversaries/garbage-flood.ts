@@ -3,8 +3,8 @@ import { generateMalformedBytes, mutateBytes, randomBytes } from '@quorate/share
 import { findProtocol } from '@quorate/shared/registry';
 import { encodeEnvelope, encodeOperation } from '@quorate/shared/store';
 import { decodeFrame, encodeFrame, type Frame, WireError } from '@quorate/shared/wire';
-import { type HostileTab, readSentFrames } from './hostile.js';
-import type { Tab } from './tabs.js';
+import { type HostileTab, readSentFrames } from '../support/hostile.js';
+import type { Tab } from '../support/tabs.js';
 
 const framesPerBatch = 400;
 /**

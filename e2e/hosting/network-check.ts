@@ -1,5 +1,5 @@
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import { pageErrors } from './page-errors.js';
+import { pageErrors } from '../support/page-errors.js';
 
 /**
  * Timeout for a network check. A check takes up to 30 seconds when all traffic is blocked, and longer on a

@@ -7,8 +7,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import process from 'node:process';
 import { createInterface } from 'node:readline';
-import { repositoryRoot } from '../root.js';
-import { readServerPort } from '../server.js';
+import { repositoryRoot } from '../../support/root.js';
+import { readServerPort } from '../../support/server.js';
 import { filesChangedByAttacks } from './http-attacks.js';
 
 /** A small heap limit, so that a memory leak crashes the server much sooner than with Node's default. */

@@ -1,5 +1,5 @@
-import type { MachineInfo } from './browser.js';
-import { alignColumns, formatMachine, formatMs, formatPercent } from './report-parts.js';
+import type { MachineInfo } from '../browser.js';
+import { alignColumns, formatMachine, formatMs, formatPercent } from '../report-parts.js';
 import type { TelemetryBenchmarkResult } from './telemetry.js';
 
 /**

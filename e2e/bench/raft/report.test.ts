@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { summariseSamples } from '../statistics.js';
 import { buildReportRows, formatRaftReport, type RaftResult, type StorageSetupResult } from './report.js';
-import { summariseSamples } from './statistics.js';
 
 const machine = {
   browser: 'Chromium 1',

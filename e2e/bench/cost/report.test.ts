@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { formatCostReport } from './cost-report.js';
+import { formatCostReport } from './report.js';
 
 const machine = {
   browser: 'Chromium 1',

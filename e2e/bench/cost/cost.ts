@@ -1,13 +1,13 @@
 import { majority } from '@quorate/shared/core';
 import type { Browser, Page } from 'puppeteer-core';
-import { frameKinds } from '../pages/quorum/protocol.js';
-import { launchBrowserWithBackgroundTabs, openPageInRoom } from '../support/background.js';
-import { browserOptions } from './browser.js';
-import { putAtFixedRate } from './commits.js';
-import { sleep, waitUntil } from './detector/room.js';
-import type { CpuCostOptions } from './options.js';
-import { frameBytes, withBareWebRtcMesh } from './quorum.js';
-import { readCpuCoreTimes } from './telemetry.js';
+import { frameKinds } from '../../pages/quorum/protocol.js';
+import { launchBrowserWithBackgroundTabs, openPageInRoom } from '../../support/background.js';
+import { browserOptions } from '../browser.js';
+import { putAtFixedRate } from '../commits.js';
+import { sleep, waitUntil } from '../detector/room.js';
+import type { CpuCostOptions } from '../options.js';
+import { frameBytes, withBareWebRtcMesh } from '../quorum.js';
+import { readCpuCoreTimes } from '../telemetry/telemetry.js';
 import { type CpuTime, findPageThreads, type PageThreads, startCpuMeter } from './threads.js';
 
 /** The CPU cost of the tabs in one condition, such as idle or under load. */

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
+import { summariseSamples } from '../statistics.js';
 import {
   type ClusterBenchmarkResult,
   checkPbftPerformanceTargets,
   formatProtocolsReport,
   type ProtocolResult,
   type ProtocolVariant,
-} from './protocols-report.js';
-import { summariseSamples } from './statistics.js';
+} from './report.js';
 
 const machine = {
   browser: 'Chromium 1',
