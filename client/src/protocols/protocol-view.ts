@@ -1,5 +1,6 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { NodeId, Observation } from '@quorate/shared/core';
+import type { HoldableEvent } from '@quorate/shared/runtime';
 import type { FunctionComponent } from 'preact';
 import type { ClusterStatus, NodeInfo } from '../api/types.js';
 import type { CostTable } from '../model/commands/costs.js';
@@ -49,6 +50,8 @@ export type ProtocolView = {
   readonly costs?: CostTable;
   /** Determines what the class can predict about the next leader. */
   readonly election?: {
+    /** The event with which a node starts to replace the leader. */
+    readonly startsWith: HoldableEvent;
     /** True if the first node whose election timeout expires tries to become leader. */
     readonly hasTimeout: boolean;
     /** True if a node with an outdated log cannot win. */

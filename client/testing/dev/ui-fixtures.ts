@@ -218,6 +218,6 @@ async function leaveLeaderInMinority(stage: Stage): Promise<NodeId> {
   const next = await stage.untilLeader(majority);
   stage.beginRequest(leader, (client) => client.broadcast('pizza'));
   stage.beginRequest(next, (client) => client.broadcast('bulgogi'));
-  await stage.release();
+  await stage.releaseAll();
   return leader;
 }

@@ -11,7 +11,9 @@ import { getPoll } from '../../features/polls/poll-state.js';
 import { findCorrectPollChoice, type PollTopic, suggestPolls } from '../../features/polls/templates/index.js';
 import { scenarios } from '../../lessons/scenarios/all.js';
 import { getActiveSecretScenario } from '../../lessons/scenarios/byzantine/scenario.js';
-import { createScenarioAction, needsLeader } from '../../lessons/scenarios/scenario.js';
+import { needsLeader } from '../../lessons/scenarios/preconditions.js';
+import { createScenarioAction, type Scenario } from '../../lessons/scenarios/scenario.js';
+import { Stage } from '../../lessons/stage/stage.js';
 import { findLeaders } from '../../model/narration/current-state.js';
 import { createRecapForLateJoiner } from '../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../model/timeline/timeline-events.js';
@@ -34,15 +36,21 @@ function connectionOf({ connection }: Stores): SimulatedConnection {
 const narrationOf = (stores: Stores) => stores.viewStore.now.value.narration;
 
 /**
- * Starts a protocol in slow motion and returns the UI model of the host's tab. Waits until all nodes are
- * running and any leader has been elected.
+ * Starts a protocol in slow motion and returns the UI model of the host's tab, or that of a student with full
+ * permissions. Waits until all nodes are running and any leader has been elected.
  */
-async function openHostScreen(protocol: string, tabs: number): Promise<Stores> {
+async function openScreen(
+  protocol: string,
+  tabs: number,
+  role: 'host' | 'student' = 'host',
+): Promise<Stores> {
   const app = new SimulatedConnection(tabs);
-  await app.host('Ada');
+  await (role === 'host' ? app.host('Ada') : app.join(simulatedRoomCode, 'Ada'));
   const stores = createTabStores(app);
-  await app.sim.waitFor(app.quorate.start({ protocol }));
-  await app.sim.waitFor(app.quorate.pace.set(1 / 20));
+  const { quorate } = app.sim.host;
+  if (role === 'student') await app.sim.waitFor(quorate.setStudentPermissions('everything'));
+  await app.sim.waitFor(quorate.start({ protocol }));
+  await app.sim.waitFor(quorate.pace.set(1 / 20));
   await advanceTimeUntilFound('all nodes are running', () => narrationOf(stores).members.size === tabs);
   if (getProtocolKind(stores.cluster) === 'log')
     await advanceTimeUntilFound('a leader is elected', () => findLeaders(narrationOf(stores)).length === 1);
@@ -87,23 +95,67 @@ async function expectTimeline(stores: Stores, ...kinds: readonly TimelineEvent['
   expect(stores.commands.actionError.value).toBeNull();
 }
 
+function scenarioNamed(name: string): Scenario {
+  return scenarios.find((each) => each.name === name) ?? expect.fail(`there is no scenario ${name}`);
+}
+
 function press(stores: Stores, name: string): void {
-  const scenario =
-    scenarios.find((each) => each.name === name) ?? expect.fail(`there is no scenario ${name}`);
-  const action = createScenarioAction(scenario);
+  const action = createScenarioAction(scenarioNamed(name));
   expect([action.isAvailable?.(stores), action.disabledReason?.(stores)]).toEqual([true, null]);
   action.perform(stores, null);
 }
 
 test('the timeline of the split-vote scenario shows the leader’s crash followed by exactly one new leader', async () => {
-  const stores = await openHostScreen('raft', 5);
+  const stores = await openScreen('raft', 5);
   press(stores, 'split-vote');
   await runPoll(stores, 'split-vote-winner');
   await expectTimeline(stores, 'elected', 'crashed', 'elected');
 });
 
+test.each(['raft', 'multi-paxos', 'zab', 'pbft'])(
+  '%s: after the leader’s crash, no election starts before the poll, however slow the host’s page is',
+  async (protocol) => {
+    const stores = await openScreen(protocol, 4);
+    const { sim, cluster, quorate } = connectionOf(stores);
+    await sim.waitFor(quorate.pace.set(1));
+    const stage = new Stage(cluster, {
+      sleep: async (ms) => sim.advance(ms + 3_000),
+      waitFor: (call) => sim.waitFor(call).finally(() => sim.advance(3_000)),
+    });
+    const epochOf = (node: string): number => stage.observe(node)?.epoch ?? 0;
+    const epoch = epochOf(await stage.untilLeader());
+    await scenarioNamed('crash').setUp(stage, stores);
+    expect(stage.status).toMatchObject({ paused: true, stoppedAt: 'poll' });
+    expect(Math.max(...stage.status.voters.map(epochOf))).toBe(epoch);
+    await stage.resume();
+    expect(epochOf(await stage.untilLeader())).toBeGreaterThan(epoch);
+  },
+);
+
+test('a student with full permissions cannot start the scenarios that act as other nodes', async () => {
+  const listDisabled = async (protocol: string): Promise<readonly string[]> => {
+    const stores = await openScreen(protocol, 4, 'student');
+    await advanceTimeUntilFound('the screen shows the leader', () => needsLeader(stores) === null);
+    return scenarios
+      .filter((each) => each.isAvailable?.(stores) && createScenarioAction(each).disabledReason?.(stores))
+      .map(({ name }) => name);
+  };
+  expect(await listDisabled('multi-paxos')).toEqual(['stale-read']);
+  expect(await listDisabled('pbft')).toEqual(expect.arrayContaining(['equivocation', 'silent', 'collusion']));
+});
+
+test('a split vote cannot be started while too few followers are running to elect a leader', async () => {
+  const stores = await openScreen('raft', 3);
+  const { sim, quorate } = connectionOf(stores);
+  const [leader] = findLeaders(narrationOf(stores));
+  await sim.waitFor(quorate.crash(sim.tabs.find(({ id }) => id !== leader)?.id));
+  expect(
+    await advanceTimeUntilFound('it is disabled', () => scenarioNamed('split-vote').disabledReason?.(stores)),
+  ).toBe('Too few voters are running to elect another leader.');
+});
+
 test('starting another scenario dismisses the previous poll result', async () => {
-  const stores = await openHostScreen('raft', 3);
+  const stores = await openScreen('raft', 3);
   press(stores, 'crash');
   await runPoll(stores, 'next-leader');
   stores.commands.act(() => requireRoom(stores.room).api.polls.reveal(0));
@@ -114,7 +166,7 @@ test('starting another scenario dismisses the previous poll result', async () =>
 });
 
 test('the on-screen headline reports that the leader is not responding when its tab freezes', async () => {
-  const stores = await openHostScreen('raft', 5);
+  const stores = await openScreen('raft', 5);
   const app = connectionOf(stores);
   const phone = app.sim.tab(1);
   if (findLeaders(narrationOf(stores))[0] !== phone.id)
@@ -141,14 +193,14 @@ test('the on-screen headline reports that the leader is not responding when its 
 });
 
 test('the slow-clock scenario makes the old leader serve a stale read', async () => {
-  const stores = await openHostScreen('multi-paxos', 3);
+  const stores = await openScreen('multi-paxos', 3);
   press(stores, 'stale-read');
   expect(await runPoll(stores, 'stale-read')).toBe('pizza');
   await expectTimeline(stores, 'elected', 'committed', 'cut', 'elected', 'committed');
 });
 
 test('in the Byzantine scenario, the correct answer to the class poll is the equivocating primary', async () => {
-  const stores = await openHostScreen('pbft', 4);
+  const stores = await openScreen('pbft', 4);
   const [leader = ''] = findLeaders(narrationOf(stores));
   press(stores, 'equivocation');
   expect(await runPoll(stores, 'who-is-byzantine')).toBe(leader);
@@ -161,7 +213,7 @@ test.each([
 ] as const)(
   'the %s scenario produces the expected poll answer and timeline once commands are submitted',
   async (scenario, topic, answer, events) => {
-    const stores = await openHostScreen('pbft', 4);
+    const stores = await openScreen('pbft', 4);
     press(stores, scenario);
     expect(await runPoll(stores, topic)).toBe(answer);
     await expectTimeline(stores, 'elected', ...events);
@@ -171,7 +223,7 @@ test.each([
 test.each(['silent', 'collusion'] as const)(
   'reminds the host that the %s scenario, which is hidden from students, is still active',
   async (scenario) => {
-    const stores = await openHostScreen('pbft', 4);
+    const stores = await openScreen('pbft', 4);
     expect(getActiveSecretScenario(stores)).toBeNull();
     press(stores, scenario);
     expect(await advanceTimeUntilFound('the note appears', () => getActiveSecretScenario(stores))).toBe(
@@ -183,7 +235,7 @@ test.each(['silent', 'collusion'] as const)(
 );
 
 test('best-effort broadcast never completes a broadcast whose sender crashed part-way, even after a restart', async () => {
-  const stores = await openHostScreen('best-effort', 5);
+  const stores = await openScreen('best-effort', 5);
   press(stores, 'mid-broadcast-crash');
   expect(await runPoll(stores, 'will-deliver')).toBe('no');
   await expectTimeline(stores, 'broadcast', 'crashed', 'restarted');
@@ -192,7 +244,7 @@ test('best-effort broadcast never completes a broadcast whose sender crashed par
 test.each(['reliable', 'gossip'])(
   '%s broadcast delivers to all nodes even if the sender crashes part-way',
   async (protocol) => {
-    const stores = await openHostScreen(protocol, 5);
+    const stores = await openScreen(protocol, 5);
     press(stores, 'mid-broadcast-crash');
     expect(await runPoll(stores, 'will-deliver')).toBe('yes');
     await expectTimeline(stores, 'broadcast', 'crashed', 'delivered-by-all');
@@ -200,7 +252,7 @@ test.each(['reliable', 'gossip'])(
 );
 
 test('stopping a run cancels a pending mid-broadcast crash, so the sender does not crash in the next run', async () => {
-  const stores = await openHostScreen('best-effort', 3);
+  const stores = await openScreen('best-effort', 3);
   const { sim, quorate } = connectionOf(stores);
   press(stores, 'mid-broadcast-crash');
   await advanceTimeUntilFound('the message is sent', () => narrationOf(stores).broadcasts.size > 0);
@@ -214,7 +266,7 @@ test('stopping a run cancels a pending mid-broadcast crash, so the sender does n
 });
 
 test('Paxos chooses a crashed proposer’s value after a single acceptor has accepted it', async () => {
-  const stores = await openHostScreen('paxos', 5);
+  const stores = await openScreen('paxos', 5);
   press(stores, 'interrupted-proposal');
   await expectTimeline(stores, 'prepare', 'proposes', 'crashed');
   const { sim, quorate } = connectionOf(stores);

@@ -1,17 +1,13 @@
-import type { NodeId } from '@quorate/shared/core';
 import { getRunId } from '../../cluster/cluster.js';
 import { dismissPollResult, pauseForPolls } from '../../features/polls/scenario-pauses.js';
 import type { PollTopic } from '../../features/polls/templates/index.js';
-import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import type { Action } from '../../screens/actions/action.js';
-import { diagramText } from '../../screens/cluster/diagram/text.js';
-import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';
 import { Stage, StageCancelledError } from '../stage/stage.js';
 
 /**
- * A situation that the host sets up in the running cluster with one button. `disabledReason` need not check
- * for permission.
+ * A situation that the host sets up in the running cluster with one button. `disabledReason` must rule out
+ * everything that would keep `setUp` from completing, except a lack of permission to control the cluster.
  */
 export type Scenario = Omit<Action, 'perform'> & {
   readonly name: string;
@@ -42,33 +38,9 @@ export async function startScenario(scenario: Scenario, stores: Stores): Promise
   try {
     await scenario.setUp(stage, stores);
   } catch (error) {
-    await stage.release();
+    await stage.releaseAll();
     if (error instanceof StageCancelledError || stage.status.run !== run) return;
     throw error;
   }
   pauseForPolls(stores, scenario.name, scenario.polls);
-}
-
-/** Returns the leader that the screen shows. Throws if there is none, which `needsLeader` rules out. */
-export function getShownLeader({ viewStore }: Stores): NodeId {
-  const leader = findCurrentLeader(viewStore.panels.value);
-  if (leader === null) throw new RangeError('the cluster has no leader');
-  return leader;
-}
-
-/** Returns why a scenario that acts on the leader cannot start, or null if it can. */
-export function needsLeader({ cluster, viewStore }: Stores): string | null {
-  const hasLeader = findCurrentLeader(viewStore.panels.value) !== null;
-  return hasLeader ? null : getRunText(cluster).wording.noLeaderNow;
-}
-
-/** Returns why a scenario that needs three nodes cannot start, or null if it can. */
-export function needsThreeNodes({ roster }: Stores): string | null {
-  return roster.nodes.value.length < 3 ? diagramText.value.tooFew : null;
-}
-
-/** Returns this tab's node. Throws if the page only observes. */
-export function getOwnNode({ roster }: Stores): NodeId {
-  if (roster.self === undefined) throw new RangeError('this page has no node');
-  return roster.self.id;
 }

@@ -90,6 +90,6 @@ test('a cancelled script stops at its next wait, and its holds can be released',
   await stage.hold({ event: 'send' });
   stage.cancel();
   await expect(stage.until(() => false)).rejects.toThrow(StageCancelledError);
-  await stage.release();
+  await stage.releaseAll();
   expect(stage.cluster.control?.breakpoints.list()).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { type NodeId, type Observation, serverInstanceName } from '@quorate/shared/core';
 import type { FaultInput } from '@quorate/shared/faults';
-import type { Breakpoint, BreakpointEvent } from '@quorate/shared/runtime';
+import type { Breakpoint, BreakpointEvent, HoldableEvent } from '@quorate/shared/runtime';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
 import type { ClientApi, ClusterStatus, Command, PauseReason, StartOptions } from '../../api/types.js';
@@ -24,7 +24,16 @@ export class StageCancelledError extends Error {
   override readonly name = 'StageCancelledError';
 }
 
-type HoldBreakpoint = Extract<Breakpoint, { action: 'hold' }>;
+/** A breakpoint that withholds messages or timeouts. */
+export type Hold = {
+  /** Returns whether a node has withheld anything yet. */
+  hasMatched(): boolean;
+  /** Removes the breakpoint. The withheld messages are sent, and the withheld timers start again. */
+  release(): Promise<void>;
+  /** Leaves the breakpoint in place only until anyone next resumes the run, even after the script has ended. */
+  releaseOnResume(): Promise<void>;
+};
+
 /** The latest state that a node's server has reported. */
 type ServerState = { readonly observation: Observation; readonly timers: readonly string[] | null };
 
@@ -43,8 +52,8 @@ export class Stage {
   readonly cluster: Cluster;
   readonly #control: ClusterControl;
   readonly #clock: StageClock;
-  /** The breakpoints that this stage has set and not removed, by id. */
-  readonly #breakpoints = new Map<string, Breakpoint>();
+  /** The ids of the breakpoints that this stage has set and not removed. */
+  readonly #breakpoints = new Set<string>();
   readonly #states = new Map<NodeId, ServerState>();
   /** The nodes whose latest report says that they are paused. */
   readonly #pausedNodes = new Set<NodeId>();
@@ -145,25 +154,27 @@ export class Stage {
 
   /* Breakpoints */
 
-  /** Makes nodes, by default all servers, withhold these messages or timeouts. Returns an id for `release`. */
-  hold(on: HoldBreakpoint['on'], nodes?: readonly NodeId[]): Promise<string> {
-    return this.#addBreakpoint({ action: 'hold', on, nodes });
+  /** Makes nodes, by default all servers, withhold these messages or timeouts. */
+  async hold(on: HoldableEvent, nodes?: readonly NodeId[]): Promise<Hold> {
+    const since = this.status.traceCursor;
+    let id = await this.#addBreakpoint({ action: 'hold', on, nodes });
+    const ids = [id];
+    return {
+      hasMatched: () =>
+        this.events(since).some((event) => event.type === 'breakpoint' && ids.includes(event.breakpoint)),
+      release: () => this.#removeBreakpoint(id),
+      releaseOnResume: async () => {
+        const replaced = id;
+        id = await this.#addBreakpoint({ action: 'hold', on, nodes, untilResume: true });
+        ids.push(id);
+        await this.#removeBreakpoint(replaced);
+      },
+    };
   }
 
-  /** Removes a breakpoint and releases what it holds. By default removes all that this stage has set. */
-  async release(...ids: readonly string[]): Promise<void> {
-    for (const id of ids.length > 0 ? ids : [...this.#breakpoints.keys()]) {
-      this.#breakpoints.delete(id);
-      await this.#clock.waitFor(this.#control.breakpoints.remove(id));
-    }
-  }
-
-  /** Leaves a hold in place only until anyone next resumes the run, even if the script has ended by then. */
-  async releaseOnResume(id: string): Promise<void> {
-    const breakpoint = this.#breakpoints.get(id);
-    if (breakpoint === undefined) throw new RangeError(`this stage has no breakpoint ${id}`);
-    await this.#addBreakpoint({ ...breakpoint, untilResume: true });
-    await this.release(id);
+  /** Removes all breakpoints that this stage has set, and releases what they hold. */
+  async releaseAll(): Promise<void> {
+    for (const id of [...this.#breakpoints]) await this.#removeBreakpoint(id);
   }
 
   /**
@@ -292,15 +303,22 @@ export class Stage {
   #addBreakpoint(breakpoint: Breakpoint): Promise<string> {
     return this.control(async (control, run) => {
       const id = await control.breakpoints.add(breakpoint, run);
-      this.#breakpoints.set(id, breakpoint);
+      this.#breakpoints.add(id);
       return id;
     });
   }
 
+  #removeBreakpoint(id: string): Promise<void> {
+    this.#breakpoints.delete(id);
+    return this.#clock.waitFor(this.#control.breakpoints.remove(id));
+  }
+
+  /** Waits until every running voter has reported the pause, or until a user resumes the run. */
   async #untilVotersPaused(): Promise<void> {
-    await this.until(() =>
-      this.status.voters.every((node) => !this.isUp(node) || this.#pausedNodes.has(node)),
-    );
+    await this.until(() => {
+      const { paused, voters } = this.status;
+      return !paused || voters.every((node) => !this.isUp(node) || this.#pausedNodes.has(node));
+    });
   }
 
   #stateOf(node: NodeId): ServerState | undefined {

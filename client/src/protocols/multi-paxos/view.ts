@@ -49,7 +49,7 @@ export const multiPaxosView: ProtocolView = {
         { label: 'Learn', kind: 'Learn', entries: 1 },
       ],
     },
-    election: { hasTimeout: true, comparesLogs: false },
+    election: { startsWith: { event: 'timeout', timer: 'election' }, hasTimeout: true, comparesLogs: false },
     headline: { findLeaderChange },
   }),
   phase: followDrivingNode([['leading'], ['preparing']], ({ role, leader }) => {

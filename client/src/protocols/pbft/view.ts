@@ -82,7 +82,7 @@ export const pbftView: ProtocolView = {
         { label: 'Status', kind: 'Status', isMinor: true },
       ],
     },
-    election: { hasTimeout: false, comparesLogs: false },
+    election: { startsWith: { event: 'timeout', timer: 'view' }, hasTimeout: false, comparesLogs: false },
     headline: { findLeaderChange, findCommandsInVoting: computePbftPrepareProgress },
     explainHeadline: ({ quorum: { needed } }, headline) =>
       headline.kind === 'voting'

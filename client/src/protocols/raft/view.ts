@@ -42,7 +42,7 @@ export const raftView: ProtocolView = {
         { label: 'no', kind: 'entries', answer: 'no' },
       ],
     },
-    election: { hasTimeout: true, comparesLogs: true },
+    election: { startsWith: { event: 'timeout', timer: 'election' }, hasTimeout: true, comparesLogs: true },
     headline: raftHeadlineRules,
     explainHeadline: explainStepDown,
     impliedRole: 'follower',

@@ -66,7 +66,7 @@ export const zabView: ProtocolView = {
         { label: 'Ping', kind: 'Ping' },
       ],
     },
-    election: { hasTimeout: false, comparesLogs: true },
+    election: { startsWith: { event: 'send', kind: 'Notification' }, hasTimeout: false, comparesLogs: true },
     headline: { findLeaderChange },
   }),
   phase: followDrivingNode([['leading'], ['prospective-leader'], ['looking']], ({ detail: { phase } }) =>

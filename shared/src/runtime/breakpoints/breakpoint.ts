@@ -53,6 +53,8 @@ export const breakpointSchema = v.variant('action', [
 
 export type Breakpoint = v.InferOutput<typeof breakpointSchema>;
 export type BreakpointEvent = Breakpoint['on'];
+/** The sending of a message or the expiry of a timer. A breakpoint can hold back only these events. */
+export type HoldableEvent = Extract<Breakpoint, { action: 'hold' }>['on'];
 /** A breakpoint together with the id that is used to remove it. An id is never reused. */
 export type BreakpointWithId = { readonly id: string; readonly breakpoint: Breakpoint };
 /** A breakpoint that has stopped a node, and how it stopped it. */

@@ -42,10 +42,12 @@ export const electionPollTemplates = {
       );
       // If only the logs decide and they are all equal, students cannot predict the winner.
       if (protocol.election?.comparesLogs === true && !protocol.election.hasTimeout && isEven) return null;
-      // Some protocols run their timer only while a request is pending.
-      return !up.some((node) => electionTimeouts.has(node))
-        ? null
-        : { about: [last.node, String(last.epoch)], choices: [...up, 'nobody'] };
+      // Some protocols run their timer only while a request is pending. An election timeout is missing only
+      // while a breakpoint holds it.
+      const willElect = up.some(
+        (node) => protocol.election?.hasTimeout === true || electionTimeouts.has(node),
+      );
+      return willElect ? { about: [last.node, String(last.epoch)], choices: [...up, 'nobody'] } : null;
     },
     answer: ({ about: [, epoch], choices }, { narration, quorum, watchedMs }) => {
       const [leader] = findLeaders(narration);

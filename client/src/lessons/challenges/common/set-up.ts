@@ -50,7 +50,7 @@ export async function appendAtLeaderOnly(stage: Stage, leader: NodeId, message: 
   await stage.runTo({ event: 'send', minEntries: 1 }, [leader], () =>
     stage.beginRequest(leader, (client) => client.broadcast(message)),
   );
-  await stage.release();
+  await stage.releaseAll();
 }
 
 /** Cuts the links between a node and all others. */

@@ -11,7 +11,8 @@ import { getQuorumConfig } from '../../../screens/quorum.js';
 import type { Stores } from '../../../stores/index.js';
 import { without } from '../../stage/nodes.js';
 import type { Stage } from '../../stage/stage.js';
-import { getOwnNode, getShownLeader, needsLeader, type Scenario } from '../scenario.js';
+import { getOwnNode, getShownLeader, needsHostOrCoHost, needsLeader } from '../preconditions.js';
+import type { Scenario } from '../scenario.js';
 import { text } from './text.js';
 
 /** The scenarios with secret Byzantine nodes. Apart from the primary, they are chosen among the other tabs. */
@@ -47,7 +48,7 @@ function createByzantineScenario(
     name,
     label: () => text.value[name],
     isAvailable: ({ cluster }) => toleratesByzantine(cluster),
-    disabledReason: needsLeader,
+    disabledReason: (stores) => needsHostOrCoHost(stores) ?? needsLeader(stores),
     setUp,
     polls: [poll],
   };

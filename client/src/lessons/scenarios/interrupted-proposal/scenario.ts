@@ -1,7 +1,8 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { getPaxosNodeStates } from '../../../protocols/paxos/ballots.js';
 import { getClusterMembers } from '../../../screens/members.js';
-import { getOwnNode, type Scenario } from '../scenario.js';
+import { getOwnNode } from '../preconditions.js';
+import type { Scenario } from '../scenario.js';
 import { leaveQuorumWithOneAcceptance } from './script.js';
 import { text } from './text.js';
 

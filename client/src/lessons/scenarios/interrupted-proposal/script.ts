@@ -27,7 +27,7 @@ export async function interruptProposal(
     stage.beginRequest(proposer, (client) => client.propose(value)),
   );
   await stage.crash(proposer);
-  await stage.release(...holds);
+  for (const hold of holds) await hold.release();
 }
 
 /**

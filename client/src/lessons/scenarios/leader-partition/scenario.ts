@@ -2,7 +2,8 @@ import { getProtocolKind } from '../../../cluster/cluster.js';
 import { createPartitionFaults } from '../../../model/faults/partition-faults.js';
 import { getRunText } from '../../../screens/run-protocol.js';
 import { without } from '../../stage/nodes.js';
-import { getShownLeader, needsLeader, needsThreeNodes, type Scenario } from '../scenario.js';
+import { getShownLeader, needsLeader, needsThreeNodes } from '../preconditions.js';
+import type { Scenario } from '../scenario.js';
 
 /**
  * Creates a scenario that partitions the leader and some followers from the rest. The run is paused first, so

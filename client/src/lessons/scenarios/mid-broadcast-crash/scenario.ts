@@ -1,5 +1,6 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
-import { getOwnNode, needsThreeNodes, type Scenario } from '../scenario.js';
+import { getOwnNode, needsThreeNodes } from '../preconditions.js';
+import type { Scenario } from '../scenario.js';
 import { chooseReceivers, crashMidBroadcast } from './script.js';
 import { text } from './text.js';
 

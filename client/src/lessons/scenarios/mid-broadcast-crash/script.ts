@@ -32,7 +32,7 @@ export async function crashMidBroadcast(
       .map(({ node }) => node);
     return reached.every((node) => deliverers.includes(node));
   });
-  await stage.releaseOnResume(hold);
+  await hold.releaseOnResume();
   await stage.pause('poll');
   await stage.crash(sender);
 }

@@ -1,4 +1,5 @@
-import { needsLeader, needsThreeNodes, type Scenario } from '../scenario.js';
+import { needsReplaceableLeader } from '../preconditions.js';
+import type { Scenario } from '../scenario.js';
 import { splitVote } from './script.js';
 import { text } from './text.js';
 
@@ -6,7 +7,7 @@ export const splitVoteScenario: Scenario = {
   name: 'split-vote',
   label: () => text.value.label,
   isAvailable: ({ cluster }) => cluster.status.value.protocol === 'raft',
-  disabledReason: (stores) => needsLeader(stores) ?? needsThreeNodes(stores),
+  disabledReason: needsReplaceableLeader,
   setUp: splitVote,
   // The script itself pauses for the poll.
   polls: [],

@@ -30,7 +30,7 @@ export async function splitVote(stage: Stage): Promise<void> {
   for (const node of candidates) await stage.fireTimer(node, timer);
   await stage.resume();
   await stage.until(() => candidates.every((node) => stage.observe(node)?.role === 'candidate'));
-  await stage.releaseOnResume(timeouts);
+  await timeouts.releaseOnResume();
   await stage.pause('poll');
-  await stage.release(voteRequests);
+  await voteRequests.release();
 }

@@ -1,7 +1,8 @@
 import { pickSubmittingNode } from '../../../features/polls/close-poll.js';
 import { getClusterMembers } from '../../../screens/members.js';
 import { without } from '../../stage/nodes.js';
-import { getShownLeader, needsLeader, needsThreeNodes, type Scenario } from '../scenario.js';
+import { getShownLeader, needsHostOrCoHost, needsReplaceableLeader } from '../preconditions.js';
+import type { Scenario } from '../scenario.js';
 import { prepareStaleRead } from './script.js';
 import { text } from './text.js';
 
@@ -11,7 +12,7 @@ export const staleReadScenario: Scenario = {
   title: () => text.value.title,
   isAvailable: (stores) =>
     getClusterMembers(stores).some(({ node }) => node?.observation?.lease !== undefined),
-  disabledReason: (stores) => needsLeader(stores) ?? needsThreeNodes(stores),
+  disabledReason: (stores) => needsHostOrCoHost(stores) ?? needsReplaceableLeader(stores),
   setUp: async (stage, stores) => {
     const leader = getShownLeader(stores);
     const writer = await stage.until(() => pickSubmittingNode(stores, without(stage.status.voters, leader)));

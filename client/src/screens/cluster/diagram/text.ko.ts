@@ -8,7 +8,6 @@ export const diagram: typeof diagramText.value = {
   summarised: '너무 많아 하나씩 그리지 않습니다',
   scenarios: '시나리오',
   more: '시나리오',
-  tooFew: '노드가 3개 이상 필요합니다.',
   links: '링크',
   asTable: '표로 보는 클러스터',
   legend: {

@@ -8,7 +8,6 @@ export const diagramText = defineText('diagram', {
   summarised: 'too many to draw individually',
   scenarios: 'Scenarios',
   more: 'Scenarios',
-  tooFew: 'This needs at least three nodes.',
   links: 'Links',
   asTable: 'Cluster as a table',
   legend: {

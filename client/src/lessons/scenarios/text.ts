@@ -1,0 +1,8 @@
+import { defineText } from '../../ui/text/language.js';
+
+/** The reasons why a scenario cannot start. */
+export const scenariosText = defineText('scenarios', {
+  needsThreeNodes: 'This needs at least three nodes.',
+  needsQuorumOfFollowers: 'Too few voters are running to elect another leader.',
+  needsHostOrCoHost: 'Only the host and co-hosts can do this, because it acts as other nodes.',
+});
