@@ -87,7 +87,12 @@ it('tabs on two different servers share one room and exchange signals, ordered p
   await waitUntil('the signal has arrived', () => signals.length > 0);
   expect(JSON.stringify(signals)).toBe(JSON.stringify([{ from: ann.nodeId, generation: 3, data }]));
   const { got } = ben.packets;
-  for (let i = 0; i < 1000; i++) ann.send(ben, i % 100 === 0 ? 17 * 1024 : 100);
+  // Like a real tab, keep a limited number of packets in flight: the server drops whatever exceeds
+  // `maxQueuedBytesPerSender`. The last burst is still in flight when the sender leaves.
+  for (let sent = 0; sent < 1000; sent += 100) {
+    await waitUntil('the previous burst has arrived', () => ben.packets.got === got + sent);
+    for (let i = 0; i < 100; i++) ann.send(ben, i === 0 ? 17 * 1024 : 100);
+  }
   await ann.socket.emitWithAck('leave', {});
   await waitUntil('ann has left', () => ben.members.size === 1);
   expect(ben.packets).toEqual({ got: got + 1000, outOfOrder: 0 });
