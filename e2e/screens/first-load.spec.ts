@@ -30,9 +30,10 @@ test('a phone can join a room within the download size budget, even if the lazil
   console.log(`first load: ${bytes} bytes`);
   expect(bytes).toBeLessThan(maxFirstLoadBytes);
 
-  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
+  await expect(page.getByRole('heading', { name: 'You have joined.' })).toBeVisible();
   await expect(page.getByRole('main').getByRole('alert')).toContainText('reload this tab');
   await page.unroute(lazyChunks);
   await page.reload();
+  await page.getByRole('button', { name: 'Cluster', exact: true }).click();
   await expect(page.getByRole('heading', { name: 'Cluster', exact: true })).toBeVisible();
 });

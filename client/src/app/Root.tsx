@@ -1,20 +1,16 @@
 import { useEffect } from 'preact/hooks';
-import { usesRelay } from '../api/link-path.js';
+import { canControl } from '../cluster/cluster.js';
 import { useChallenge } from '../lessons/challenges/session/context.js';
 import type { Action } from '../screens/actions/action.js';
 import { LoadingMessage, Slot } from '../screens/feature.js';
 import { Overlay } from '../screens/frame/Overlay.js';
-import { PreferenceButtons, TopBar } from '../screens/frame/TopBar.js';
+import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../screens/frame/text.js';
 import { HomePage } from '../screens/home/HomePage.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
-import { roomControlText, signalingText } from '../screens/lobby/text.js';
-import { LobbyPlaceholder } from '../screens/lobby/WaitingPanel.js';
-import { NodeFailureNotice } from '../screens/notices/NodeFailureNotice.js';
-import { ReopenedRoomPrompt } from '../screens/notices/ReopenedRoomPrompt.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
-import { useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
-import { getRoomInfo } from '../stores/room.js';
+import { useCluster, useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
+import { getRoomInfo, isSpectator } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
 import { Button } from '../ui/Button.js';
 import { loadFonts } from '../ui/mount-page.js';
@@ -50,21 +46,14 @@ export function Root(props: { readonly getActions: () => readonly Action[] }) {
   }, [isProjector]);
   return (
     <>
-      {isRoom ? (
-        !isProjector && !isChallenge && <TopBar />
-      ) : (
-        <header class="bar">
-          <span class="brand">Quorate</span>
-          <span class="muted">{topBarText.value.tagline}</span>
-          <span class="space" />
-          <PreferenceButtons />
-        </header>
+      {!isRoom && <PlainTopBar />}
+      {isRoom && !isProjector && !isChallenge && (
+        <Slot name="topBar">
+          <PlainTopBar />
+        </Slot>
       )}
       <NoticeLine />
       {isRoom && <Slot name="notices" />}
-      {isRoom && <SignalingNotice />}
-      {isRoom && <ReopenedRoomPrompt />}
-      {isRoom && <NodeFailureNotice />}
       {isWrongHost && page === 'room' ? <WrongHostPage /> : <Page />}
       {isRoom && <Slot name="background" />}
       <Overlay actions={props.getActions()} />
@@ -77,6 +66,18 @@ function usePage(): RoomConnection['page']['value'] {
   return useConnection()?.page.value ?? 'room';
 }
 
+/** The top bar outside a room, and in a room until the run screens have loaded. */
+function PlainTopBar() {
+  return (
+    <header class="bar">
+      <span class="brand">Quorate</span>
+      <span class="muted">{topBarText.value.tagline}</span>
+      <span class="space" />
+      <PreferenceButtons />
+    </header>
+  );
+}
+
 function NoticeLine() {
   const notice = useConnection()?.notice.value ?? null;
   if (notice === null) return null;
@@ -87,26 +88,8 @@ function NoticeLine() {
   );
 }
 
-function SignalingNotice() {
-  const room = useRoom();
-  const info = getRoomInfo(room);
-  if (info?.signalingEnabled !== false) return null;
-  return (
-    <p class="notice info" role="status">
-      {signalingText.value[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}
-    </p>
-  );
-}
-
 function Page() {
-  const navigation = useNavigation();
-  const view = navigation.view.value;
   const challenge = useChallenge();
-  const loading = (
-    <main class="home">
-      <LoadingMessage />
-    </main>
-  );
   switch (usePage()) {
     case 'home':
       return <HomePage />;
@@ -115,22 +98,25 @@ function Page() {
     case 'error':
       return <ProblemPage />;
     case 'room':
-      if (challenge?.state.value != null) return <Slot name="challengePage">{loading}</Slot>;
       return (
-        <Slot name="page">
-          {navigation.isProjector || view !== 'lobby' ? (
-            <Slot name="runScreen">{loading}</Slot>
-          ) : (
-            <>
-              <Slot name="aboveLobby" />
-              <Slot name="lobby">
-                <LobbyPlaceholder />
-              </Slot>
-            </>
-          )}
+        <Slot name={challenge?.state.value == null ? 'screen' : 'challengePage'}>
+          <LoadingPage />
         </Slot>
       );
   }
+}
+
+/** The page of a room until the run screens have loaded. It confirms to a student that they have joined. */
+function LoadingPage() {
+  const cluster = useCluster();
+  const room = useRoom();
+  const isStudent = room !== null && !canControl(cluster) && !isSpectator(room);
+  return (
+    <main class="home">
+      {isStudent && <h1>{joiningText.value.joined}</h1>}
+      <LoadingMessage />
+    </main>
+  );
 }
 
 /**
@@ -141,7 +127,7 @@ function WrongHostPage() {
   const room = useRoom();
   const connection = useConnection();
   const commands = useCommands();
-  const text = roomControlText.value;
+  const text = errorPageText.value;
   return (
     <main class="home">
       <h1>{text.hostMismatch}</h1>

@@ -13,10 +13,11 @@ import type { ClusterMember } from './members.js';
 
 /** The places in the screens that features can fill, with the props that each place passes. */
 export type SlotProps = {
-  /** Replaces the whole screen below the top bar. */
+  topBar: NoProps;
+  /** The selected screen of a room: the lobby, the cluster view, the user's own node or the projector view. */
+  screen: NoProps;
+  /** Replaces the selected screen. */
   page: NoProps;
-  /** The cluster view, the user's own node or the projector view, whichever is selected. */
-  runScreen: NoProps;
   challengePage: NoProps;
   /** Above every screen of a room. */
   notices: NoProps;
@@ -26,14 +27,11 @@ export type SlotProps = {
   dialog: { readonly name: string };
 
   aboveLobby: NoProps;
-  lobby: NoProps;
   /** Replaces the invitation in a lobby that no other device can join. */
   standaloneSetup: NoProps;
   inviteButtons: NoProps;
   /** Replaces the mesh diagram. */
   lobbyDiagram: NoProps;
-  /** The running protocol's name in the top bar. */
-  protocolName: NoProps;
   /** Below the choice of protocol. */
   startOptions: NoProps;
   /** Replaces the checkbox that makes a tab a voter. */

@@ -1,10 +1,15 @@
 import type { ActiveFault, ByzantineStrategy, ClusterStatus, GroupInfo } from '../api/types.js';
 import { epochColourIndex } from '../model/layout/diagram-style.js';
-import { findCurrentLeader, getNodeAppearance, isNodeIsolated } from '../model/layout/node-appearance.js';
+import { getNodeAppearance, isNodeIsolated } from '../model/layout/node-appearance.js';
 import type { Member, MembershipRole } from '../model/membership/member.js';
-import { isTabRunning } from '../model/membership/waiting.js';
+import { isTabRunning } from '../model/membership/tabs.js';
 import { newNodeView } from '../model/view-state/reduce.js';
-import { emptyViewState, type NodeView, type ViewState } from '../model/view-state/state.js';
+import {
+  emptyViewState,
+  findCurrentLeader,
+  type NodeView,
+  type ViewState,
+} from '../model/view-state/state.js';
 import type { NodeStatus, ProtocolView } from '../protocols/protocol-view.js';
 import { getProtocolView } from '../protocols/registry.js';
 import { type Stores, useCluster, useNavigation, useRoster, useViewStore } from '../stores/index.js';

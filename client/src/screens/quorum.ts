@@ -1,8 +1,8 @@
 import { byzantineQuorumSize, majority } from '@quorate/shared/core';
 import { findVoterSetWithoutMajority } from '../api/majorities.js';
 import { toleratesByzantine } from '../cluster/cluster.js';
+import { isTabRunning } from '../model/membership/tabs.js';
 import type { QuorumConfig } from '../model/membership/voters.js';
-import { isTabRunning } from '../model/membership/waiting.js';
 import type { Stores } from '../stores/index.js';
 
 /**

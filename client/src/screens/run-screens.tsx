@@ -1,4 +1,4 @@
-import type { Stores } from '../stores/index.js';
+import { type Stores, useNavigation } from '../stores/index.js';
 import { runActions } from './actions/run-actions.js';
 import { ClusterView } from './cluster/ClusterView.js';
 import { EventLogPanel } from './cluster/events/EventLogPanel.js';
@@ -6,27 +6,29 @@ import { SpaceTimePanel } from './cluster/events/SpaceTimePanel.js';
 import { getDisplayedSafetyReport } from './cluster/safety/displayed-safety.js';
 import { InvariantsPanel, summariseInvariants } from './cluster/safety/InvariantsPanel.js';
 import { panelsText } from './cluster/text.js';
-import type { Feature } from './feature.js';
+import { type Feature, Slot } from './feature.js';
+import { TopBar } from './frame/TopBar.js';
+import { RoomCodeDialog } from './lobby/invite/InvitePanel.js';
 import { Lobby } from './lobby/Lobby.js';
 import { RejectedUpdatesList } from './notices/RejectedUpdatesList.js';
 import { RoomNotices } from './notices/RoomNotices.js';
 import { MyNodeScreen } from './phone/MyNodeScreen.js';
 import { ProjectorReplaySync } from './projector/ProjectorReplaySync.js';
 import { ProjectorView } from './projector/ProjectorView.js';
-import { getRunText } from './run-protocol.js';
 
 /** The parts of the screens that a tab does not need in order to join. They load and register like a feature. */
 export const runScreens: Feature = {
   slots: {
-    runScreen: ({ navigation }) => {
-      if (navigation.isProjector) return <ProjectorView />;
-      return navigation.view.value === 'my-node' ? <MyNodeScreen /> : <ClusterView />;
-    },
+    topBar: () => <TopBar />,
+    screen: () => (
+      <Slot name="page">
+        <SelectedScreen />
+      </Slot>
+    ),
     notices: () => <RoomNotices />,
     background: ({ navigation }) => navigation.isProjector && <ProjectorReplaySync />,
-    dialog: (_, { name }) => name === 'refused' && <RejectedUpdatesList />,
-    lobby: () => <Lobby />,
-    protocolName: ({ cluster }) => <>{getRunText(cluster).name}</>,
+    dialog: (_, { name }) =>
+      name === 'code' ? <RoomCodeDialog /> : name === 'refused' && <RejectedUpdatesList />,
   },
   sidePanels: [
     { name: 'messages', label: () => panelsText.value.messages, Content: SpaceTimePanel },
@@ -41,6 +43,24 @@ export const runScreens: Feature = {
   ],
   actions: runActions,
 };
+
+function SelectedScreen() {
+  const navigation = useNavigation();
+  if (navigation.isProjector) return <ProjectorView />;
+  switch (navigation.view.value) {
+    case 'lobby':
+      return (
+        <>
+          <Slot name="aboveLobby" />
+          <Lobby />
+        </>
+      );
+    case 'cluster':
+      return <ClusterView />;
+    case 'my-node':
+      return <MyNodeScreen />;
+  }
+}
 
 function getInvariantSummary(stores: Stores) {
   const safety = getDisplayedSafetyReport(stores);

@@ -1,7 +1,7 @@
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { NodeInfo } from '../api/types.js';
 import { type Cluster, getProtocolKind } from '../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../model/membership/tabs.js';
 import type { RoomSignals } from '../room/index.js';
 import { abbreviateNames } from '../ui/abbreviate.js';
 import { commonText } from '../ui/text/common.text.js';

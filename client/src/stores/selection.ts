@@ -1,6 +1,6 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Cluster } from '../cluster/cluster.js';
-import { findCurrentLeader } from '../model/layout/node-appearance.js';
+import { findCurrentLeader } from '../model/view-state/state.js';
 import type { RoomSignals } from '../room/index.js';
 import type { NavigationStore } from './navigation.js';
 import { getGroups, isSpectator } from './room.js';

@@ -3,7 +3,7 @@ import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
 import type { Cluster } from '../cluster/cluster.js';
-import { isTabRunning } from '../model/membership/waiting.js';
+import { isTabRunning } from '../model/membership/tabs.js';
 import type { TimelineEvent } from '../model/timeline/timeline-events.js';
 import { localToClusterTime } from '../model/view-state/clock.js';
 import type { TraceRecording } from '../model/view-state/recording.js';

@@ -1,4 +1,5 @@
 export * from './breakpoints/breakpoint.js';
+export { type PauseTrigger, pauseTriggers } from './breakpoints/breakpoint.js';
 export type { RuntimePlatformServices, StepObserver } from './context.js';
 export * from './disk/disk-area.js';
 export * from './disk/disk-error.js';
@@ -13,10 +14,5 @@ export { type CreateRun, createRun, type Run } from './run.js';
 export type { Membership, RunSpec } from './run-spec.js';
 export { Runtime, type RuntimeOptions } from './runtime.js';
 export { ClusterClock } from './time/cluster-clock.js';
-export {
-  type ManualStep,
-  type ManualStepError,
-  type PauseTrigger,
-  pauseTriggers,
-} from './time/stepping.js';
+export { type ManualStep, type ManualStepError } from './time/stepping.js';
 export type { RequestResult } from './user-requests.js';

@@ -1,6 +1,6 @@
 import type { GroupInfo } from '../../api/types.js';
 import { canControl, requireControl } from '../../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { showGroup } from '../../stores/group-navigation.js';
 import {

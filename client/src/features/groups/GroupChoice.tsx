@@ -1,5 +1,5 @@
 import { canControl } from '../../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { groupChoice, groupSizes } from '../../screens/lobby/group-choice.js';
 import { lobbyText } from '../../screens/lobby/text.js';
 import { getVoterChoice } from '../../screens/lobby/voter-choice.js';

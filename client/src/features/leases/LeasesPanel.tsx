@@ -1,5 +1,5 @@
-import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import { findLeaseOverlaps, noLeases, type TimeSpan } from '../../model/view-state/lease-spans.js';
+import { findCurrentLeader } from '../../model/view-state/state.js';
 import { NodeRowHeader } from '../../protocols/common/NodeRowHeader.js';
 import { useDisplayedRun } from '../../screens/use-displayed-run.js';
 import { useViewStore } from '../../stores/index.js';

@@ -1,7 +1,8 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { NodeInfo } from '../../api/types.js';
 import { getRunId, requireControl } from '../../cluster/cluster.js';
-import { getEligibleVoterTabs, maxVoters, minVoters, rotateVoters } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
+import { maxVoters, minVoters, rotateVoters } from '../../model/membership/voters.js';
 import { lobbyText } from '../../screens/lobby/text.js';
 import { type ClusterMember, useClusterMembers } from '../../screens/members.js';
 import { useCluster, useCommands, useRoom, useRoster } from '../../stores/index.js';

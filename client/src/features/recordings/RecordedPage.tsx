@@ -6,7 +6,7 @@ import { getProtocolName } from '../../protocols/registry.js';
 import { getPageActions } from '../../screens/actions/page-actions.js';
 import { RunLayout } from '../../screens/cluster/ClusterView.js';
 import { Overlay } from '../../screens/frame/Overlay.js';
-import { PreferenceButtons } from '../../screens/frame/TopBar.js';
+import { PreferenceButtons } from '../../screens/frame/PreferenceButtons.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import {

@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
-import { findCurrentLeader } from '../../model/layout/node-appearance.js';
-import { isTabRunning } from '../../model/membership/waiting.js';
+import { isTabRunning } from '../../model/membership/tabs.js';
+import { findCurrentLeader } from '../../model/view-state/state.js';
 import { getQuorumConfig } from '../../screens/quorum.js';
 import { getRunText } from '../../screens/run-protocol.js';
 import type { Stores } from '../../stores/index.js';

@@ -1,7 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { expect, test } from 'vitest';
-import { emptyViewState, type NodeView, type ViewState } from '../view-state/state.js';
-import { findCurrentLeader } from './node-appearance.js';
+import { emptyViewState, findCurrentLeader, type NodeView, type ViewState } from '../view-state/state.js';
 
 function viewOf(
   ...nodes: readonly (readonly [id: NodeId, role: string, epoch: number, leader: NodeId])[]

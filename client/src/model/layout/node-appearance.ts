@@ -1,7 +1,7 @@
-import { findLeader, isLeader, type NodeId } from '@quorate/shared/core';
+import { isLeader, type NodeId } from '@quorate/shared/core';
 import { affectsLink } from '@quorate/shared/faults';
 import type { ActiveFault, NodeInfo } from '../../api/types.js';
-import type { NodeView, ViewState } from '../view-state/state.js';
+import type { NodeView } from '../view-state/state.js';
 
 /**
  * The display state of a node. Each state has its own shape and label, so that none relies on colour alone.
@@ -49,15 +49,6 @@ export function getNodeAppearance(known: NodeAppearanceInput): NodeAppearance {
 /** Returns whether a node in this display state is running. */
 export function isNodeShownAsRunning(look: NodeAppearance): boolean {
   return look !== 'crashed' && look !== 'left' && look !== 'stopped';
-}
-
-/** Returns the current leader according to the running nodes, or null if there is none. */
-export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
-  return findLeader(
-    [...nodes.values()].flatMap(({ id, nodeState, observation }) =>
-      nodeState === 'running' && observation !== null ? [[id, observation]] : [],
-    ),
-  );
 }
 
 /** Returns whether the link between `id` and every other node in `nodes` is cut in at least one direction. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { fakeTabInfo } from '../../../testing/api/tab.js';
 import type { ClusterStatus, TabInfo } from '../../api/types.js';
-import { findVotersWithClosedTabs } from './closed-voters.js';
 import { countTabs } from './tab-counts.js';
+import { findVotersWithClosedTabs } from './tabs.js';
 import { getCommandWaitReason } from './waiting.js';
 
 const status: ClusterStatus = {

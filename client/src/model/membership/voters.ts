@@ -2,6 +2,7 @@ import type { NodeId } from '@quorate/shared/core';
 import { maxToleratedCrashes } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { NodeInfo } from '../../api/types.js';
+import { getEligibleVoterTabs } from './tabs.js';
 
 /** The voters of a run and the number of them that form a quorum. */
 export type QuorumConfig = { readonly voters: readonly NodeId[]; readonly needed: number };
@@ -31,11 +32,6 @@ export function computeFaultTolerance(protocol: string, voters: number): FaultTo
  */
 export function getMinVoterCount(protocol: string): number {
   return Math.max(minVoters, findManifest(protocol)?.voters.min ?? minVoters);
-}
-
-/** Returns the tabs that can become voters: those that are present and are not spectators. */
-export function getEligibleVoterTabs<Tab extends NodeInfo>(tabs: readonly Tab[]): readonly Tab[] {
-  return tabs.filter((tab) => !tab.watching && tab.presence === 'here');
 }
 
 const hardToReach: ReadonlySet<NodeInfo['link']> = new Set(['backoff', 'silent'] as const);

@@ -1,13 +1,9 @@
 import { findVoterSetWithoutMajority } from '../../api/majorities.js';
 import type { ClusterStatus, NodeInfo } from '../../api/types.js';
+import { isTabRunning } from './tabs.js';
 
 /** The reason why a command has no response yet, as far as this tab knows. */
 export type CommandWaitReason = 'paused' | 'no-majority' | 'no-leader' | 'on-its-way';
-
-/** Returns whether the tab is open and its node is not crashed. */
-export function isTabRunning(tab: NodeInfo): boolean {
-  return tab.presence === 'here' && tab.nodeState !== 'crashed';
-}
 
 /**
  * Returns the most fundamental reason why a command has no response yet. For example, a missing majority

@@ -1,4 +1,5 @@
-import type { InstanceName, MessageDisplayInfo, NodeId, Observation, RunId } from '@quorate/shared/core';
+import type { InstanceName, MessageDisplayInfo, Observation, RunId } from '@quorate/shared/core';
+import { findLeader, type NodeId } from '@quorate/shared/core';
 import type { MessageFaultKind, MessageId, MessageLossReason } from '@quorate/shared/trace';
 import type { Narration } from '../narration/narration-state.js';
 import { emptyNarration } from '../narration/narration-state.js';
@@ -131,4 +132,13 @@ export function emptyViewState(run: RunId | null): ViewState {
     down: new Set(),
     tallies: new Map(),
   };
+}
+
+/** Returns the current leader according to the running nodes, or null if there is none. */
+export function findCurrentLeader({ nodes }: ViewState): NodeId | null {
+  return findLeader(
+    [...nodes.values()].flatMap(({ id, nodeState, observation }) =>
+      nodeState === 'running' && observation !== null ? [[id, observation]] : [],
+    ),
+  );
 }

@@ -1,7 +1,7 @@
 import { Fragment } from 'preact';
 import { epochColourIndex } from '../../model/layout/diagram-style.js';
-import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import type { Member } from '../../model/membership/member.js';
+import { findCurrentLeader } from '../../model/view-state/state.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { formatNumber } from '../../ui/text/sentence.js';

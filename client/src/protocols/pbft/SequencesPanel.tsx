@@ -1,9 +1,9 @@
 import type { Observation, SequenceWindowProgress } from '@quorate/shared/core';
 import { epochColourIndex } from '../../model/layout/diagram-style.js';
 import { computeLogColumns, type LogColumn } from '../../model/layout/log-strip.js';
-import { findCurrentLeader } from '../../model/layout/node-appearance.js';
 import type { Member } from '../../model/membership/member.js';
 import { findDivergentNodes, type NodeDigests } from '../../model/view-state/digests.js';
+import { findCurrentLeader } from '../../model/view-state/state.js';
 import { rootFontPx } from '../../ui/font.js';
 import { useSize } from '../../ui/hooks/useSize.js';
 import { QuorumBar } from '../../ui/QuorumBar.js';

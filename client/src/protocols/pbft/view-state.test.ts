@@ -2,9 +2,9 @@ import { emptyLogObservation, type Observation, type SequenceNumberPhase } from 
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, it } from 'vitest';
 import { epochColourIndex, messageColourIndex } from '../../model/layout/diagram-style.js';
-import { findCurrentLeader, findNextTimer, getNodeAppearance } from '../../model/layout/node-appearance.js';
+import { findNextTimer, getNodeAppearance } from '../../model/layout/node-appearance.js';
 import { applyEventsToViewState, newNodeView } from '../../model/view-state/reduce.js';
-import { emptyViewState } from '../../model/view-state/state.js';
+import { emptyViewState, findCurrentLeader } from '../../model/view-state/state.js';
 import { getProtocolView, protocolViews } from '../registry.js';
 
 type Given = Partial<Observation> & { readonly phase?: SequenceNumberPhase };

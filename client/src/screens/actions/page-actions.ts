@@ -1,5 +1,4 @@
-import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
-import { findVotersWithClosedTabs } from '../../model/membership/closed-voters.js';
+import { isRunActive } from '../../cluster/cluster.js';
 import type { Stores } from '../../stores/index.js';
 import { isSpectator } from '../../stores/room.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
@@ -21,21 +20,6 @@ export const togglePause: Action = {
   isAvailable: ({ cluster }) => cluster.control !== null,
   disabledReason: ({ commands }) => commands.hostOnlyReason(),
   perform: ({ commands }) => commands.togglePause(),
-};
-
-// This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
-export const clearFaults: Action = {
-  label: () => topBarText.value.clearFaults,
-  title: ({ cluster, roster }) => {
-    const text = topBarText.value;
-    const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
-    return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
-  },
-  disabledReason: ({ commands }) => commands.hostOnlyReason(),
-  perform: ({ cluster, commands }) => {
-    commands.setScenario(null);
-    commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)));
-  },
 };
 
 const toggleProjector: Action = {

@@ -1,8 +1,10 @@
-import { getRunId } from '../../cluster/cluster.js';
+import { getRunId, requireControl } from '../../cluster/cluster.js';
+import { findVotersWithClosedTabs } from '../../model/membership/tabs.js';
 import { getRoomInfo, isSpectator } from '../../stores/room.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { safetyText } from '../cluster/safety/text.js';
 import { commandFieldId } from '../commands/TextLineInput.js';
+import { topBarText } from '../frame/text.js';
 import type { Action } from './action.js';
 import { shortcutText } from './text.js';
 
@@ -55,3 +57,18 @@ export const goToNow = {
 } satisfies Action;
 
 export const runActions: readonly Action[] = [focusCommandInput, selectAdjacentNode, stepBack, goToNow];
+
+// This action stays enabled without faults. Otherwise its button would reveal secret Byzantine nodes.
+export const clearFaults: Action = {
+  label: () => topBarText.value.clearFaults,
+  title: ({ cluster, roster }) => {
+    const text = topBarText.value;
+    const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
+    return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
+  },
+  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  perform: ({ cluster, commands }) => {
+    commands.setScenario(null);
+    commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)));
+  },
+};

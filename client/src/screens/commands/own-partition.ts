@@ -1,5 +1,5 @@
 import { findPartitions, type NetworkPartition } from '../../model/faults/network-partitions.js';
-import { isTabRunning } from '../../model/membership/waiting.js';
+import { isTabRunning } from '../../model/membership/tabs.js';
 import type { Stores } from '../../stores/index.js';
 import { getQuorumConfig } from '../quorum.js';
 

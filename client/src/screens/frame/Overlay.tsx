@@ -2,14 +2,10 @@ import { useEffect, useRef } from 'preact/hooks';
 import { useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
-import { QrCode } from '../../ui/QrCode.js';
 import { commonText } from '../../ui/text/common.text.js';
 import type { Action } from '../actions/action.js';
 import { ShortcutList } from '../actions/ShortcutList.js';
 import { LoadingMessage, Slot } from '../feature.js';
-import { HostKey } from '../lobby/invite/HostKey.js';
-import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
-import { lobbyText } from '../lobby/text.js';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that
@@ -40,9 +36,8 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
   return (
     <>
       <dialog ref={ref} class="overlay" onClose={close}>
-        {which === 'code' && <Code />}
         {which === 'keys' && <ShortcutList actions={props.actions} />}
-        {which !== null && which !== 'code' && which !== 'keys' && (
+        {which !== null && which !== 'keys' && (
           <Slot name="dialog" props={{ name: which }}>
             <LoadingMessage />
           </Slot>
@@ -53,23 +48,6 @@ export function Overlay(props: { readonly actions: readonly Action[] }) {
       </dialog>
       {which === null && !isErrorPage && <ActionError />}
     </>
-  );
-}
-
-function Code() {
-  const text = lobbyText.value;
-  const invite = useInvite();
-  return (
-    <div class="code-overlay">
-      <QrCode text={invite.link} label={invite.link} />
-      <div>
-        <p class="muted">{text.orOpen}</p>
-        <p class="address">{invite.address}</p>
-        <p class="muted">{text.andType}</p>
-        <p class="code">{formatRoomCode(invite.code)}</p>
-        <HostKey />
-      </div>
-    </div>
   );
 }
 

@@ -1,5 +1,5 @@
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
-import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import {
   useCluster,
   useConnection,
@@ -17,18 +17,14 @@ import { PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { Menu } from '../../ui/Menu.js';
 import { Tabs } from '../../ui/Tabs.js';
 import { ActionButton } from '../actions/action.js';
-import {
-  clearFaults,
-  switchLanguage,
-  switchTheme,
-  togglePause,
-  toggleRoomCode,
-  toggleShortcutHelp,
-} from '../actions/page-actions.js';
-import { Slot, useIsPageReplaced } from '../feature.js';
+import { togglePause, toggleRoomCode } from '../actions/page-actions.js';
+import { clearFaults } from '../actions/run-actions.js';
+import { useIsPageReplaced } from '../feature.js';
 import { useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdatesBadge.js';
+import { getRunText } from '../run-protocol.js';
+import { PreferenceButtons } from './PreferenceButtons.js';
 import { SpeedSlider } from './SpeedSlider.js';
 import { topBarText, viewsText } from './text.js';
 
@@ -113,9 +109,7 @@ function RunChip() {
   ];
   return (
     <span class="chip run">
-      <strong>
-        <Slot name="protocolName" />
-      </strong>
+      <strong>{getRunText(cluster).name}</strong>
       {what
         .filter((part) => part !== '')
         .map((part, i) => (
@@ -168,39 +162,6 @@ function RunControls() {
         {status.paused ? <PlayIcon /> : <PauseIcon />} {togglePause.label(stores)} <kbd>{text.space}</kbd>
       </ActionButton>
       <ActionButton action={clearFaults} />
-    </div>
-  );
-}
-
-/** The buttons that switch the language and theme. */
-export function LanguageAndThemeButtons() {
-  return (
-    <>
-      {[switchLanguage, switchTheme].map(({ label, title, perform }, i) => (
-        <button key={i} type="button" title={title()} onClick={perform}>
-          {label()}
-        </button>
-      ))}
-    </>
-  );
-}
-
-/** The buttons for the language, the theme and the keyboard shortcuts. */
-export function PreferenceButtons() {
-  const stores = useStores();
-  const label = toggleShortcutHelp.label();
-  return (
-    <div class="preferences">
-      <LanguageAndThemeButtons />
-      <button
-        type="button"
-        class="wide-only"
-        aria-label={label}
-        title={label}
-        onClick={() => toggleShortcutHelp.perform(stores)}
-      >
-        <kbd>?</kbd>
-      </button>
     </div>
   );
 }

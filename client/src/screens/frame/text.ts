@@ -43,13 +43,3 @@ export const topBarText = defineText('topBar', {
   offlineHint: (names: string) =>
     `Offline: ${names}. Unlock the phone, or reopen the tab with its link or the same name.`,
 });
-
-/** Text for a tab whose node stopped because of an error. */
-export const nodeFailureText = defineText('nodeFailure', {
-  stopped: 'This node stopped because of an error.',
-  diskUnreadable:
-    'This node’s disk is unreadable. Try restarting it, or discard its data and join as a new node.',
-  hostWarning: 'A new node will not be the host of this room.',
-  restart: 'Restart node',
-  joinAsNew: 'Join as a new node',
-});

@@ -26,6 +26,7 @@ export const home: typeof homeText.value = {
 export const joining: typeof joiningText.value = {
   title: '들어가는 중',
   leave: '취소',
+  joined: '방에 들어왔습니다.',
   waiting: (name, seconds) =>
     `다른 탭이 아직 ${name} 노드를 쓰고 있을 수 있습니다. ${seconds}초 안에 응답이 없으면 이 탭이 이어받습니다.`,
   takenOver: '이 탭이 절전 상태인 동안 다른 탭이 노드를 이어받았습니다. 그 탭을 사용하세요.',
@@ -42,6 +43,10 @@ export const errorPage: typeof errorPageText.value = {
   home: '첫 화면으로',
   retry: '다시 시도',
   openNew: '새 방 열기',
+  hostMismatch: '호스트 키가 다릅니다',
+  hostMismatchText: (code) =>
+    `서버가 연결해 준 ${code} 방의 호스트가 링크의 호스트와 달라서 들어가지 않았습니다.`,
+  hostMismatchAdvice: '호스트에게 링크를 다시 받으세요. 올바른 방이 나타나면 자동으로 들어갑니다.',
   endedAt: (time) =>
     `${time}에 종료되었습니다. 이 페이지가 열려 있는 동안, 다시 들어오는 탭에 이 사실을 알립니다.`,
   typed: (code) => `입력한 코드: “${code}”. 코드는 maple-otter-42처럼 단어 두 개와 숫자입니다.`,

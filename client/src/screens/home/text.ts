@@ -26,6 +26,7 @@ export const homeText = defineText('home', {
 export const joiningText = defineText('joining', {
   title: 'Joining',
   leave: 'Cancel',
+  joined: 'You have joined.',
   waiting: (name: string, seconds: number) =>
     `Another tab may still be running ${name}. If it does not respond within ${seconds} s, this tab takes over.`,
   takenOver: 'Another tab took over this node while this tab was asleep. Use that tab.',
@@ -42,6 +43,10 @@ export const errorPageText = defineText('errorPage', {
   home: 'Home page',
   retry: 'Try again',
   openNew: 'Open a new room',
+  hostMismatch: 'Host key mismatch',
+  hostMismatchText: (code: string) =>
+    `For ${code}, the server offered a room whose host differs from the one in your link. This tab has not joined it.`,
+  hostMismatchAdvice: 'Ask the host for the link again. If the real room appears, this page joins it.',
   endedAt: (time: string) =>
     `It ended on ${time}. While this page is open, it notifies every tab that rejoins.`,
   typed: (code: string) => `You entered “${code}”. A code is two words and a number, like maple-otter-42.`,

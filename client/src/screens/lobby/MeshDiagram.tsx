@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks';
 import { getLinkPathBetween, isTabReachable, isWorkingLinkState } from '../../api/link-path.js';
 import type { TabInfo } from '../../api/types.js';
 import { layOutUnlabelledRing, type Point, pointTowards } from '../../model/layout/geometry.js';
-import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
 import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
 import { rootFontPx } from '../../ui/font.js';

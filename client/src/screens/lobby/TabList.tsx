@@ -4,7 +4,7 @@ import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { countTabs, getTabRole } from '../../model/membership/tab-counts.js';
-import { getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { useCluster, useCommands, useRoom } from '../../stores/index.js';
 import { canManageRoom, getGroups, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';

@@ -1,11 +1,11 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
-import { useCommands, useConnection, useRoom, useStores } from '../../stores/index.js';
+import { useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { getHostName, isSpectator } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
-import { LoadingMessage } from '../feature.js';
 import { topBarText } from '../frame/text.js';
+import { joiningText } from '../home/text.js';
 import { KeepScreenOnHint } from './KeepScreenOnHint.js';
 import { lobbyText } from './text.js';
 
@@ -13,11 +13,11 @@ import { lobbyText } from './text.js';
 export function WaitingPanel() {
   const room = useRoom();
   const hostName = getHostName(room);
-  const text = lobbyText.value;
+  const { joined } = joiningText.value;
   return (
-    <section class="panel start" aria-label={text.joined}>
-      <h2>{text.joined}</h2>
-      <p>{text.willStart(hostName)}</p>
+    <section class="panel start" aria-label={joined}>
+      <h2>{joined}</h2>
+      <p>{lobbyText.value.willStart(hostName)}</p>
       <KeepScreenOnHint />
       <div class="buttons">
         <LeaveButton />
@@ -44,15 +44,4 @@ export function LeaveButton() {
 /** Whether this tab has joined and has nothing to do until the host starts a run. */
 export function isWaitingForHost({ cluster, room }: Stores<'cluster' | 'room'>): boolean {
   return !isRunActive(cluster) && !canControl(cluster) && !isSpectator(room);
-}
-
-/** The lobby until the rest of it has loaded. It confirms to a student that they have joined. */
-export function LobbyPlaceholder() {
-  const isWaiting = isWaitingForHost(useStores());
-  return (
-    <main class="home">
-      {isWaiting && <WaitingPanel />}
-      <LoadingMessage />
-    </main>
-  );
 }

@@ -1,7 +1,8 @@
 import { signal } from '@preact/signals';
 import { divideTabsIntoGroups, moveTabToGroup, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
-import { findVoterSelectionProblem, getEligibleVoterTabs } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
+import { findVoterSelectionProblem } from '../../model/membership/voters.js';
 
 /** The group sizes that the host can choose. */
 export const groupSizes = [3, 4, 5, 7] as const;

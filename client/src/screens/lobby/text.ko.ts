@@ -54,7 +54,6 @@ export const lobby: typeof lobbyText.value = {
         : `${crashes}개 다운까지 허용, 비잔틴 노드는 견디지 못함`,
   suggest: '추천',
   rotateVoters: '투표 노드 교대',
-  joined: '방에 들어왔습니다.',
   keepScreenOn: '화면을 켜 두세요. 화면이 꺼지면 내 노드도 오프라인이 됩니다.',
   electionTakes: (time) => `리더 선출에 약 ${time}`,
   start: (protocol) => `${protocol} 시작`,
@@ -124,10 +123,6 @@ export const roomControl: typeof roomControlText.value = {
     'first-use':
       '코드만으로 들어와서 처음 받은 호스트 키를 신뢰했습니다. 호스트 화면의 키와 같은지 확인하세요.',
   },
-  hostMismatch: '호스트 키가 다릅니다',
-  hostMismatchText: (code) =>
-    `서버가 연결해 준 ${code} 방의 호스트가 링크의 호스트와 달라서 들어가지 않았습니다.`,
-  hostMismatchAdvice: '호스트에게 링크를 다시 받으세요. 올바른 방이 나타나면 자동으로 들어갑니다.',
   reopened: (time) => `${time}에 쓰던 방을 다시 열었습니다. 다른 탭은 없습니다.`,
   continueRoom: '이어서 하기',
   openNew: '새 방 열기',

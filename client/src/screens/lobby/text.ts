@@ -45,7 +45,6 @@ export const lobbyText = defineText('lobby', {
       : `tolerates ${crashes === 0 ? 'no crashes and' : `${formatCount(crashes, 'crash', 'crashes')} but`} no Byzantine nodes`,
   suggest: 'Suggest',
   rotateVoters: 'Rotate voters',
-  joined: 'You have joined.',
   keepScreenOn: 'Keep this screen on: your node is offline while it is locked.',
   electionTakes: (time: string) => `an election takes about ${time}`,
   start: (protocol: string) => `Start ${protocol}`,
@@ -127,10 +126,6 @@ export const roomControlText = defineText('roomControl', {
     'first-use':
       'You joined with the code only, so this tab trusted the first host key it received. Compare it with the host’s screen.',
   },
-  hostMismatch: 'Host key mismatch',
-  hostMismatchText: (code: string) =>
-    `For ${code}, the server offered a room whose host differs from the one in your link. This tab has not joined it.`,
-  hostMismatchAdvice: 'Ask the host for the link again. If the real room appears, this page joins it.',
   reopened: (time: string) => `You have reopened a room from ${time}. No other tabs are here.`,
   continueRoom: 'Continue',
   openNew: 'Open a new room',

@@ -1,7 +1,8 @@
 import { signal } from '@preact/signals';
 import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { getEligibleVoterTabs, rotateVoters, suggestVoters } from '../../model/membership/voters.js';
+import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
+import { rotateVoters, suggestVoters } from '../../model/membership/voters.js';
 import type { Stores } from '../../stores/index.js';
 import { getGroups, getTabs } from '../../stores/room.js';
 import { groupChoice } from './group-choice.js';

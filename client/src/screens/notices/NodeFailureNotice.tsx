@@ -3,7 +3,7 @@ import { requireConnection } from '../../stores/connection.js';
 import { useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
 import { isHost } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
-import { nodeFailureText } from '../frame/text.js';
+import { nodeFailureText } from './text.js';
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {

@@ -1,11 +1,14 @@
-import { isTabIsolated } from '../../api/link-path.js';
+import { isTabIsolated, usesRelay } from '../../api/link-path.js';
 import { useConnection, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
+import { signalingText } from '../lobby/text.js';
 import { offlineText } from '../text.js';
 import { AuthenticationWarning } from './AuthenticationWarning.js';
 import { HostAbsentNotice } from './HostAbsentNotice.js';
 import { LateJoinRecap } from './LateJoinRecap.js';
+import { NodeFailureNotice } from './NodeFailureNotice.js';
+import { ReopenedRoomPrompt } from './ReopenedRoomPrompt.js';
 import { ServerOfflineNotice } from './ServerOfflineNotice.js';
 
 /** The notices above every screen of a room: warnings about the room, and the recap for late joiners. */
@@ -20,7 +23,21 @@ export function RoomNotices() {
       {/* A tab that is cut off from all others cannot know whether the host has left. */}
       {!isTabIsolated(getRoomInfo(room)) && <HostAbsentNotice />}
       <LateJoinRecap />
+      <SignalingNotice />
+      <ReopenedRoomPrompt />
+      <NodeFailureNotice />
     </>
+  );
+}
+
+function SignalingNotice() {
+  const room = useRoom();
+  const info = getRoomInfo(room);
+  if (info?.signalingEnabled !== false) return null;
+  return (
+    <p class="notice info" role="status">
+      {signalingText.value[usesRelay(info.tabs) ? 'stillRelays' : 'stopped']}
+    </p>
   );
 }
 

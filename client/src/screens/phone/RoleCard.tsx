@@ -2,7 +2,7 @@ import { findLeader, majority, type Observation } from '@quorate/shared/core';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import { findNextTimer } from '../../model/layout/node-appearance.js';
 import { findRejoinedVoters } from '../../model/membership/rejoined-voters.js';
-import { isTabRunning } from '../../model/membership/waiting.js';
+import { isTabRunning } from '../../model/membership/tabs.js';
 import type { RoleCardText } from '../../protocols/protocol-text.js';
 import { type Stores, useCluster, useRoom, useRoster, useViewStore } from '../../stores/index.js';
 import { getGroups, getHostName, getOwnGroup } from '../../stores/room.js';

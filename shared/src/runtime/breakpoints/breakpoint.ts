@@ -1,6 +1,13 @@
 import * as v from 'valibot';
 import { CounterSchema } from '../../core/index.js';
-import { type PauseTrigger, pauseTriggers } from '../time/stepping.js';
+
+export const pauseTriggers = ['candidacy', 'vote', 'lead', 'commit'] as const;
+/**
+ * An event at which a running cluster can pause: the next candidacy, vote, new leader or committed
+ * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
+ * pre-votes do not count.
+ */
+export type PauseTrigger = (typeof pauseTriggers)[number];
 
 /** Maximum number of breakpoints in one run. */
 export const maxBreakpoints = 16;

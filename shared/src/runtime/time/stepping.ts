@@ -9,6 +9,7 @@ import type {
 } from '../../core/index.js';
 import { describeEntry } from '../../store/index.js';
 import type { MessageId } from '../../trace/index.js';
+import { type PauseTrigger } from '../breakpoints/breakpoint.js';
 
 /** A single step in a paused cluster: deliver or drop a waiting message, or fire a timer. */
 export type ManualStep =
@@ -20,14 +21,6 @@ export type ManualStep =
  * message from the same sender must be handled first.
  */
 export type ManualStepError = 'not-paused' | 'not-pending' | 'not-first';
-
-export const pauseTriggers = ['candidacy', 'vote', 'lead', 'commit'] as const;
-/**
- * An event at which a running cluster can pause: the next candidacy, vote, new leader or committed
- * command. In single-decree protocols, `commit` is the next server to learn the chosen value. Raft's
- * pre-votes do not count.
- */
-export type PauseTrigger = (typeof pauseTriggers)[number];
 
 /**
  * The protocol event at which a running cluster should pause. `committed` is the highest index already

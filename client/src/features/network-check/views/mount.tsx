@@ -1,7 +1,7 @@
 import '../../../screens/index.css';
 import './network-check.css';
 import { useEffect } from 'preact/hooks';
-import { LanguageAndThemeButtons } from '../../../screens/frame/TopBar.js';
+import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
 import type { HostNetworkCheck, PhoneNetworkCheck } from '../index.js';
 import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';

@@ -7,7 +7,7 @@ import { localToClusterTime } from '../../../model/view-state/clock.js';
 import { ClusterPanel } from '../../../screens/cluster/diagram/ClusterPanel.js';
 import { ProtocolResults } from '../../../screens/cluster/results/ResultsPane.js';
 import { safetyText } from '../../../screens/cluster/safety/text.js';
-import { PreferenceButtons } from '../../../screens/frame/TopBar.js';
+import { PreferenceButtons } from '../../../screens/frame/PreferenceButtons.js';
 import { useCommands, useRoster, useTimeline, useViewStore } from '../../../stores/index.js';
 import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';

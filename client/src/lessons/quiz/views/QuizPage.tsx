@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { playgroundSetupText } from '../../../features/playground/text.js';
 import { getProtocolName } from '../../../protocols/registry.js';
-import { LanguageAndThemeButtons } from '../../../screens/frame/TopBar.js';
+import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
 import { Tabs } from '../../../ui/Tabs.js';
 import type { QuizProtocol, QuizQuestion } from '../index.js';
 import { quizText } from '../text.js';

@@ -5,9 +5,9 @@ import {
   getLogCell,
   type LogColumn,
 } from '../../../model/layout/log-strip.js';
-import { findCurrentLeader } from '../../../model/layout/node-appearance.js';
 import type { Member } from '../../../model/membership/member.js';
 import { findNodesWithDivergentStore, type NodeDigests } from '../../../model/view-state/digests.js';
+import { findCurrentLeader } from '../../../model/view-state/state.js';
 import { rootFontPx } from '../../../ui/font.js';
 import { useSize } from '../../../ui/hooks/useSize.js';
 import { redact } from '../../../ui/redaction/redact.js';

@@ -5,7 +5,7 @@ import {
   groupFaultsForDisplay,
   type LinkFaultListItem,
 } from '../../../model/faults/fault-lines.js';
-import { findVotersWithClosedTabs } from '../../../model/membership/closed-voters.js';
+import { findVotersWithClosedTabs } from '../../../model/membership/tabs.js';
 import { useCluster, useCommands, useRoster } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
 import { Button } from '../../../ui/Button.js';

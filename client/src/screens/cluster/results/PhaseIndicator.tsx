@@ -1,6 +1,6 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
-import { isTabRunning } from '../../../model/membership/waiting.js';
+import { isTabRunning } from '../../../model/membership/tabs.js';
 import type { ProtocolView } from '../../../protocols/protocol-view.js';
 import { useCluster, useRoster } from '../../../stores/index.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';

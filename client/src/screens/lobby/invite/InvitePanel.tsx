@@ -109,3 +109,21 @@ function AddressChoice() {
     </select>
   );
 }
+
+/** The dialog that shows the room code and the QR code to late joiners. */
+export function RoomCodeDialog() {
+  const text = lobbyText.value;
+  const invite = useInvite();
+  return (
+    <div class="code-overlay">
+      <QrCode text={invite.link} label={invite.link} />
+      <div>
+        <p class="muted">{text.orOpen}</p>
+        <p class="address">{invite.address}</p>
+        <p class="muted">{text.andType}</p>
+        <p class="code">{formatRoomCode(invite.code)}</p>
+        <HostKey />
+      </div>
+    </div>
+  );
+}

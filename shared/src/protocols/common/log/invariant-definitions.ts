@@ -23,3 +23,21 @@ export function getLogTraceInvariants(
     { ...getInvariant(invariants, names.epochMonotonic), kind: 'epoch-monotonic' },
   ];
 }
+
+/**
+ * The code of the trace event that a leader records when it serves reads under its lease. The trace checker
+ * uses it to detect stale reads.
+ */
+export const leaseReadTraceCode = 'read-by-lease';
+
+/** Returns the trace invariant that detects stale lease reads, or an empty list if lease reads are off. */
+export function getLeaseInvariants({
+  leaseReads,
+}: {
+  readonly leaseReads: boolean;
+}): readonly TraceInvariant[] {
+  const description = 'A read reflects every write that was committed before the read began.';
+  return leaseReads
+    ? [{ name: 'fresh-reads', description, kind: 'fresh-reads', note: leaseReadTraceCode }]
+    : [];
+}

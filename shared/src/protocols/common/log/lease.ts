@@ -7,10 +7,8 @@ import {
   type Epoch,
   minClusterSpeed,
   type NodeId,
-  type TraceInvariant,
 } from '../../../core/index.js';
 import { type DurabilityTracker, writeHardState } from './durability.js';
-import { leaseReadTraceCode } from './reads.js';
 
 export type LeaseOptions = {
   readonly leaseReads: boolean;
@@ -33,14 +31,6 @@ export function getLeaseClockAssumptions({
   clockDriftPercent,
 }: LeaseOptions): ClockAssumptions | null {
   return leaseReads ? { driftPercent: clockDriftPercent, jumps: false } : null;
-}
-
-/** Returns the trace invariant that detects stale lease reads, or an empty list if lease reads are off. */
-export function getLeaseInvariants({ leaseReads }: LeaseOptions): readonly TraceInvariant[] {
-  const description = 'A read reflects every write that was committed before the read began.';
-  return leaseReads
-    ? [{ name: 'fresh-reads', description, kind: 'fresh-reads', note: leaseReadTraceCode }]
-    : [];
 }
 
 /**

@@ -1,5 +1,6 @@
 import { addTraceNote, type Index, type StepContext } from '../../../core/index.js';
 import type { PendingRead, UnansweredRequests } from '../client/index.js';
+import { leaseReadTraceCode } from './invariant-definitions.js';
 
 /**
  * The client requests that a leader has not yet answered. Reads do not enter the log. Each waits until a
@@ -46,12 +47,6 @@ export function completeReadIndexRound<Message>(step: Step<Message>, leader: Lea
   queryStoreForReads(step, leader, leader.confirming, leader.readIndex);
   leader.confirming = [];
 }
-
-/**
- * The code of the trace event that a leader records when it serves reads under its lease. The trace checker
- * uses it to detect stale reads.
- */
-export const leaseReadTraceCode = 'read-by-lease';
 
 /** Serves reads without first confirming the leadership with a quorum. The caller must hold a valid lease. */
 export function serveReadsUnderLease<Message>(
