@@ -15,10 +15,10 @@ const layers = {
     ['store', 'faults', 'evidence', 'fuzz'],
     ['detector'],
     ['protocols', 'runtime', 'check'],
-    ['scenario'],
     ['manifest.ts'],
     ['registry.ts'],
     ['simulator'],
+    ['scenario'],
   ],
   'client/': [['src'], ['testing']],
   'client/src/': [

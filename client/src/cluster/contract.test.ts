@@ -58,7 +58,7 @@ const implementations: readonly Implementation[] = [
     name: 'RecordedCluster',
     capabilities: [],
     open: async () => ({
-      cluster: new RecordedCluster(await simulateScenario('cluster 3 raft\nrun until leader\nrun 1s')),
+      cluster: new RecordedCluster(simulateScenario('cluster 3 raft\nrun until leader\nrun 1s')),
       advance: (ms) => vi.advanceTimersByTimeAsync(ms),
     }),
   },

@@ -15,8 +15,8 @@ describe.each(listProtocolNames('log'))('the table of simulated costs for %s', (
     [9, 'other'],
   ] as const)(
     'matches the simulator’s measurement with %i nodes and the client at the %s node',
-    async (nodes, client) => {
-      const { messages, bytes, writes, delays } = await measureSingleCommandCost(protocol, nodes, client);
+    (nodes, client) => {
+      const { messages, bytes, writes, delays } = measureSingleCommandCost(protocol, nodes, client);
       const tabulated = lookUpCost(getProtocolView(protocol).costs ?? {}, nodes, client === 'other');
       expect(tabulated).toMatchObject({ messages, writes, delays });
       expect(Math.abs((tabulated?.bytes ?? 0) / bytes - 1)).toBeLessThan(byteTolerance);

@@ -26,21 +26,21 @@ export const costCommand = new Command('cost')
     'Simulates sequential and then concurrent commands under every consensus protocol, and counts the cost of each ' +
       'command across all nodes. See docs/costs.md for the meaning of the columns.',
   )
-  .action(async () => {
-    console.log(formatMarkdownTable(columns, await measureSequentialCommands()));
-    console.log(`\n${formatMarkdownTable(loadColumns, await measureConcurrentCommands())}`);
+  .action(() => {
+    console.log(formatMarkdownTable(columns, measureSequentialCommands()));
+    console.log(`\n${formatMarkdownTable(loadColumns, measureConcurrentCommands())}`);
   });
 
-async function measureSequentialCommands(): Promise<TableRow[]> {
+function measureSequentialCommands(): TableRow[] {
   const rows: TableRow[] = [];
   for (const { name, sizes, messagesPerCommand } of listMeasuredProtocols()) {
     for (const nodes of sizes) {
-      const { delays, messages, bytes, messagesAfter, writes } = await measureSingleCommandCost(
+      const { delays, messages, bytes, messagesAfter, writes } = measureSingleCommandCost(
         name,
         nodes,
         'leader',
       );
-      const elsewhere = await measureSingleCommandCost(name, nodes, 'other');
+      const elsewhere = measureSingleCommandCost(name, nodes, 'other');
       const counts = [messages, messagesPerCommand(nodes), bytes, messagesAfter, writes];
       rows.push([name, nodes, delays, elsewhere.delays, ...counts]);
     }
@@ -48,12 +48,12 @@ async function measureSequentialCommands(): Promise<TableRow[]> {
   return rows;
 }
 
-async function measureConcurrentCommands(): Promise<TableRow[]> {
+function measureConcurrentCommands(): TableRow[] {
   const rows: TableRow[] = [];
   for (const { name, sizeUnderLoad: nodes } of listMeasuredProtocols()) {
     if (nodes === null) continue;
     for (const concurrency of loads) {
-      const { messages, bytes, writes } = await measureCommandCostUnderLoad(name, nodes, concurrency);
+      const { messages, bytes, writes } = measureCommandCostUnderLoad(name, nodes, concurrency);
       rows.push([name, nodes, concurrency, messages.toFixed(1), bytes.toFixed(0), writes.toFixed(1)]);
     }
   }

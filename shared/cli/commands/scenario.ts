@@ -11,7 +11,6 @@ import {
   type ScenarioFileStep,
   updateExpectedOutput,
 } from '../../src/scenario/index.js';
-import { SimulatedScenarioDriver } from '../../src/simulator/index.js';
 
 const maxQueryLength = 8_000;
 
@@ -28,13 +27,10 @@ function findScenarios(): readonly string[] {
  * Runs one scenario file. Returns true if the output matches the expected transcript, or if `rewrite` is set
  * and the transcript was updated.
  */
-async function playFile(file: string, { rewrite }: Options): Promise<boolean> {
+function playFile(file: string, { rewrite }: Options): boolean {
   const source = readFileSync(file, 'utf8');
   const script = parseScenarioFile(source);
-  const played = await runScenario(
-    script.map(({ step }) => step),
-    new SimulatedScenarioDriver(),
-  );
+  const played = runScenario(script.map(({ step }) => step));
   // Do not save the transcript of a failed scenario.
   if (rewrite && played.failure === null) {
     writeFileSync(file, updateExpectedOutput(source, played));
@@ -66,10 +62,10 @@ export const scenarioCommand = new Command('scenario')
   )
   .argument('[files...]', 'scenario files (default: all)')
   .option('--rewrite', 'update the transcripts in the files', false)
-  .action(async (files: readonly string[], options: Options) => {
+  .action((files: readonly string[], options: Options) => {
     for (const file of files.length > 0 ? files : findScenarios()) {
       try {
-        if (!(await playFile(file, options))) process.exitCode = 1;
+        if (!playFile(file, options)) process.exitCode = 1;
       } catch (error) {
         if (!(error instanceof ScenarioError)) throw error;
         console.log(`${file}: ${error.message}`);

@@ -1,26 +1,26 @@
 import { type NodeId, type Observation, unreachable } from '../core/index.js';
-import type { Json } from '../store/index.js';
 import {
+  ImpossibleStepError,
   type ObservableNodeState,
-  type ScenarioDriver,
-  ScenarioDriverError,
-  type ScenarioRequestAnswer,
-} from './driver.js';
+  type ScriptedAnswer,
+  type ScriptedCluster,
+} from '../simulator/index.js';
+import type { Json } from '../store/index.js';
 import { type NodeResolver, NoMatchingNodeError } from './node-resolver.js';
 import type { ExpectedAnswer, ScenarioCondition } from './steps.js';
 
 /** The state against which conditions are evaluated. A request's answer is null until it arrives. */
 export type ConditionEvaluationContext = {
-  readonly driver: ScenarioDriver;
+  readonly cluster: ScriptedCluster;
   readonly resolver: NodeResolver;
-  readonly answers: ReadonlyMap<string, ScenarioRequestAnswer | null>;
+  readonly answers: ReadonlyMap<string, ScriptedAnswer | null>;
 };
 
 /** Whether a condition holds, and a description of the actual state for failure messages. */
 export type ConditionResult = { readonly holds: boolean; readonly found: string };
 
 /**
- * Evaluates a condition against the current cluster. Throws a `ScenarioDriverError` if the condition is
+ * Evaluates a condition against the current cluster. Throws an `ImpossibleStepError` if the condition is
  * invalid for this cluster.
  */
 export function evaluateCondition(
@@ -100,7 +100,7 @@ function evaluate(condition: ScenarioCondition, context: ConditionEvaluationCont
 }
 
 /** Formats the answer to a client request as text for a scenario's output. */
-export function describeRequestAnswer(answer: ScenarioRequestAnswer): string {
+export function describeRequestAnswer(answer: ScriptedAnswer): string {
   if (!answer.ok) return `refused: ${answer.error}`;
   const { result } = answer;
   if (result === null) return 'accepted';
@@ -127,10 +127,10 @@ export function describeRequestAnswer(answer: ScenarioRequestAnswer): string {
 
 function every(
   nodes: readonly NodeId[],
-  { driver }: ConditionEvaluationContext,
+  { cluster }: ConditionEvaluationContext,
   evaluateOne: (view: ObservableNodeState, id: NodeId) => ConditionResult,
 ): ConditionResult {
-  const results = nodes.map((id) => evaluateOne(driver.inspect(id), id));
+  const results = nodes.map((id) => evaluateOne(cluster.inspect(id), id));
   const failed = results.filter(({ holds }) => !holds);
   const reported = failed.length === 0 ? results : failed;
   return { holds: failed.length === 0, found: reported.map(({ found }) => found).join(', ') };
@@ -161,7 +161,7 @@ function fieldOf(observation: Observation, field: string): string | number | boo
   const value = observation.detail[field];
   if (value !== undefined) return value;
   const names = [...fields, ...Object.keys(observation.detail)].join(', ');
-  throw new ScenarioDriverError(`nodes of this protocol have no ${field}: write ${names}`);
+  throw new ImpossibleStepError(`nodes of this protocol have no ${field}: write ${names}`);
 }
 
 function describeHeld(path: string, held: ReturnType<ObservableNodeState['value']>): string {
@@ -178,9 +178,9 @@ function isSame(a: Json, b: Json): boolean {
 function evaluateSame(
   what: 'log' | 'store',
   nodes: readonly NodeId[],
-  { driver }: ConditionEvaluationContext,
+  { cluster }: ConditionEvaluationContext,
 ): ConditionResult {
-  const views = nodes.map((id) => ({ id, ...driver.inspect(id) }));
+  const views = nodes.map((id) => ({ id, ...cluster.inspect(id) }));
   // Each node compacts its log independently, so compare only the range that all of them still have.
   const fromIndex = Math.max(1, ...views.map(({ observation }) => observation?.firstIndex ?? 1));
   const summaries = views.map(({ id, observation, digest }) => {
@@ -203,13 +203,13 @@ function describeLog({ lastIndex, logEpochs }: Observation, fromIndex: number): 
   return runs.length === 0 ? `no entries beyond ${lastIndex}` : `entries ${runs.join(', ')}`;
 }
 
-function answerTo(request: string, { answers }: ConditionEvaluationContext): ScenarioRequestAnswer | null {
+function answerTo(request: string, { answers }: ConditionEvaluationContext): ScriptedAnswer | null {
   const answer = answers.get(request);
   if (answer !== undefined) return answer;
-  throw new ScenarioDriverError(`no request is called ${request}: write as ${request} after one`);
+  throw new ImpossibleStepError(`no request is called ${request}: write as ${request} after one`);
 }
 
-function describeAnswerTo(request: string, answer: ScenarioRequestAnswer | null): string {
+function describeAnswerTo(request: string, answer: ScriptedAnswer | null): string {
   return answer === null
     ? `${request} is not answered`
     : `${request} is answered: ${describeRequestAnswer(answer)}`;

@@ -1,27 +1,27 @@
 import { type NodeId, unreachable } from '../core/index.js';
 import {
+  ImpossibleStepError,
   type MessageFilter,
   type ObservableNodeState,
-  type ScenarioDriver,
-  ScenarioDriverError,
-} from './driver.js';
+  type ScriptedCluster,
+} from '../simulator/index.js';
 import { formatNodeSelector } from './format.js';
 import type { MessageSelector, NodeRef, NodeSelector, NodeSelectorKeyword } from './steps.js';
 
 /** Thrown when a valid node selector, such as `leader`, currently matches no node. */
-export class NoMatchingNodeError extends ScenarioDriverError {}
+export class NoMatchingNodeError extends ImpossibleStepError {}
 
 /** Resolves the node numbers, roles and names in a scenario step to node ids, at the time the step runs. */
 export class NodeResolver {
   readonly ids: readonly NodeId[];
-  readonly #driver: ScenarioDriver;
+  readonly #cluster: ScriptedCluster;
   readonly #names = new Map<string, NodeId>();
   /** The groups of nodes into which the most recent network partition split the cluster. */
   #sides: readonly (readonly NodeId[])[] = [];
 
-  constructor(ids: readonly NodeId[], driver: ScenarioDriver) {
-    this.ids = ids;
-    this.#driver = driver;
+  constructor(cluster: ScriptedCluster) {
+    this.ids = cluster.ids;
+    this.#cluster = cluster;
   }
 
   name(name: string, node: NodeId): void {
@@ -33,7 +33,7 @@ export class NodeResolver {
   }
 
   /**
-   * Returns the selected nodes in numeric order, without duplicates. Throws a `ScenarioDriverError` if a
+   * Returns the selected nodes in numeric order, without duplicates. Throws an `ImpossibleStepError` if a
    * selector currently matches no node.
    */
   resolve({ of, but }: NodeSelector): readonly NodeId[] {
@@ -48,7 +48,7 @@ export class NodeResolver {
   resolveOne(nodes: NodeSelector): NodeId {
     const [id, ...others] = this.resolve(nodes);
     if (id !== undefined && others.length === 0) return id;
-    throw new ScenarioDriverError(
+    throw new ImpossibleStepError(
       `${formatNodeSelector(nodes)} is ${[id, ...others].join(', ')}: name one of them`,
     );
   }
@@ -59,7 +59,7 @@ export class NodeResolver {
    */
   resolveOrUp(nodes: NodeSelector | null): readonly NodeId[] {
     if (nodes !== null) return this.resolve(nodes);
-    const up = this.ids.filter((id) => this.#driver.inspect(id).up);
+    const up = this.ids.filter((id) => this.#cluster.inspect(id).up);
     if (up.length === 0) throw new NoMatchingNodeError('no node is up');
     return up;
   }
@@ -74,9 +74,9 @@ export class NodeResolver {
 
   /** Returns the nodes that consider themselves leader, highest epoch first. */
   leaders(): readonly NodeId[] {
-    const epoch = (id: NodeId): number => this.#driver.inspect(id).observation?.epoch ?? 0;
+    const epoch = (id: NodeId): number => this.#cluster.inspect(id).observation?.epoch ?? 0;
     return this.ids
-      .filter((id) => isLeader(id, this.#driver.inspect(id)))
+      .filter((id) => isLeader(id, this.#cluster.inspect(id)))
       .sort((a, b) => epoch(b) - epoch(a) || this.ids.indexOf(a) - this.ids.indexOf(b));
   }
 
@@ -85,14 +85,14 @@ export class NodeResolver {
       case 'node': {
         const id = this.ids[target.number - 1];
         if (id !== undefined) return [id];
-        throw new ScenarioDriverError(
+        throw new ImpossibleStepError(
           `there is no node ${target.number}: the cluster has ${this.ids.length}`,
         );
       }
       case 'name': {
         const id = this.#names.get(target.name);
         if (id !== undefined) return [id];
-        throw new ScenarioDriverError(
+        throw new ImpossibleStepError(
           `no node is called ${target.name}: write call leader as ${target.name} first`,
         );
       }
@@ -104,7 +104,7 @@ export class NodeResolver {
   }
 
   #resolveRole(role: NodeSelectorKeyword): readonly NodeId[] {
-    const isUp = (id: NodeId): boolean => this.#driver.inspect(id).up;
+    const isUp = (id: NodeId): boolean => this.#cluster.inspect(id).up;
     switch (role) {
       case 'all':
         return this.ids;
@@ -135,7 +135,7 @@ export class NodeResolver {
 
   #followers(): readonly NodeId[] {
     const leader = this.#leader();
-    return this.ids.filter((id) => id !== leader && this.#driver.inspect(id).up);
+    return this.ids.filter((id) => id !== leader && this.#cluster.inspect(id).up);
   }
 
   #side(fits: (side: readonly NodeId[]) => boolean): readonly NodeId[] {

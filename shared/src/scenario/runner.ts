@@ -1,16 +1,19 @@
-import { type NodeId, serverInstanceName, unreachable } from '../core/index.js';
+import { type AnyProtocol, type NodeId, serverInstanceName, unreachable } from '../core/index.js';
+import { listProtocolNames } from '../manifest.js';
+import { findProtocol } from '../registry.js';
+import {
+  type DirectedLink,
+  ImpossibleStepError,
+  type ScriptedAnswer,
+  ScriptedCluster,
+} from '../simulator/index.js';
+import type { TraceEvent } from '../trace/index.js';
 import {
   type ConditionEvaluationContext,
   type ConditionResult,
   describeRequestAnswer,
   evaluateCondition,
 } from './conditions.js';
-import {
-  type ScenarioDriver,
-  ScenarioDriverError,
-  type ScenarioLink,
-  type ScenarioRequestAnswer,
-} from './driver.js';
 import { formatMessage, toTranscriptEventLine } from './event-line.js';
 import { formatBroadcastOrPropose, formatScenarioCondition, formatStoreCommand } from './format.js';
 import { NodeResolver } from './node-resolver.js';
@@ -42,14 +45,10 @@ export type ScenarioResult = {
  * Runs steps until the end or the first failure: an unmet expectation, a violated invariant, or a step that
  * cannot be performed.
  */
-export async function runScenario(
-  steps: readonly ScenarioStep[],
-  driver: ScenarioDriver,
-): Promise<ScenarioResult> {
-  const runner = new ScenarioRunner(driver);
+export function runScenario(steps: readonly ScenarioStep[], runner = new ScenarioRunner()): ScenarioResult {
   const transcripts: (readonly string[])[] = [];
   for (const [at, step] of steps.entries()) {
-    const { lines, why } = await runner.runStep(step, at);
+    const { lines, why } = runner.runStep(step, at);
     transcripts.push(lines);
     if (why !== null) return { transcripts, failure: { step: at, why } };
   }
@@ -59,16 +58,22 @@ export async function runScenario(
 type PendingLine = { readonly atMs: number; readonly node: NodeId; readonly text: string };
 
 /** A step's transcript, and the reason why it failed or null. */
-export type ScenarioStepResult = { readonly lines: readonly string[]; readonly why: string | null };
+type ScenarioStepResult = { readonly lines: readonly string[]; readonly why: string | null };
 
-/** Runs a scenario one step at a time, so that a lesson can wait between steps. */
+type ScenarioRunnerOptions = {
+  /** Looks up the protocol that the `cluster` step names. Tests use it to inject bugs. */
+  readonly findProtocol?: (name: string) => AnyProtocol | null;
+  readonly onTrace?: (events: readonly TraceEvent[], cluster: ScriptedCluster) => void;
+};
+
+/** Runs a scenario one step at a time. */
 export class ScenarioRunner {
-  readonly #driver: ScenarioDriver;
-  readonly #answers = new Map<string, ScenarioRequestAnswer | null>();
-  readonly #cuts = new Map<string, ScenarioLink>();
+  readonly #options: ScenarioRunnerOptions;
+  readonly #answers = new Map<string, ScriptedAnswer | null>();
+  readonly #cuts = new Map<string, DirectedLink>();
   /** Maps each message kind mentioned in the scenario to the number of the first step that mentions it. */
   readonly #kindsNamed = new Map<string, number>();
-  #resolver: NodeResolver | null = null;
+  #started: ConditionEvaluationContext | null = null;
   #kindsShown: ReadonlySet<string> = new Set();
   #lostToCuts = 0;
   /**
@@ -78,27 +83,32 @@ export class ScenarioRunner {
   #pendingAnswers: PendingLine[] = [];
   #transcript = new StepTranscript();
 
-  constructor(driver: ScenarioDriver) {
-    this.#driver = driver;
+  constructor(options: ScenarioRunnerOptions = {}) {
+    this.#options = options;
+  }
+
+  /** The scenario's cluster, or null before its `cluster` step. */
+  get cluster(): ScriptedCluster | null {
+    return this.#started?.cluster ?? null;
   }
 
   /** Runs a step, whose zero-based number is `at`. Nothing more happens after an invariant is violated. */
-  async runStep(given: ScenarioStep, at: number): Promise<ScenarioStepResult> {
+  runStep(given: ScenarioStep, at: number): ScenarioStepResult {
     const step = stripQuietlyModifier(given);
     this.#transcript = new StepTranscript();
     let why: string | null = null;
     try {
       this.#noteKinds(step, at);
-      why = await this.#executeStep(step);
+      why = this.#executeStep(step);
       // Events that the step triggers at this same instant belong to its transcript.
-      if (this.#resolver !== null) await this.#driver.run(this.#driver.nowMs, () => false);
+      this.#cluster.run(this.#cluster.nowMs);
     } catch (error) {
-      if (!(error instanceof ScenarioDriverError)) throw error;
+      if (!(error instanceof ImpossibleStepError)) throw error;
       why = error.message;
     }
     this.#recordEvents();
     this.#recordAnswers(Number.POSITIVE_INFINITY);
-    const { violation } = this.#driver;
+    const violation = this.cluster?.violation ?? null;
     if (violation !== null)
       why = `${violation.invariant} violated at ${violation.node}: ${violation.description} Details: ${violation.reason}`;
     return { lines: given.type === 'quietly' ? [] : this.#transcript.lines(), why };
@@ -109,7 +119,7 @@ export class ScenarioRunner {
    * as dropping those messages, that had no effect.
    */
   checkUnusedKinds(): ScenarioResult['failure'] {
-    const kinds = this.#driver.kindsSent();
+    const kinds = this.cluster?.network.kinds ?? new Set<string>();
     for (const [kind, step] of this.#kindsNamed) {
       if (kinds.has(kind)) continue;
       const sent = [...kinds].sort().join(', ');
@@ -118,94 +128,88 @@ export class ScenarioRunner {
     return null;
   }
 
-  get #conditionContext(): ConditionEvaluationContext {
-    return { driver: this.#driver, resolver: this.#requireCluster(), answers: this.#answers };
+  get #context(): ConditionEvaluationContext {
+    if (this.#started === null)
+      throw new ImpossibleStepError('there is no cluster yet: begin with a line such as cluster 3 raft');
+    return this.#started;
   }
 
-  #requireCluster(): NodeResolver {
-    if (this.#resolver === null)
-      throw new ScenarioDriverError('there is no cluster yet: begin with a line such as cluster 3 raft');
-    return this.#resolver;
+  get #cluster(): ScriptedCluster {
+    return this.#context.cluster;
   }
 
-  /** Executes a step. Resolves to the reason if it failed, or null. */
-  async #executeStep(step: BasicScenarioStep): Promise<string | null> {
-    if (step.type !== 'cluster') this.#requireCluster();
+  get #resolver(): NodeResolver {
+    return this.#context.resolver;
+  }
+
+  #start(step: Extract<BasicScenarioStep, { type: 'cluster' }>): void {
+    if (this.#started !== null)
+      throw new ImpossibleStepError('there is a cluster already: one for each scenario');
+    const protocol = (this.#options.findProtocol ?? findProtocol)(step.protocol);
+    if (protocol === null)
+      throw new ImpossibleStepError(
+        `there is no protocol ${step.protocol}: write ${listProtocolNames().join(' or ')}`,
+      );
+    const cluster = new ScriptedCluster(protocol, step);
+    this.#started = { cluster, resolver: new NodeResolver(cluster), answers: this.#answers };
+  }
+
+  /** Executes a step. Returns the reason if it failed, or null. */
+  #executeStep(step: BasicScenarioStep): string | null {
     switch (step.type) {
-      case 'cluster': {
-        if (this.#resolver !== null)
-          throw new ScenarioDriverError('there is a cluster already: one for each scenario');
-        this.#resolver = new NodeResolver(await this.#driver.open(step), this.#driver);
-        return null;
-      }
-      case 'call': {
-        const resolver = this.#requireCluster();
-        resolver.name(step.name, resolver.resolveOne(step.node));
-        return null;
-      }
       case 'run':
         return this.#run(step.forMs, step.while);
       case 'runUntil':
         return this.#runUntil(step.condition, step.withinMs);
       case 'settle':
-        return (await this.#driver.settle(this.#driver.nowMs + maxSettleMs)) ||
-          this.#driver.violation !== null
+        return this.#cluster.settle(this.#cluster.nowMs + maxSettleMs) || this.#cluster.violation !== null
           ? null
           : `messages or writes were still pending after ${maxSettleMs}ms: hold some, or run for a fixed time instead`;
       case 'expect': {
-        const { holds, found } = evaluateCondition(step.condition, this.#conditionContext);
+        const { holds, found } = evaluateCondition(step.condition, this.#context);
         return holds ? null : `expected ${formatScenarioCondition(step.condition)}, but ${found}`;
       }
-      case 'request': {
-        const { command, at, name } = step;
-        const node = this.#requireCluster().resolveOne(at);
-        this.#submit(node, name, formatStoreCommand(command), (done) =>
-          this.#driver.request(node, command, done),
-        );
+      case 'cluster':
+        this.#start(step);
         return null;
-      }
-      case 'broadcast':
-      case 'propose': {
-        const { type, value, at, name } = step;
-        const node = this.#requireCluster().resolveOne(at);
-        this.#submit(node, name, formatBroadcastOrPropose(type, value), (done) =>
-          this.#driver.submitValue(node, type, value, done),
-        );
-        return null;
-      }
       case 'show':
         this.#kindsShown = new Set(step.kinds);
         return null;
       default:
-        await this.#act(step);
+        this.#act(step);
         return null;
     }
   }
 
-  async #act(step: ActionStep): Promise<void> {
-    const resolver = this.#requireCluster();
+  #act(step: ActionStep): void {
+    const { cluster, resolver } = this.#context;
     switch (step.type) {
+      case 'call':
+        return resolver.name(step.name, resolver.resolveOne(step.node));
+      case 'request':
+        return this.#submit(step, formatStoreCommand(step.command), (node, done) =>
+          cluster.request(node, step.command, done),
+        );
+      case 'broadcast':
+      case 'propose':
+        return this.#submit(step, formatBroadcastOrPropose(step.type, step.value), (node, done) =>
+          cluster.submitValue(node, step.type, step.value, done),
+        );
       case 'crash':
-        return this.#each(step.nodes, (node) =>
-          this.#driver.act({ type: 'crash', node, survivingWrites: step.survivingWrites }),
-        );
+        return this.#each(step.nodes, (node) => cluster.crash(node, step.survivingWrites));
       case 'restart':
+        return this.#each(step.nodes, (node) => cluster.restart(node));
       case 'failWrite':
-        return this.#each(step.nodes, (node) => this.#driver.act({ type: step.type, node }));
+        return this.#each(step.nodes, (node) => cluster.failNextWrite(node));
       case 'slowClock':
-        return this.#each(step.nodes, (node) =>
-          this.#driver.act({ type: 'slowClock', node, percent: step.percent }),
-        );
+        return this.#each(step.nodes, (node) => cluster.setClockRate(node, step.percent / 100));
       case 'slowDisk':
-        return this.#each(step.nodes, (node) =>
-          this.#driver.act({ type: 'slowDisk', node, writeMs: step.writeMs }),
-        );
+        return this.#each(step.nodes, (node) => cluster.setWriteDuration(node, step.writeMs));
       case 'fire':
-        return this.#each(step.nodes, (node) => this.#driver.act({ type: 'fire', node, timer: step.timer }));
+        return this.#each(step.nodes, (node) => cluster.fireTimer(node, step.timer));
       case 'hold':
       case 'release':
-        await this.#driver.act({ type: step.type, filter: resolver.filter(step.messages) });
-        return;
+        return cluster.network[step.type](resolver.filter(step.messages));
       case 'deliver':
       case 'copy':
       case 'drop':
@@ -223,85 +227,81 @@ export class ScenarioRunner {
     }
   }
 
-  async #handle({
+  #handle({
     type,
     first,
     messages,
-  }: Extract<BasicScenarioStep, { type: 'deliver' | 'copy' | 'drop' }>): Promise<void> {
-    const filter = this.#requireCluster().filter(messages);
+  }: Extract<BasicScenarioStep, { type: 'deliver' | 'copy' | 'drop' }>): void {
+    const { cluster, resolver } = this.#context;
     const done = { deliver: 'delivered', copy: 'copied', drop: 'dropped' }[type];
-    for (const { from, to, info } of await this.#driver.act({ type, first, filter })) {
-      this.#transcript.add(this.#driver.nowMs, from, `${formatMessage(info)}, ${done}`, to);
-    }
+    for (const { from, to, info } of cluster.network.handle(type, resolver.filter(messages), first))
+      this.#transcript.add(cluster.nowMs, from, `${formatMessage(info)}, ${done}`, to);
   }
 
-  /** Applies an action to each node in numeric order, one after another. */
-  async #each(nodes: NodeSelector, act: (node: NodeId) => Promise<unknown>): Promise<void> {
-    for (const node of this.#requireCluster().resolve(nodes)) await act(node);
+  /** Applies an action to each node in numeric order. */
+  #each(nodes: NodeSelector, act: (node: NodeId) => void): void {
+    for (const node of this.#resolver.resolve(nodes)) act(node);
   }
 
-  async #run(forMs: number, condition: ScenarioCondition | null): Promise<string | null> {
-    const untilMs = this.#driver.nowMs + forMs;
+  #run(forMs: number, condition: ScenarioCondition | null): string | null {
+    const untilMs = this.#cluster.nowMs + forMs;
     if (condition === null) {
-      await this.#advance(untilMs, () => false);
+      this.#advance(untilMs, () => false);
       return null;
     }
-    const watch = (): ConditionResult => evaluateCondition(condition, this.#conditionContext);
-    const ended = await this.#advance(untilMs, () => !watch().holds);
+    const watch = (): ConditionResult => evaluateCondition(condition, this.#context);
+    const ended = this.#advance(untilMs, () => !watch().holds);
     const { holds, found } = watch();
     if (!ended && holds) return null;
-    return `expected ${formatScenarioCondition(condition)} throughout, but at ${Math.round(this.#driver.nowMs)}ms ${found}`;
+    return `expected ${formatScenarioCondition(condition)} throughout, but at ${Math.round(this.#cluster.nowMs)}ms ${found}`;
   }
 
-  async #runUntil(condition: ScenarioCondition, withinMs: number): Promise<string | null> {
-    const untilMs = this.#driver.nowMs + withinMs;
-    const came = await this.#advance(
-      untilMs,
-      () => evaluateCondition(condition, this.#conditionContext).holds,
-    );
-    const { holds, found } = evaluateCondition(condition, this.#conditionContext);
+  #runUntil(condition: ScenarioCondition, withinMs: number): string | null {
+    const untilMs = this.#cluster.nowMs + withinMs;
+    const came = this.#advance(untilMs, () => evaluateCondition(condition, this.#context).holds);
+    const { holds, found } = evaluateCondition(condition, this.#context);
     return came || holds
       ? null
       : `waited ${withinMs}ms for ${formatScenarioCondition(condition)}, but ${found}`;
   }
 
   /** Advances time and records events as they occur, so that a long run does not buffer them all. */
-  #advance(untilMs: number, done: () => boolean): Promise<boolean> {
-    return this.#driver.run(untilMs, () => {
+  #advance(untilMs: number, done: () => boolean): boolean {
+    return this.#cluster.run(untilMs, () => {
       this.#recordEvents();
       return done();
     });
   }
 
   #submit(
-    node: NodeId,
-    name: string | null,
+    { at, name }: { readonly at: NodeSelector; readonly name: string | null },
     written: string,
-    ask: (done: (answer: ScenarioRequestAnswer) => void) => void,
+    ask: (node: NodeId, done: (answer: ScriptedAnswer) => void) => void,
   ): void {
+    const node = this.#resolver.resolveOne(at);
     if (name !== null && this.#answers.has(name)) {
-      throw new ScenarioDriverError(`a request is called ${name} already: choose another name`);
+      throw new ImpossibleStepError(`a request is called ${name} already: choose another name`);
     }
     if (name !== null) this.#answers.set(name, null);
-    ask((answer) => {
+    ask(node, (answer) => {
       if (name !== null) this.#answers.set(name, answer);
       const text = `${name ?? written} is answered: ${describeRequestAnswer(answer)}`;
-      this.#pendingAnswers.push({ atMs: this.#driver.nowMs, node, text });
+      this.#pendingAnswers.push({ atMs: this.#cluster.nowMs, node, text });
     });
   }
 
-  async #cut(links: readonly ScenarioLink[]): Promise<void> {
+  #cut(links: readonly DirectedLink[]): void {
     for (const link of links) this.#cuts.set(`${link.from} ${link.to}`, link);
-    await this.#driver.act({ type: 'setCuts', cuts: [...this.#cuts.values()] });
+    this.#cluster.setCuts([...this.#cuts.values()]);
   }
 
   /** Partitions the cluster. Nodes that are not listed form one more side. */
-  async #partition(given: readonly (readonly NodeId[])[]): Promise<void> {
-    const resolver = this.#requireCluster();
+  #partition(given: readonly (readonly NodeId[])[]): void {
+    const resolver = this.#resolver;
     const rest = resolver.ids.filter((id) => !given.some((side) => side.includes(id)));
     const sides = rest.length === 0 ? given : [...given, rest];
     const twice = resolver.ids.find((id) => sides.filter((side) => side.includes(id)).length > 1);
-    if (twice !== undefined) throw new ScenarioDriverError(`${twice} is on two sides: name it once`);
+    if (twice !== undefined) throw new ImpossibleStepError(`${twice} is on two sides: name it once`);
     resolver.setPartition(sides);
     const links = sides.flatMap((side) =>
       pairs(
@@ -310,17 +310,16 @@ export class ScenarioRunner {
         false,
       ),
     );
-    await this.#cut(links);
+    this.#cut(links);
   }
 
-  async #heal(): Promise<void> {
-    const resolver = this.#requireCluster();
+  #heal(): void {
     this.#cuts.clear();
-    await this.#driver.act({ type: 'setCuts', cuts: [] });
-    resolver.setPartition([]);
+    this.#cluster.setCuts([]);
+    this.#resolver.setPartition([]);
     this.#recordEvents();
     const count = `${this.#lostToCuts} ${this.#lostToCuts === 1 ? 'message' : 'messages'}`;
-    if (this.#lostToCuts > 0) this.#transcript.add(this.#driver.nowMs, 'cuts', `dropped ${count}`);
+    if (this.#lostToCuts > 0) this.#transcript.add(this.#cluster.nowMs, 'cuts', `dropped ${count}`);
     this.#lostToCuts = 0;
   }
 
@@ -331,7 +330,12 @@ export class ScenarioRunner {
 
   /** Adds the trace events emitted since the last call to the transcript. */
   #recordEvents(): void {
-    for (const { atMs, event } of this.#driver.takeEvents()) {
+    if (this.cluster === null) return;
+    const events = this.cluster.takeEvents();
+    this.#options.onTrace?.(events, this.cluster);
+    for (const event of events) {
+      // Use the simulator's time, because a node's cluster time restarts with each incarnation.
+      const atMs = event.wallMs;
       this.#recordAnswers(atMs);
       if (event.type === 'lost' && event.reason === 'cut') this.#lostToCuts += 1;
       const isServer =
@@ -355,22 +359,10 @@ export class ScenarioRunner {
 /** The steps that change the cluster and have no result to check. */
 type ActionStep = Exclude<
   BasicScenarioStep,
-  {
-    type:
-      | 'cluster'
-      | 'call'
-      | 'run'
-      | 'runUntil'
-      | 'settle'
-      | 'expect'
-      | 'request'
-      | 'broadcast'
-      | 'propose'
-      | 'show';
-  }
+  { type: 'cluster' | 'run' | 'runUntil' | 'settle' | 'expect' | 'show' }
 >;
 
-function pairs(from: readonly NodeId[], to: readonly NodeId[], bothWays: boolean): readonly ScenarioLink[] {
+function pairs(from: readonly NodeId[], to: readonly NodeId[], bothWays: boolean): readonly DirectedLink[] {
   return from.flatMap((a) =>
     to.flatMap((b) => {
       if (a === b) return [];

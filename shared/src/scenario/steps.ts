@@ -76,7 +76,7 @@ export type ExpectedAnswer =
 /** One step of a scenario. `quietly` omits the step's events from the transcript. */
 export type ScenarioStep = BasicScenarioStep | { readonly type: 'quietly'; readonly step: BasicScenarioStep };
 
-/** A scenario action or assertion. Times are in ms on the driver's clock. */
+/** A scenario action or assertion. Times are in ms. */
 export type BasicScenarioStep =
   | {
       readonly type: 'cluster';

@@ -21,9 +21,6 @@ export {
   type MemoryDisk,
   type MemoryDiskOptions,
 } from './disk/memory-disk.js';
-export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './driver/cost.js';
-export { measureCommandCostUnderLoad } from './driver/load-cost.js';
-export { SimulatedScenarioDriver } from './driver/virtual-driver.js';
 export { formatScheduledFault, type InjectedFault, type ScheduledFault } from './faults/actions.js';
 export { measureLeaderlessTime } from './faults/downtime.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
@@ -33,6 +30,10 @@ export * from './history/history.js';
 export type { InteractiveClusterOptions } from './history/interactive-cluster.js';
 export { maxMessageLatencyMs, TraceBuffer } from './history/trace-buffer.js';
 export { Scheduler } from './scheduler.js';
+export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';
+export { measureCommandCostUnderLoad } from './scripted/load-cost.js';
+export { ImpossibleStepError, type MessageFilter } from './scripted/message-router.js';
+export * from './scripted/scripted-cluster.js';
 export {
   runSeedSimulation,
   type SeedSimulationOptions,

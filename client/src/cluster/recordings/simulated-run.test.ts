@@ -40,8 +40,8 @@ describe('running a simulation from a seed', () => {
 });
 
 describe('simulateScenario', () => {
-  it('records crashes and restarts as timeline events', async () => {
-    const recorded = await simulateScenario(`cluster 3 raft
+  it('records crashes and restarts as timeline events', () => {
+    const recorded = simulateScenario(`cluster 3 raft
 run until leader
 crash leader
 run 2s
@@ -62,28 +62,24 @@ run 1s`);
     expect([up(1_500), up(3_000)]).toEqual([2, 3]);
   });
 
-  it('records a failed assertion of the scenario script with its text and the reason for the failure', async () => {
-    const recorded = await simulateScenario(
-      'cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all',
-    );
+  it('records a failed assertion of the scenario script with its text and the reason for the failure', () => {
+    const recorded = simulateScenario('cluster 3 raft\nrun until leader\nexpect /lunch = "pizza" at all');
     expect(recorded.failure?.invariant).toBeNull();
     expect(recorded.failure?.description).toBe('expect /lunch = "pizza" at all');
     expect(recorded.failure?.reason).toContain('but');
   });
 
-  it('rejects a scenario with an unknown protocol', async () => {
-    await expect(simulateScenario('cluster 3 viewstamped\nrun 1s')).rejects.toThrow(
-      'no protocol viewstamped',
-    );
+  it('rejects a scenario with an unknown protocol', () => {
+    expect(() => simulateScenario('cluster 3 viewstamped\nrun 1s')).toThrow('no protocol viewstamped');
   });
 
-  it('reports the line number of a syntax error', async () => {
-    await expect(simulateScenario('cluster 3 raft\nexplode')).rejects.toThrow('line 2');
+  it('reports the line number of a syntax error', () => {
+    expect(() => simulateScenario('cluster 3 raft\nexplode')).toThrow('line 2');
   });
 });
 
-it('exposes a recorded scenario’s status and invariant results through the API', async () => {
-  const { cluster } = inspect(await simulateScenario('cluster 3 raft\nrun until leader'));
+it('exposes a recorded scenario’s status and invariant results through the API', () => {
+  const { cluster } = inspect(simulateScenario('cluster 3 raft\nrun until leader'));
   expect(cluster.safety()?.invariants.every(({ verdict }) => verdict !== 'violated')).toBe(true);
   expect(cluster.readStatus()).toMatchObject({ protocol: 'raft', voters: ['n1', 'n2', 'n3'], epoch: 1 });
 });

@@ -1,12 +1,10 @@
 import { type NodeId, quorateVersion, type RunId, type Violation } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
 import {
   formatScenarioStep,
   parseScenarioFile,
   runScenario,
-  type ScenarioClusterSpec,
   ScenarioError,
-  type TimedTraceEvent,
+  ScenarioRunner,
 } from '@quorate/shared/scenario';
 import {
   createSeedOptions,
@@ -14,7 +12,6 @@ import {
   parseSeedQuery,
   runSeedSimulation,
   type SeedSimulationOptions,
-  SimulatedScenarioDriver,
   simulatedRunId,
 } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
@@ -107,17 +104,22 @@ export function runSimulationFromSeed(params: URLSearchParams): SeededSimulation
 }
 
 /** Runs a scenario script and returns the recording. Throws a `ScenarioError` if the script is invalid. */
-export async function simulateScenario(source: string): Promise<RecordedRun> {
+export function simulateScenario(source: string): RecordedRun {
   const script = parseScenarioFile(source);
   const recorder = new TraceRecorder();
-  const driver = new RecordingDriver(recorder);
+  const runner = new ScenarioRunner({
+    onTrace: (events, cluster) =>
+      recorder.record(
+        events,
+        cluster.ids.filter((node) => !cluster.inspect(node).up),
+        cluster.nowMs,
+      ),
+  });
   const steps = script.map(({ step }) => step);
-  const { failure } = await runScenario(steps, driver);
-  const { spec, nodes: voters, violation } = driver;
-  const protocol = findManifest(spec.protocol);
-  const [first] = script;
-  if (protocol === null || voters.length === 0)
-    throw new ScenarioError(first?.line ?? 1, 1, failure?.why ?? 'there is no cluster');
+  const { failure } = runScenario(steps, runner);
+  if (runner.cluster === null)
+    throw new ScenarioError(script[0]?.line ?? 1, 1, failure?.why ?? 'there is no cluster');
+  const { protocol, protocolOptions, ids: voters, violation, nowMs } = runner.cluster;
   const failed = failure === null ? null : (steps[failure.step] ?? null);
   const recordedFailure: RecordedFailure | null =
     violation !== null
@@ -132,14 +134,14 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
             invariant: null,
             description: formatScenarioStep(failed),
             reason: failure.why,
-            atMs: driver.nowMs,
+            atMs: nowMs,
           }
         : null;
   return {
     version: quorateVersion,
     run: recorder.run,
     protocol: protocol.name,
-    options: protocol.parseOptions(spec.options),
+    options: protocolOptions,
     voters,
     names: namesOf(voters),
     byzantineNodes: [],
@@ -147,35 +149,6 @@ export async function simulateScenario(source: string): Promise<RecordedRun> {
     failure: recordedFailure,
     events: recorder.sortedEvents(),
   };
-}
-
-/** A scenario driver that passes all trace events to a recorder. */
-class RecordingDriver extends SimulatedScenarioDriver {
-  readonly #recorder: TraceRecorder;
-  nodes: readonly NodeId[] = [];
-  spec: ScenarioClusterSpec = { nodes: 0, protocol: '', seed: 0, options: {} };
-
-  constructor(recorder: TraceRecorder) {
-    super();
-    this.#recorder = recorder;
-  }
-
-  override async open(spec: ScenarioClusterSpec): Promise<readonly NodeId[]> {
-    this.spec = spec;
-    this.nodes = await super.open(spec);
-    return this.nodes;
-  }
-
-  override takeEvents(): readonly TimedTraceEvent[] {
-    const seen = super.takeEvents();
-    const down = this.nodes.filter((node) => !this.inspect(node).up);
-    this.#recorder.record(
-      seen.map(({ event }) => event),
-      down,
-      this.nowMs,
-    );
-    return seen;
-  }
 }
 
 function describeViolation({ node, reason }: Violation): string {

@@ -61,7 +61,7 @@ export class LocalRecordingLoader implements RecordingLoader {
     return recorded;
   }
 
-  #playScenario(scenario: string, version: string): Promise<RecordedRun> {
+  #playScenario(scenario: string, version: string): RecordedRun {
     const text = recordingsText.peek();
     if (version !== quorateVersion) this.error.value = text.otherVersion(version, quorateVersion);
     return simulateScenario(scenario);
@@ -80,7 +80,7 @@ export class LocalRecordingLoader implements RecordingLoader {
    * Loads a run and displays it, and resolves to whether that succeeded. On failure, the current run stays on
    * screen.
    */
-  async #play(run: () => Promise<RecordedRun>): Promise<boolean> {
+  async #play(run: () => RecordedRun | Promise<RecordedRun>): Promise<boolean> {
     this.error.value = null;
     this.isPlaying.value = true;
     // Let the loading indicator render first, because the simulation blocks the page.

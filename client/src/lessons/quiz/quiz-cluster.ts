@@ -1,6 +1,5 @@
 import { assert, type Effect, type NodeId, type Protocol } from '@quorate/shared/core';
-import type { ScenarioDriverAction } from '@quorate/shared/scenario';
-import { SimulatedScenarioDriver } from '@quorate/shared/simulator';
+import { ScriptedCluster } from '@quorate/shared/simulator';
 import type { Json } from '@quorate/shared/store';
 
 /** The id of the node that the student plays in the quiz. */
@@ -33,7 +32,7 @@ export class QuizCluster<
   Message extends { readonly type: string },
   Snapshot,
 > {
-  protected readonly driver: SimulatedScenarioDriver;
+  #driver: ScriptedCluster | null = null;
   readonly #protocol: Protocol<State, unknown, Message, unknown>;
   #nodes: readonly NodeId[] = [];
   /** The deliveries captured so far, or null while not capturing. */
@@ -56,11 +55,12 @@ export class QuizCluster<
       return effects;
     };
     const watched = { ...server, process: { ...server.process, step } };
-    this.#protocol = protocol;
-    this.driver = new SimulatedScenarioDriver(() => ({
-      ...protocol,
-      instances: { ...protocol.instances, server: watched },
-    }));
+    this.#protocol = { ...protocol, instances: { ...protocol.instances, server: watched } };
+  }
+
+  protected get driver(): ScriptedCluster {
+    assert(this.#driver !== null, 'the cluster must be open');
+    return this.#driver;
   }
 
   get nodes(): readonly NodeId[] {
@@ -73,13 +73,14 @@ export class QuizCluster<
   }
 
   async open(seed: number, options: Json): Promise<void> {
-    this.#nodes = await this.driver.open({ nodes, protocol: this.#protocol.name, seed, options });
+    this.#driver = new ScriptedCluster(this.#protocol, { nodes, seed, options });
+    this.#nodes = this.#driver.ids;
     await this.advance(openWithinMs);
   }
 
   /** Cuts exactly the given directed links, and heals all others. */
   async cut(...links: readonly (readonly [from: NodeId, to: NodeId])[]): Promise<void> {
-    await this.driver.act({ type: 'setCuts', cuts: links.map(([from, to]) => ({ from, to })) });
+    this.driver.setCuts(links.map(([from, to]) => ({ from, to })));
   }
 
   /**
@@ -93,13 +94,13 @@ export class QuizCluster<
     ...to: readonly NodeId[]
   ): Promise<void> {
     const filter = { kinds: [kind], from: [from], to };
-    const action: ScenarioDriverAction = type === 'hold' ? { type, filter } : { type, filter, first: true };
-    await this.driver.act(action);
+    if (type === 'hold') this.driver.network.hold(filter);
+    else this.driver.network.handle(type, filter, true);
   }
 
   /** Runs until no messages are in flight. */
   async settle(): Promise<void> {
-    const isQuiet = await this.driver.settle(this.driver.nowMs + maxSettleMs);
+    const isQuiet = this.driver.settle(this.driver.nowMs + maxSettleMs);
     assert(
       isQuiet && this.driver.violation === null,
       'a quiz scenario must settle without violating an invariant',
@@ -107,7 +108,7 @@ export class QuizCluster<
   }
 
   protected async advance(ms: number): Promise<void> {
-    await this.driver.run(this.driver.nowMs + ms, () => false);
+    this.driver.run(this.driver.nowMs + ms, () => false);
   }
 
   /**

@@ -30,7 +30,7 @@ export class RaftQuizCluster<Seen> extends QuizCluster<RaftState, RaftMessage, S
 
   /** Fires a node's election timer, so that it requests votes. */
   async startElection(node: NodeId): Promise<void> {
-    await this.driver.act({ type: 'fire', node, timer: 'election' });
+    this.driver.fireTimer(node, 'election');
   }
 
   /**
@@ -50,7 +50,7 @@ export class RaftQuizCluster<Seen> extends QuizCluster<RaftState, RaftMessage, S
    */
   async stabilise(): Promise<NodeId> {
     await this.cut();
-    await this.driver.act({ type: 'release', filter: { kinds: [], from: null, to: null } });
+    this.driver.network.release({ kinds: [], from: null, to: null });
     do await this.advance(stabiliseMs);
     while (this.#leader === null);
     if (this.#leader !== studentNodeId) return this.#leader;

@@ -1,5 +1,4 @@
 import type { AnyProtocol, MessageDisplayInfo, NodeId } from '../../core/index.js';
-import { type HeldMessage, type MessageFilter, ScenarioDriverError } from '../../scenario/index.js';
 import { decodeFrame, type Frame } from '../../wire/index.js';
 import type { ClusterNetwork } from '../cluster/virtual-cluster.js';
 import type { Scheduler } from '../scheduler.js';
@@ -12,6 +11,19 @@ const transitMs = 1;
  */
 const maxHeldMessages = 20_000;
 
+/** Thrown when a script's step cannot be performed. The message says why and what to do instead. */
+export class ImpossibleStepError extends Error {
+  override readonly name = 'ImpossibleStepError';
+}
+
+/** Selects messages by kind, sender and receiver. Empty `kinds` matches any kind, and null matches any node. */
+export type MessageFilter = {
+  readonly kinds: readonly string[];
+  readonly from: readonly NodeId[] | null;
+  readonly to: readonly NodeId[] | null;
+};
+
+type HeldMessage = { readonly from: NodeId; readonly to: NodeId; readonly info: MessageDisplayInfo };
 type RoutedMessage = HeldMessage & { readonly frame: Uint8Array };
 type HoldRule = { readonly holds: boolean; readonly filter: MessageFilter };
 
@@ -58,7 +70,7 @@ export class MessageRouter implements ClusterNetwork {
     const rule = this.rules.findLast(({ filter }) => matches(filter, message));
     if (rule?.holds !== true) return this.carry(message);
     if (this.held.length >= maxHeldMessages) {
-      throw new ScenarioDriverError(
+      throw new ImpossibleStepError(
         `more than ${maxHeldMessages} messages are held: hold fewer kinds, or run for less time`,
       );
     }
@@ -79,14 +91,14 @@ export class MessageRouter implements ClusterNetwork {
   }
 
   /**
-   * Delivers, copies or drops the matching held messages, or only the oldest if `first` is set. Throws a
-   * `ScenarioDriverError` if none match.
+   * Delivers, copies or drops the matching held messages, or only the oldest if `first` is set. Throws an
+   * `ImpossibleStepError` if none match.
    */
   handle(how: 'deliver' | 'copy' | 'drop', filter: MessageFilter, first: boolean): readonly HeldMessage[] {
     const fitting = this.held.filter((message) => matches(filter, message));
     const messages = first ? fitting.slice(0, 1) : fitting;
     if (messages.length === 0)
-      throw new ScenarioDriverError(`no such message is held: ${this.describeHeld()}`);
+      throw new ImpossibleStepError(`no such message is held: ${this.describeHeld()}`);
     if (how !== 'copy') this.held = this.held.filter((message) => !messages.includes(message));
     if (how !== 'drop') for (const { from, to, frame } of messages) this.deliver(from, to, frame);
     return messages;

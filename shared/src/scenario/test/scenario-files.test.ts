@@ -10,8 +10,7 @@ import {
   runScenario,
   ScenarioError,
   updateExpectedOutput,
-} from '../../scenario/index.js';
-import { SimulatedScenarioDriver } from './virtual-driver.js';
+} from '../index.js';
 
 const root = path.join(import.meta.dirname, '../..');
 /**
@@ -29,16 +28,16 @@ const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
  */
 const repeated = process.env['QUORATE_FULL'] === '1' ? files : files.filter((_, at) => at % 8 === 0);
 
-async function runSource(source: string) {
+function runSource(source: string) {
   const script = parseScenarioFile(source);
   const steps = script.map(({ step }) => step);
-  return { script, result: await runScenario(steps, new SimulatedScenarioDriver()) };
+  return { script, result: runScenario(steps) };
 }
 
 describe('scenario files', () => {
-  test.each(files)('running %s produces the output recorded in the file', async (file) => {
+  test.each(files)('running %s produces the output recorded in the file', (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
-    const { script, result } = await runSource(source);
+    const { script, result } = runSource(source);
     if (rewrites && result.failure === null) {
       writeFileSync(path.join(root, file), updateExpectedOutput(source, result));
     } else {
@@ -46,9 +45,9 @@ describe('scenario files', () => {
     }
   });
 
-  test.each(repeated)('%s gives an identical transcript when run twice', async (file) => {
+  test.each(repeated)('%s gives an identical transcript when run twice', (file) => {
     const source = readFileSync(path.join(root, file), 'utf8');
-    const [first, second] = [await runSource(source), await runSource(source)];
+    const [first, second] = [runSource(source), runSource(source)];
     expect(updateExpectedOutput(source, second.result)).toBe(updateExpectedOutput(source, first.result));
   });
 
@@ -63,8 +62,8 @@ describe('docs/scenarios.md', () => {
   const rows = page.split('\n').filter((row) => row.startsWith('| `'));
   const examples = rows.map((row) => /`([^`]+)` \|$/.exec(row)?.[1]?.replace('\\|', '|') ?? row);
 
-  test('contains an example scenario whose output is as documented', async () => {
-    const { script, result } = await runSource(example);
+  test('contains an example scenario whose output is as documented', () => {
+    const { script, result } = runSource(example);
     expect(describeTranscriptDifference(script, result) ?? 'as it is written').toBe('as it is written');
   });
 

@@ -19,9 +19,9 @@ describe.each(listMeasuredProtocols())(
   ({ name: protocol, messagesPerCommand }) => {
     test.each([4, 5])(
       "matches the message counts and delays given in the protocol's paper and in docs/costs.md, with %i nodes",
-      async (nodes) => {
-        const atLeader = await measureSingleCommandCost(protocol, nodes, 'leader');
-        const elsewhere = await measureSingleCommandCost(protocol, nodes, 'other');
+      (nodes) => {
+        const atLeader = measureSingleCommandCost(protocol, nodes, 'leader');
+        const elsewhere = measureSingleCommandCost(protocol, nodes, 'other');
         expect(atLeader.messages).toBe(messagesPerCommand(nodes));
         expect([atLeader.delays, elsewhere.delays]).toEqual(delays[protocol]);
         const { messages, bytes, messagesAfter, writes } = atLeader;

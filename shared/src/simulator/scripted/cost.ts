@@ -1,8 +1,7 @@
 import { assert, type CostModel, type NodeId, type ProtocolName } from '../../core/index.js';
 import { protocols } from '../../registry.js';
-import type { ScenarioRequestAnswer } from '../../scenario/index.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
-import type { SimulatedScenarioDriver } from './virtual-driver.js';
+import type { ScriptedAnswer, ScriptedCluster } from './scripted-cluster.js';
 
 /**
  * The messages, delays and disk writes needed to commit one command, summed over all nodes. Only messages
@@ -50,17 +49,17 @@ const [answerMs, settleMs] = [200_000, 30];
  * Measures the cost of a single command in virtual time, submitted at the leader's node or at another.
  * Messages take 1 ms and writes take none, so the latency equals the number of message delays.
  */
-export async function measureSingleCommandCost(
+export function measureSingleCommandCost(
   protocol: ProtocolName,
   nodes: number,
   client: 'leader' | 'other',
-): Promise<CommandCost> {
+): CommandCost {
   const costs: CommandCost[] = [];
-  let cluster = await openCluster(protocol, nodes, client, 1);
+  let cluster = openCluster(protocol, nodes, client, 1);
   // A protocol that decides only once needs a new cluster for each command.
   for (let i = 1; i <= commands; i += 1) {
-    costs.push(await cluster.run());
-    if (protocols[protocol].kind === 'decision') cluster = await openCluster(protocol, nodes, client, i + 1);
+    costs.push(cluster.run());
+    if (protocols[protocol].kind === 'decision') cluster = openCluster(protocol, nodes, client, i + 1);
   }
   const median = (of: (cost: CommandCost) => number): number =>
     costs.map(of).sort((a, b) => a - b)[(commands - 1) / 2] ?? Number.NaN;
@@ -73,38 +72,34 @@ export async function measureSingleCommandCost(
   };
 }
 
-async function openCluster(
+function openCluster(
   protocol: ProtocolName,
   nodes: number,
   client: 'leader' | 'other',
   seed: number,
-): Promise<{ readonly run: () => Promise<CommandCost> }> {
-  const { driver, ids } = await openCostMeasurementCluster(protocol, nodes, seed);
+): { readonly run: () => CommandCost } {
+  const { cluster, ids } = openCostMeasurementCluster(protocol, nodes, seed);
   const at = ids[client === 'leader' ? 0 : 1];
   assert(at !== undefined, 'a cluster has more than one node');
-  if (protocols[protocol].kind === 'decision') return { run: () => costOf(driver, at, 'propose') };
+  if (protocols[protocol].kind === 'decision') return { run: () => costOf(cluster, at, 'propose') };
   // The first command opens a session.
-  await costOf(driver, at, 'put');
-  return { run: () => costOf(driver, at, 'put') };
+  costOf(cluster, at, 'put');
+  return { run: () => costOf(cluster, at, 'put') };
 }
 
-async function costOf(
-  driver: SimulatedScenarioDriver,
-  client: NodeId,
-  what: 'put' | 'propose',
-): Promise<CommandCost> {
-  takeMessageAndWriteCounts(driver);
-  const beganMs = driver.nowMs;
-  let answer: ScenarioRequestAnswer | null = null;
-  const done = (given: ScenarioRequestAnswer): void => {
+function costOf(cluster: ScriptedCluster, client: NodeId, what: 'put' | 'propose'): CommandCost {
+  takeMessageAndWriteCounts(cluster);
+  const beganMs = cluster.nowMs;
+  let answer: ScriptedAnswer | null = null;
+  const done = (given: ScriptedAnswer): void => {
     answer = given;
   };
-  if (what === 'put') driver.request(client, { op: 'put', path: '/x', value: 'one' }, done);
-  else driver.submitValue(client, 'propose', 'one', done);
-  await driver.run(beganMs + answerMs, () => answer !== null);
-  const answeredMs = driver.nowMs;
-  await driver.run(answeredMs + settleMs, () => false);
-  const { sent, answers, writes } = takeMessageAndWriteCounts(driver);
+  if (what === 'put') cluster.request(client, { op: 'put', path: '/x', value: 'one' }, done);
+  else cluster.submitValue(client, 'propose', 'one', done);
+  cluster.run(beganMs + answerMs, () => answer !== null);
+  const answeredMs = cluster.nowMs;
+  cluster.run(answeredMs + settleMs);
+  const { sent, answers, writes } = takeMessageAndWriteCounts(cluster);
   // Messages sent together with the reply to a remote client only inform other nodes, so they count as after
   // the answer.
   const before = sent.filter(

@@ -11,8 +11,7 @@ import {
   type ScenarioStep,
   selectMessages,
   selectNodes,
-} from '../../scenario/index.js';
-import { SimulatedScenarioDriver } from './virtual-driver.js';
+} from '../index.js';
 
 const runs = process.env['QUORATE_FULL'] === '1' ? 3_000 : 40;
 const voters = 5;
@@ -104,14 +103,14 @@ const scenario = fc
  * Runs the steps that are possible and skips the rest. Returns any violation together with a scenario that
  * reproduces it, or null.
  */
-async function findViolation(steps: readonly ScenarioStep[], protocol: AnyProtocol): Promise<string | null> {
-  const driver = new SimulatedScenarioDriver(() => protocol);
-  const runner = new ScenarioRunner(driver);
+function findViolation(steps: readonly ScenarioStep[], protocol: AnyProtocol): string | null {
+  const runner = new ScenarioRunner({ findProtocol: () => protocol });
   const done: ScenarioStep[] = [];
   for (const [at, step] of steps.entries()) {
-    const { why } = await runner.runStep(step, at);
-    if (why === null || driver.violation !== null || step.type === 'runUntil') done.push(step);
-    if (driver.violation !== null || (why !== null && step.type === 'runUntil'))
+    const { why } = runner.runStep(step, at);
+    const isViolated = (runner.cluster?.violation ?? null) !== null;
+    if (why === null || isViolated || step.type === 'runUntil') done.push(step);
+    if (isViolated || (why !== null && step.type === 'runUntil'))
       return `${why}\n${formatScenarioFile(done)}`;
   }
   return null;
@@ -124,14 +123,14 @@ function known(): AnyProtocol {
 }
 
 describe('random scenarios', () => {
-  test('violate no invariant and end with equal stores after healing', async () => {
-    const property = fc.asyncProperty(scenario, async (steps) => {
-      expect(await findViolation(steps, known())).toBeNull();
+  test('violate no invariant and end with equal stores after healing', () => {
+    const property = fc.property(scenario, (steps) => {
+      expect(findViolation(steps, known())).toBeNull();
     });
-    await fc.assert(property, { numRuns: runs, seed: 20 });
+    fc.assert(property, { numRuns: runs, seed: 20 });
   });
 
-  test('find a deliberately injected protocol bug and print a scenario that reproduces it', async () => {
+  test('find a deliberately injected protocol bug and print a scenario that reproduces it', () => {
     const protocol = withPatchedProtocolRole(known(), 'server', (server) => ({
       // Terms and votes never reach the disk.
       step: (state, event) =>
@@ -140,14 +139,11 @@ describe('random scenarios', () => {
           return { ...effect, ops: effect.ops.filter(({ kind }) => kind !== 'set') };
         }),
     }));
-    const property = fc.asyncProperty(
-      scenario,
-      async (steps) => (await findViolation(steps, protocol)) === null,
-    );
-    const { failed, counterexample } = await fc.check(property, { numRuns: 20, seed: 20 });
+    const property = fc.property(scenario, (steps) => findViolation(steps, protocol) === null);
+    const { failed, counterexample } = fc.check(property, { numRuns: 20, seed: 20 });
     expect(failed).toBe(true);
     const [steps = []] = counterexample ?? [];
-    expect(await findViolation(steps, protocol)).toMatch(
+    expect(findViolation(steps, protocol)).toMatch(
       /^durable-before-send violated at n\d: .*\ncluster 5 raft/s,
     );
   });

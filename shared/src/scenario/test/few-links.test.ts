@@ -1,8 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../core/index.js';
 import { listProtocolNames } from '../../manifest.js';
-import { parseScenarioFile, runScenario } from '../../scenario/index.js';
-import { SimulatedScenarioDriver } from './virtual-driver.js';
+import { parseScenarioFile, runScenario } from '../index.js';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
 type Graph = { readonly count: number; readonly cuts: readonly (readonly [from: number, to: number])[] };
@@ -38,10 +37,10 @@ function sampleGraph(seed: number): Graph {
 }
 
 /** Runs a scenario and returns the reason why it failed, or null. */
-async function failureOf(...lines: readonly string[]): Promise<string | null> {
+function failureOf(...lines: readonly string[]): string | null {
   const script = `${lines.join('\n')}\n`;
   const steps = parseScenarioFile(script).map(({ step }) => step);
-  const { failure } = await runScenario(steps, new SimulatedScenarioDriver());
+  const { failure } = runScenario(steps);
   return failure === null ? null : `${failure.why}:\n${script}`;
 }
 
@@ -58,19 +57,19 @@ const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 describe.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
   '%s: a network with cut links in which one quorum is still fully connected',
   (protocol) => {
-    test('elects a leader and commits with four nodes, whichever links outside the quorum are cut', async () => {
+    test('elects a leader and commits with four nodes, whichever links outside the quorum are cut', () => {
       expect(graphsOfFour.length).toBeGreaterThan(20);
       for (const graph of graphsOfFour)
         expect(
-          await failureOf(`cluster 4 ${protocol}`, ...cutsOf(graph), 'run until leader', ...commits),
+          failureOf(`cluster 4 ${protocol}`, ...cutsOf(graph), 'run until leader', ...commits),
         ).toBeNull();
     });
 
     test.each(seeds)(
       'elects a leader and commits in random topology %i, although the logs differ in length',
-      async (seed) => {
+      (seed) => {
         const graph = sampleGraph(seed);
-        const failure = await failureOf(
+        const failure = failureOf(
           `cluster ${graph.count} ${protocol} seed ${seed}`,
           'run until leader',
           'call leader as old',

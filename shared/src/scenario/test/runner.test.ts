@@ -2,31 +2,30 @@ import { describe, expect, test } from 'vitest';
 import { withPatchedProtocolRole } from '../../../testing/runtime/index.js';
 import { type AnyProtocol, AssertionFailed, type Effect } from '../../core/index.js';
 import { findProtocol } from '../../registry.js';
-import { parseScenarioFile, runScenario, type ScenarioResult } from '../../scenario/index.js';
-import { SimulatedScenarioDriver } from './virtual-driver.js';
+import { parseScenarioFile, runScenario, type ScenarioResult, ScenarioRunner } from '../index.js';
 
 const raft = findProtocol('raft');
 if (raft === null) throw new Error('there is no raft');
 const known: AnyProtocol = raft;
 
 /** Runs commands, one per line. */
-function runCommands(commands: string, protocol: AnyProtocol = known): Promise<ScenarioResult> {
+function runCommands(commands: string, protocol: AnyProtocol = known): ScenarioResult {
   const steps = parseScenarioFile(commands).map(({ step }) => step);
   return runScenario(
     steps,
-    new SimulatedScenarioDriver((name) => (name === protocol.name ? protocol : null)),
+    new ScenarioRunner({ findProtocol: (name) => (name === protocol.name ? protocol : null) }),
   );
 }
 
-async function failureOf(commands: string, protocol?: AnyProtocol): Promise<string> {
-  const { failure } = await runCommands(commands, protocol);
+function failureOf(commands: string, protocol?: AnyProtocol): string {
+  const { failure } = runCommands(commands, protocol);
   if (failure === null) throw new Error('nothing failed');
   return `step ${failure.step + 1}: ${failure.why}`;
 }
 
 /** Runs a scenario that must pass and returns the transcript of its last step. */
-async function lastTranscript(commands: string): Promise<readonly string[]> {
-  const { transcripts, failure } = await runCommands(commands);
+function lastTranscript(commands: string): readonly string[] {
+  const { transcripts, failure } = runCommands(commands);
   expect(failure).toBeNull();
   return transcripts.at(-1) ?? [];
 }
@@ -41,7 +40,7 @@ function broken(change: (effects: readonly Effect<unknown>[]) => Effect<unknown>
 }
 
 describe('scenario failures', () => {
-  test("reports an invariant violation at its step, with the invariant's description", async () => {
+  test("reports an invariant violation at its step, with the invariant's description", () => {
     const hasty = broken((effects) =>
       effects.map((effect) => {
         if (effect.type !== 'send') return effect;
@@ -49,21 +48,21 @@ describe('scenario failures', () => {
         return rest;
       }),
     );
-    const why = await failureOf('cluster 3 raft\nrun 50ms\nquietly run 1s\nheal', hasty);
+    const why = failureOf('cluster 3 raft\nrun 50ms\nquietly run 1s\nheal', hasty);
     expect(why).toMatch(/^step 3: durable-before-send violated at n\d: \w/);
   });
 
-  test("reports a failed assertion in a node's code", async () => {
+  test("reports a failed assertion in a node's code", () => {
     const faulty = broken((effects) => {
       if (effects.some(({ type }) => type === 'commit')) throw new AssertionFailed('two and two are four');
       return [...effects];
     });
-    const why = await failureOf('cluster 3 raft\nrun 1s', faulty);
+    const why = failureOf('cluster 3 raft\nrun 1s', faulty);
     expect(why).toContain("step 2: node-assertion violated at n2: No assertion in a node's code fails.");
     expect(why).toContain('two and two are four');
   });
 
-  test('reports stores that differ after applying the same entries', async () => {
+  test('reports stores that differ after applying the same entries', () => {
     const forgetting = withPatchedProtocolRole(known, 'server', (server) => ({
       create: (init) => ({ ...Object(server.create(init)), me: init.self }),
       step: (state, event) =>
@@ -80,7 +79,7 @@ describe('scenario failures', () => {
         createChecker: () => ({ invariants: [], afterStep: () => null, afterCrash: () => undefined }),
       },
     };
-    const why = await failureOf('cluster 3 raft\nrun until leader\nput /x 1 at 2\nrun 1s', forgetful);
+    const why = failureOf('cluster 3 raft\nrun until leader\nput /x 1 at 2\nrun 1s', forgetful);
     expect(why).toContain(
       'step 4: equal-stores violated at n1: Applying the same entries produces the same store.',
     );
@@ -97,8 +96,8 @@ describe('scenario failures', () => {
     ['expect not same log', 'n1 holds no entries beyond 0; n2 holds'],
     ['run until 1 is leader within 20ms', 'waited 20ms for 1 is leader, but n1 is follower'],
     ['run 1s while not leader', 'expected not leader throughout, but at 234ms n2 leads'],
-  ])('describes the actual state when the scenario step "%s" fails', async (step, why) => {
-    expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(why);
+  ])('describes the actual state when the scenario step "%s" fails', (step, why) => {
+    expect(failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(why);
   });
 
   test.each([
@@ -116,137 +115,128 @@ describe('scenario failures', () => {
     ['cluster 3 raft', 'there is a cluster already: one for each scenario'],
     ['expect 1 has luck 3', 'nodes of this protocol have no luck: write epoch, leader, firstIndex'],
     ['expect write answered', 'no request is called write: write as write after one'],
-  ])('explains why the scenario step "%s" cannot be performed', async (step, why) => {
-    expect(await failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(`step 3: ${why}`);
+  ])('explains why the scenario step "%s" cannot be performed', (step, why) => {
+    expect(failureOf(`cluster 3 raft\nquietly run 10ms\n${step}`)).toContain(`step 3: ${why}`);
   });
 
   test.each([
     ['cluster 3 raffle', 'there is no protocol raffle: write paxos or multi-paxos or raft'],
     ['cluster 3 raft {"prevote": true}', 'Raft has no option "prevote": use'],
-  ])('rejects the invalid cluster definition "%s"', async (cluster, why) => {
-    expect(await failureOf(cluster)).toContain(why);
+  ])('rejects the invalid cluster definition "%s"', (cluster, why) => {
+    expect(failureOf(cluster)).toContain(why);
   });
 
   test.each(['/x is absent', 'same log', 'same store'])(
     'fails the scenario step "expect %s" when no node is up',
-    async (condition) => {
-      const why = await failureOf(`cluster 3 raft\ncrash all\nexpect ${condition}`);
+    (condition) => {
+      const why = failureOf(`cluster 3 raft\ncrash all\nexpect ${condition}`);
       expect(why).toBe(`step 3: expected ${condition}, but no node is up`);
     },
   );
 
-  test('fails a step that runs before a cluster has been created', async () => {
-    const driver = new SimulatedScenarioDriver();
-    expect((await runScenario([{ type: 'settle' }], driver)).failure?.why).toContain(
-      'there is no cluster yet',
-    );
-    expect(await runScenario([], driver)).toEqual({ transcripts: [], failure: null });
+  test('fails a step that runs before a cluster has been created', () => {
+    expect(runScenario([{ type: 'settle' }]).failure?.why).toContain('there is no cluster yet');
+    expect(runScenario([])).toEqual({ transcripts: [], failure: null });
   });
 
-  test('rejects a step that injects a disk write failure into a crashed node', async () => {
-    expect(await failureOf('cluster 3 raft\ncrash 1\nfail write at 1')).toBe(
+  test('rejects a step that injects a disk write failure into a crashed node', () => {
+    expect(failureOf('cluster 3 raft\ncrash 1\nfail write at 1')).toBe(
       'step 3: n1 is down: it writes nothing',
     );
   });
 
-  test('rejects a request at a node that is down, and a duplicate request name', async () => {
+  test('rejects a request at a node that is down, and a duplicate request name', () => {
     const down = 'cluster 3 raft\nrun 10ms\ncrash 1\nput /x 1 at 1';
-    expect(await failureOf(down)).toBe('step 4: n1 is down: ask another node');
+    expect(failureOf(down)).toBe('step 4: n1 is down: ask another node');
     const twice = 'cluster 3 raft\nrun 10ms\nput /x 1 at 1 as write\nput /x 2 at 1 as write';
-    expect(await failureOf(twice)).toBe('step 4: a request is called write already: choose another name');
+    expect(failureOf(twice)).toBe('step 4: a request is called write already: choose another name');
   });
 
-  test('fails a `settle` step, which waits for an idle cluster, if the cluster is still busy after a minute', async () => {
+  test('fails a `settle` step, which waits for an idle cluster, if the cluster is still busy after a minute', () => {
     const slow = 'cluster 3 raft\nslow disk at 1 to 100s\nfire election at 1\nrun 200ms\nsettle';
-    expect(await failureOf(slow)).toContain('messages or writes were still pending after 60000ms');
+    expect(failureOf(slow)).toContain('messages or writes were still pending after 60000ms');
   });
 
-  test('fails if a step names a message kind that is never sent', async () => {
-    const why = await failureOf('cluster 3 raft\nhold AppendEntires\nrun until leader');
+  test('fails if a step names a message kind that is never sent', () => {
+    const why = failureOf('cluster 3 raft\nhold AppendEntires\nrun until leader');
     expect(why).toContain(
       'step 2: no node sent a message of kind AppendEntires: the kinds sent were AppendEntries,',
     );
   });
 
-  test('reports a failure even in a step marked `quietly`', async () => {
-    expect(await failureOf('cluster 3 raft\nquietly expect leader')).toContain('step 2: expected leader');
+  test('reports a failure even in a step marked `quietly`', () => {
+    expect(failureOf('cluster 3 raft\nquietly expect leader')).toContain('step 2: expected leader');
   });
 });
 
-describe('SimulatedScenarioDriver', () => {
-  test('omits the events of a step marked `quietly` from the transcript', async () => {
-    const { transcripts } = await runCommands('cluster 3 raft\nquietly run 1s\nrun 1s');
+describe('scenario steps', () => {
+  test('omits the events of a step marked `quietly` from the transcript', () => {
+    const { transcripts } = runCommands('cluster 3 raft\nquietly run 1s\nrun 1s');
     expect(transcripts.map(({ length }) => length)).toEqual([1, 0, 0]);
   });
 
-  test('holds, delivers and drops the selected messages', async () => {
+  test('holds, delivers and drops the selected messages', () => {
     const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\n';
-    expect(await lastTranscript(`${held}deliver RequestPreVote to 2`)).toEqual([
+    expect(lastTranscript(`${held}deliver RequestPreVote to 2`)).toEqual([
       '1ms n1 -> n2: RequestPreVote, delivered',
       '1ms n2: pre-vote-granted (to n1, term 1)',
     ]);
-    expect(await failureOf(`${held}deliver RequestPreVote to 2\ndrop RequestPreVote to 2`)).toContain(
+    expect(failureOf(`${held}deliver RequestPreVote to 2\ndrop RequestPreVote to 2`)).toContain(
       'no such message is held: there are RequestPreVote from n1 to n3',
     );
-    expect(await lastTranscript(`${held}drop first messages`)).toEqual([
-      '1ms n1 -> n2: RequestPreVote, dropped',
-    ]);
+    expect(lastTranscript(`${held}drop first messages`)).toEqual(['1ms n1 -> n2: RequestPreVote, dropped']);
   });
 
-  test('delivers a copy of a held-back message and keeps holding the original', async () => {
+  test('delivers a copy of a held-back message and keeps holding the original', () => {
     const held = 'cluster 3 raft\nhold RequestPreVote\nfire election at 1\nsettle\ncopy messages to 2\n';
-    expect(await lastTranscript(`${held}deliver messages to 2`)).toEqual([
+    expect(lastTranscript(`${held}deliver messages to 2`)).toEqual([
       '1ms n1 -> n2: RequestPreVote, delivered',
       '1ms n2: pre-vote-granted (to n1, term 1)',
     ]);
   });
 
-  test('releases the selected messages and holds the rest', async () => {
+  test('releases the selected messages and holds the rest', () => {
     const held =
       'cluster 3 raft\nhold messages\nfire election at 1\nsettle\nrelease messages to 2 1\nsettle\n';
-    expect(await failureOf(`${held}drop RequestPreVote to 2`)).toContain(
+    expect(failureOf(`${held}drop RequestPreVote to 2`)).toContain(
       'there are RequestPreVote from n1 to n3, RequestVote from n1 to n3',
     );
   });
 
-  test('cuts links in one direction and counts the dropped messages', async () => {
+  test('cuts links in one direction and counts the dropped messages', () => {
     const oneWay = 'cluster 3 raft\ncut 1 -> 2 3\nfire election at 1\nsettle\n';
-    expect(await lastTranscript(`${oneWay}heal`)).toEqual(['1ms cuts: dropped 2 messages']);
+    expect(lastTranscript(`${oneWay}heal`)).toEqual(['1ms cuts: dropped 2 messages']);
     const other = 'cluster 3 raft\ncut 2 3 -> 1\nfire election at 1\nsettle\nheal';
-    expect(await lastTranscript(other)).toEqual(['1ms cuts: dropped 2 messages']);
+    expect(lastTranscript(other)).toEqual(['1ms cuts: dropped 2 messages']);
   });
 
-  test('keeps links cut when a node restarts', async () => {
-    const lines = await lastTranscript(
+  test('keeps links cut when a node restarts', () => {
+    const lines = lastTranscript(
       'cluster 3 raft\nrun 10ms\nisolate 1\ncrash 1\nrestart 1\nrun 10ms\nfire election at 1\nsettle',
     );
     expect(lines).toEqual([]);
   });
 
-  test('resolves the `majority` and `minority` node selectors only while a partition lasts', async () => {
-    const lines = await lastTranscript('cluster 5 raft\npartition 2 4\ncrash minority\nrestart down');
+  test('resolves the `majority` and `minority` node selectors only while a partition lasts', () => {
+    const lines = lastTranscript('cluster 5 raft\npartition 2 4\ncrash minority\nrestart down');
     expect(lines).toEqual(['0ms n2 n4: is follower, epoch 0']);
     const healed = 'cluster 5 raft\npartition 2 4\nheal\ncrash minority';
-    expect(await failureOf(healed)).toContain('the cluster has no such side now');
+    expect(failureOf(healed)).toContain('the cluster has no such side now');
   });
 
-  test('crashes a node whose disk fails without reporting a violation', async () => {
-    const lines = await lastTranscript(
-      'cluster 3 raft\nrun 10ms\nfail write at 1\nfire election at 1\nrun 400ms',
-    );
+  test('crashes a node whose disk fails without reporting a violation', () => {
+    const lines = lastTranscript('cluster 3 raft\nrun 10ms\nfail write at 1\nfire election at 1\nrun 400ms');
     expect(lines.some((line) => line.includes('n1: crashes: its disk could not write'))).toBe(true);
   });
 
-  test('includes sent messages in the transcript only for the kinds named in a `show` step', async () => {
-    const lines = await lastTranscript(
-      'cluster 3 raft\nshow RequestPreVoteResponse\nfire election at 1\nrun 3ms',
-    );
+  test('includes sent messages in the transcript only for the kinds named in a `show` step', () => {
+    const lines = lastTranscript('cluster 3 raft\nshow RequestPreVoteResponse\nfire election at 1\nrun 3ms');
     expect(lines).toContain('1ms n2 n3 -> n1: RequestPreVoteResponse, yes');
     expect(lines.some((line) => line.includes('-> n2'))).toBe(false);
   });
 
-  test("writes each request's result to the transcript", async () => {
-    const lines = await lastTranscript(
+  test("writes each request's result to the transcript", () => {
+    const lines = lastTranscript(
       'cluster 3 raft\nfire election at 1\nrun until leader\nput /x 1 at 1\nrun 50ms\n' +
         'put /x 2 if version 7 at 1 as late\ncas /x from 1 to 3 at 1\ndelete /y at 1\nget /x at 1\nlist / at 1\nrun 50ms',
     );
@@ -260,10 +250,8 @@ describe('SimulatedScenarioDriver', () => {
     ]);
   });
 
-  test("lists a request's answer in the transcript after the event that caused it", async () => {
-    const lines = await lastTranscript(
-      'cluster 3 raft\nfire election at 1\nrun 200ms\nput /x 1 at 1\nrun 50ms',
-    );
+  test("lists a request's answer in the transcript after the event that caused it", () => {
+    const lines = lastTranscript('cluster 3 raft\nfire election at 1\nrun 200ms\nput /x 1 at 1\nrun 50ms');
     const [applied, answered] = [': applies 3', 'put /x 1 is answered'].map((what) =>
       lines.findIndex((line) => line.includes(what)),
     );
@@ -271,9 +259,9 @@ describe('SimulatedScenarioDriver', () => {
     expect(answered).toBe((applied ?? 0) + 1);
   });
 
-  test('samples different election timeouts for different seeds', async () => {
-    const first = await runCommands('cluster 3 raft seed 1\nrun until leader');
-    const second = await runCommands('cluster 3 raft seed 2\nrun until leader');
+  test('samples different election timeouts for different seeds', () => {
+    const first = runCommands('cluster 3 raft seed 1\nrun until leader');
+    const second = runCommands('cluster 3 raft seed 2\nrun until leader');
     expect(first.transcripts).not.toEqual(second.transcripts);
   });
 });

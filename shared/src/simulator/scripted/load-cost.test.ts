@@ -8,8 +8,8 @@ const loaded = listMeasuredProtocols().flatMap(({ sizeUnderLoad: nodes, ...proto
 
 test.each(loaded)(
   '$name batches messages and writes for a hundred concurrent commands',
-  async ({ name, nodes, messagesPerCommand }) => {
-    const { messages, writes } = await measureCommandCostUnderLoad(name, nodes, 100);
+  ({ name, nodes, messagesPerCommand }) => {
+    const { messages, writes } = measureCommandCostUnderLoad(name, nodes, 100);
     expect(messages).toBeLessThan(messagesPerCommand(nodes));
     expect(writes).toBeLessThan(nodes);
   },
