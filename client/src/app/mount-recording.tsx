@@ -1,5 +1,3 @@
-import '../screens/index.css';
-import './run.css';
 import { effect } from '@preact/signals';
 import { RecordedPage, type RecordingLoader } from '../features/recordings/RecordedPage.js';
 import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';

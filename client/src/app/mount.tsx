@@ -1,12 +1,11 @@
+import { render } from 'preact';
 import { PlaygroundContext, type PlaygroundState } from '../features/playground/context.js';
 import { ChallengeContext, type ChallengeControls } from '../lessons/challenges/session/context.js';
 import type { Action } from '../screens/actions/action.js';
+import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
 import { getPageActions } from '../screens/actions/page-actions.js';
 import { followGroups } from '../stores/group-navigation.js';
 import { createStores, type Stores, StoresProvider } from '../stores/index.js';
-import '../screens/index.css';
-import { render } from 'preact';
-import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
 import { mountPage } from '../ui/mount-page.js';
 import { Root } from './Root.js';
 import { followTraceScope } from './trace-scope.js';

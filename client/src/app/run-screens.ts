@@ -1,5 +1,4 @@
 /* The entry point of the lazy chunk, which has everything that a tab does not need in order to join a room. */
-import './run.css';
 
 export { reducers } from '../screens/reducers.js';
 export { enableRedaction } from '../ui/redaction/redact.js';

@@ -3,6 +3,7 @@ import { canManageRoom, getRoomInfo, requireRoom } from '../stores/room.js';
 import { redact } from '../ui/redaction/redact.js';
 import { createRedactor } from '../ui/redaction/redactor.js';
 import { submitText } from './commands/text.js';
+import './user-text.css';
 
 type Props = {
   readonly text: string;

@@ -1,3 +1,5 @@
+import './styles/byzantine-marks.css';
+
 /**
  * Marks a Byzantine node's disc with a jagged ring and stripes, so that it is recognisable without colour.
  */

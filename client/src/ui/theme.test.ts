@@ -3,14 +3,10 @@ import { expect, test } from 'vitest';
 import { getEpochColourCssVar } from './theme.js';
 
 test('gives the first 21 epochs distinct colours in both themes', () => {
-  const styles = ['tokens', 'epochs'].map((name) =>
-    readFileSync(new URL(`./styles/${name}.css`, import.meta.url), 'utf8'),
-  );
+  const tokens = readFileSync(new URL('./styles/tokens.css', import.meta.url), 'utf8');
   const names = Array.from({ length: 21 }, (_, i) => getEpochColourCssVar(i + 1).slice('var('.length, -1));
   const colours = names.map((name) =>
-    styles.flatMap((style) =>
-      [...style.matchAll(new RegExp(`${name}: (#\\w{6});`, 'g'))].map(([, hex]) => hex),
-    ),
+    [...tokens.matchAll(new RegExp(`${name}: (#\\w{6});`, 'g'))].map(([, hex]) => hex),
   );
   for (const theme of [0, 1]) {
     const inTheme = colours.map((each) => each[theme]);

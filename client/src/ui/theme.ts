@@ -17,10 +17,7 @@ export type Palette = {
 };
 
 const storageKey = 'quorate.theme';
-/**
- * Number of epoch colours. The first seven are in the initial style sheet, and the rest load with the run
- * screens.
- */
+/** Number of epoch colours in `tokens.css`. */
 const epochColourCount = 21;
 
 export const theme = signal<Theme>(initialTheme());
@@ -42,7 +39,7 @@ export function applyTheme(next: Theme): void {
 /** Returns the palette of the current theme. */
 export function getCurrentPalette(): Palette {
   const of = theme.peek();
-  if (cached?.of === of && cached.palette.epochs.at(-1) !== '') return cached.palette;
+  if (cached?.of === of) return cached.palette;
   const style = getComputedStyle(document.documentElement);
   const colour = (name: string): string => style.getPropertyValue(`--${name}`).trim();
   const found: Palette = {

@@ -17,6 +17,7 @@ import { type Stores, useCluster, useCommands, useConnection, useRoom } from '..
 import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { byzantineText } from './text.js';
+import './byzantine.css';
 
 type Props = { readonly member: ClusterMember; readonly isOwn: boolean };
 

@@ -5,6 +5,7 @@ import {
 import { useCluster, useNavigation, useRoster, useViewStore } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { evidenceText } from './text.js';
+import './evidence.css';
 
 /**
  * A banner that announces that a node has equivocated. It hides the node's name at first, so that the class

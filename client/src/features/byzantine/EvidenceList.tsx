@@ -12,6 +12,7 @@ import { Button } from '../../ui/Button.js';
 import { saveJson } from '../../ui/platform/save.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { evidenceText } from './text.js';
+import './evidence.css';
 
 /** The number of digits of a digest or signature to display, enough to distinguish it from others. */
 const shownDigits = 12;

@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks';
 import { byzantineStateText } from '../../screens/text.js';
 import { useCluster, useRoster } from '../../stores/index.js';
 import { byzantineText } from './text.js';
+import './byzantine.css';
 
 /**
  * Shows whether the user's node is Byzantine while the button is held down. Every student has this button, so

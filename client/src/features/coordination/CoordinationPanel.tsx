@@ -15,6 +15,7 @@ import {
 import { getRoomInfo } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { coordinationText } from './text.js';
+import './coordination.css';
 
 type Queues = { readonly attendance: DistributedQueue; readonly lock: DistributedQueue };
 
@@ -132,7 +133,7 @@ function LockQueue({ queue }: { readonly queue: DistributedQueue }) {
     <div>
       <Join queue={queue} join={text.requestLock} leave={holdsLock ? text.releaseLock : text.unqueue} />
       {holdsLock && (
-        <p class="holds" role="status">
+        <p class="lock-holder" role="status">
           {text.youHold(own.number)}
         </p>
       )}

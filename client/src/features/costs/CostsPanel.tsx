@@ -11,6 +11,8 @@ import {
   measuredCommandCount,
 } from './measure-cost.js';
 import { costsText } from './text.js';
+import '../../protocols/common/node-table.css';
+import './costs.css';
 
 /**
  * The measured cost of committing one command, for one protocol and cluster size.

@@ -16,6 +16,7 @@ import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { BoltIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { groupsText } from './text.js';
+import './groups.css';
 
 /**
  * The bar above the cluster view while the room is split into groups that each run a cluster. It switches

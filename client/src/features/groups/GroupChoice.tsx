@@ -16,6 +16,7 @@ import { getGroups, requireRoom } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { groupsText } from './text.js';
+import './group-choice.css';
 
 /** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
 export function GroupSizeSelector() {
@@ -58,7 +59,7 @@ export function GroupPreview() {
   if (plan === null) return null;
   const { groups, observers } = plan;
   return (
-    <section class="panel mesh" aria-label={text.label}>
+    <section class="panel group-preview" aria-label={text.label}>
       <header>
         <h2>{text.plan(groups.length, observers.length)}</h2>
         {groupChoice.isManual && (

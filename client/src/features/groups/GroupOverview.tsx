@@ -27,6 +27,8 @@ import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import { groupsText } from './text.js';
+import './groups.css';
+import '../../screens/cluster/playback/playback.css';
 
 /** Shows every group as a card that opens the group when clicked. */
 export function GroupOverview() {
@@ -166,7 +168,7 @@ function GroupDivergence({ group }: Pick<Props, 'group'>) {
   if (first === null) return null;
   const who = first.nodes.map((id) => markUpNodeName(roster.nameOf(id)));
   return (
-    <p class="divergent">
+    <p class="group-divergence">
       ≠ <Sentence text={logText.value.table.storeDiffers(first.position, who)} />
     </p>
   );

@@ -3,6 +3,7 @@ import type { TabInfo } from '../../api/types.js';
 import { groupChoice } from '../../screens/lobby/group-choice.js';
 import { groupText } from '../../stores/text.js';
 import { groupsText } from './text.js';
+import './group-choice.css';
 
 const watches = 'watches';
 

@@ -6,6 +6,8 @@ import { useViewStore } from '../../stores/index.js';
 import { usePeriodicRerender } from '../../ui/hooks/usePeriodicRerender.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import { leasesText } from './text.js';
+import '../../protocols/common/node-table.css';
+import './leases.css';
 
 /** The minimum span of cluster time in the lease chart, in ms. It covers several election timeouts. */
 const minSpanMs = 1_200;
@@ -65,7 +67,7 @@ export function LeasesPanel({ maxSpanMs = Infinity }: { readonly maxSpanMs?: num
         <table>
           <tbody>
             {members.map((member, i) => (
-              <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
+              <tr key={member.id} class={member.look === 'crashed' ? 'crashed-row' : ''}>
                 <NodeRowHeader run={run} member={member} isLeader={member.id === leader} />
                 <td class="lease-track" style={{ '--epoch': getEpochColourCssVar(member.tint) }}>
                   {bars('granted', spansOf[i]?.granted ?? [])}

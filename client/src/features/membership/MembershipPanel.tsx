@@ -9,6 +9,7 @@ import { useCluster, useCommands, useRoom, useRoster } from '../../stores/index.
 import { getGroups } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { membershipText } from './text.js';
+import './membership.css';
 
 /** The host's controls for adding and removing voters and transferring leadership during a run. */
 export function MembershipPanel() {

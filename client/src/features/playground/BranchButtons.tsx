@@ -5,6 +5,7 @@ import { useCluster, useCommands, useRoster, useViewStore } from '../../stores/i
 import { Button } from '../../ui/Button.js';
 import { describeAction } from './describe-action.js';
 import { branchesText } from './text.js';
+import './playground.css';
 
 /** Number of recent user actions that the menu lists. Choosing one replays the simulation without it. */
 const maxListedActions = 12;

@@ -17,6 +17,7 @@ import { compareWithParentBranch } from './branch-comparison.js';
 import { usePlayground } from './context.js';
 import { getBranchLabel } from './describe-action.js';
 import { branchesText } from './text.js';
+import './playground.css';
 
 /**
  * The controls for the playground's branches (alternative histories of a simulation): buttons that create
@@ -80,7 +81,7 @@ export function BranchDifferenceMark({ first, end }: SlotProps['timelineMarks'])
   if (position === null || position < first || position > end) return null;
   return (
     <span
-      class="branch-difference"
+      class="branch-difference on-timeline"
       aria-hidden="true"
       style={{ '--fraction': (position - first) / (end - first) }}
     >

@@ -10,6 +10,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { usePlayground } from './context.js';
 import { dropOrDeliverMessage, findMessageAtPoint } from './pressed-message.js';
 import { branchesText } from './text.js';
+import './playground.css';
 
 /**
  * Lets the user click an in-flight message in the cluster diagram while the playground is paused. Keyboard

@@ -4,6 +4,7 @@ import { Button } from '../../ui/Button.js';
 import { usePlayground } from './context.js';
 import { maxTabCount, playgroundNavigation } from './playground-url.js';
 import { playgroundSetupText } from './text.js';
+import '../../screens/lobby/invite/invite.css';
 
 /**
  * The setup panel of the simulated cluster. It sets the number of simulated tabs, and has links to the

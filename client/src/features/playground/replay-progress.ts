@@ -1,6 +1,7 @@
 import { yieldToEventLoop } from '../../browser/next-turn.js';
 import type { ReplayProgressListener } from '../../cluster/action-log/branches.js';
 import { branchesText } from './text.js';
+import './playground.css';
 
 /** How long a replay runs before it yields to the page. Rendering more often would slow the replay down. */
 const yieldIntervalMs = 200;

@@ -16,6 +16,7 @@ import { getPollContext } from './poll-context.js';
 import { getChoiceLetter, getPollText } from './poll-text.js';
 import { suggestPolls } from './templates/index.js';
 import { pollsText } from './text.js';
+import './polls.css';
 
 /** Maximum number of choices in a custom poll. */
 const maxChoices = 6;

@@ -4,6 +4,7 @@ import { PollControls } from './PollControls.js';
 import { getPoll, isPollOwner } from './poll-state.js';
 import { getPollText } from './poll-text.js';
 import { pollsText } from './text.js';
+import './polls.css';
 
 /** Shows the poll that this tab started, with its controls, on screens other than the cluster view. */
 export function PollBar() {

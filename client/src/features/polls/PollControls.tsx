@@ -15,6 +15,8 @@ import { closePollAndResume } from './close-poll.js';
 import { getPollText } from './poll-text.js';
 import { findUnresponsiveNodes } from './poll-validity.js';
 import { pollsText } from './text.js';
+import './polls.css';
+import '../../screens/cluster/headline/headline.css';
 
 /**
  * The buttons that advance a classroom poll to its next stage, shown to the user who started it.
@@ -95,7 +97,7 @@ function Counts({ question }: { readonly question: PollInfo }) {
   return (
     <ul class="counts">
       {choices.map(({ letter, text }, i) => (
-        <li key={letter} class={question.correctChoice === i ? 'right' : ''}>
+        <li key={letter} class={question.correctChoice === i ? 'correct-choice' : ''}>
           <span>{text}</span>
           <span class="count-bar" style={{ '--fraction': (last[i] ?? 0) / most }} />
           <span>

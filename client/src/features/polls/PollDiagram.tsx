@@ -7,6 +7,7 @@ import { useSize } from '../../ui/hooks/useSize.js';
 import { redact } from '../../ui/redaction/redact.js';
 import type { PollText } from './poll-text.js';
 import { pollsText } from './text.js';
+import './polls.css';
 
 type Props = { readonly question: PollInfo; readonly texts: PollText };
 
@@ -48,21 +49,28 @@ export function PollDiagram({ question, texts }: Props) {
               : text.crashed;
             const arm = disc * 0.3;
             return (
-              <g key={fact.node} transform={`translate(${at.x} ${at.y})`} class={fact.isUp ? '' : 'gone'}>
-                <circle class="disc" r={disc} />
+              <g
+                key={fact.node}
+                transform={`translate(${at.x} ${at.y})`}
+                class={fact.isUp ? 'poll-node' : 'poll-node down'}
+              >
+                <circle class="poll-disc" r={disc} />
                 {fact.isUp ? (
                   <text class="letter" style={{ fontSize: `${disc * 0.95}px` }}>
                     {choice?.letter ?? ''}
                   </text>
                 ) : (
-                  <path class="cross" d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`} />
+                  <path
+                    class="poll-cross"
+                    d={`M${-arm} ${-arm}L${arm} ${arm}M${arm} ${-arm}L${-arm} ${arm}`}
+                  />
                 )}
                 {/* Draw the timeout ring only if the poll has a hint that explains it. */}
                 {fact.timeoutRemaining !== null && texts.hint !== '' && (
                   <>
-                    <circle class="whole" r={reach} />
+                    <circle class="poll-timer" r={reach} />
                     <circle
-                      class="left"
+                      class="poll-timer-remaining"
                       r={reach}
                       pathLength={1}
                       stroke-dasharray={`${fact.timeoutRemaining} 1`}
@@ -71,10 +79,16 @@ export function PollDiagram({ question, texts }: Props) {
                   </>
                 )}
                 <g text-anchor={labelAnchors[at.label]} style={{ fontSize: `${fontPx}px` }}>
-                  <text class="name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
+                  <text class="poll-name" x={x} y={y} dy={isBeside ? '-0.1em' : '0.85em'}>
                     {fitTextParts([roster.nameOf(fact.node)], at.labelWidth, fontPx, 600)}
                   </text>
-                  <text class="poll-fact" x={x} y={y} dy={isBeside ? '1.1em' : '2.05em'}>
+                  <text
+                    class="poll-fact"
+                    font-size={fontPx * 0.9}
+                    x={x}
+                    y={y}
+                    dy={isBeside ? '1.1em' : '2.05em'}
+                  >
                     {fitTextParts([more], at.labelWidth, fontPx * 0.9, 400)}
                   </text>
                 </g>

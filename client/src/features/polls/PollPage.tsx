@@ -9,6 +9,7 @@ import { ProjectorPoll } from './ProjectorPoll.js';
 import { dismissedPoll, getPoll } from './poll-state.js';
 import { explainPollResult, getPollText, type PollText } from './poll-text.js';
 import { pollsText } from './text.js';
+import './polls.css';
 
 /** How long a student's poll answer may stay unconfirmed before the page says that it is delayed, in ms. */
 const delayNoticeMs = 1_000;
@@ -61,7 +62,7 @@ function OpenPoll({ question, texts }: Props) {
   const isDelayed = useSustainedCondition(pending !== null, delayNoticeMs);
   const answer = (choice: number): void => commands.act(() => requireRoom(room).api.polls.answer(choice));
   return (
-    <main class="my-node poll-page">
+    <main class="poll-page">
       <p class="poll-before">
         <Sentence text={texts.before} />
       </p>
@@ -76,7 +77,7 @@ function OpenPoll({ question, texts }: Props) {
             <button type="button" aria-pressed={chosen === i} onClick={() => answer(i)}>
               <span class="letter">{letter}</span>
               <span>{node !== null && roster.tab(node)?.self === true ? text.you(choice) : choice}</span>
-              <span class="tick">{chosen === i ? (pending === null ? '✓' : '…') : ''}</span>
+              <span>{chosen === i ? (pending === null ? '✓' : '…') : ''}</span>
             </button>
           </li>
         ))}
@@ -97,7 +98,7 @@ function ClosedPoll({ question, texts }: Props) {
   const text = pollsText.value;
   const own = question.ownAnswer === null ? undefined : texts.choices[question.ownAnswer];
   return (
-    <main class="my-node poll-page poll-waiting">
+    <main class="poll-page poll-waiting">
       <h1>{text.watchProjector}</h1>
       <p>{own === undefined ? text.notAnswered : text.yourAnswer(own.text)}</p>
     </main>
@@ -113,7 +114,7 @@ function PollResult({ question, texts }: Props) {
   const correct = correctChoice === null ? undefined : texts.choices[correctChoice];
   const why = explainPollResult({ cluster, roster }, question);
   return (
-    <main class="my-node poll-page poll-waiting">
+    <main class="poll-page poll-waiting">
       <p class="poll-before">
         <Sentence text={texts.ask} />
       </p>

@@ -5,6 +5,7 @@ import { Sentence } from '../../ui/Sentence.js';
 import { PollDiagram } from './PollDiagram.js';
 import type { PollText } from './poll-text.js';
 import { pollsText } from './text.js';
+import './polls.css';
 
 /** Shows an open poll in the projector view, in type that is large enough for the back row. */
 export function ProjectorPoll(props: { readonly question: PollInfo; readonly texts: PollText }) {

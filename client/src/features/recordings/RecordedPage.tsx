@@ -21,6 +21,8 @@ import { Button } from '../../ui/Button.js';
 import { onFileDropped } from '../../ui/platform/file-drop.js';
 import { replayFailure, showFailure } from './failure.js';
 import { recordingsText } from './text.js';
+import './recorded.css';
+import '../../screens/frame/bar.css';
 
 /** Loads a finished run for display, either from a saved trace or by simulating a scenario again. */
 export interface RecordingLoader {

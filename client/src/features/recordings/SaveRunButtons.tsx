@@ -8,6 +8,7 @@ import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { saveLines } from '../../ui/platform/save.js';
 import { recordingsText } from './text.js';
+import './recorded.css';
 
 /** Buttons that download the displayed run as a recording or as a ShiViz log. */
 export function SaveRunButtons() {

@@ -12,6 +12,7 @@ import { Button } from '../../ui/Button.js';
 import { Menu } from '../../ui/Menu.js';
 import { scenarios } from './all.js';
 import { createScenarioAction } from './scenario.js';
+import './scenario-buttons.css';
 
 /** The buttons that start scenarios, such as crashing the leader or partitioning the network. */
 export function ScenarioButtons() {

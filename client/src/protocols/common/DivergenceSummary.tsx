@@ -3,6 +3,7 @@ import { findFirstDivergence, type NodeDigests } from '../../model/view-state/di
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
 import type { PanelProps } from '../protocol-view.js';
+import './node-table.css';
 
 /**
  * For each displayed log index or sequence number, the nodes whose state differs from the majority's.

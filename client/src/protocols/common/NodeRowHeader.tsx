@@ -4,6 +4,7 @@ import { ByzantineIcon } from '../../ui/byzantine-marks.js';
 import { CrownIcon } from '../../ui/icons.js';
 import { getEpochColourCssVar } from '../../ui/theme.js';
 import type { PanelProps } from '../protocol-view.js';
+import './node-table.css';
 
 /** The header cell of a node's row in a results table. Clicking it selects the node. */
 export function NodeRowHeader(
@@ -24,7 +25,7 @@ export function NodeRowHeader(
       >
         <span class={`dot ${member.look}`} style={{ '--epoch': getEpochColourCssVar(member.tint) }} />
         <span class="clip">{member.name}</span>
-        {props.isLeader && <CrownIcon class="small" epoch={member.tint} />}
+        {props.isLeader && <CrownIcon epoch={member.tint} />}
         {member.byzantineStrategies !== null && <ByzantineIcon />}
         {props.children}
       </button>

@@ -17,6 +17,7 @@ import {
 } from './ballots.js';
 import { describeOutcome } from './describe.js';
 import { ballotsText } from './text.js';
+import '../common/node-table.css';
 import './ballots.css';
 
 /**
@@ -129,7 +130,7 @@ function Row(
   const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
   if (observation === null) {
     return (
-      <tr class={isGone ? 'gone' : ''}>
+      <tr class={isGone ? 'crashed-row' : ''}>
         <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
       </tr>
     );
@@ -137,7 +138,7 @@ function Row(
   const { promised, accepted, chosen } = getPaxosNodeState(observation);
   const isDivergent = chosen !== null && first !== undefined && !isSamePaxosValue(chosen, first);
   return (
-    <tr class={isGone ? 'gone' : ''}>
+    <tr class={isGone ? 'crashed-row' : ''}>
       <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
       <td>{promised > 0 && <Ballot run={run} ballot={promised} />}</td>
       <td>{accepted !== null && <Accepted run={run} {...accepted} />}</td>

@@ -6,6 +6,8 @@ import { MergedLogView } from '../common/log/MergedLogView.js';
 import type { PanelProps } from '../protocol-view.js';
 import { computePbftPrepareProgress, type PbftPrepareProgress } from './prepare-progress.js';
 import { sequencesText } from './text.js';
+import '../common/log/merged-log.css';
+import './prepared-log.css';
 
 /** Draws the merged log, followed by the commands that are still being prepared. */
 export function PreparedLogView({ run }: PanelProps) {

@@ -25,6 +25,7 @@ import {
   type PbftSequenceTableCell,
 } from './slots.js';
 import { sequencesText } from './text.js';
+import '../common/node-table.css';
 import './sequences.css';
 
 /** The width of one sequence number's column, in em. */
@@ -236,7 +237,7 @@ function Head(props: {
             <th
               key={column.index}
               scope="col"
-              class={props.divergence?.has(column.index) === true ? 'divergent' : ''}
+              class={props.divergence?.has(column.index) === true ? 'divergent-index' : ''}
             >
               {column.index}
             </th>
@@ -259,7 +260,7 @@ function Row(
   const slots = member.node?.observation?.slots;
   const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
   return (
-    <tr class={isGone ? 'gone' : ''}>
+    <tr class={isGone ? 'crashed-row' : ''}>
       <NodeRowHeader run={run} member={member} isLeader={props.isLeader} />
       {slots !== undefined &&
         columns.map((column) => (

@@ -1,6 +1,7 @@
 import { useStores } from '../../stores/index.js';
 import { type Action, isActionAvailable } from './action.js';
 import { shortcutText } from './text.js';
+import './shortcuts.css';
 
 /** The labels of the keys whose `KeyboardEvent.key` is not what is printed on them. */
 const keyLabels: { readonly [key: string]: string } = {

@@ -8,6 +8,7 @@ import { HeadlineBar } from './headline/HeadlineBar.js';
 import { ResultsPane } from './results/ResultsPane.js';
 import { SidePanel, SidePanelButtons } from './SidePanel.js';
 import { panelsText, resultsText } from './text.js';
+import './cluster-view.css';
 
 /** The main screen, which shows either one run in detail or the overview of all groups. */
 export function ClusterView() {
@@ -27,7 +28,7 @@ export function RunLayout() {
   const { pane } = navigation;
   const titles = { cluster: diagramText.value.title, results: resultsText.value.title };
   return (
-    <main class={`cluster-view shows-${pane.value}`}>
+    <main class="cluster-view" data-pane={pane.value}>
       <HeadlineBar />
       <ClusterPanel />
       <ResultsPane />

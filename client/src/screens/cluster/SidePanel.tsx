@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { getAvailablePanels } from '../feature.js';
 import { NodeInspector } from './inspector/NodeInspector.js';
+import './side-panel.css';
 
 /** The buttons that toggle the side panels, of which one is open at a time. */
 export function SidePanelButtons() {
@@ -54,7 +55,7 @@ function Drawer(props: { readonly panel: string; readonly children: JSX.Element 
     };
   }, []);
   return (
-    <div class={`side-panel ${props.panel}`} ref={ref}>
+    <div class="side-panel" data-panel={props.panel} ref={ref}>
       {props.children}
       <button
         type="button"

@@ -10,6 +10,7 @@ import { redact } from '../../ui/redaction/redact.js';
 import { getRunText } from '../run-protocol.js';
 import { commandFieldId } from './TextLineInput.js';
 import { commandText } from './text.js';
+import './command.css';
 
 /**
  * Matches `say hello`, which broadcasts a message through the log instead of sending a command to the store.

@@ -28,6 +28,7 @@ import { getRunText } from '../run-protocol.js';
 import { UserText } from '../UserText.js';
 import { findOwnPartition } from './own-partition.js';
 import { proposeText, submitText } from './text.js';
+import './messages.css';
 
 /**
  * Maximum length of a custom message. Longer ones would be truncated and indistinguishable in the cluster

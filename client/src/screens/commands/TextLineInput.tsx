@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { useCommands } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { commandText } from './text.js';
+import './command.css';
 
 /** The element id of the command input, which the `c` shortcut focuses. */
 export const commandFieldId = 'command';

@@ -6,6 +6,7 @@ import { commonText } from '../../ui/text/common.text.js';
 import type { Action } from '../actions/action.js';
 import { ShortcutList } from '../actions/ShortcutList.js';
 import { LoadingMessage, Slot } from '../feature.js';
+import './overlay.css';
 
 /**
  * The page's modal dialog. It shows the room code for late joiners, the keyboard shortcuts, or content that

@@ -23,7 +23,7 @@ export function PreferenceButtons() {
       <LanguageAndThemeButtons />
       <button
         type="button"
-        class="wide-only"
+        class="shortcut-help"
         aria-label={label}
         title={label}
         onClick={() => toggleShortcutHelp.perform(stores)}

@@ -6,6 +6,7 @@ import {
   speedToSliderPosition,
 } from '../../model/timeline/speed.js';
 import { topBarText } from './text.js';
+import './bar.css';
 
 /**
  * How long the slider shows a requested speed that has not taken effect, for example because it was rejected.

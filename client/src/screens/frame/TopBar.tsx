@@ -27,6 +27,7 @@ import { getRunText } from '../run-protocol.js';
 import { PreferenceButtons } from './PreferenceButtons.js';
 import { SpeedSlider } from './SpeedSlider.js';
 import { topBarText, viewsText } from './text.js';
+import './bar.css';
 
 /**
  * The bar at the top of every screen in a room, with the room code, the current run, the speed and the Pause

@@ -5,6 +5,7 @@ import { Button } from '../../ui/Button.js';
 import { enterRoom } from './enter.js';
 import { parseInvitation } from './invitation.js';
 import { homeText } from './text.js';
+import './home.css';
 
 const maxNameLength = 32;
 const identityPollIntervalMs = 2000;

@@ -7,6 +7,7 @@ import { StartPanel } from './StartPanel.js';
 import { TabList } from './TabList.js';
 import { chooseVoters, getVoterChoice } from './voter-choice.js';
 import { isWaitingForHost, WaitingPanel } from './WaitingPanel.js';
+import './lobby.css';
 
 /**
  * The lobby screen, with the invitation, the mesh diagram, the choice of voters and the settings for the next

@@ -30,6 +30,7 @@ import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choi
 import { groupPlanText, lobbyText } from './text.js';
 import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
+import './lobby.css';
 
 /** The duration of a typical election in cluster ms: one timeout and one round of votes. */
 const electionMs = 250;

@@ -6,6 +6,7 @@ import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
 import { homeText } from '../home/text.js';
 import { roomControlText } from './text.js';
+import './tab-list.css';
 
 const maxNameLength = 32;
 

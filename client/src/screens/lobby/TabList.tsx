@@ -17,6 +17,7 @@ import { getLobbyText } from './protocol-choice.js';
 import { TabActions } from './TabActions.js';
 import { formatBrowserName } from './tab-text.js';
 import { linkText, nodeStateText, roomControlText } from './text.js';
+import './tab-list.css';
 
 type Props = {
   readonly voters: readonly string[];
@@ -96,7 +97,7 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
     tab.coHost ? text.coHost : '',
   ];
   return (
-    <li class={tab.presence === 'here' ? '' : 'gone'}>
+    <li class={tab.presence === 'here' ? '' : 'absent-tab'}>
       <span class={`avatar ${votes ? 'votes' : 'watches'} ${tab.link === 'connecting' ? 'forming' : ''}`}>
         {getNameInitial(tabName(tab))}
       </span>

@@ -8,6 +8,7 @@ import { topBarText } from '../frame/text.js';
 import { joiningText } from '../home/text.js';
 import { KeepScreenOnHint } from './KeepScreenOnHint.js';
 import { lobbyText } from './text.js';
+import './lobby.css';
 
 /** The panel that a student sees while waiting for the host to start a run. */
 export function WaitingPanel() {

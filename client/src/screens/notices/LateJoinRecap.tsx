@@ -9,6 +9,7 @@ import { describePartition } from '../cluster/headline/describe-partition.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { useIsPageReplaced } from '../feature.js';
 import { getNarratedRun } from '../run-protocol.js';
+import './notices.css';
 
 /** Shows a late joiner a one-time recap of the run. It is hidden while a poll is on screen. */
 export function LateJoinRecap() {

@@ -4,6 +4,7 @@ import { useCluster, useCommands, useConnection, useRoom } from '../../stores/in
 import { isHost } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { nodeFailureText } from './text.js';
+import './notices.css';
 
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {

@@ -2,6 +2,7 @@ import { signal } from '@preact/signals';
 import { useNavigation, useRoom } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
 import { roomControlText } from '../lobby/text.js';
+import './notices.css';
 
 /** The number of rejected updates to the room's settings that the user has already seen. */
 export const seenRejectionCount = signal(0);

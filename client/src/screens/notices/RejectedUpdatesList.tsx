@@ -6,6 +6,7 @@ import { markUpNodeName } from '../../ui/text/sentence.js';
 import { roomControlText } from '../lobby/text.js';
 import { seenRejectionCount, useRejectedRoomUpdates } from './RejectedUpdatesBadge.js';
 import { rejectedUpdatesText } from './text.js';
+import './notices.css';
 
 /** Lists the rejected updates to the room's shared settings, newest first. */
 export function RejectedUpdatesList() {

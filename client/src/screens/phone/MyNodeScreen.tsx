@@ -18,6 +18,7 @@ import { type ClusterMember, getGroupMembers, useClusterMembers } from '../membe
 import { useDisplayedRun } from '../use-displayed-run.js';
 import { RoleCard } from './RoleCard.js';
 import { myNodeText } from './text.js';
+import './my-node.css';
 
 /** The screen for a student's phone. It shows their own role, whether or not their node is a voter. */
 export function MyNodeScreen() {

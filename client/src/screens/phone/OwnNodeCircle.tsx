@@ -7,6 +7,7 @@ import { Canvas } from '../draw/Canvas.js';
 import { paintRingAnimations } from '../draw/message-markers.js';
 import type { ClusterMember } from '../members.js';
 import { getRunProtocol } from '../run-protocol.js';
+import './my-node.css';
 
 const size = { width: 124, height: 140 };
 

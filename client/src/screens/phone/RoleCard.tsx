@@ -19,6 +19,7 @@ import { getNarratedRun, getRunProtocol, getRunText } from '../run-protocol.js';
 import { offlineText } from '../text.js';
 import { OwnNodeCircle } from './OwnNodeCircle.js';
 import { myNodeText } from './text.js';
+import './my-node.css';
 
 /** Shows the role of the user's node, what that role does, and what happens when its next timer expires. */
 export function RoleCard(props: { readonly member: ClusterMember | undefined }) {

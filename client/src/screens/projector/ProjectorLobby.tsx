@@ -6,6 +6,7 @@ import { QrCode } from '../../ui/QrCode.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
+import './projector.css';
 
 /** The projector view of the lobby, which shows how to join and lists the participants with their groups. */
 export function ProjectorLobby() {

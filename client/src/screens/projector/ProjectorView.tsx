@@ -11,6 +11,8 @@ import { Slot } from '../feature.js';
 import { formatRoomCode, useInvite } from '../lobby/invite/invite.js';
 import { getRunProtocol } from '../run-protocol.js';
 import { ProjectorLobby } from './ProjectorLobby.js';
+import './projector.css';
+import '../cluster/results/results.css';
 
 /**
  * The projector view of a run: the headline, the cluster diagram and the results in large type, with no

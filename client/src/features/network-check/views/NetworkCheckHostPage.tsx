@@ -14,6 +14,7 @@ import { PhoneResultsTable } from './PhoneResultsTable.js';
 import { PrintableReport } from './PrintableReport.js';
 import { CheckSummary, TextWithCode } from './parts.js';
 import { networkCheckText } from './text.js';
+import './network-check.css';
 
 /**
  * The teacher's page of the network check: a QR code, every phone's results, and advice. Printing it produces

@@ -9,6 +9,7 @@ import {
 import { describeOutcome } from './check-text.js';
 import { CheckSummary, StatusIcon } from './parts.js';
 import { networkCheckText } from './text.js';
+import './network-check.css';
 
 /** Shows one phone's network check results, with advice. */
 export function NetworkCheckPhonePage({ check }: { readonly check: PhoneNetworkCheck }) {

@@ -1,6 +1,7 @@
 import { homeText } from '../../../screens/home/text.js';
 import { Button } from '../../../ui/Button.js';
 import { networkCheckText } from './text.js';
+import '../../../screens/home/home.css';
 
 /** The start page of the network check, which offers to join a check by code or to host a new one. */
 export function NetworkCheckStartPage() {

@@ -9,6 +9,7 @@ import {
 import { describeOutcome } from './check-text.js';
 import { StatusIcon } from './parts.js';
 import { networkCheckText } from './text.js';
+import './network-check.css';
 
 /**
  * The checks that get a column in the table. The check that the page loads is omitted, because every listed

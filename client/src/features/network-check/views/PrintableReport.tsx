@@ -7,6 +7,7 @@ import {
   type RunningNetworkCheck,
 } from '../index.js';
 import { networkCheckText } from './text.js';
+import './network-check.css';
 
 type Props = { readonly opened: RunningNetworkCheck; readonly all: readonly PartialNetworkCheckResults[] };
 

@@ -1,5 +1,3 @@
-import '../../../screens/index.css';
-import './network-check.css';
 import { useEffect } from 'preact/hooks';
 import { LanguageAndThemeButtons } from '../../../screens/frame/PreferenceButtons.js';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
@@ -8,6 +6,7 @@ import { NetworkCheckHostPage } from './NetworkCheckHostPage.js';
 import { NetworkCheckPhonePage } from './NetworkCheckPhonePage.js';
 import { NetworkCheckStartPage } from './NetworkCheckStartPage.js';
 import { networkCheckText } from './text.js';
+import './network-check.css';
 
 export type NetworkCheckPage =
   | { readonly page: 'start' }

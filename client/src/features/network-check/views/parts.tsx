@@ -1,4 +1,5 @@
 import type { NetworkCheckStatus } from '../index.js';
+import './network-check.css';
 
 const glyphs: { readonly [mark in NetworkCheckStatus]: string } = {
   ok: 'M3 8.5l3.5 3.5 6.5-8',

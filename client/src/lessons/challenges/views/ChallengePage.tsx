@@ -21,6 +21,7 @@ import { DeliveredCommands } from './DeliveredCommands.js';
 import { StudentNameForm } from './StudentNameForm.js';
 import { SubmissionsTable } from './SubmissionsTable.js';
 import { SubmitSolution } from './SubmitSolution.js';
+import './challenge.css';
 
 /**
  * The time span of the lease chart in ms of cluster time, enough for a few of the user's moves. Longer leases

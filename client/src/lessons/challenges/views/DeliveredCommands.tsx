@@ -1,6 +1,8 @@
 import { NodeRowHeader } from '../../../protocols/common/NodeRowHeader.js';
 import { useDisplayedRun } from '../../../screens/use-displayed-run.js';
 import { challengesText } from '../text.js';
+import '../../../protocols/common/node-table.css';
+import './challenge.css';
 
 /** The number of columns that fit on a phone. */
 const maxColumns = 4;
@@ -31,7 +33,7 @@ export function DeliveredCommands() {
         <table>
           <tbody>
             {rows.map(({ member, commands }) => (
-              <tr key={member.id} class={member.look === 'crashed' ? 'gone' : ''}>
+              <tr key={member.id} class={member.look === 'crashed' ? 'crashed-row' : ''}>
                 <NodeRowHeader run={run} member={member} isLeader={member.look === 'leader'} />
                 {positions.slice(first, first + maxColumns).map((position) => (
                   <td key={position}>

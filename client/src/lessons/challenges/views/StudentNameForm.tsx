@@ -6,6 +6,7 @@ import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import type { ChallengeSubmissions } from '../session/context.js';
 import { challengesText } from '../text.js';
+import './challenge.css';
 
 /**
  * Shows or asks for the student's name. Each name gets a slightly different version of a challenge, so that

@@ -2,6 +2,7 @@ import { playgroundSetupText } from '../../../features/playground/text.js';
 import { challenges } from '../all.js';
 import type { GradedSubmissions, SubmissionRow } from '../session/context.js';
 import { challengesText } from '../text.js';
+import './challenge.css';
 
 type Props = { readonly table: GradedSubmissions; readonly onPaste: (text: string) => void };
 
@@ -47,17 +48,17 @@ function Row({ row }: { readonly row: SubmissionRow }) {
   if ('problem' in row)
     return (
       <tr>
-        <td class="typed">{row.name === '' ? '?' : row.name}</td>
+        <td class="submitted-text">{row.name === '' ? '?' : row.name}</td>
         <td colSpan={text.columns.length - 1}>
           <p class="error">{text.problems[row.problem]}</p>
-          <code class="hint typed">{row.excerpt}</code>
+          <code class="hint submitted-text">{row.excerpt}</code>
         </td>
       </tr>
     );
   const { name, challenge, link, grade, why } = row;
   return (
     <tr>
-      <td class="typed">{name}</td>
+      <td class="submitted-text">{name}</td>
       <td>
         <a href={link} target="_blank" rel="noreferrer">
           {challenges[challenge].text.value.title}
@@ -68,7 +69,7 @@ function Row({ row }: { readonly row: SubmissionRow }) {
         {grade === 'solved' && <strong class="is-solved">{text.isSolved}</strong>}
         {(grade === 'mismatch' || grade === 'error') && <p class="error">{text.problems[grade]}</p>}
       </td>
-      <td class="typed">{why}</td>
+      <td class="submitted-text">{why}</td>
     </tr>
   );
 }

@@ -8,6 +8,7 @@ import { commonText } from '../../../ui/text/common.text.js';
 import type { ChallengeSubmissions } from '../session/context.js';
 import { challengesText } from '../text.js';
 import { StudentNameForm } from './StudentNameForm.js';
+import './challenge.css';
 
 /**
  * Lets a student copy their moves and an explanation to send to the teacher. The student must enter a name

@@ -3,6 +3,7 @@ import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { RaftQuestion } from '../index.js';
 import { quizText } from '../text.js';
 import { quizNodeName } from './quiz-text.js';
+import './quiz.css';
 
 const maxColumns = 5;
 

@@ -9,6 +9,7 @@ import {
   describeProtocolRule,
   explainAnswer,
 } from './quiz-text.js';
+import './quiz.css';
 
 type Props = {
   readonly stops: readonly QuizQuestion[];

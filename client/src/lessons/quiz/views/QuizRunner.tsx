@@ -4,6 +4,7 @@ import type { QuizQuestion } from '../index.js';
 import { quizText } from '../text.js';
 import { QuizResult } from './QuizResult.js';
 import { QuizStepView } from './QuizStepView.js';
+import './quiz.css';
 
 type Props = {
   readonly play: (show: (stops: readonly QuizQuestion[]) => void) => void;

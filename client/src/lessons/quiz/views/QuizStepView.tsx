@@ -11,6 +11,7 @@ import {
   explainAnswer,
   getChoiceLabels,
 } from './quiz-text.js';
+import './quiz.css';
 
 type Props = {
   readonly stop: QuizQuestion;
@@ -52,7 +53,7 @@ export function QuizStepView({ stop, isFirst, given, onAnswer, onNext }: Props) 
       <div class="quiz-verdict" role="status">
         {given !== null && (
           <>
-            <p class="feedback">{describeCorrectAnswer(stop, given === stop.answer)}</p>
+            <p class="quiz-feedback">{describeCorrectAnswer(stop, given === stop.answer)}</p>
             <p>
               <Sentence text={explainAnswer(stop)} />
             </p>

@@ -1,6 +1,3 @@
-import '../../../screens/index.css';
-import '../../../ui/styles/epochs.css';
-import './quiz.css';
 import { loadFonts, mountPage } from '../../../ui/mount-page.js';
 import { QuizPage, type QuizSource } from './QuizPage.js';
 

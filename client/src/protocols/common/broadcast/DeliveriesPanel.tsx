@@ -13,6 +13,7 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { PanelProps } from '../../protocol-view.js';
 import { deliveriesText } from './text.js';
+import './deliveries.css';
 
 /**
  * Maximum number of table columns (one per node) to render up front. In a wider table, off-screen columns are

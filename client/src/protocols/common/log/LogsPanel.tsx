@@ -17,6 +17,8 @@ import { type DivergenceByColumn, findDivergenceByColumn } from '../DivergenceSu
 import { NodeRowHeader } from '../NodeRowHeader.js';
 import { LogIndexButton, SelectedEntryLine } from './SelectedEntryLine.js';
 import { logText } from './text.js';
+import '../node-table.css';
+import './logs.css';
 
 /** The width of one log entry's column, in em. */
 const columnEm = 2.25;
@@ -163,7 +165,7 @@ function Head(
             <th
               key={column.index}
               scope="col"
-              class={`${column.index === props.committed ? 'committed' : ''} ${props.divergence.has(column.index) ? 'divergent' : ''}`}
+              class={`${column.index === props.committed ? 'committed' : ''} ${props.divergence.has(column.index) ? 'divergent-index' : ''}`}
             >
               <LogIndexButton run={run} index={column.index} />
             </th>
@@ -190,7 +192,7 @@ function Row(props: PanelProps & RowProps) {
   const observation = member.node?.observation ?? null;
   const isGone = member.look === 'crashed' || member.look === 'left' || member.look === 'stopped';
   return (
-    <tr class={isGone ? 'gone' : ''}>
+    <tr class={isGone ? 'crashed-row' : ''}>
       <NodeRowHeader run={run} member={member} isLeader={props.isLeader}>
         {observation?.accepted !== undefined && (
           <small class="promised" title={text.promisedLong(observation.epoch)}>
@@ -251,7 +253,7 @@ function CellView(props: PanelProps & CellProps) {
       )}
     </>
   );
-  if (cell.kind === 'none') return <td class="free">{markers}</td>;
+  if (cell.kind === 'none') return <td class="unused">{markers}</td>;
   if (cell.kind === 'compacted') {
     return (
       <td title={text.compacted}>

@@ -8,6 +8,7 @@ import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { PanelProps } from '../../protocol-view.js';
 import { type LogBranch, type LogSegment, mergeLogs } from './merged-log.js';
 import { logText } from './text.js';
+import './merged-log.css';
 
 /** The number of recent log segments to display. */
 const maxSegments = 16;

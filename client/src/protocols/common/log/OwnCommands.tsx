@@ -1,6 +1,7 @@
 import { CheckIcon } from '../../../ui/icons.js';
 import type { OwnStateProps } from '../../protocol-view.js';
 import { logText } from './text.js';
+import './logs.css';
 
 /**
  * A simplified log of the user's own node: its latest committed commands and the number of uncommitted
@@ -18,7 +19,7 @@ export function OwnCommands({ run, node, observation }: OwnStateProps) {
           <run.UserText text={command} /> <CheckIcon />
         </li>
       ))}
-      {open > 0 && <li class="open">{run.text.wording.uncommittedCount(open)}</li>}
+      {open > 0 && <li class="uncommitted">{run.text.wording.uncommittedCount(open)}</li>}
     </ol>
   );
 }

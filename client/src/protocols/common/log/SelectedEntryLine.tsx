@@ -3,6 +3,8 @@ import { redact } from '../../../ui/redaction/redact.js';
 import type { PanelProps } from '../../protocol-view.js';
 import { DivergenceSummary } from '../DivergenceSummary.js';
 import { logText } from './text.js';
+import '../node-table.css';
+import './logs.css';
 
 /** The index above a column of the logs. Clicking it selects or deselects that entry. */
 export function LogIndexButton(props: PanelProps & { readonly index: number }) {

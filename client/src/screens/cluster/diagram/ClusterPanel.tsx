@@ -26,6 +26,7 @@ import { RejoinedVotersNotice, UnsafeRecoveryWarning } from './recovery-notices.
 import { diagramText } from './text.js';
 import { useAnimatedPositions } from './use-animated-positions.js';
 import { useFrozenWhilePointerMoves, usePartitions } from './use-partitions.js';
+import './cluster.css';
 
 /** The panel that draws the ring of nodes, the messages between them and the legend. */
 export function ClusterPanel() {

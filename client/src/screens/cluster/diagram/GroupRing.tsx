@@ -14,6 +14,7 @@ import { useSize } from '../../../ui/hooks/useSize.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { type ClusterMember, describeMemberState } from '../../members.js';
 import { NodeCircleSymbols } from './NodeCircleSymbols.js';
+import './ring.css';
 
 const nameEm = 0.95;
 /**

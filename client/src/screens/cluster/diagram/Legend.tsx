@@ -9,6 +9,7 @@ import { getRunProtocol } from '../../run-protocol.js';
 import { MessageMarker } from './MessageMarker.js';
 import { usePassiveView } from './passive-view.js';
 import { diagramText } from './text.js';
+import './ring.css';
 
 /** The legend for the markers in the cluster diagram. */
 export function Legend() {

@@ -3,6 +3,7 @@ import { rootFontPx } from '../../../ui/font.js';
 import { crownPath } from '../../../ui/icons.js';
 import { getEpochColourCssVar } from '../../../ui/theme.js';
 import type { ClusterMember } from '../../members.js';
+import './ring.css';
 
 type Props = { readonly member: ClusterMember; readonly disc: number };
 
@@ -24,7 +25,7 @@ export function NodeCircleSymbols({ member, disc }: Props) {
     return (
       <>
         {member.byzantineStrategies !== null && <ByzantineNodeMarks disc={disc} />}
-        <path class="gone" d={look === 'crashed' ? cross : `M${-arm} 0H${arm}`} />
+        <path class="cross" d={look === 'crashed' ? cross : `M${-arm} 0H${arm}`} />
       </>
     );
   }

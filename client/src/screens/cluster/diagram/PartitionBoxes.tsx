@@ -5,6 +5,7 @@ import { hasTwoLineTitle, titleLineHeightEm } from '../../../model/layout/partit
 import { useCluster, useRoster } from '../../../stores/index.js';
 import { getQuorumConfig } from '../../quorum.js';
 import { partitionsText } from './text.js';
+import './cluster.css';
 
 type Props = {
   readonly partitions: readonly NetworkPartition[];

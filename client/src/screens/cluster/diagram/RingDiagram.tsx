@@ -24,6 +24,7 @@ import { isMemberDown, NodeCircleSymbols } from './NodeCircleSymbols.js';
 import { PartitionBoxes } from './PartitionBoxes.js';
 import { usePassiveView } from './passive-view.js';
 import { diagramText } from './text.js';
+import './ring.css';
 
 type Props = {
   readonly members: readonly ClusterMember[];

@@ -14,6 +14,7 @@ import { Button } from '../../../ui/Button.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName } from '../../../ui/text/sentence.js';
 import { offlineText } from '../../text.js';
+import './cluster.css';
 
 /**
  * A notice about voters that lost their identity and rejoined as new nodes, with a button for the host to

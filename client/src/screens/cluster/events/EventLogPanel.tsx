@@ -10,6 +10,7 @@ import { getRunText } from '../../run-protocol.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 import { eventLogText } from './text.js';
+import './events.css';
 
 const shown = 14;
 

@@ -17,6 +17,7 @@ import { panelsText } from '../text.js';
 import { JumpBanner } from './JumpBanner.js';
 import { MissingEventsNote } from './MissingEventsNote.js';
 import { spaceTimeText } from './text.js';
+import './events.css';
 
 /** The panel with the space-time diagram, which has one column per node and time running downwards. */
 export function SpaceTimePanel() {

@@ -23,6 +23,7 @@ import { describePartition } from './describe-partition.js';
 import { Timeline } from './Timeline.js';
 import { narrationText } from './text.js';
 import { useAlarmHeadline } from './use-alarm.js';
+import './headline.css';
 
 /** A speed at which individual messages can be followed by eye. */
 const readableTimeScale = 1 / 20;

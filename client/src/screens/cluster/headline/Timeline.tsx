@@ -20,6 +20,7 @@ import { Slot } from '../../feature.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
 import { getPartitionLabel } from './describe-partition.js';
 import { narrationText } from './text.js';
+import './timeline.css';
 
 /** The number of timeline events to label. The projector fits fewer than a laptop because its text is larger. */
 const maxLabels = { wide: 6, projector: 4, narrow: 2 } as const;

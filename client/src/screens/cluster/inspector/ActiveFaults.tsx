@@ -12,6 +12,7 @@ import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { topBarText } from '../../frame/text.js';
 import { faultsText, inspectorText } from './text.js';
+import './inspector.css';
 
 const shown = 6;
 /** Maximum number of node names in the description of one fault. A longer list is shown as a count. */

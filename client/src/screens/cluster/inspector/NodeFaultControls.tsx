@@ -18,6 +18,7 @@ import { Slot } from '../../feature.js';
 import type { ClusterMember } from '../../members.js';
 import { myNodeText } from '../../phone/text.js';
 import { faultsText, inspectorText } from './text.js';
+import './inspector.css';
 
 type Props = { readonly member: ClusterMember; readonly isOwn?: boolean };
 

@@ -9,6 +9,7 @@ import { NodeFaultControls } from './NodeFaultControls.js';
 import { NodeStateFields } from './NodeStateFields.js';
 import { PendingEventsSection } from './PendingEvents.js';
 import { inspectorText } from './text.js';
+import './inspector.css';
 
 /**
  * The panel for the selected node: its controls, its pending messages and timers, and its full state.

@@ -5,6 +5,7 @@ import { redact } from '../../../ui/redaction/redact.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
 import type { ClusterMember } from '../../members.js';
 import { inspectorText } from './text.js';
+import './inspector.css';
 
 const indexNames = ['lastIndex', 'commitIndex', 'appliedIndex'] as const;
 

@@ -15,6 +15,7 @@ import { getRunText } from '../../run-protocol.js';
 import { MessageMarker } from '../diagram/MessageMarker.js';
 import { stepText } from '../playback/text.js';
 import { inspectorText } from './text.js';
+import './inspector.css';
 
 /** The number of digits of a digest to show, the same as in the table of sequence numbers. */
 const digitsShown = 4;
@@ -186,7 +187,7 @@ function Timers(props: { readonly node: string }) {
               <circle r="7" class="track" />
               <circle
                 r="7"
-                class="left"
+                class="remaining"
                 pathLength="1"
                 stroke-dasharray={`${leftMs / allMs} 1`}
                 transform="rotate(-90)"

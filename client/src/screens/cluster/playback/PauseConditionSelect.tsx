@@ -4,6 +4,7 @@ import { type Cluster, getProtocolKind, getRunId, requireControl } from '../../.
 import { useCluster, useCommands } from '../../../stores/index.js';
 import { getRunText } from '../../run-protocol.js';
 import { stepText } from './text.js';
+import './playback.css';
 
 const violationOption = 'break';
 /** The events, such as a vote or a commit, at which the user can pause each kind of protocol. */

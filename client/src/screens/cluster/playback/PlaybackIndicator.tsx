@@ -16,6 +16,7 @@ import { topBarText } from '../../frame/text.js';
 import { narrationText } from '../headline/text.js';
 import { describePauseCondition } from './PauseConditionSelect.js';
 import { stepText } from './text.js';
+import './playback.css';
 
 /**
  * Indicates that the run is paused or that an earlier time is displayed. On a projector it also shows the

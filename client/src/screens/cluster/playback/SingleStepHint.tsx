@@ -2,6 +2,7 @@ import { isRunActive } from '../../../cluster/cluster.js';
 import { useCluster, useRoom } from '../../../stores/index.js';
 import { isSpectator } from '../../../stores/room.js';
 import { stepText } from './text.js';
+import '../inspector/inspector.css';
 
 /** While the run is paused, explains that messages and timers can be triggered one at a time. */
 export function SingleStepHint() {

@@ -6,6 +6,7 @@ import { getEpochColourCssVar } from '../../../ui/theme.js';
 import { getRunProtocol, getRunText } from '../../run-protocol.js';
 import { UserText } from '../../UserText.js';
 import { narrationText } from '../headline/text.js';
+import './results.css';
 
 /** The number of recent commands to display. */
 const maxShown = 12;

@@ -6,6 +6,7 @@ import { useCluster, useRoster } from '../../../stores/index.js';
 import { type ClusterMember, useClusterMembers } from '../../members.js';
 import { getRunProtocol } from '../../run-protocol.js';
 import { narrationText } from '../headline/text.js';
+import './results.css';
 
 /** Lists the protocol's phases and marks the one that the cluster is in. */
 export function ClusterPhaseIndicator() {

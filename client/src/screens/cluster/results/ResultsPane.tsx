@@ -17,6 +17,7 @@ import { findAgreementViolation } from '../safety/violation.js';
 import { resultsText } from '../text.js';
 import { CommittedCommands } from './CommittedCommands.js';
 import { ClusterPhaseIndicator } from './PhaseIndicator.js';
+import './results.css';
 
 /** The pane beside the cluster diagram, which shows the protocol's results and an input for new commands. */
 export function ResultsPane() {

@@ -21,6 +21,7 @@ import { getRunText } from '../../run-protocol.js';
 import { getAccusedNodesAtDisplayedTime } from './accused-nodes.js';
 import { getDisplayedSafetyReport } from './displayed-safety.js';
 import { safetyText } from './text.js';
+import './invariants.css';
 
 const glyphs = { holds: '✓', violated: '✗', unchecked: '…' } as const;
 

@@ -1,6 +1,7 @@
 import { useRoom } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
 import { roomControlText } from '../text.js';
+import './host-key.css';
 
 /**
  * Shows the key that identifies the room's host, so that users can check that all screens show the same one.

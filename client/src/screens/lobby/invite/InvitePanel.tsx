@@ -14,6 +14,7 @@ import { HostKey } from './HostKey.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
 import { ServerStatusLine } from './ServerStatusLine.js';
 import { SignalingButton } from './SignalingButton.js';
+import './invite.css';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
@@ -71,7 +72,7 @@ export function InvitePanel() {
       </div>
       {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
       <HostKey />
-      <p class="hint feedback" role="status">
+      <p class="hint invite-feedback" role="status">
         {feedback}
       </p>
       {mayShowCertificateWarning(new URL(invite.link)) && <p class="hint warns">{text.certificateWarning}</p>}

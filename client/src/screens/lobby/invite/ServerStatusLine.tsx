@@ -2,6 +2,7 @@ import { usesRelay } from '../../../api/link-path.js';
 import { useRoom } from '../../../stores/index.js';
 import { getRoomInfo } from '../../../stores/room.js';
 import { lobbyText, signalingText } from '../text.js';
+import './invite.css';
 
 /** Shows in one sentence whether the signaling server is reachable and whether the room still needs it. */
 export function ServerStatusLine() {

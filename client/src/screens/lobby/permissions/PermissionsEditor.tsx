@@ -6,6 +6,7 @@ import { Button } from '../../../ui/Button.js';
 import { roomControlText } from '../text.js';
 import { PresetsForm } from './PresetsForm.js';
 import { roomSettingsText } from './text.js';
+import './permissions.css';
 
 const choices: readonly StudentPermissions[] = ['nothing', 'own-node', 'everything'];
 

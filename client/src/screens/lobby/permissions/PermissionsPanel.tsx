@@ -2,6 +2,7 @@ import { useRoom } from '../../../stores/index.js';
 import { canManageRoom, getRoomInfo, isSpectator } from '../../../stores/room.js';
 import { roomControlText } from '../text.js';
 import { PermissionsEditor } from './PermissionsEditor.js';
+import './permissions.css';
 
 /**
  * The lobby's permissions panel. The host and co-hosts get an editor, and other users see a
