@@ -94,7 +94,8 @@ export function checkNarrationInSimulations(
       for (const event of events)
         narration = applyTraceEvent(getProtocolView(name).trace, narration, event, when);
       for (const [id, state] of nodes) if (state === null) narration = markNodeCrashed(narration, id, when);
-      recent = [...recent.filter((truth) => truth.atMs >= atMs - lagMs), { atMs, nodes }];
+      // A state lasts until the next sample, so keep every state that ended within the tolerance.
+      recent = [...recent, { atMs, nodes }].filter((_, i, all) => (all[i + 1]?.atMs ?? atMs) >= atMs - lagMs);
       for (const [message, sentMs] of sentAtMs) {
         if (atMs - sentMs <= maxFlightMs) break;
         sentAtMs.delete(message);
