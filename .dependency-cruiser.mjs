@@ -23,7 +23,7 @@ const layers = {
   'client/': [['src'], ['testing']],
   'client/src/': [
     ['browser', 'api'],
-    ['preferences.ts'],
+    ['preferences.ts', 'monitor'],
     ['net'],
     ['node'],
     ['room'],

@@ -268,6 +268,10 @@ export interface QuorateApi extends ClientApi, RunControlApi {
    * only in the trace. Host and co-hosts only.
    */
   submitAt(node: string, command: Command, run?: string): Promise<void>;
+  /** Like `submitAt`, for `broadcast`. */
+  broadcastAt(node: string, value: Json, run?: string): Promise<void>;
+  /** Like `submitAt`, for `propose`. */
+  proposeAt(node: string, value: Json, run?: string): Promise<void>;
   /**
    * Returns the result of checking a run's invariants, or null if nothing is running or nothing has been
    * checked yet.

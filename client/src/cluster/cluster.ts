@@ -10,6 +10,7 @@ import type {
   ClusterStatus,
   Command,
   EquivocationEvidence,
+  Json,
   NodeInfo,
   RunControlApi,
   SafetyReport,
@@ -31,6 +32,8 @@ export interface Cluster {
   readonly evidence: ReadonlySignal<readonly EquivocationEvidence[]>;
   /** True if all nodes read the same clock, so that the time of a crash is known exactly. */
   readonly hasSharedClock: boolean;
+  /** Returns the current time on the clock that the trace is displayed on. It is virtual in a simulation. */
+  nowMs(): number;
   /** Returns the current status, without the delay of `status`. */
   readStatus(): ClusterStatus;
   /** Returns the result of checking the displayed run's invariants, or null if nothing has been checked. */
@@ -52,6 +55,10 @@ export interface ClusterControl extends RunControlApi {
   readonly isAllowed: ReadonlySignal<boolean>;
   /** Makes any node submit a command, and resolves once that node has the result, which is in the trace. */
   submit(node: string, command: Command, run?: string): Promise<void>;
+  /** Makes any node broadcast a value, and resolves once that node has accepted it. */
+  broadcast(node: string, value: Json, run?: string): Promise<void>;
+  /** Makes any node propose a value, and resolves once that node knows which value was chosen. */
+  propose(node: string, value: Json, run?: string): Promise<void>;
   /**
    * Returns the client API of a node, which returns results to the caller and needs no permission. Returns
    * null if this page cannot act as that node, for example because the node runs in another tab.

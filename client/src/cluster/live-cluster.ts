@@ -1,6 +1,7 @@
 import { computed } from '@preact/signals';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, SafetyReport } from '../api/types.js';
+import { wallNowMs } from '../browser/wall-clock.js';
 import type { RoomSignals } from '../room/index.js';
 import type { Cluster, ClusterControl } from './cluster.js';
 
@@ -28,6 +29,10 @@ export class LiveCluster implements Cluster {
     this.control = createControl(room);
   }
 
+  nowMs(): number {
+    return wallNowMs();
+  }
+
   readStatus(): ClusterStatus {
     return this.#room.api.status();
   }
@@ -49,7 +54,9 @@ export class LiveCluster implements Cluster {
 function createControl({ api, info }: RoomSignals): ClusterControl {
   return {
     isAllowed: computed(() => info.value?.canControl === true),
-    submit: api.submitAt.bind(api),
+    submit: api.submitAt,
+    broadcast: api.broadcastAt,
+    propose: api.proposeAt,
     clientOf: (node) => (node === api.nodeId() ? api : null),
     start: api.start.bind(api),
     stop: api.stop.bind(api),

@@ -2,31 +2,12 @@ import { signal } from '@preact/signals';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ClusterStatus, NodeInfo, SafetyReport } from '../api/types.js';
-import { emptyObservedStatus } from '../room/trace/observed-run.js';
-import { ObservedRuns } from '../room/trace/observed-runs.js';
-import { type MonitoredRun, SafetyMonitor } from '../room/trace/safety-monitor.js';
+import { wallNowMs } from '../browser/wall-clock.js';
+import { idleStatus } from '../monitor/observed-run.js';
+import { ObservedRuns } from '../monitor/observed-runs.js';
+import { type MonitoredRun, SafetyMonitor } from '../monitor/safety-monitor.js';
 import type { Cluster } from './cluster.js';
 import { isTraceEvent, type RecordedRun } from './recordings/recorded-run.js';
-
-const idleStatus: ClusterStatus = {
-  ...emptyObservedStatus,
-  protocol: null,
-  options: null,
-  run: null,
-  group: null,
-  isMember: false,
-  running: false,
-  voters: [],
-  incoming: [],
-  learners: [],
-  nodes: {},
-  recoveredFrom: null,
-  pace: 1,
-  paused: false,
-  until: null,
-  stoppedAt: null,
-  traceCursor: 0,
-};
 
 /** A cluster in the state in which a recorded run ended. It can only be observed. */
 export class RecordedCluster implements Cluster {
@@ -49,6 +30,10 @@ export class RecordedCluster implements Cluster {
     this.#safety = recorded === null ? null : checkSafety(recorded, events);
     this.nodes = signal(Object.entries(recorded?.names ?? {}).map(([id, name]) => describeNode(id, name)));
     this.status = signal(recorded === null ? idleStatus : finalStatus(recorded, events));
+  }
+
+  nowMs(): number {
+    return wallNowMs();
   }
 
   readStatus(): ClusterStatus {

@@ -56,6 +56,10 @@ export class SimulatedCluster implements Cluster {
     this.rewind = rewind ?? null;
   }
 
+  nowMs(): number {
+    return this.#tab.nowMs();
+  }
+
   readStatus(): ClusterStatus {
     return this.#tab.readStatus();
   }

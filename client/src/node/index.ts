@@ -15,5 +15,6 @@ export {
   type NodeWorkerConnection,
   type RequestOutcome,
 } from './node-handle.js';
+export { WatchRegistry } from './watches.js';
 export type { NodeFailure } from './worker/messages.js';
 export type { TraceChunk } from './worker/trace-writer.js';

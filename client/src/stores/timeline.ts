@@ -10,7 +10,7 @@ import type { RoomSignals } from '../room/index.js';
 import type { CommandStore } from './commands.js';
 import { canManageRoom, getRoomInfo, isHost, isSpectator } from './room.js';
 import { onRunChange } from './run-change.js';
-import { type ViewStore, wallNowMs } from './view-store.js';
+import type { ViewStore } from './view-store.js';
 
 /** A trace event to jump to, with a description to display. `atMs` is in cluster time. */
 export type TraceJump = {
@@ -45,7 +45,7 @@ export class TimelineStore {
       if (!hasJoined.value) return;
       // The status signal updates slightly later than the room's.
       const run = untracked(() => (isHost(room) || isSpectator(room) ? null : cluster.readStatus().run));
-      this.lateJoin.value = run === null ? null : { run, joinedMs: wallNowMs() };
+      this.lateJoin.value = run === null ? null : { run, joinedMs: cluster.nowMs() };
     });
     onRunChange(
       () => cluster.status.value.run,

@@ -3,6 +3,7 @@ import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { fakeTabInfo } from '../../testing/api/tab.js';
 import type { NodeInfo } from '../api/types.js';
+import { wallNowMs } from '../browser/wall-clock.js';
 import type { Cluster } from '../cluster/cluster.js';
 import { reducers } from '../screens/reducers.js';
 import { ErrorGuard } from '../ui/platform/error-guard.js';
@@ -62,6 +63,7 @@ function makeStore(loaded = signal<TraceReducers | null>(reducers)) {
     nodes,
     status,
     faults: signal([]),
+    nowMs: wallNowMs,
     onTrace: (listener: typeof emit) => {
       emit = listener;
       return () => undefined;

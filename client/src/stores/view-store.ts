@@ -2,6 +2,7 @@ import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RunId } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
 import type { ActiveFault, NodeInfo, SafetyReport } from '../api/types.js';
+import { wallNowMs } from '../browser/wall-clock.js';
 import type { Cluster } from '../cluster/cluster.js';
 import { isTabRunning } from '../model/membership/tabs.js';
 import type { TimelineEvent } from '../model/timeline/timeline-events.js';
@@ -118,7 +119,7 @@ export class ViewStore {
     this.panels = computed(() => this.past.shown.value?.view ?? this.#now.value);
     this.timelineView = computed(() => this.past.finished.value?.view ?? this.#now.value);
     this.faults = computed(() => this.past.shown.value?.faults ?? cluster.faults.value);
-    effect(() => this.past.recordFaults(cluster.faults.value, wallNowMs()));
+    effect(() => this.past.recordFaults(cluster.faults.value, cluster.nowMs()));
     this.safety = computed(() => {
       // Subscribe to everything that changes when a new report can change the verdict.
       void [this.panels.value, cluster.nodes.value, cluster.status.value];
@@ -163,17 +164,18 @@ export class ViewStore {
 
   /** Returns the current cluster time regardless of the displayed time, or the end time of a recording. */
   liveMs(): number {
-    return this.past.finished.peek()?.endMs ?? localToClusterTime(this.#view.clock, wallNowMs());
+    return this.past.finished.peek()?.endMs ?? localToClusterTime(this.#view.clock, this.#cluster.nowMs());
   }
 
   /**
-   * Returns the time that the screen shows, in ms on this tab's wall clock.
+   * Returns the time that the screen shows, in ms on the clock of `Cluster.nowMs`.
    * It stops while the cluster is paused, so that temporary messages stay on screen during a class
    * discussion.
    */
   localNowMs(): number {
     const { paused, segments } = this.#view.clock;
-    return this.past.shown.peek()?.localMs ?? (paused ? segments.at(-1)?.localMs : undefined) ?? wallNowMs();
+    const pausedAtMs = paused ? segments.at(-1)?.localMs : undefined;
+    return this.past.shown.peek()?.localMs ?? pausedAtMs ?? this.#cluster.nowMs();
   }
 
   #enqueue(events: readonly TraceEvent[]): void {
@@ -181,7 +183,7 @@ export class ViewStore {
       this.#pending.push(event);
       if (event.type === 'gap') this.#overloadedUntilMs = wallNowMs() + overloadHoldMs;
     }
-    if (this.#pending.length > maxPendingEvents) this.#reduce(wallNowMs());
+    if (this.#pending.length > maxPendingEvents) this.#reduce(this.#cluster.nowMs());
     this.#scheduleFrame();
   }
 
@@ -218,15 +220,15 @@ export class ViewStore {
   #paint(): void {
     this.#isFrameScheduled = false;
     this.#budget.beginFrame();
-    const nowMs = wallNowMs();
-    if (this.#pending.length > 0) this.#lastActivityMs = nowMs;
+    const [nowMs, realMs] = [this.#cluster.nowMs(), wallNowMs()];
+    if (this.#pending.length > 0) this.#lastActivityMs = realMs;
     // Reduce while paused too: no events arrive then, but stale items must still expire.
     const { paused } = this.#view.clock;
     const isOther = this.#hasRunChanged();
     if (this.#pending.length > 0 || paused || isOther || this.#nodesSeen !== this.#cluster.nodes.peek())
       this.#reduce(nowMs);
-    if (this.#isStale() && (isOther || nowMs - this.#panelsAtMs >= panelUpdateIntervalMs)) {
-      this.#panelsAtMs = nowMs;
+    if (this.#isStale() && (isOther || realMs - this.#panelsAtMs >= panelUpdateIntervalMs)) {
+      this.#panelsAtMs = realMs;
       this.#guard.run('panels', () => {
         this.#now.value = this.#view;
       });
@@ -237,7 +239,7 @@ export class ViewStore {
         ? { view: this.#view, nowMs, clusterMs: localToClusterTime(this.#view.clock, nowMs), outcome: null }
         : { view: past.view, nowMs: past.localMs, clusterMs: past.clusterMs, outcome: past.outcome };
     for (const painter of this.#painters) this.#guard.run(painter, () => painter(frame));
-    const isIdle = (past !== null || this.#view.clock.paused) && nowMs - this.#lastActivityMs > idleAfterMs;
+    const isIdle = (past !== null || this.#view.clock.paused) && realMs - this.#lastActivityMs > idleAfterMs;
     if ((this.#painters.size > 0 && !isIdle) || this.#isStale()) this.#scheduleFrame();
   }
 
@@ -310,9 +312,4 @@ export class ViewStore {
     );
     this.#protocols = new Map([...last, ...current]);
   }
-}
-
-/** Returns this machine's wall-clock time in fractional ms since the Unix epoch. */
-export function wallNowMs(): number {
-  return performance.timeOrigin + performance.now();
 }

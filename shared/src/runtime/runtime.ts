@@ -301,7 +301,6 @@ export class Runtime {
     if (hit.action === 'pause') this.setTimeScale(this.clock.timeScale, true);
     else {
       // Flush first, so that the trace shows the step that hit the breakpoint.
-      this.cancelTrace?.();
       this.flushTrace();
       this.close();
     }
@@ -385,8 +384,9 @@ export class Runtime {
     this.cancelTrace = this.options.ports.clock.schedule(this.traceEveryMs, () => this.flushTrace());
   }
 
-  /** Sends the buffered trace events together with each process's current state. */
-  private flushTrace(): void {
+  /** Sends the buffered trace events now, together with each process's current state. */
+  flushTrace(): void {
+    this.cancelTrace?.();
     this.cancelTrace = null;
     const { onTrace } = this.options;
     if (onTrace === null) return;

@@ -25,9 +25,9 @@ export { formatScheduledFault, type InjectedFault, type ScheduledFault } from '.
 export { measureLeaderlessTime } from './faults/downtime.js';
 export { type FaultKind, faultKinds } from './faults/fault-kinds.js';
 export { maxFaultPhaseMs } from './faults/schedule.js';
-export type { SimulationAction } from './history/actions.js';
+export { type SimulationAction, simulationActionSchema } from './history/actions.js';
 export * from './history/history.js';
-export type { InteractiveClusterOptions } from './history/interactive-cluster.js';
+export type { InteractiveCluster } from './history/interactive-cluster.js';
 export { maxMessageLatencyMs, TraceBuffer } from './history/trace-buffer.js';
 export { Scheduler } from './scheduler.js';
 export { type CommandCost, listMeasuredProtocols, measureSingleCommandCost } from './scripted/cost.js';

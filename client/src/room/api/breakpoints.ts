@@ -1,7 +1,6 @@
-import { type Breakpoint, breakpointSchema } from '@quorate/shared/runtime';
-import * as v from 'valibot';
-import { QuorateError } from '../../api/error.js';
+import type { Breakpoint } from '@quorate/shared/runtime';
 import type { BreakpointInfo, BreakpointsApi } from '../../api/types.js';
+import { listNamedNodes, parseBreakpoint } from '../../api/validation.js';
 import { listActiveRuns } from '../document/document.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { changeRoomDocument, sendNodeCommand } from './when-done.js';
@@ -54,19 +53,4 @@ export class RoomBreakpointsApi implements BreakpointsApi {
     const { room, run } = this.#access.requireRunControl(runId);
     await changeRoomDocument(room, { kind: 'breakpoints', run: run.id, remove: 'all', add: [] });
   }
-}
-
-function parseBreakpoint(given: unknown): Breakpoint {
-  const result = v.safeParse(breakpointSchema, given);
-  if (result.success) return result.output;
-  const [issue] = result.issues;
-  throw new QuorateError(
-    'bad-breakpoint',
-    `${v.getDotPath(issue) ?? 'breakpoint'}: ${issue.message}. Give {action: 'hold'|'pause'|'crash', on: {event, …}, nodes?}.`,
-  );
-}
-
-function listNamedNodes({ nodes, on }: Breakpoint): readonly string[] {
-  const peers = on.event === 'send' ? [on.to, on.exceptTo] : on.event === 'receive' ? [on.from] : [];
-  return [nodes, ...peers].flatMap((list) => list ?? []);
 }

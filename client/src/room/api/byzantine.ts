@@ -1,6 +1,6 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import type { ByzantineApi, ByzantineOptions } from '../../api/types.js';
-import { parseByzantineFaultOrThrow } from './checks.js';
+import { parseByzantineFaultOrThrow } from '../../api/validation.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { promisify } from './when-done.js';
 

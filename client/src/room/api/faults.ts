@@ -1,14 +1,14 @@
-import {
-  anyNodeWildcard,
-  type ByzantineFaultInput,
-  type Fault,
-  type FaultWithId,
-} from '@quorate/shared/faults';
+import type { Fault, FaultWithId } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
 import type { ByzantineApi, Fault as FaultInput, FaultsApi } from '../../api/types.js';
-import { listActiveRuns, maxFaults } from '../document/document.js';
+import {
+  checkFaultCount,
+  isByzantineFault,
+  listFaultNodes,
+  parseFaultOrThrow,
+} from '../../api/validation.js';
+import { listActiveRuns } from '../document/document.js';
 import type { Room } from '../room.js';
-import { parseFaultOrThrow } from './checks.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { changeRoomDocument } from './when-done.js';
 
@@ -73,24 +73,12 @@ export class RoomFaultsApi implements FaultsApi {
    * statistics by fault id.
    */
   #entries(room: Room, faults: readonly Fault[]): FaultWithId[] {
-    if (faults.length > maxFaults)
-      throw new QuorateError(
-        'bad-fault',
-        `At most ${maxFaults} faults can be active at a time. Use '*' for every node, or clear some.`,
-      );
-    for (const end of faults.flatMap((fault) =>
-      fault.kind === 'clock' ? [fault.node] : [fault.from, fault.to],
-    ))
-      if (end !== anyNodeWildcard) this.#access.requireTab(end);
+    checkFaultCount(faults.length);
+    for (const node of faults.flatMap(listFaultNodes)) this.#access.requireTab(node);
     const page = room.page.scheduler.dateMs().toString(36);
     return faults.map((fault) => {
       this.#faultCount += 1;
       return { id: `fault-${page}-${this.#faultCount}`, fault };
     });
   }
-}
-
-/** Returns true for a Byzantine fault. Accepts null and undefined, because scripts can pass anything. */
-function isByzantineFault(fault: Partial<FaultInput> | null | undefined): fault is ByzantineFaultInput {
-  return fault?.kind === 'byzantine';
 }

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { createFakePageEnvironment } from '../../../testing/room/virtual-page.js';
 import type { TabInfo } from '../../api/types.js';
+import { ObservedRuns } from '../../monitor/observed-runs.js';
 import type { DocumentChange } from '../document/changes.js';
 import {
   createRoomDocument,
@@ -11,7 +12,6 @@ import {
   type RunEntry,
 } from '../document/document.js';
 import type { Room } from '../room.js';
-import { ObservedRuns } from '../trace/observed-runs.js';
 import { RoomGroupsApi } from './groups.js';
 import { RoomApiPreconditions } from './room-access.js';
 

@@ -2,11 +2,12 @@ import { defaultProtocolName } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { divideTabsIntoGroups, maxGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';
+import { requireProtocol } from '../../api/validation.js';
+import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { findActiveRun, listActiveRuns, type RoomDocument } from '../document/document.js';
 import type { Room } from '../room.js';
-import type { ObservedRuns } from '../trace/observed-runs.js';
 import { checkVoters } from './checks.js';
-import { buildNewRunEntry, requireProtocol } from './new-run.js';
+import { buildNewRunEntry } from './new-run.js';
 import type { RoomApiPreconditions } from './room-access.js';
 import { changeRoomDocument, restartCrashedNodes } from './when-done.js';
 

@@ -1,21 +1,7 @@
-import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
-import { QuorateError } from '../../api/error.js';
+import type { AnyProtocolManifest } from '@quorate/shared/core';
+import { checkProtocolOptions } from '../../api/validation.js';
 import type { RoomDocument, RunEntry } from '../document/document.js';
 import type { Room } from '../room.js';
-import { checkProtocolOptions } from './checks.js';
-
-type FoundManifest = NonNullable<ReturnType<typeof findManifest>>;
-
-/**
- * Looks up a protocol's description (its manifest) by name. Throws a `QuorateError` with code
- * `unknown-protocol` if there is none.
- */
-export function requireProtocol(name: string | undefined): FoundManifest {
-  const found = findManifest(name ?? '');
-  if (found !== null) return found;
-  const known = listProtocolNames().join(', ');
-  throw new QuorateError('unknown-protocol', `Unknown protocol ${String(name)}. Use one of: ${known}.`);
-}
 
 export function generateRunId({ document, page }: Room, protocol: string): string {
   const suffix = Math.floor(page.random() * 2 ** 32).toString(36);
@@ -29,7 +15,7 @@ export function generateRunId({ document, page }: Room, protocol: string): strin
 export function buildNewRunEntry(
   room: Room,
   document: RoomDocument,
-  protocol: FoundManifest,
+  protocol: AnyProtocolManifest,
   { voters, options, group }: Pick<RunEntry, 'voters' | 'options' | 'group'>,
 ): RunEntry {
   const parsed = checkProtocolOptions(() => protocol.parseOptions(options ?? {}));

@@ -2,6 +2,9 @@ import type { AdminAction } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { QuorateError } from '../../api/error.js';
+import { pauseReasons } from '../../api/limits.js';
+import { encodeBroadcast, encodeProposal, encodeSubmission } from '../../api/node-client.js';
+import { toResultBytesOrError } from '../../api/request-errors.js';
 import type {
   BreakpointsApi,
   ByzantineApi,
@@ -20,6 +23,9 @@ import type {
   SuggestedCommandValues,
   UnsafeRecoveryResult,
 } from '../../api/types.js';
+import { parsePace, requireProtocol, validateStepInput } from '../../api/validation.js';
+import { ObservedRuns } from '../../monitor/observed-runs.js';
+import { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import type { RequestOutcome } from '../../node/index.js';
 import type { NodeAction } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
@@ -27,31 +33,25 @@ import {
   findActiveRun,
   isRunMember,
   listActiveRuns,
-  minRunSpeed,
   nodeRunsServer,
-  pauseReasons,
   type RunEntry,
   studentPermissionLevels,
 } from '../document/document.js';
 import { assertNoActiveRuns } from '../document/group-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from '../document/presets.js';
-import { toResultBytesOrError } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
-import { ObservedRuns } from '../trace/observed-runs.js';
-import { SafetyMonitor } from '../trace/safety-monitor.js';
 import { RoomBreakpointsApi } from './breakpoints.js';
 import { RoomByzantineApi } from './byzantine.js';
 import { assertNameIsFree, checkDisplayName, checkVoters, validatePresetsOrHiddenWord } from './checks.js';
 import { RoomFaultsApi } from './faults.js';
 import { RoomGroupsApi } from './groups.js';
-import { buildNewRunEntry, requireProtocol } from './new-run.js';
+import { buildNewRunEntry } from './new-run.js';
 import { RoomPollsApi } from './polls.js';
 import { RoomRequests } from './requests.js';
 import { RoomApiPreconditions } from './room-access.js';
 import { changeVotersAndUpdateServers } from './server-rights.js';
 import { onReconfigurationStalled } from './stalled-reconfiguration.js';
 import { readClusterStatus } from './status.js';
-import { validateStepInput } from './step-input.js';
 import { planUnsafeRecovery } from './unsafe-recovery.js';
 import { waitForLeader } from './wait-for-leader.js';
 import {
@@ -90,7 +90,12 @@ export class Quorate implements QuorateApi {
   readonly #requests = new RoomRequests(this.#access);
   readonly submit: QuorateApi['submit'] = this.#requests.submit.bind(this.#requests);
   readonly openSession: QuorateApi['openSession'] = this.#requests.openSession.bind(this.#requests);
-  readonly submitAt: QuorateApi['submitAt'] = this.#requests.submitAt.bind(this.#requests);
+  readonly submitAt: QuorateApi['submitAt'] = (node, command, run) =>
+    this.#requests.sendAt(node, (kind) => encodeSubmission(kind, command), run);
+  readonly broadcastAt: QuorateApi['broadcastAt'] = (node, value, run) =>
+    this.#requests.sendAt(node, (kind) => encodeBroadcast(kind, node, value), run);
+  readonly proposeAt: QuorateApi['proposeAt'] = (node, value, run) =>
+    this.#requests.sendAt(node, (kind) => encodeProposal(kind, value), run);
   readonly watch: QuorateApi['watch'] = this.#requests.watch.bind(this.#requests);
   readonly broadcast: QuorateApi['broadcast'] = this.#requests.broadcast.bind(this.#requests);
   readonly propose: QuorateApi['propose'] = this.#requests.propose.bind(this.#requests);
@@ -338,13 +343,7 @@ export class Quorate implements QuorateApi {
   }
 
   async #setPace(given: number, runId?: string): Promise<void> {
-    const pace = given > 1 ? 1 / given : given;
-    if (typeof given !== 'number' || !(pace >= minRunSpeed)) {
-      throw new QuorateError(
-        'bad-pace',
-        'Use a speed from 1 (real time) down to 1/1000; 1/40 is forty times slower.',
-      );
-    }
+    const pace = parsePace(given);
     const { room } = this.#access.requireControl();
     const run = runId === undefined ? room.runInView : this.#access.requireRunControl(runId).run;
     await changeRoomDocument(

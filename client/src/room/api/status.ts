@@ -1,9 +1,8 @@
-import { clientInstanceName } from '@quorate/shared/core';
 import type { ClusterStatus } from '../../api/types.js';
+import { emptyObservedStatus } from '../../monitor/observed-run.js';
+import type { ObservedRuns } from '../../monitor/observed-runs.js';
 import { findNextMilestone } from '../document/breakpoints.js';
 import type { Room } from '../room.js';
-import { emptyObservedStatus } from '../trace/observed-run.js';
-import type { ObservedRuns } from '../trace/observed-runs.js';
 import { formatEnglishGroupName } from './groups.js';
 
 /** Returns the status of the run in view, from the room's document and the nodes' summaries. */
@@ -32,9 +31,5 @@ export function readClusterStatus(room: Room | null, observed: ObservedRuns | nu
     traceCursor: room?.trace.telemetry.totalCount ?? 0,
   };
   if (room === null || !base.running || seen === null) return { ...base, ...emptyObservedStatus };
-  if (!isOurs) return { ...base, ...seen.clusterStatus(null) };
-  const { voters, incoming, learners } = membership;
-  if ([...voters, ...incoming].includes(room.self)) return { ...base, ...seen.ownStatus() };
-  if (learners.includes(room.self)) return { ...base, ...seen.ownStatus(), role: 'learner' };
-  return { ...base, ...seen.clusterStatus(room.nodeHandle === null ? null : clientInstanceName) };
+  return { ...base, ...(base.isMember ? seen.memberStatus(membership) : seen.clusterStatus(null)) };
 }

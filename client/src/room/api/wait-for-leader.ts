@@ -1,7 +1,7 @@
 import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
+import { requestErrorMessages } from '../../api/request-errors.js';
 import type { RunEntry } from '../document/document.js';
-import { requestErrorMessages } from '../remote-commands/failures.js';
 import type { Room } from '../room.js';
 
 /**

@@ -2,7 +2,9 @@ import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { quorateErrorCodes } from '../../api/error.js';
-import { BreakpointIdSchema, maxFaults } from '../document/document.js';
+import { maxFaults } from '../../api/limits.js';
+import { maxEvidencePerMessage } from '../../monitor/evidence-log.js';
+import { BreakpointIdSchema } from '../document/document.js';
 import { RunIdSchema } from '../document/run-id.js';
 import { SignedDocumentSchema } from '../document/signed.js';
 import { maxTabs, TabRecordSchema } from '../tabs/roster.js';
@@ -21,9 +23,6 @@ const CommandErrorSchema = v.object({
 });
 /** The id that matches a remote command to its reply. Each page numbers its own commands. */
 const commandId = v.pipe(CounterSchema, v.minValue(1));
-
-/** Maximum number of proofs of equivocation sent to a newly connected tab. The newest are sent. */
-export const maxEvidencePerMessage = 32;
 
 const tabs = v.pipe(v.array(TabRecordSchema), v.maxLength(maxTabs));
 

@@ -4,6 +4,7 @@ import { maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 import { QuorateError } from '../../api/error.js';
+import { maxFaults, pauseReasons } from '../../api/limits.js';
 import { maxGroups } from '../../api/plan-groups.js';
 import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
 import {
@@ -14,10 +15,8 @@ import {
   findActiveRun,
   listActiveRuns,
   maxDocumentSigners,
-  maxFaults,
   maxRemovedTabs,
   maxRenamedTabs,
-  pauseReasons,
   type RoomDocument,
   type RunEntry,
   RunEntrySchema,

@@ -3,6 +3,7 @@ import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
+import { maxFaults, maxVoters, pauseReasons } from '../../api/limits.js';
 import type { RoomInfo, SuggestedCommandValues } from '../../api/types.js';
 import { PollSchema } from './poll.js';
 import { HiddenWordSchema, maxHiddenWords, PresetValuesSchema } from './presets.js';
@@ -10,16 +11,6 @@ import { RunIdSchema } from './run-id.js';
 
 /** The slowest speed at which a cluster can run: one simulated millisecond per real second. */
 export const minRunSpeed = minClusterSpeed;
-/**
- * Maximum number of active faults in a run: enough for both directions between every pair of nine voters,
- * with some to spare.
- */
-export const maxFaults = 128;
-/**
- * Maximum number of voters (nodes that count towards a quorum) in a run. It does not limit the number of
- * other nodes.
- */
-export const maxVoters = 9;
 /**
  * Maximum number of nodes that can ever have been servers in one run, including former voters and nodes that
  * are about to become voters.
@@ -30,12 +21,6 @@ const maxServers = 64;
  * first.
  */
 export const maxRunsInDocument = 16;
-
-/**
- * The reasons why a scripted scenario can pause a run: to put a question to the class, or to wait for a
- * command from each side of a network partition.
- */
-export const pauseReasons = ['poll', 'commands'] as const;
 
 export const RunSpeedSchema = v.pipe(v.number(), v.minValue(minRunSpeed), v.maxValue(1));
 export const FaultEntrySchema = v.object({ id: v.pipe(v.string(), v.maxLength(64)), fault: faultSchema });

@@ -1,5 +1,6 @@
 import type { NodeId, RunId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
+import { stepErrorMessages, toResultBytesOrError } from '../../api/request-errors.js';
 import type { Scheduler, SendOutcome } from '../../net/index.js';
 import type { NodeHandle, RequestOutcome } from '../../node/index.js';
 import type { ControlPlane } from '../control-plane/control-plane.js';
@@ -25,15 +26,8 @@ import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomLinks } from '../tabs/room-links.js';
 import type { Roster } from '../tabs/roster.js';
 import type { DoneCallback } from '../tools/done.js';
-import { toResultBytesOrError } from './failures.js';
 import { PendingCommands } from './pending-commands.js';
 
-const stepErrorMessages = {
-  crashed: 'This node has crashed.',
-  'not-paused': 'The run is not paused. Pause it first.',
-  'not-pending': 'That message or timer is no longer pending at the node.',
-  'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
-} as const;
 /** Maximum number of commands in progress per sending tab. */
 const maxInProgress = 64;
 /**

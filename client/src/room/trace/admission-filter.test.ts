@@ -1,8 +1,8 @@
 import type { TraceEvent } from '@quorate/shared/trace';
 import { describe, expect, test } from 'vitest';
+import { ObservedRuns } from '../../monitor/observed-runs.js';
+import { SafetyMonitor } from '../../monitor/safety-monitor.js';
 import { type RunMembership, TraceAdmissionFilter } from './admission-filter.js';
-import { ObservedRuns } from './observed-runs.js';
-import { SafetyMonitor } from './safety-monitor.js';
 import { TraceEventBuffer } from './telemetry.js';
 
 const voters = ['a', 'b', 'c'];

@@ -90,8 +90,8 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   /** The random generator for `flushMs`. */
   private readonly diskRandom: RandomState;
   readonly nodes: readonly VirtualNode[];
-  readonly monitor: InvariantMonitor;
-  readonly options: VirtualClusterOptions<Network>;
+  monitor: InvariantMonitor;
+  options: VirtualClusterOptions<Network>;
   private readonly links: VirtualLinks | null;
   private readonly byId = new Map<NodeId, VirtualNode>();
   private readonly servers: NodeId[];
@@ -102,18 +102,12 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   private playback = { speed: 1, isPaused: false };
 
   constructor(options: VirtualClusterOptions<Network>) {
-    const { nodes, servers = nodes, seed, allowsStaleReads = false, reportsLinks = true } = options;
+    const { nodes, servers = nodes, seed, reportsLinks = true } = options;
     const { scheduler } = this;
     this.options = options;
     this.servers = [...servers];
     this.diskRandom = seedRandom(seed, 'disk');
-    this.monitor = new InvariantMonitor({
-      ...options,
-      allowsStaleReads,
-      nodes: () => this.nodes,
-      nowMs: () => scheduler.nowMs,
-      onViolation: (violation) => options.onViolation?.(violation),
-    });
+    this.monitor = this.createMonitor();
     const isCut = (from: NodeId, to: NodeId): boolean => this.network.isCut?.(from, to) ?? false;
     this.links = reportsLinks
       ? new VirtualLinks(scheduler, seedRandom(seed, 'links'), () => [...this.byId.values()], isCut)
@@ -211,7 +205,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
   /** Starts a server on a node that was only a client, so that it can become a voter. */
   addServer(id: NodeId): void {
     const { runtime } = this.node(id);
-    if (!this.servers.includes(id)) this.servers.push(id);
+    if (!this.isServer(id)) this.servers.push(id);
     runtime?.extendRun(this.options.run, getProcessNamesForNode(this.options.protocol, true));
   }
 
@@ -260,6 +254,25 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     for (const node of this.nodes) node.setSpeed(speed, isPaused);
   }
 
+  /** Returns whether a node runs a server, as opposed to being only a client. */
+  isServer(id: NodeId): boolean {
+    return this.servers.includes(id);
+  }
+
+  /** Restarts the running nodes in a new run on the same disks, without faults, breakpoints or a pause. */
+  protected replaceRun(run: RunId, voters: readonly NodeId[], servers: readonly NodeId[]): void {
+    const running = this.nodes.filter(({ up }) => up);
+    for (const node of running) node.crash();
+    this.options = { ...this.options, run, voters };
+    this.monitor = this.createMonitor();
+    this.servers.splice(0, this.servers.length, ...servers);
+    this.byzantineSpecs.clear();
+    this.setFaults([]);
+    this.setBreakpoints([]);
+    this.setPlayback(this.speed, false);
+    for (const node of running) node.start();
+  }
+
   /** Creates a node that is down. `send` replaces the default way of sending its frames. */
   protected addNode(id: NodeId, seed: number, send?: VirtualNodeOptions['send']): VirtualNode {
     const { flushMs, configureNode = (defaults) => defaults } = this.options;
@@ -289,6 +302,17 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
     return true;
   }
 
+  private createMonitor(): InvariantMonitor {
+    const { options } = this;
+    return new InvariantMonitor({
+      ...options,
+      allowsStaleReads: options.allowsStaleReads ?? false,
+      nodes: () => this.nodes,
+      nowMs: () => this.scheduler.nowMs,
+      onViolation: (violation) => options.onViolation?.(violation),
+    });
+  }
+
   private configureRuntime(defaults: RuntimeOptions): RuntimeOptions {
     const { onTrace = null, onStep, onEvidence, onNotice, configureRuntime } = this.options;
     const node = defaults.self;
@@ -314,7 +338,7 @@ export class VirtualCluster<Network extends ClusterNetwork = ClusterNetwork> {
 
   private startRun(runtime: Runtime): Run | undefined {
     const { run, protocol, voters, protocolOptions: options } = this.options;
-    const instances = getProcessNamesForNode(protocol, this.servers.includes(runtime.self));
+    const instances = getProcessNamesForNode(protocol, this.isServer(runtime.self));
     runtime.startRun({ run, protocol, voters, options, instances });
     runtime.setByzantine(run, this.byzantineSpecs.get(runtime.self) ?? null);
     runtime.setFaults(run, this.activeFaults);

@@ -1,91 +1,151 @@
-import { type AdminAction, type NodeId, unreachable } from '../../core/index.js';
-import type { ByzantineSpec, FaultWithId } from '../../faults/index.js';
-import type { BreakpointWithId, ManualStep, ManualStepError, RequestResult } from '../../runtime/index.js';
-import type { VirtualCluster } from '../cluster/virtual-cluster.js';
+import * as v from 'valibot';
+import { CounterSchema, minClusterSpeed, unreachable } from '../../core/index.js';
+import { byzantineFaultSchema, faultSchema } from '../../faults/index.js';
+import {
+  breakpointSchema,
+  type ManualStepError,
+  pauseTriggers,
+  type RequestResult,
+} from '../../runtime/index.js';
+import type { InteractiveCluster } from './interactive-cluster.js';
 
-/** Something that a user does to a simulated cluster, as plain data. One gesture is one action. */
-export type SimulationAction =
-  | { readonly type: 'propose' | 'read'; readonly node: NodeId; readonly operation: Uint8Array }
-  | { readonly type: 'control'; readonly node: NodeId; readonly request: AdminAction }
-  | { readonly type: 'crash' | 'restart'; readonly node: NodeId }
-  | { readonly type: 'addFaults'; readonly faults: readonly FaultWithId[] }
-  | { readonly type: 'addBreakpoints'; readonly breakpoints: readonly BreakpointWithId[] }
-  | { readonly type: 'removeFaults' | 'removeBreakpoints'; readonly ids: readonly string[] }
-  | { readonly type: 'setByzantine'; readonly nodes: readonly NodeId[]; readonly spec: ByzantineSpec | null }
-  | { readonly type: 'step'; readonly node: NodeId; readonly step: ManualStep }
-  | { readonly type: 'setSpeed'; readonly speed: number }
-  | { readonly type: 'pause' | 'resume' };
+const name = v.pipe(v.string(), v.maxLength(128));
+const listOf = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+const { node, strategy, plan } = byzantineFaultSchema.entries;
 
-/** Returns whether an action only pauses or resumes the cluster, or changes its speed. */
-export function isPlaybackAction({ type }: SimulationAction): boolean {
-  return type === 'pause' || type === 'resume' || type === 'setSpeed';
+/** Schema of a `SimulationAction`, for actions that come from a URL. */
+export const simulationActionSchema = v.variant('type', [
+  v.object({
+    type: v.picklist(['propose', 'read']),
+    node,
+    operation: v.custom<Uint8Array>((given) => given instanceof Uint8Array),
+  }),
+  v.object({ type: v.literal('reconfigure'), node, voters: listOf(node) }),
+  v.object({ type: v.literal('transferLeadership'), node, to: node }),
+  v.object({
+    type: v.literal('recover'),
+    run: name,
+    source: v.object({ node, lastIndex: CounterSchema, committedIndex: CounterSchema }),
+    survivors: listOf(node),
+  }),
+  v.object({ type: v.picklist(['crash', 'restart', 'reveal']), node }),
+  v.object({
+    type: v.picklist(['addFaults', 'setFaults']),
+    faults: listOf(v.object({ id: name, fault: faultSchema })),
+  }),
+  v.object({ type: v.literal('addBreakpoint'), id: name, breakpoint: breakpointSchema }),
+  v.object({ type: v.picklist(['removeFaults', 'removeBreakpoints']), ids: listOf(name) }),
+  v.object({ type: v.literal('addByzantine'), node, strategy, plan }),
+  /** Without a strategy, it removes all of the node's strategies. */
+  v.object({ type: v.literal('removeByzantine'), node, strategy: v.optional(strategy) }),
+  v.object({
+    type: v.literal('step'),
+    node,
+    step: v.variant('kind', [
+      v.object({ kind: v.picklist(['deliver', 'lose']), message: name }),
+      v.object({ kind: v.literal('fire'), instance: name, timer: name }),
+    ]),
+    /** The type of the message, for describing the step. */
+    messageKind: v.optional(name),
+  }),
+  v.object({ type: v.literal('runUntil'), event: v.picklist(pauseTriggers) }),
+  v.object({
+    type: v.literal('setSpeed'),
+    speed: v.pipe(v.number(), v.minValue(minClusterSpeed), v.maxValue(1)),
+  }),
+  v.object({ type: v.literal('pause'), reason: v.optional(name) }),
+  v.object({ type: v.picklist(['resume', 'clearFaults', 'stop']) }),
+]);
+
+/** Something that a user does to a simulated cluster, as plain data. */
+export type SimulationAction = Readonly<v.InferOutput<typeof simulationActionSchema>>;
+
+/**
+ * Returns whether an action is one that users would not think of undoing: it pauses or resumes the cluster,
+ * changes its speed, or opens a client session (an empty proposal).
+ */
+export function isPassiveAction(action: SimulationAction): boolean {
+  if (action.type === 'propose') return action.operation.length === 0;
+  return ['pause', 'resume', 'runUntil', 'setSpeed'].includes(action.type);
 }
 
 /**
- * Applies an action to a cluster. A `propose`, `read` or `control` calls `onResult` once. Returns the reason
- * why a `step` is impossible, and null otherwise. Throws a `RangeError`, without changing the cluster, for an
- * unknown node, an invalid speed or an unsupported Byzantine strategy.
+ * Applies an action to a cluster. A request, such as a `propose` or a `reconfigure`, calls `onResult` once.
+ * Returns the reason why a `step` is impossible, and null otherwise. Throws a `RangeError`, without changing
+ * the cluster, for an unknown node, an invalid speed or an unsupported Byzantine strategy.
  */
 export function applyAction(
-  cluster: VirtualCluster,
+  cluster: InteractiveCluster,
   action: SimulationAction,
   onResult: (result: RequestResult) => void,
 ): ManualStepError | null {
-  const { run } = cluster.options;
-  switch (action.type) {
-    case 'propose':
-    case 'read':
-      cluster.node(action.node).request(action.type, action.operation, run, onResult);
-      return null;
-    case 'control':
-      control(cluster, action, onResult);
-      return null;
-    case 'crash':
-      if (cluster.node(action.node).up) cluster.crash(cluster.node(action.node));
-      return null;
-    case 'restart':
-      cluster.node(action.node).start();
-      return null;
-    case 'addFaults':
-      cluster.setFaults([...cluster.faults, ...action.faults]);
-      return null;
-    case 'removeFaults':
-      cluster.setFaults(cluster.faults.filter(({ id }) => !action.ids.includes(id)));
-      return null;
-    case 'addBreakpoints':
-      cluster.setBreakpoints([...cluster.breakpoints, ...action.breakpoints]);
-      return null;
-    case 'removeBreakpoints':
-      cluster.setBreakpoints(cluster.breakpoints.filter(({ id }) => !action.ids.includes(id)));
-      return null;
-    case 'setByzantine':
-      for (const { id } of action.nodes.map((node) => cluster.node(node)))
-        cluster.setByzantine(id, action.spec);
-      return null;
-    case 'step': {
-      const { runtime } = cluster.node(action.node);
-      return runtime === null ? 'not-pending' : runtime.step(run, action.step);
-    }
-    case 'setSpeed':
-      cluster.setPlayback(action.speed, cluster.isPaused);
-      return null;
-    case 'pause':
-    case 'resume':
-      cluster.setPlayback(cluster.speed, action.type === 'pause');
-      return null;
-    default:
-      return unreachable(action);
+  if (action.type !== 'step') {
+    change(cluster, action, onResult);
+    return null;
   }
+  const { runtime } = cluster.node(action.node);
+  return runtime === null ? 'not-pending' : runtime.step(cluster.options.run, action.step);
 }
 
-function control(
-  cluster: VirtualCluster,
-  { node, request }: Extract<SimulationAction, { type: 'control' }>,
+function change(
+  cluster: InteractiveCluster,
+  action: Exclude<SimulationAction, { type: 'step' }>,
   onResult: (result: RequestResult) => void,
 ): void {
   const { run, protocol } = cluster.options;
-  const requester = cluster.node(node);
-  if (request.kind === 'reconfigure' && protocol.voters.canChange)
-    for (const { id } of request.voters.map((voter) => cluster.node(voter))) cluster.addServer(id);
-  requester.control(request, run, onResult);
+  switch (action.type) {
+    case 'propose':
+    case 'read':
+      return cluster.node(action.node).request(action.type, action.operation, run, onResult);
+    case 'reconfigure': {
+      const [requester, voters] = [cluster.node(action.node), action.voters.map((id) => cluster.node(id))];
+      if (protocol.voters.canChange) for (const { id } of voters) cluster.addServer(id);
+      return requester.control({ kind: action.type, voters: action.voters }, run, onResult);
+    }
+    case 'transferLeadership':
+      return cluster.node(action.node).control({ kind: action.type, to: action.to }, run, onResult);
+    case 'recover': {
+      const { source, survivors: voters } = action;
+      return cluster.recover(action.run, source, voters, () =>
+        change(cluster, { type: 'reconfigure', node: source.node, voters }, onResult),
+      );
+    }
+    case 'crash':
+      if (cluster.node(action.node).up) cluster.crash(cluster.node(action.node));
+      return;
+    case 'restart':
+      return cluster.node(action.node).start();
+    case 'addFaults':
+      return cluster.setFaults([...cluster.faults, ...action.faults]);
+    case 'setFaults':
+      return cluster.setFaults(action.faults);
+    case 'removeFaults':
+      return cluster.setFaults(cluster.faults.filter(({ id }) => !action.ids.includes(id)));
+    case 'clearFaults':
+      return cluster.clearFaults();
+    case 'addBreakpoint':
+      return cluster.setBreakpoints([...cluster.breakpoints, action]);
+    case 'removeBreakpoints':
+      return cluster.setBreakpoints(cluster.breakpoints.filter(({ id }) => !action.ids.includes(id)));
+    case 'addByzantine':
+      return cluster.addStrategy(cluster.node(action.node).id, action.strategy, action.plan);
+    case 'removeByzantine':
+      return cluster.endBehaviours(
+        (each) => each.node === action.node && each.strategy === (action.strategy ?? each.strategy),
+      );
+    case 'reveal':
+      return cluster.reveal(action.node);
+    case 'runUntil':
+      return cluster.runUntilEvent(action.event);
+    case 'setSpeed':
+      return cluster.setPlayback(action.speed, cluster.isPaused);
+    case 'pause':
+      return cluster.setPaused(true, action.reason);
+    case 'resume':
+      return cluster.setPaused(false);
+    case 'stop':
+      return cluster.stop();
+    default:
+      return unreachable(action);
+  }
 }

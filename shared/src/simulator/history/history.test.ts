@@ -15,7 +15,7 @@ import {
   rewindBranch,
   undoLastAction,
 } from './history.js';
-import { startInteractiveCluster } from './interactive-cluster.js';
+import { InteractiveCluster } from './interactive-cluster.js';
 
 const identities = ['Ada', 'Minji', 'Jun', 'Sam', 'Noor'].map(createSimulatedIdentity);
 const ids = identities.map(({ id }) => id);
@@ -54,7 +54,7 @@ function cutOff(node: string): SimulationAction {
 const leaderOf = ({ cluster }: ClusterHistory): string => cluster.leader?.id ?? expect.fail('no leader');
 const traceOf = ({ trace }: ClusterHistory): string => JSON.stringify(trace.all);
 
-/** Returns actions of every kind that can affect a protocol, to be performed 50 ms apart. */
+/** Returns actions of every kind that can affect a protocol. */
 function scriptFor(protocol: AnyProtocol): readonly SimulationAction[] {
   const strategies = getSupportedStrategies(protocol.mutator);
   const read = encodeOperation({ op: 'get', path: '/x' });
@@ -65,22 +65,17 @@ function scriptFor(protocol: AnyProtocol): readonly SimulationAction[] {
     { type: 'addFaults', faults: [drop, slowClock].map((fault) => ({ id: fault.kind, fault })) },
     { type: 'crash', node: minji },
     { type: 'restart', node: minji },
-    { type: 'addBreakpoints', breakpoints: [{ id: 'hold', breakpoint: hold }] },
+    { type: 'addBreakpoint', id: 'hold', breakpoint: hold },
     { type: 'removeBreakpoints', ids: ['hold'] },
     { type: 'setSpeed', speed: 0.5 },
     { type: 'pause' },
     { type: 'resume' },
   ];
   return disturbances.flatMap((disturbance, i): SimulationAction[] => [
-    {
-      type: 'setByzantine',
-      nodes: [ada],
-      spec: {
-        strategies: strategies.filter((_, at) => at % disturbances.length === i % strategies.length),
-        plan: 1,
-        colluders: [ada],
-      },
-    },
+    { type: 'removeByzantine', node: ada },
+    ...strategies
+      .filter((_, at) => at % disturbances.length === i % strategies.length)
+      .map((strategy) => ({ type: 'addByzantine', node: ada, strategy, plan: 1 }) as const),
     protocol.kind === 'log' && i % 3 === 2
       ? { type: 'read', node: client, operation: read }
       : submit(protocol, ids[i % ids.length] ?? client, `value ${i}`),
@@ -95,13 +90,14 @@ describe('a cluster restored from a checkpoint', () => {
     ['multi-paxos', { leaseReads: true }] as const,
   ])('has the trace of the uninterrupted run with a Byzantine node: %s %j', (name, options) => {
     const trace: string[] = [];
-    const cluster = startInteractiveCluster(optionsFor(name, options), {
+    const cluster = new InteractiveCluster(optionsFor(name, options), {
       onTrace: (events) => trace.push(JSON.stringify(events)),
     });
     const { scheduler } = cluster;
-    scriptFor(cluster.options.protocol).forEach((action, i) => {
+    const script = scriptFor(cluster.options.protocol);
+    script.forEach((action, i) => {
       const perform = () => applyAction(cluster, action, (result) => trace.push(JSON.stringify(result)));
-      scheduler.schedule(1_000 + 50 * i, perform);
+      scheduler.schedule(1_000 + (1_200 * i) / script.length, perform);
     });
     const endMs = 3_000;
     const random = seedRandom(1);
@@ -128,7 +124,7 @@ describe('ClusterHistory', () => {
     const history = start();
     const visit = () => ({ branch: history.branch, trace: traceOf(history) });
     const visited = [visit()];
-    for (const action of scriptFor(history.cluster.options.protocol).slice(0, 9)) {
+    for (const action of scriptFor(history.cluster.options.protocol).slice(0, 12)) {
       history.perform(action);
       history.advance(333);
       visited.push(visit());
@@ -215,7 +211,7 @@ describe('an interactive cluster', () => {
   it('starts a server on a client that becomes a voter', () => {
     const results: boolean[] = [];
     const history = start('raft', { onResult: (_action, { ok }) => results.push(ok) });
-    history.perform({ type: 'control', node: ada, request: { kind: 'reconfigure', voters: ids } });
+    history.perform({ type: 'reconfigure', node: ada, voters: ids });
     history.advance(3_000);
     expect([results, history.cluster.observed(client)?.voters?.length]).toEqual([[true], 5]);
   });
@@ -240,7 +236,7 @@ describe('an interactive cluster', () => {
     const history = start();
     const { cluster } = history;
     const breakpoint = { action: 'pause', on: { event: 'candidacy' } } as const;
-    history.perform({ type: 'addBreakpoints', breakpoints: [{ id: 'b', breakpoint }] });
+    history.perform({ type: 'addBreakpoint', id: 'b', breakpoint });
     history.perform({ type: 'crash', node: leaderOf(history) });
     history.advance(5_000);
     expect(cluster.nodes.filter(({ runtime }) => runtime?.paused)).toHaveLength(4);
@@ -253,7 +249,7 @@ describe('an interactive cluster', () => {
     const history = start();
     const leader = history.cluster.node(leaderOf(history));
     const breakpoint = { action: 'crash', on: { event: 'send' }, nodes: [leader.id] } as const;
-    history.perform({ type: 'addBreakpoints', breakpoints: [{ id: 'b', breakpoint }] });
+    history.perform({ type: 'addBreakpoint', id: 'b', breakpoint });
     expect(history.advance(1_000, () => !leader.up)).toBe(true);
     history.perform({ type: 'restart', node: leader.id });
     expect(history.advance(2_000, () => !leader.up)).toBe(false);
@@ -265,11 +261,10 @@ describe('an interactive cluster', () => {
     const { protocol } = cluster.options;
     const primary = leaderOf(history);
     const colluders = [primary, voters.find((id) => id !== primary) ?? ''];
-    history.perform({
-      type: 'setByzantine',
-      nodes: colluders,
-      spec: { strategies: ['colluding'], plan: 1, colluders },
-    });
+    for (const node of colluders) {
+      expect(cluster.byzantineNodes.size).toBe(0);
+      history.perform({ type: 'addByzantine', node, strategy: 'colluding', plan: 1 });
+    }
     for (const node of [...ids, ...ids]) {
       history.perform(submit(protocol, node, `${history.nowMs}`));
       history.advance(200);

@@ -1,16 +1,20 @@
 import { assert } from '../../core/index.js';
 import type { ManualStepError, RequestResult } from '../../runtime/index.js';
 import type { Checkpoint } from '../checkpoint.js';
-import type { ClusterListeners, VirtualCluster } from '../cluster/virtual-cluster.js';
-import { applyAction, isPlaybackAction, type SimulationAction } from './actions.js';
-import { type InteractiveClusterOptions, startInteractiveCluster } from './interactive-cluster.js';
+import type { ClusterListeners } from '../cluster/virtual-cluster.js';
+import { applyAction, isPassiveAction, type SimulationAction } from './actions.js';
+import { InteractiveCluster, type InteractiveClusterOptions } from './interactive-cluster.js';
 import { TraceBuffer } from './trace-buffer.js';
 
 /** Maximum number of checkpoints on the current branch. A rewind replays about this fraction of the run. */
 const maxCheckpoints = 64;
 /** Maximum number of checkpoints on all branches together. Each takes up to a megabyte with five nodes. */
 const maxTotalCheckpoints = 96;
-const minCheckpointIntervalMs = 1_000;
+
+export type HistoryOptions = InteractiveClusterOptions & {
+  /** Minimum virtual time between periodic checkpoints. The default is a second, and Infinity disables them. */
+  readonly minCheckpointIntervalMs?: number;
+};
 
 export type TimedAction = { readonly atMs: number; readonly action: SimulationAction };
 
@@ -24,7 +28,7 @@ type SavedPoint = Branch & { readonly checkpoint: Checkpoint; readonly trace: Tr
 
 /** Listeners for what happens in the present. They are not called while the past is replayed. */
 export type HistoryListeners = Pick<ClusterListeners, 'onTrace' | 'onViolation' | 'onNotice'> & {
-  /** Called with the result of a `propose`, `read` or `control`, once in each branch that reaches it. */
+  /** Called with the result of a request, such as a `propose`, once in each branch that reaches it. */
   readonly onResult?: (action: SimulationAction, result: RequestResult) => void;
 };
 
@@ -34,17 +38,22 @@ export type HistoryListeners = Pick<ClusterListeners, 'onTrace' | 'onViolation' 
  */
 export class ClusterHistory {
   /** The cluster in its current state. Change it only with `perform`, or the change will not be replayed. */
-  readonly cluster: VirtualCluster;
-  private readonly listeners: HistoryListeners;
+  readonly cluster: InteractiveCluster;
+  listeners: HistoryListeners;
+  private readonly minCheckpointIntervalMs: number;
   private actions: readonly TimedAction[] = [];
   private traceBuffer = new TraceBuffer();
   /** The checkpoints of all branches, ending with those of the most recently used branches. */
   private saved: readonly SavedPoint[] = [];
   private isReplaying = false;
 
-  constructor(options: InteractiveClusterOptions, listeners: HistoryListeners = {}) {
+  constructor(
+    { minCheckpointIntervalMs = 1_000, ...options }: HistoryOptions,
+    listeners: HistoryListeners = {},
+  ) {
+    this.minCheckpointIntervalMs = minCheckpointIntervalMs;
     this.listeners = listeners;
-    this.cluster = startInteractiveCluster(options, {
+    this.cluster = new InteractiveCluster(options, {
       onTrace: (events) => {
         this.traceBuffer.append(events);
         this.activeListeners.onTrace?.(events);
@@ -132,14 +141,16 @@ export class ClusterHistory {
     const error = applyAction(this.cluster, action, (result) =>
       this.activeListeners.onResult?.(action, result),
     );
+    if (error !== null) return error;
     this.cluster.scheduler.advanceTo(this.nowMs);
-    return error;
+    this.cluster.flushTraces();
+    return null;
   }
 
   /** Runs to `untilMs`, taking checkpoints at intervals that suit a run of length `lengthMs`. */
   private runTo(untilMs: number, lengthMs: number, until: () => boolean = () => false): boolean {
     const { cluster } = this;
-    const intervalMs = Math.max(minCheckpointIntervalMs, lengthMs / maxCheckpoints);
+    const intervalMs = Math.max(this.minCheckpointIntervalMs, lengthMs / maxCheckpoints);
     for (;;) {
       const checkpointAtMs = (this.checkpointsOn(this.branch).at(-1)?.nowMs ?? 0) + intervalMs;
       const stopMs = Math.max(this.nowMs, Math.min(untilMs, checkpointAtMs));
@@ -174,16 +185,31 @@ export function rewindBranch({ actions }: Branch, nowMs: number): Branch {
   return { actions: actions.filter(({ atMs }) => atMs < nowMs), nowMs };
 }
 
-/** Returns the branch just before its last action other than a pause, resume or change of speed, or null. */
-export function undoLastAction({ actions }: Branch): Branch | null {
-  const at = actions.findLastIndex(({ action }) => !isPlaybackAction(action));
-  const undone = actions[at];
-  return undone === undefined ? null : { actions: actions.slice(0, at), nowMs: undone.atMs };
+/**
+ * Returns the actions that users can undo or omit. Passive ones are left out, and each gesture is represented
+ * by its first action.
+ */
+export function listGestures(actions: readonly TimedAction[]): readonly TimedAction[] {
+  return actions
+    .filter(({ action }) => !isPassiveAction(action))
+    .filter((each, i, all) => !isSameGesture(each, all[i - 1]));
 }
 
-/** Returns a branch of the same length in which one action never happened. */
+/** Returns the branch just before its last gesture, or null if it has none. */
+export function undoLastAction({ actions }: Branch): Branch | null {
+  const undone = listGestures(actions).at(-1);
+  if (undone === undefined) return null;
+  return { actions: actions.slice(0, actions.indexOf(undone)), nowMs: undone.atMs };
+}
+
+/** Returns a branch of the same length in which one gesture never happened. */
 export function omitAction({ actions, nowMs }: Branch, omitted: TimedAction): Branch {
-  return { actions: actions.filter((each) => each !== omitted), nowMs };
+  return { actions: actions.filter((each) => !isSameGesture(each, omitted)), nowMs };
+}
+
+/** Returns whether two actions come from one gesture. For example, cutting a link adds two faults at once. */
+function isSameGesture(one: TimedAction, other: TimedAction | undefined): boolean {
+  return one.atMs === other?.atMs && one.action.type === other.action.type;
 }
 
 /** Returns whether `later` continues `earlier`. Actions are compared by identity. */

@@ -1,7 +1,10 @@
 import { type AnyProtocol, type NodeId, nextFloat, type RunId, seedRandom } from '../../core/index.js';
-import { realTimeTraceOptions } from '../../runtime/index.js';
+import { type ByzantineStrategy, getSupportedStrategies } from '../../faults/index.js';
+import { type PauseTrigger, realTimeTraceOptions, recoverRunUnsafely } from '../../runtime/index.js';
+import type { TraceEvent } from '../../trace/index.js';
 import { createIdealisedCrypto, type SimulatedIdentity } from '../cluster/crypto.js';
 import { perfectNetwork, VirtualNetwork } from '../cluster/network.js';
+import type { VirtualNode } from '../cluster/node.js';
 import { type ClusterListeners, VirtualCluster } from '../cluster/virtual-cluster.js';
 
 /** Interval between trace flushes in slow motion, in ms. It is short enough for smooth animation. */
@@ -20,38 +23,192 @@ export type InteractiveClusterOptions = {
   /** The nodes that run a server, by default the voters. The others are only clients. */
   readonly servers?: readonly NodeId[];
   readonly seed: number;
+  /** The initial speed. The default is 1, which is real time. */
+  readonly speed?: number;
+  /** The `wallMs` of trace events at virtual time 0. The default is 0. */
+  readonly startWallMs?: number;
+};
+
+/** One strategy that a Byzantine node follows, or that it followed and that has been revealed. */
+export type ByzantineBehaviour = {
+  readonly node: NodeId;
+  readonly strategy: ByzantineStrategy;
+  /** Colluding nodes with the same plan number act together. */
+  readonly plan: number;
+  readonly revealed: boolean;
+  readonly ended: boolean;
+};
+
+/** The node whose log an unsafe recovery keeps, and how far that log reaches. */
+export type RecoverySource = {
+  readonly node: NodeId;
+  readonly lastIndex: number;
+  readonly committedIndex: number;
 };
 
 /**
- * Creates and starts a cluster that resembles tabs on a good local network: links are ordered and lossless,
- * and messages and disk flushes take a millisecond or two.
+ * A running cluster that resembles tabs on a good local network: links are ordered and lossless, and messages
+ * and disk flushes take a millisecond or two. Unlike a tab, a node that crashes reports that in its trace.
  */
-export function startInteractiveCluster(
-  { room, identities, ...options }: InteractiveClusterOptions,
-  listeners: ClusterListeners,
-): VirtualCluster {
-  const { seed, voters, servers = voters } = options;
-  const nodes = identities.map(({ id }) => id);
-  const publicKey = (node: NodeId) => identities.find(({ id }) => id === node)?.publicKey;
-  const cluster = new VirtualCluster({
-    ...options,
-    ...listeners,
-    nodes,
-    servers,
-    createNetwork: (context) =>
-      new VirtualNetwork({ ...context, nodes, random: seedRandom(seed, 'network') }),
-    flushMs: (random) => 0.5 + 2 * nextFloat(random),
-    configureNode: (node) => ({
-      ...node,
-      traceEveryMs: (speed) => (speed < 1 ? slowTraceEveryMs : realTimeTraceOptions.traceEveryMs),
-    }),
-    configureRuntime: ({ ports, ...runtime }) => ({
-      ...runtime,
-      room,
-      ports: { ...ports, crypto: { ...createIdealisedCrypto(runtime.self), publicKey } },
-    }),
-  });
-  cluster.network.conditions = { ...perfectNetwork, isOrdered: true };
-  for (const node of cluster.nodes) node.start();
-  return cluster;
+export class InteractiveCluster extends VirtualCluster<VirtualNetwork> {
+  isStopped = false;
+  /** The reason that was given for the current pause, if any. */
+  pauseReason: string | null = null;
+  behaviours: readonly ByzantineBehaviour[] = [];
+  /** The earlier run and the log from which this run was recovered, or null if it started empty. */
+  recoveredFrom: (RecoverySource & { readonly run: RunId }) | null = null;
+  private readonly lastEvents = new Map<NodeId, TraceEvent>();
+
+  constructor(
+    { room, identities, speed = 1, startWallMs = 0, ...options }: InteractiveClusterOptions,
+    listeners: ClusterListeners,
+  ) {
+    const { seed, voters, servers = voters } = options;
+    const nodes = identities.map(({ id }) => id);
+    const publicKey = (node: NodeId) => identities.find(({ id }) => id === node)?.publicKey;
+    const wallMs = (): number => startWallMs + this.scheduler.nowMs;
+    super({
+      ...options,
+      ...listeners,
+      nodes,
+      servers,
+      onTrace: (events) => {
+        const last = events.at(-1);
+        if (last === undefined) return;
+        this.lastEvents.set(last.node, last);
+        listeners.onTrace?.(events);
+      },
+      onCrash: (node) => this.traceCrash(node, wallMs()),
+      createNetwork: (context) =>
+        new VirtualNetwork({ ...context, nodes, random: seedRandom(seed, 'network') }),
+      flushMs: (random) => 0.5 + 2 * nextFloat(random),
+      configureNode: (node) => ({
+        ...node,
+        traceEveryMs: (timeScale) => (timeScale < 1 ? slowTraceEveryMs : realTimeTraceOptions.traceEveryMs),
+      }),
+      configureRuntime: ({ ports, ...runtime }) => ({
+        ...runtime,
+        room,
+        wallMs,
+        ports: { ...ports, crypto: { ...createIdealisedCrypto(runtime.self), publicKey } },
+      }),
+    });
+    this.network.conditions = { ...perfectNetwork, isOrdered: true };
+    this.setPlayback(speed, false);
+    for (const node of this.nodes) node.start();
+  }
+
+  /** Makes every node emit its buffered trace events and its current state. */
+  flushTraces(): void {
+    for (const { runtime } of this.nodes) runtime?.flushTrace();
+  }
+
+  override crash(node: VirtualNode): void {
+    node.runtime?.flushTrace();
+    super.crash(node);
+  }
+
+  setPaused(isPaused: boolean, reason: string | null = null): void {
+    this.pauseReason = reason;
+    this.setPlayback(this.speed, isPaused);
+  }
+
+  /** Resumes the cluster until the next event of this kind. Entries that are already committed do not count. */
+  runUntilEvent(event: PauseTrigger): void {
+    const afterIndex = Math.max(...this.nodes.map(({ id }) => this.observed(id)?.commitIndex ?? 0));
+    const breakpoint = { action: 'pause', on: { event, afterIndex }, untilResume: true } as const;
+    this.setPaused(false);
+    this.setBreakpoints([...this.breakpoints, { id: `until-${this.monitor.steps}-${event}`, breakpoint }]);
+  }
+
+  /** Adds a Byzantine strategy to a node. Throws a `RangeError` if the protocol does not support it. */
+  addStrategy(node: NodeId, strategy: ByzantineStrategy, plan: number): void {
+    const { protocol } = this.options;
+    if (!getSupportedStrategies(protocol.mutator).includes(strategy))
+      throw new RangeError(`${protocol.name} does not support the Byzantine behaviour ${strategy}`);
+    const isActive = (each: ByzantineBehaviour) =>
+      each.node === node && each.strategy === strategy && !each.ended;
+    const revealed = this.behaviours.find(isActive)?.revealed ?? false;
+    const others = this.behaviours.filter((each) => !isActive(each));
+    this.setBehaviours([...others, { node, strategy, plan, revealed, ended: false }]);
+  }
+
+  /** Ends the selected Byzantine behaviours. Only those that have been revealed stay listed. */
+  endBehaviours(isSelected: (behaviour: ByzantineBehaviour) => boolean): void {
+    const updated = this.behaviours.map((each) => (isSelected(each) ? { ...each, ended: true } : each));
+    this.setBehaviours(updated.filter(({ ended, revealed }) => revealed || !ended));
+  }
+
+  /** Marks a node's current Byzantine behaviours as public, and forgets its earlier ones. */
+  reveal(node: NodeId): void {
+    this.behaviours = this.behaviours.flatMap((each) =>
+      each.node !== node ? each : each.ended ? [] : { ...each, revealed: true },
+    );
+  }
+
+  /** Removes all faults, breakpoints and Byzantine behaviour, resumes the cluster and restarts crashed nodes. */
+  clearFaults(): void {
+    this.setFaults([]);
+    this.endBehaviours(() => true);
+    this.setBreakpoints([]);
+    this.setPaused(false);
+    for (const node of this.nodes) node.start();
+  }
+
+  /**
+   * UNSAFE: replaces the run with a new one, whose only voter starts with a copy of its own log. Calls
+   * `onStarted` once the copy is on disk and the new run has started.
+   */
+  recover(run: RunId, source: RecoverySource, servers: readonly NodeId[], onStarted: () => void): void {
+    const { protocol, run: from } = this.options;
+    const { disk, id: self } = this.node(source.node);
+    recoverRunUnsafely({ disk, protocol, from, to: run, self }, (error) => {
+      if (error !== null) throw error;
+      this.recoveredFrom = { ...source, run: from };
+      this.behaviours = [];
+      this.pauseReason = null;
+      this.flushTraces();
+      this.replaceRun(run, [self], servers);
+      onStarted();
+    });
+  }
+
+  /** Stops the protocol on every node. */
+  stop(): void {
+    this.isStopped = true;
+    for (const { runtime } of this.nodes) runtime?.stopRun(this.options.run);
+  }
+
+  /**
+   * Applies the behaviours to the nodes. As in a room, colluders wait until they outnumber the Byzantine nodes
+   * that the protocol tolerates, because a premature attack would spoil later ones.
+   */
+  private setBehaviours(behaviours: readonly ByzantineBehaviour[]): void {
+    this.behaviours = behaviours;
+    const { protocol, voters } = this.options;
+    const tolerated = protocol.faultModel.maxByzantineNodes?.(voters.length, protocol.parseOptions({})) ?? 0;
+    const active = behaviours.filter(({ ended }) => !ended);
+    const colluding = active.filter(({ strategy }) => strategy === 'colluding');
+    for (const { id } of this.nodes) {
+      const own = active.filter(({ node }) => node === id);
+      const plan = (colluding.find(({ node }) => node === id) ?? own.at(-1))?.plan ?? 0;
+      const partners = colluding.flatMap((each) => (each.plan === plan ? each.node : [])).sort();
+      const colluders = partners.includes(id) ? partners : [];
+      const strategies = own
+        .map(({ strategy }) => strategy)
+        .filter((strategy) => strategy !== 'colluding' || colluders.length > tolerated);
+      const spec = strategies.length === 0 ? null : { strategies, plan, colluders };
+      // Setting the same behaviour again would reset an attack that is in progress.
+      if (JSON.stringify(spec) !== JSON.stringify(this.byzantineNodes.get(id) ?? null))
+        this.setByzantine(id, spec);
+    }
+  }
+
+  private traceCrash(node: NodeId, wallMs: number): void {
+    const last = this.lastEvents.get(node);
+    if (last === undefined) return;
+    const { incarnation, seq, count, run, clock, atMs } = last;
+    const envelope = { node, incarnation, seq: seq + 1, count: count + 1, run, clock, atMs, wallMs };
+    this.options.onTrace?.([{ ...envelope, instance: '', type: 'crashed', why: '' }]);
+  }
 }

@@ -1,6 +1,6 @@
 import { checkLinearizability } from '@quorate/shared/check';
 import { describe, expect, test } from 'vitest';
-import { OperationHistory } from './history.js';
+import { OperationHistory } from './operation-history.js';
 
 describe('OperationHistory', () => {
   test("records an invocation and a completion for each operation in the linearizability checker's format", () => {

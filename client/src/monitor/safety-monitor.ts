@@ -2,7 +2,7 @@ import { type SafetyReport as Judged, TraceInvariantChecker } from '@quorate/sha
 import type { NodeId, RunId } from '@quorate/shared/core';
 import { findManifest } from '@quorate/shared/manifest';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { SafetyReport } from '../../api/types.js';
+import type { SafetyReport } from '../api/types.js';
 
 /** The description of a run whose invariants are checked. */
 export type MonitoredRun = {
@@ -37,16 +37,19 @@ export class SafetyMonitor {
     nowMs: number,
   ): void {
     const fresh = runs.filter(({ id }) => !this.#checks.has(id));
-    for (const event of events) {
-      if (event.report === undefined && event.type !== 'gap' && event.type !== 'state') continue;
-      const found = this.#checks.get(event.run);
-      if (found === undefined) continue;
-      found.checker.add(event, nowMs);
-      found.cached = null;
-    }
+    for (const event of events) this.addEvent(event, nowMs);
     for (const run of fresh) this.#open(run, storedEvents());
     for (const id of [...this.#checks.keys()])
       if (runs.length > 0 && !runs.some((run) => run.id === id)) this.#checks.delete(id);
+  }
+
+  /** Processes one event of a run that is already being checked. `receivedMs` is its time of arrival. */
+  addEvent(event: TraceEvent, receivedMs: number): void {
+    if (event.report === undefined && event.type !== 'gap' && event.type !== 'state') return;
+    const found = this.#checks.get(event.run);
+    if (found === undefined) return;
+    found.checker.add(event, receivedMs);
+    found.cached = null;
   }
 
   /**

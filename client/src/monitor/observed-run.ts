@@ -1,4 +1,5 @@
 import {
+  clientInstanceName,
   findLeader,
   isLeader,
   type NodeId,
@@ -6,7 +7,7 @@ import {
   serverInstanceName,
 } from '@quorate/shared/core';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { ClusterStatus, NodeSummary } from '../../api/types.js';
+import type { ClusterStatus, NodeSummary } from '../api/types.js';
 
 /** The part of the `quorate.status()` result that is derived from the states that nodes report. */
 export type ObservedStatus = Pick<
@@ -22,6 +23,27 @@ export const emptyObservedStatus: ObservedStatus = {
   commitIndex: 0,
   appliedIndex: 0,
   digest: null,
+};
+
+/** The status of a cluster in which nothing is running. */
+export const idleStatus: ClusterStatus = {
+  ...emptyObservedStatus,
+  protocol: null,
+  options: null,
+  run: null,
+  group: null,
+  isMember: false,
+  running: false,
+  voters: [],
+  incoming: [],
+  learners: [],
+  nodes: {},
+  recoveredFrom: null,
+  pace: 1,
+  paused: false,
+  until: null,
+  stoppedAt: null,
+  traceCursor: 0,
 };
 
 /**
@@ -106,6 +128,13 @@ export class ObservedRun {
       appliedIndex,
       digest: this.#ownStatus.applied?.[1] ?? null,
     };
+  }
+
+  /** Returns the status for a node that takes part in the run: its own if it has the log, or else the cluster's. */
+  memberStatus({ voters, incoming, learners }: ObservedMembership): ObservedStatus {
+    if ([...voters, ...incoming].includes(this.#self)) return this.ownStatus();
+    if (learners.includes(this.#self)) return { ...this.ownStatus(), role: 'learner' };
+    return this.clusterStatus(clientInstanceName);
   }
 
   /**

@@ -9,8 +9,8 @@ import { pbft } from '@quorate/shared/protocols/pbft';
 import { raft } from '@quorate/shared/protocols/raft';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { beforeAll, describe, expect, it, vi } from 'vitest';
-import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../../node/keys/index.js';
-import { verifySignatureWithCallback } from '../browser/signatures.js';
+import { deriveNodeId, generateKeys, type StoredKeys, signWithKeys } from '../node/keys/index.js';
+import { verifySignatureWithCallback } from '../room/browser/signatures.js';
 import { EvidenceLog } from './evidence-log.js';
 
 const room = 'maple-otter-42';
@@ -230,7 +230,7 @@ describe("nodes' reports of unsigned messages that they received", () => {
 describe('docs/evidence.md', () => {
   /** Runs the script from docs/evidence.md on a saved file and returns its output. */
   const check = async (saved: unknown): Promise<string> => {
-    const docs = await readFile(new URL('../../../../docs/evidence.md', import.meta.url), 'utf8');
+    const docs = await readFile(new URL('../../../docs/evidence.md', import.meta.url), 'utf8');
     const [, script = ''] = /```js\n([\s\S]*?)```/.exec(docs) ?? [];
     const folder = await mkdtemp(join(tmpdir(), 'evidence-'));
     await writeFile(join(folder, 'check.mjs'), script);

@@ -1,5 +1,5 @@
 import type { RequestResult } from '@quorate/shared/runtime';
-import { QuorateError } from '../../api/error.js';
+import { QuorateError } from './error.js';
 
 /** The error message for each code with which a request to the cluster can fail. */
 export const requestErrorMessages = {
@@ -16,6 +16,14 @@ export const requestErrorMessages = {
   'not-caught-up':
     'A new voter did not catch up in time. Check that it is present. The voters are unchanged.',
   'not-transferred': 'The intended leader did not take over in time.',
+} as const;
+
+/** The error message for each reason why a single step can fail. */
+export const stepErrorMessages = {
+  crashed: 'This node has crashed.',
+  'not-paused': 'The run is not paused. Pause it first.',
+  'not-pending': 'That message or timer is no longer pending at the node.',
+  'not-first': 'An earlier message from the same sender must be delivered first, because channels are FIFO.',
 } as const;
 
 /** Returns the result bytes of a successful request, or a `QuorateError` for a failed one. */

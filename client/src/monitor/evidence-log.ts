@@ -14,10 +14,8 @@ import {
 } from '@quorate/shared/evidence';
 import type { Json } from '@quorate/shared/store';
 import type { TraceEvent } from '@quorate/shared/trace';
-import type { EquivocationEvidence, SignedStatement } from '../../api/evidence.js';
-import { deriveNodeId } from '../../node/index.js';
-import { maxEvidencePerMessage } from '../control-plane/messages.js';
-import type { SignatureVerifier } from '../document/signed.js';
+import { deriveNodeId } from '@quorate/shared/wire';
+import type { EquivocationEvidence, SignedStatement } from '../api/evidence.js';
 
 type EvidenceEvent = Extract<TraceEvent, { type: 'evidence' }>;
 /**
@@ -31,10 +29,20 @@ type PendingEvidence = { readonly event: EvidenceEvent; readonly by: NodeId };
  */
 const maxEntriesPerSender = 8;
 const maxEntries = 128;
+/** Maximum number of proofs of equivocation sent to a newly connected tab. The newest are sent. */
+export const maxEvidencePerMessage = 32;
 /** Maximum number of runs whose proven Byzantine nodes are remembered. The newest are kept. */
 const maxRuns = 64;
 /** Maximum number of unverified pieces of evidence that are queued from one tab. */
 const maxPendingClaims = 32;
+
+/** Verifies a signature and calls `done`, possibly synchronously, with whether it is valid. */
+type SignatureVerifier = (
+  publicKey: Uint8Array,
+  bytes: Uint8Array,
+  signature: Uint8Array,
+  done: (isValid: boolean) => void,
+) => void;
 
 export type EvidenceLogDependencies = {
   /** The room's code, which is part of every signed statement. */

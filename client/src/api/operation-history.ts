@@ -1,5 +1,5 @@
 import type { BasicStoreCommand } from '@quorate/shared/store';
-import type { Command, CommandResult, Json, OperationHistoryEvent } from '../../api/types.js';
+import type { Command, CommandResult, Json, OperationHistoryEvent } from './types.js';
 
 /**
  * Maximum number of operations that a tab keeps in one run's history. The oldest is evicted first, with both

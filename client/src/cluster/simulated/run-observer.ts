@@ -1,0 +1,121 @@
+import { type Index, type NodeId, serverInstanceName } from '@quorate/shared/core';
+import { isMilestone } from '@quorate/shared/runtime';
+import { type InteractiveCluster, verifySimulatedSignature } from '@quorate/shared/simulator';
+import type { TraceEvent } from '@quorate/shared/trace';
+import { pauseReasons } from '../../api/limits.js';
+import {
+  type ActiveFault,
+  type ClusterStatus,
+  type EquivocationEvidence,
+  type NodeSummary,
+  type SafetyReport,
+} from '../../api/types.js';
+import { EvidenceLog } from '../../monitor/evidence-log.js';
+import { emptyObservedStatus, ObservedRun } from '../../monitor/observed-run.js';
+import { type MonitoredRun, SafetyMonitor } from '../../monitor/safety-monitor.js';
+import { simulatedRoomCode } from './simulated-run.js';
+
+/** Derives the status, the safety verdicts and the evidence of a simulated run, as a tab does in a room. */
+export class RunObserver {
+  readonly run: MonitoredRun;
+  readonly observed: ObservedRun;
+  readonly #cluster: InteractiveCluster;
+  readonly #self: NodeId;
+  readonly #safety = new SafetyMonitor();
+  readonly #evidence: EvidenceLog;
+  /** Each node's last applied index, and its store's digest at that index. */
+  readonly #applied = new Map<NodeId, readonly [Index, string]>();
+
+  /** Observes the cluster's current run from the user's own node, `self`. */
+  constructor(cluster: InteractiveCluster, self: NodeId) {
+    const { run: id, protocol, protocolOptions: options, voters } = cluster.options;
+    this.run = { id, protocol: protocol.name, options, voters, recoveredFrom: cluster.recoveredFrom };
+    this.observed = new ObservedRun(id, self, (node) =>
+      cluster.nodes.some((each) => each.id === node && each.up),
+    );
+    this.#cluster = cluster;
+    this.#self = self;
+    this.#safety.addEvents([], [this.run], () => [], 0);
+    this.#evidence = new EvidenceLog({
+      room: simulatedRoomCode,
+      verify: (publicKey, bytes, signature, done) =>
+        done(verifySimulatedSignature(publicKey, bytes, signature)),
+      runOf: (run) => (run === id ? { protocol, voters } : null),
+    });
+  }
+
+  get evidence(): readonly EquivocationEvidence[] {
+    return this.#evidence.entries;
+  }
+
+  addEvents(events: readonly TraceEvent[]): void {
+    for (const event of events) {
+      if (event.run !== this.run.id) continue;
+      this.observed.addEvent(event);
+      this.#safety.addEvent(event, event.wallMs);
+      if (event.type === 'crashed' && event.node === this.#self) this.observed.forgetOwn();
+      if (event.type === 'evidence' || event.type === 'claims') this.#evidence.addEvents([event]);
+      if (event.type === 'applied' && event.instance === serverInstanceName)
+        this.#applied.set(event.node, [event.last, event.digest]);
+    }
+  }
+
+  status(traceCursor: number): ClusterStatus {
+    const [cluster, { id, protocol, options, voters }] = [this.#cluster, this.run];
+    const membership = this.observed.membership(voters);
+    const running = cluster.node(this.#self).up;
+    return {
+      ...membership,
+      ...(running ? this.observed.memberStatus(membership) : emptyObservedStatus),
+      digest: running ? (this.#applied.get(this.#self)?.[1] ?? null) : null,
+      protocol,
+      options,
+      run: id,
+      group: null,
+      isMember: true,
+      running,
+      nodes: this.#summaries(),
+      recoveredFrom: cluster.recoveredFrom,
+      pace: cluster.speed,
+      paused: cluster.isPaused,
+      ...this.#pauseStatus(),
+      traceCursor,
+    };
+  }
+
+  /** Returns the verdicts, without the reports of nodes that are proven or revealed to be Byzantine. */
+  safety(): SafetyReport | null {
+    const revealed = this.#cluster.behaviours.flatMap(({ node, revealed }) => (revealed ? node : []));
+    const proven = this.#evidence.provenByzantineNodes(this.run.id);
+    return this.#safety.verdict(this.run, [...new Set([...proven, ...revealed])]);
+  }
+
+  faults(): readonly ActiveFault[] {
+    const { faults, nodes } = this.#cluster;
+    const counts = nodes.map(({ runtime }) => runtime?.run(this.run.id)?.faultCounts());
+    return faults.map((entry) => ({
+      ...entry,
+      touched: counts.reduce((sum, byFault) => sum + (byFault?.[entry.id] ?? 0), 0),
+    }));
+  }
+
+  #summaries(): ClusterStatus['nodes'] {
+    const summaries = Object.entries(this.observed.nodes()).map(([node, { observation }]) => {
+      const { recentCommands = [], tally = [] } = this.#cluster.node(node).runtime?.run(this.run.id) ?? {};
+      const applied = this.#applied.get(node) ?? null;
+      return [node, { observation, applied, decided: recentCommands, tally } satisfies NodeSummary] as const;
+    });
+    return Object.fromEntries(summaries);
+  }
+
+  #pauseStatus(): Pick<ClusterStatus, 'until' | 'stoppedAt'> {
+    const { isPaused, breakpoints, pauseReason } = this.#cluster;
+    // Resuming removes the breakpoints that were hit.
+    const milestone = breakpoints
+      .filter(({ breakpoint, hitBy }) => breakpoint.action === 'pause' && (!isPaused || hitBy !== null))
+      .map(({ breakpoint }) => breakpoint.on)
+      .findLast(isMilestone)?.event;
+    if (!isPaused) return { until: milestone ?? null, stoppedAt: null };
+    return { until: null, stoppedAt: pauseReasons.find((each) => each === pauseReason) ?? milestone ?? null };
+  }
+}

@@ -1,0 +1,163 @@
+import { batch, type Signal, signal } from '@preact/signals';
+import type { TraceEvent } from '@quorate/shared/trace';
+import type {
+  ActiveFault,
+  ByzantineNodeInfo,
+  ClusterStatus,
+  EquivocationEvidence,
+  NodeInfo,
+  SafetyReport,
+} from '../../api/types.js';
+import { yieldToEventLoop } from '../../browser/next-turn.js';
+import { idleStatus } from '../../monitor/observed-run.js';
+import type { Cluster, ClusterControl, ClusterRewind } from '../cluster.js';
+import { createControl } from './control.js';
+import type { SimulatedNodes, SimulatedRun } from './simulated-run.js';
+import { Simulation } from './simulation.js';
+
+/** Minimum virtual time between routine updates of the signals. Each one re-renders many components. */
+const updateIntervalMs = 250;
+/** Trace events that make the signals update at once. */
+const urgentEventTypes: ReadonlySet<TraceEvent['type']> = new Set(['pace', 'started', 'crashed', 'stopped']);
+/** Virtual time between two checks of the condition in `advanceUntil`. */
+const pollIntervalMs = 5;
+const defaultTimeoutMs = 60_000;
+
+export type SimulatedClusterOptions = SimulatedNodes & {
+  /** True if Byzantine nodes are never shown as secret, as in a challenge. */
+  readonly revealsByzantineNodes?: boolean;
+  readonly rewind?: ClusterRewind;
+  /** A run to continue from its current state. */
+  readonly run?: SimulatedRun | null;
+};
+
+/**
+ * A cluster that runs on the simulator. Its clock is virtual, and moves only in `advance`, `advanceUntil` and
+ * `waitFor`. The same options and the same calls always produce the same trace.
+ */
+export class SimulatedCluster implements Cluster {
+  readonly nodes: Signal<readonly NodeInfo[]> = signal([]);
+  readonly status: Signal<ClusterStatus> = signal(idleStatus);
+  readonly faults: Signal<readonly ActiveFault[]> = signal([]);
+  readonly byzantineNodes: Signal<readonly ByzantineNodeInfo[]> = signal([]);
+  readonly evidence: Signal<readonly EquivocationEvidence[]> = signal([]);
+  readonly hasSharedClock = true;
+  readonly control: ClusterControl;
+  readonly rewind: ClusterRewind | null;
+  readonly #simulation: Simulation;
+  readonly #revealsByzantineNodes: boolean;
+  readonly #listeners = new Set<(events: readonly TraceEvent[]) => void>();
+  #updatedAtMs = 0;
+  #isStale = false;
+
+  constructor({ revealsByzantineNodes = false, rewind, run = null, ...nodes }: SimulatedClusterOptions) {
+    const onChange = this.#onChange.bind(this);
+    this.#simulation = new Simulation({ ...nodes, isRewindable: rewind !== undefined, onChange }, run);
+    this.#revealsByzantineNodes = revealsByzantineNodes;
+    this.control = createControl(this.#simulation);
+    this.rewind = rewind ?? null;
+    this.#updateSignals();
+  }
+
+  /** The latest run, even if it has been stopped. */
+  get run(): SimulatedRun | null {
+    return this.#simulation.run;
+  }
+
+  nowMs(): number {
+    return this.#simulation.nowMs;
+  }
+
+  readStatus(): ClusterStatus {
+    return this.#simulation.status();
+  }
+
+  safety(): SafetyReport | null {
+    return this.#simulation.active?.observer.safety() ?? null;
+  }
+
+  trace(since?: number): readonly TraceEvent[] {
+    return this.#simulation.trace(since);
+  }
+
+  onTrace(listener: (events: readonly TraceEvent[]) => void): () => void {
+    if (this.run !== null) listener(this.run.history.trace.all);
+    this.#listeners.add(listener);
+    return () => this.#listeners.delete(listener);
+  }
+
+  /** Advances virtual time, which passes even while the run is paused. */
+  advance(ms: number): void {
+    this.#simulation.advance(ms);
+  }
+
+  /** Advances virtual time until the condition holds. Throws if that takes longer than `timeoutMs`. */
+  advanceUntil(condition: () => boolean, timeoutMs = defaultTimeoutMs): void {
+    const deadlineMs = this.nowMs() + timeoutMs;
+    while (!condition()) {
+      if (this.nowMs() >= deadlineMs) throw new Error(`the condition was not met within ${timeoutMs} ms`);
+      this.advance(pollIntervalMs);
+    }
+  }
+
+  /**
+   * Advances virtual time to the instant at which a call to this cluster settles, and returns its result.
+   * The call may be a chain of several. Throws if it takes longer than `timeoutMs`.
+   */
+  async waitFor<Result>(call: Promise<Result>, timeoutMs = defaultTimeoutMs): Promise<Result> {
+    const simulation = this.#simulation;
+    const deadlineMs = this.nowMs() + timeoutMs;
+    const settled = Promise.allSettled([call]);
+    // A new task starts only after all promise callbacks have run, so the call is then waiting for a result.
+    while ((await Promise.race([settled, yieldToEventLoop()])) === undefined) {
+      if (this.nowMs() >= deadlineMs) throw new Error(`the call did not settle within ${timeoutMs} ms`);
+      const { resultCount } = simulation;
+      simulation.advance(deadlineMs - this.nowMs(), () => simulation.resultCount > resultCount);
+    }
+    return call;
+  }
+
+  /** Hands the run over to another cluster. This one keeps its last state, and its pending requests fail. */
+  detach(): void {
+    this.#simulation.detach();
+  }
+
+  #onChange(events: readonly TraceEvent[], isAction: boolean): void {
+    this.#isStale ||= isAction || events.length > 0;
+    const isUrgent =
+      isAction || this.status.peek().paused || events.some(({ type }) => urgentEventTypes.has(type));
+    if (this.#isStale && (isUrgent || this.nowMs() - this.#updatedAtMs >= updateIntervalMs))
+      this.#updateSignals();
+    if (events.length > 0) for (const listener of this.#listeners) listener(events);
+  }
+
+  #updateSignals(): void {
+    const { identities, self, active } = this.#simulation;
+    const nodes = identities.map(({ id, name }): NodeInfo => {
+      const nodeState = active === null ? 'idle' : active.cluster.node(id).up ? 'running' : 'crashed';
+      const link = id === self ? 'self' : 'direct';
+      return { id, name, self: id === self, watching: false, link, presence: 'here', nodeState };
+    });
+    const byzantineNodes = (active?.cluster.behaviours ?? []).map(({ node, strategy, revealed, ended }) => ({
+      node,
+      strategy,
+      revealed: revealed || this.#revealsByzantineNodes,
+      ended,
+      canEnd: !ended,
+    }));
+    this.#isStale = false;
+    this.#updatedAtMs = this.nowMs();
+    batch(() => {
+      this.status.value = this.readStatus();
+      setIfChanged(this.nodes, nodes);
+      setIfChanged(this.faults, active?.observer.faults() ?? []);
+      setIfChanged(this.byzantineNodes, byzantineNodes);
+      if (active !== null) this.evidence.value = active.observer.evidence;
+    });
+  }
+}
+
+/** Sets a signal that holds plain data, unless its contents would stay the same. */
+function setIfChanged<Value>(target: Signal<Value>, value: Value): void {
+  if (JSON.stringify(target.peek()) !== JSON.stringify(value)) target.value = value;
+}

@@ -1,0 +1,69 @@
+import type { AnyProtocol, NodeId, RunId } from '@quorate/shared/core';
+import { findProtocol } from '@quorate/shared/registry';
+import { ClusterHistory, createSimulatedIdentity, type SimulatedIdentity } from '@quorate/shared/simulator';
+import { QuorateError } from '../../api/error.js';
+import { checkProtocolOptions, parsePace, requireProtocol, validateVoters } from '../../api/validation.js';
+
+/** The room code that the signatures of simulated nodes cover. */
+export const simulatedRoomCode = 'simulation';
+/** The time at which every simulation's clock starts. It is fixed, so that traces are reproducible. */
+export const simulationStartMs = Date.UTC(2025, 0, 1);
+
+/** How a run starts. Together with the nodes, the seed and the user's actions, it determines the whole run. */
+export type RunSetup = {
+  readonly run: RunId;
+  readonly protocol: string;
+  readonly options: unknown;
+  readonly voters: readonly NodeId[];
+  readonly speed: number;
+};
+
+export type SimulatedNodes = {
+  /** The nodes' unique names. The first is the user's own node. */
+  readonly names: readonly string[];
+  /** Determines election timeouts and network delays. The default is 1. */
+  readonly seed?: number;
+};
+
+/** One run of a protocol on the simulator. It outlives the clusters that display its branches. */
+export class SimulatedRun {
+  readonly setup: RunSetup;
+  readonly history: ClusterHistory;
+  /** The time on the simulation's clock at which the run started. */
+  readonly startMs: number;
+
+  /** Starts a run. Throws a `QuorateError` if the setup is invalid. */
+  constructor(
+    { names, seed = 1 }: SimulatedNodes,
+    setup: Omit<RunSetup, 'voters'> & { readonly voters?: RunSetup['voters'] | undefined },
+    { startMs = simulationStartMs, isRewindable = true } = {},
+  ) {
+    const identities: readonly SimulatedIdentity[] = names.map(createSimulatedIdentity);
+    const ids = identities.map(({ id }) => id);
+    const protocol = requireImplementation(setup.protocol);
+    const { min, max, allowsObservers } = protocol.voters;
+    const voters = validateVoters(setup.voters, { known: ids, present: ids }, min, max);
+    const options = checkProtocolOptions(() => protocol.parseOptions(setup.options ?? {}));
+    this.setup = { ...setup, voters, options };
+    this.startMs = startMs;
+    this.history = new ClusterHistory({
+      room: simulatedRoomCode,
+      run: setup.run,
+      protocol,
+      protocolOptions: options,
+      identities,
+      voters,
+      servers: allowsObservers?.(options) === true ? ids : voters,
+      seed,
+      speed: parsePace(setup.speed),
+      startWallMs: startMs,
+      ...(isRewindable ? {} : { minCheckpointIntervalMs: Number.POSITIVE_INFINITY }),
+    });
+  }
+}
+
+function requireImplementation(name: string): AnyProtocol {
+  const protocol = findProtocol(requireProtocol(name).name);
+  if (protocol === null) throw new QuorateError('unknown-protocol', `${name} cannot be simulated.`);
+  return protocol;
+}

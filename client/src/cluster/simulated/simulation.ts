@@ -1,0 +1,201 @@
+import type { NodeId } from '@quorate/shared/core';
+import type { RequestResult } from '@quorate/shared/runtime';
+import {
+  createSimulatedIdentity,
+  type InteractiveCluster,
+  type SimulatedIdentity,
+  type SimulationAction,
+  simulationActionSchema,
+} from '@quorate/shared/simulator';
+import type { TraceEvent } from '@quorate/shared/trace';
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import { stepErrorMessages } from '../../api/request-errors.js';
+import type { ClusterStatus, StartOptions } from '../../api/types.js';
+import { idleStatus } from '../../monitor/observed-run.js';
+import { WatchRegistry } from '../../node/index.js';
+import { RunObserver } from './run-observer.js';
+import { type SimulatedNodes, SimulatedRun, simulationStartMs } from './simulated-run.js';
+
+/** Number of recent trace events that `trace` can always return. */
+const maxTraceEvents = 20_000;
+
+export type SimulationOptions = SimulatedNodes & {
+  /** Whether runs take the checkpoints that make going back in time fast. */
+  readonly isRewindable: boolean;
+  /** Called after every action and every advance, with the trace events since the previous call. */
+  readonly onChange: (events: readonly TraceEvent[], isAction: boolean) => void;
+};
+
+/** The run in progress, with what has been observed about it. */
+export type ActiveRun = { readonly cluster: InteractiveCluster; readonly observer: RunObserver };
+
+/**
+ * Drives one simulated run after another: it performs actions, advances virtual time, and passes the results
+ * of requests to their callers. It is synchronous.
+ */
+export class Simulation {
+  readonly identities: readonly SimulatedIdentity[];
+  readonly self: NodeId;
+  /** Number of results and watch notifications so far. Promises of this simulation settle only when it grows. */
+  resultCount = 0;
+  /** The speed of the next run. */
+  speed = 1;
+  readonly #options: SimulationOptions;
+  readonly #pending = new Map<SimulationAction, (result: RequestResult) => void>();
+  readonly #watches = new Map<NodeId, WatchRegistry>();
+  #run: SimulatedRun | null = null;
+  #observer: RunObserver | null = null;
+  #runCount = 0;
+  #idleMs = simulationStartMs;
+  #events: TraceEvent[] = [];
+  #discardedEventCount = 0;
+  #unreportedEvents: TraceEvent[] = [];
+
+  /** Pass a `run` to continue it from its current state. */
+  constructor(options: SimulationOptions, run: SimulatedRun | null) {
+    this.#options = options;
+    this.identities = options.names.map(createSimulatedIdentity);
+    const [self] = this.identities;
+    if (self === undefined) throw new RangeError('a simulation needs at least one node');
+    this.self = self.id;
+    if (run !== null) this.#attach(run);
+    this.#unreportedEvents = [];
+  }
+
+  /** The latest run, even if it has been stopped. */
+  get run(): SimulatedRun | null {
+    return this.#run;
+  }
+
+  /** The run in progress, or null if there is none. */
+  get active(): ActiveRun | null {
+    const cluster = this.#run?.history.cluster;
+    if (cluster === undefined || cluster.isStopped) return null;
+    // An unsafe recovery replaces the run without replacing the simulator's cluster.
+    if (this.#observer?.run.id !== cluster.options.run) this.#observer = new RunObserver(cluster, this.self);
+    return { cluster, observer: this.#observer };
+  }
+
+  get nowMs(): number {
+    return this.#run === null ? this.#idleMs : this.#run.startMs + this.#run.history.nowMs;
+  }
+
+  status(): ClusterStatus {
+    const traceCursor = this.#discardedEventCount + this.#events.length;
+    return this.active?.observer.status(traceCursor) ?? { ...idleStatus, pace: this.speed, traceCursor };
+  }
+
+  trace(since = 0): readonly TraceEvent[] {
+    return this.#events.slice(Math.max(0, since - this.#discardedEventCount));
+  }
+
+  /** Returns the run in progress. Throws `not-running` if there is none, or if it is not `runId`. */
+  requireActive(runId?: string): ActiveRun {
+    const { active } = this;
+    if (active !== null && (runId === undefined || runId === active.observer.run.id)) return active;
+    const message =
+      runId === undefined ? 'No protocol is running. Start one first.' : `Run ${runId} is not active.`;
+    throw new QuorateError('not-running', message);
+  }
+
+  /** Returns the id if it belongs to a node. Throws `unknown-node` otherwise. */
+  requireNode(given: string): NodeId {
+    if (this.identities.some(({ id }) => id === given)) return given;
+    throw new QuorateError('unknown-node', `There is no node ${String(given)} in this cluster.`);
+  }
+
+  watchesOf(node: NodeId): WatchRegistry {
+    const watches = this.#watches.get(node) ?? new WatchRegistry();
+    this.#watches.set(node, watches);
+    return watches;
+  }
+
+  /** Returns an id that no earlier action on this branch has used. */
+  createId(prefix: string): string {
+    const { actions = [], nowMs = 0 } = this.#run?.history.branch ?? {};
+    return `${prefix}-${Math.round(nowMs).toString(36)}-${actions.length}`;
+  }
+
+  /** Starts a new run, which discards the history of the previous one. Returns its id. */
+  start({ protocol = '', voters, options }: Partial<StartOptions>): string {
+    if (this.active !== null)
+      throw new QuorateError('already-running', 'A protocol is already running. Stop it first.');
+    const run = `${this.createId(protocol)}-${++this.#runCount}`;
+    const setup = { run, protocol, voters, options, speed: this.speed };
+    const { isRewindable } = this.#options;
+    this.#attach(new SimulatedRun(this.#options, setup, { startMs: this.nowMs, isRewindable }));
+    this.#report(true);
+    return run;
+  }
+
+  /** Performs and records an action. Throws a `QuorateError` if it is invalid or an impossible step. */
+  perform(action: SimulationAction): void {
+    // An action that fails the schema would make the whole run impossible to load from its URL.
+    if (!v.is(simulationActionSchema, action)) throw new QuorateError('bad-options', 'Invalid arguments.');
+    const error = this.#run?.history.perform(action) ?? null;
+    if (error !== null) throw new QuorateError(error, stepErrorMessages[error]);
+    this.#report(true);
+  }
+
+  /** Performs an action that has a result, and resolves to that result when virtual time reaches it. */
+  request(action: SimulationAction): Promise<RequestResult> {
+    return new Promise((resolve) => {
+      this.#pending.set(action, resolve);
+      this.perform(action);
+    });
+  }
+
+  /** Advances virtual time by `ms`, or to the instant at which `until` returns true. */
+  advance(ms: number, until?: () => boolean): void {
+    if (this.#run === null) this.#idleMs += ms;
+    else this.#run.history.advance(ms, until);
+    this.#report(false);
+  }
+
+  /** Lets go of the run, so that another simulation can continue it. Pending requests fail. */
+  detach(): void {
+    if (this.#run !== null) this.#run.history.listeners = {};
+    this.#idleMs = this.nowMs;
+    this.#run = null;
+    for (const resolve of this.#pending.values()) resolve({ ok: false, error: 'stopped' });
+    for (const watches of this.#watches.values()) watches.cancelAll();
+  }
+
+  #attach(run: SimulatedRun): void {
+    const { history } = run;
+    this.#run = run;
+    this.speed = history.cluster.speed;
+    history.listeners = {
+      onTrace: (events) => this.#addEvents(events),
+      onResult: (action, result) => {
+        this.resultCount += 1;
+        const resolve = this.#pending.get(action);
+        this.#pending.delete(action);
+        resolve?.(result);
+      },
+      onNotice: (node, notice) => {
+        this.resultCount += 1;
+        this.watchesOf(node).handleNotice(history.cluster.options.run, notice);
+      },
+    };
+    this.#addEvents(history.trace.all);
+  }
+
+  #addEvents(events: readonly TraceEvent[]): void {
+    this.active?.observer.addEvents(events);
+    for (const event of events) {
+      this.#events.push(event);
+      this.#unreportedEvents.push(event);
+      if (event.type === 'crashed' || event.type === 'stopped') this.watchesOf(event.node).cancelAll();
+    }
+    // Discard in large batches; shifting once per event would take quadratic time.
+    if (this.#events.length < 1.25 * maxTraceEvents) return;
+    this.#discardedEventCount += this.#events.length - maxTraceEvents;
+    this.#events = this.#events.slice(-maxTraceEvents);
+  }
+
+  #report(isAction: boolean): void {
+    this.#options.onChange(this.#unreportedEvents.splice(0), isAction);
+  }
+}
