@@ -1,5 +1,6 @@
 import { type BrowserContext, expect } from '@playwright/test';
-import type { ProtocolKind, ProtocolName } from '@quorate/shared/core';
+import type { ProtocolKind } from '@quorate/shared/core';
+import type { ProtocolName } from '@quorate/shared/manifest';
 import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
 import { broadcast } from '../support/broadcasts.js';
 import { HostileTab, recordDataChannels } from '../support/hostile.js';
@@ -61,23 +62,20 @@ const workloadByKind: Record<ProtocolKind, Workload> = {
 
 // Long timeouts, so that a busy machine does not cause elections.
 const slowElections = { electionTimeoutMinMs: 3_000, electionTimeoutMaxMs: 6_000, heartbeatMs: 500 };
-const optionsByProtocol: Record<ProtocolName, object> = {
+const optionsByProtocol: Partial<Record<ProtocolName, object>> = {
   raft: slowElections,
   'multi-paxos': slowElections,
   zab: { tickMs: 250, syncLimit: 20 },
   pbft: { viewTimeoutMs: 10_000 },
-  paxos: {},
-  'best-effort': {},
-  reliable: {},
-  gossip: {},
 };
 
 for (const protocol of listProtocolNames()) {
   const workload = workloadByKind[findManifest(protocol)?.kind ?? 'log'];
-  const options = optionsByProtocol[protocol];
+  const options = optionsByProtocol[protocol] ?? {};
+  const toleratesByzantine = findManifest(protocol)?.faultModel.maxByzantineNodes !== undefined;
   test(`${protocol}: the cluster keeps working while one tab sends garbage for a minute @full`, async () => {
-    // Only PBFT tolerates a Byzantine voter. With the other protocols, Eve is a non-voter.
-    const tabs = protocol === 'pbft' ? [...correct, eve.tab] : correct;
+    // Eve is a voter only if the protocol tolerates a Byzantine one.
+    const tabs = toleratesByzantine ? [...correct, eve.tab] : correct;
     const voters = await Promise.all(tabs.map((tab) => tab.id()));
     await getHostTab(correct).page.evaluate(
       (text) => window.quorate.start(JSON.parse(text)),

@@ -82,7 +82,14 @@ test('a network check that is open during a server upgrade reloads and passes ag
   await expectCheckResult(phone, 'Ready for class', '');
 });
 
-for (const chunk of ['node-worker', 'registry', 'browser-relay', 'qr-drawing', 'korean', 'run-screens']) {
+for (const chunk of [
+  'node-worker',
+  'registry',
+  'browser-relay',
+  'qr-drawing',
+  'translations',
+  'run-screens',
+]) {
   test(`the page asks the user to reload when the ${chunk} chunk is missing @full`, async ({
     context,
     page,

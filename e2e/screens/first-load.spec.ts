@@ -8,7 +8,7 @@ import { openTab, waitForJoin } from '../support/tabs.js';
  */
 const maxFirstLoadBytes = 200_000;
 /** Matches the lazily loaded chunks. Joining must work even if they fail to load. */
-const lazyChunks = /\/assets\/(?:registry|browser-relay|run-screens|fonts|korean|qr-drawing)-/;
+const lazyChunks = /\/assets\/(?:registry|browser-relay|run-screens|fonts|translations|qr-drawing)-/;
 
 test('a phone can join a room within the download size budget, even if the lazily loaded chunks are unavailable', async ({
   context,

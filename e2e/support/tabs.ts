@@ -236,7 +236,7 @@ export async function waitForStoresToAgree(tabs: readonly Tab[]): Promise<string
 /** Page script that returns whether the page has loaded all the chunks that it preloads after joining. */
 export function hasPreloadedChunks(): boolean {
   const names = performance.getEntries().map(({ name }) => name);
-  return ['worker cached', '/korean-', '/qr-drawing-'].every((part) =>
+  return ['worker cached', '/translations-', '/qr-drawing-'].every((part) =>
     names.some((name) => name.includes(part)),
   );
 }

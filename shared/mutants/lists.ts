@@ -7,7 +7,7 @@ import { pbftMutants } from './pbft/index.js';
 import { raftMutants } from './raft/index.js';
 import { zabMutants } from './zab.js';
 
-/** The mutant lists of all protocols. Register a new protocol's mutants here. */
+/** The mutant lists of the protocols that have mutants. */
 const lists: readonly MutantList[] = [
   raftMutants,
   zabMutants,

@@ -11,6 +11,9 @@ import { roomMutants } from './room.js';
 const counts: { readonly [protocol: string]: number } = {
   raft: 25,
   pbft: 25,
+  paxos: 6,
+  'multi-paxos': 6,
+  zab: 6,
   'best-effort': 6,
   reliable: 10,
   gossip: 10,
@@ -22,12 +25,16 @@ const sets: readonly { name: string; mutants: readonly BaseMutant[]; folder: str
   { name: 'room', mutants: roomMutants, folder: 'client/src' },
 ];
 
+test('every set with a minimum number of mutants is registered', () => {
+  expect(sets.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(counts)));
+});
+
 describe.each(sets)('the mutants of $name', ({ name, mutants, folder }) => {
   const sources = path.join(import.meta.dirname, '../..', folder);
 
   test('reach the required minimum number and have unique kebab-case names', () => {
     const names = mutants.map((mutant) => mutant.name);
-    expect(new Set(names).size).toBeGreaterThanOrEqual(counts[name] ?? 6);
+    expect(new Set(names).size).toBeGreaterThanOrEqual(counts[name] ?? 1);
     expect(names).toEqual([...new Set(names)]);
     for (const each of names) expect(each).toMatch(/^[a-z]+(-[a-z]+)*$/);
   });

@@ -1,10 +1,4 @@
-import {
-  type AnyProtocolManifest,
-  isProtocolName,
-  type ProtocolKind,
-  type ProtocolName,
-  protocolNames,
-} from './core/index.js';
+import type { AnyProtocolManifest, ProtocolKind } from './core/index.js';
 import { bestEffortManifest } from './protocols/best-effort/index.js';
 import { gossipManifest } from './protocols/gossip/index.js';
 import { multiPaxosManifest } from './protocols/multi-paxos/index.js';
@@ -15,10 +9,10 @@ import { reliableManifest } from './protocols/reliable/index.js';
 import { zabManifest } from './protocols/zab/index.js';
 
 /**
- * The manifest of every protocol. This table is separate from `registry.ts` so that a page can use it without
- * loading the implementations.
+ * The manifest of every protocol, in the order in which the lobby offers them. This table is separate from
+ * `registry.ts` so that a page can use it without loading the implementations.
  */
-export const manifests: Readonly<Record<ProtocolName, AnyProtocolManifest>> = {
+const manifests = {
   paxos: paxosManifest,
   'multi-paxos': multiPaxosManifest,
   raft: raftManifest,
@@ -27,7 +21,17 @@ export const manifests: Readonly<Record<ProtocolName, AnyProtocolManifest>> = {
   'best-effort': bestEffortManifest,
   reliable: reliableManifest,
   gossip: gossipManifest,
-};
+} satisfies { readonly [name: string]: AnyProtocolManifest };
+
+/** The name of a protocol. The other registries do not compile until they have an entry for each name. */
+export type ProtocolName = keyof typeof manifests;
+
+/** The protocol that a room runs unless the host chooses another. */
+export const defaultProtocolName: ProtocolName = 'raft';
+
+export function isProtocolName(name: string): name is ProtocolName {
+  return Object.hasOwn(manifests, name);
+}
 
 /** Returns the manifest of the named protocol, or null if there is none. */
 export function findManifest(name: string): AnyProtocolManifest | null {
@@ -36,5 +40,7 @@ export function findManifest(name: string): AnyProtocolManifest | null {
 
 /** Returns the names of all registered protocols, or only of those of the given kind. */
 export function listProtocolNames(kind?: ProtocolKind): readonly ProtocolName[] {
-  return protocolNames.filter((name) => kind === undefined || manifests[name].kind === kind);
+  return Object.keys(manifests)
+    .filter(isProtocolName)
+    .filter((name) => kind === undefined || manifests[name].kind === kind);
 }

@@ -1,7 +1,7 @@
 import type { RoomSignals } from '../room/index.js';
 import { didFeaturesFail, features } from '../screens/feature.js';
 import { loadedReducers } from '../stores/view-store.js';
-import { preloadLanguages } from '../ui/text/language.js';
+import { loadTranslations } from '../ui/text/language.js';
 
 /**
  * Lazily imports the screens that show a running protocol. Keep this a separate function: if it is inlined,
@@ -30,7 +30,7 @@ export function loadRunScreens(room: RoomSignals | null): void {
 
 /** Preloads the chunks that a tab may first need after the server has gone offline. */
 function preloadRemainingChunks(): void {
-  Promise.all([preloadLanguages(), import('../ui/qr-drawing.js')]).catch((cause: unknown) =>
+  Promise.all([loadTranslations(), import('../ui/qr-drawing.js')]).catch((cause: unknown) =>
     console.warn('Some parts of the page could not be loaded:', cause),
   );
 }

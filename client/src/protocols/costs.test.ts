@@ -1,4 +1,5 @@
 import { listProtocolNames } from '@quorate/shared/manifest';
+import { protocols } from '@quorate/shared/registry';
 import { measureSingleCommandCost } from '@quorate/shared/simulator';
 import { describe, expect, test } from 'vitest';
 import { lookUpCost } from '../model/commands/costs.js';
@@ -7,7 +8,9 @@ import { getProtocolView } from './registry.js';
 /** Relative tolerance for message sizes, which grow as a cluster's counters gain digits. */
 const byteTolerance = 0.03;
 
-describe.each(listProtocolNames('log'))('the table of simulated costs for %s', (protocol) => {
+const measuredLogs = listProtocolNames('log').filter((name) => protocols[name].cost !== undefined);
+
+describe.each(measuredLogs)('the table of simulated costs for %s', (protocol) => {
   test.each([
     [4, 'leader'],
     [4, 'other'],

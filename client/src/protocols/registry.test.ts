@@ -1,4 +1,5 @@
-import { emptyLogObservation, protocolNames } from '@quorate/shared/core';
+import { emptyLogObservation } from '@quorate/shared/core';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { faultKinds, findSimulatedProtocol, runSeedSimulation } from '@quorate/shared/simulator';
 import type { TraceEvent } from '@quorate/shared/trace';
 import { expect, test } from 'vitest';
@@ -10,7 +11,7 @@ test('throws a clear error for an unknown protocol', () => {
     expect(() => getProtocolView(name)).toThrow(`This version of Quorate has no protocol named "${name}".`);
 });
 
-test.each(protocolNames)('%s: has text for every role and note in a simulated run', (name) => {
+test.each(listProtocolNames())('%s: has text for every role and note in a simulated run', (name) => {
   const protocol = findSimulatedProtocol(name) ?? expect.fail(`The simulator has no protocol named ${name}.`);
   const { trace, text } = protocolViews[name];
   const [codes, roles] = [new Set<string>(), new Set<string>()];
@@ -26,7 +27,7 @@ test.each(protocolNames)('%s: has text for every role and note in a simulated ru
   expect(Object.keys(text.value.roles)).toEqual(expect.arrayContaining([...roles]));
 });
 
-test.each(protocolNames)('%s: has a label for every legend item and table column', (name) => {
+test.each(listProtocolNames())('%s: has a label for every legend item and table column', (name) => {
   const { diagram, text, tableColumnsOf } = protocolViews[name];
   expect(Object.keys(text.value.legend).sort()).toEqual(diagram.legend.map(({ label }) => label).sort());
   const numbers = tableColumnsOf({ ...emptyLogObservation, role: '', detail: {} });

@@ -1,4 +1,4 @@
-import { isProtocolName, type ProtocolName } from '@quorate/shared/core';
+import { isProtocolName, type ProtocolName } from '@quorate/shared/manifest';
 import { bestEffortView } from './best-effort/view.js';
 import { gossipView } from './gossip/view.js';
 import { multiPaxosView } from './multi-paxos/view.js';

@@ -1,5 +1,5 @@
 import { Command, InvalidArgumentError } from 'commander';
-import type { ProtocolName } from '../../src/core/index.js';
+import type { ProtocolName } from '../../src/manifest.js';
 import { listProtocolNames } from '../../src/manifest.js';
 import { listSeeds } from '../seed-pool.js';
 import { simulateBatch } from '../simulation/batch.js';

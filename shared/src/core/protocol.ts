@@ -10,29 +10,6 @@ import type { TraceInvariant } from './trace-invariants.js';
 import type { RandomState } from './util/random.js';
 
 /**
- * The names of all protocols, in the order in which they are offered. `registry.ts` and `manifest.ts` do not
- * compile until they have an entry for each name.
- */
-export const protocolNames = [
-  'paxos',
-  'multi-paxos',
-  'raft',
-  'zab',
-  'pbft',
-  'best-effort',
-  'reliable',
-  'gossip',
-] as const;
-export type ProtocolName = (typeof protocolNames)[number];
-
-/** The protocol that a room runs unless the host chooses another. */
-export const defaultProtocolName: ProtocolName = 'raft';
-
-export function isProtocolName(name: string): name is ProtocolName {
-  return protocolNames.some((each) => each === name);
-}
-
-/**
  * The service that a protocol provides.
  *
  * - `log`: applies commands to a replicated store in a total order. Only this kind supports `read`.
@@ -153,6 +130,8 @@ export type OptionOverrides = { readonly [option: string]: number };
 export type CostModel = {
   /** Returns the number of messages that, according to the paper, are sent before the client gets its reply. */
   messagesPerCommand(nodes: number): number;
+  /** The number of message delays until the reply, for a client on the leader's node and on another node. */
+  readonly delays: readonly [atLeader: number, elsewhere: number];
   /** Options that slow the protocol's timers down as far as possible, so that few heartbeats are counted. */
   readonly quietOptions: OptionOverrides;
 };
@@ -184,7 +163,8 @@ export interface ProtocolInvariants<State, Message, Options> {
  * protocols only through it. The registry lists the implementations.
  */
 export interface Protocol<State, ClientState, Message, Options> {
-  readonly name: ProtocolName;
+  /** The protocol's key in the registries, in kebab case. */
+  readonly name: string;
   readonly kind: ProtocolKind;
   /**
    * The processes that make up the protocol: the server, the client and their helpers. They all use the same

@@ -42,7 +42,7 @@ test.each(listProtocolNames('log'))(
   },
 );
 
-test.each(listProtocolNames('broadcast'))(
+test.each(['best-effort', 'reliable', 'gossip'])(
   '%s can deliver concurrent broadcasts in different orders at different nodes',
   async (protocol) => {
     expect(await countDeliveryOrders(protocol)).toBeGreaterThan(1);

@@ -1,4 +1,4 @@
-import { isProtocolName } from '@quorate/shared/core';
+import { isProtocolName } from '@quorate/shared/manifest';
 import type { ClusterAction, ClusterBranch } from '../../cluster/cluster.js';
 import { getProtocolName } from '../../protocols/registry.js';
 import { faultsText } from '../../screens/cluster/inspector/text.js';

@@ -1,4 +1,4 @@
-import { defaultProtocolName } from '@quorate/shared/core';
+import { defaultProtocolName } from '@quorate/shared/manifest';
 import { QuorateError } from '../../api/error.js';
 import { divideTabsIntoGroups, maxGroups } from '../../api/plan-groups.js';
 import type { GroupInfo, GroupOptions, GroupsApi, TabInfo } from '../../api/types.js';

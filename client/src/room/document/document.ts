@@ -1,5 +1,6 @@
-import { CounterSchema, minClusterSpeed, type NodeId, protocolNames, type RunId } from '@quorate/shared/core';
+import { CounterSchema, minClusterSpeed, type NodeId, type RunId } from '@quorate/shared/core';
 import { byzantineStrategies, faultSchema } from '@quorate/shared/faults';
+import { listProtocolNames } from '@quorate/shared/manifest';
 import { breakpointSchema, maxBreakpoints, pauseTriggers } from '@quorate/shared/runtime';
 import { DisplayNameSchema, NodeIdSchema, RoomCodeSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -41,6 +42,7 @@ export const RevealedByzantineStrategySchema = v.object({
   strategy: v.picklist(byzantineStrategies),
   ended: v.optional(v.boolean(), false),
 });
+const protocolNames: readonly string[] = listProtocolNames();
 export const RunEntrySchema = v.object({
   id: RunIdSchema,
   protocol: v.picklist(

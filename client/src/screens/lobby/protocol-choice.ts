@@ -1,6 +1,5 @@
 import { signal } from '@preact/signals';
-import { defaultProtocolName } from '@quorate/shared/core';
-import { findManifest } from '@quorate/shared/manifest';
+import { defaultProtocolName, findManifest } from '@quorate/shared/manifest';
 import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { Stores } from '../../stores/index.js';

@@ -40,9 +40,10 @@ describe('UI text', () => {
 
   it('keeps the current language and reports an error if another fails to load', async () => {
     vi.spyOn(console, 'warn').mockImplementation(() => undefined);
-    vi.spyOn(languages.ko.chunk, 'load').mockRejectedValueOnce(new Error('offline'));
+    vi.doMock('./translations.js', () => Promise.reject(new Error('offline')));
     await setLanguage('ko');
-    expect([language.value, languageError.value]).toEqual(['en', languages.ko.chunk.loadError]);
+    expect([language.value, languageError.value]).toEqual(['en', languages.ko.loadError]);
+    vi.doUnmock('./translations.js');
     await setLanguage('ko');
     expect([language.value, languageError.value]).toEqual(['ko', null]);
   });

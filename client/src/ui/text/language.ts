@@ -8,8 +8,8 @@ import { loadPreference, savePreference } from '../../preferences.js';
  *   text.ko.ts   export const costs: typeof costsText.value = { title: '명령당 비용' };
  *
  * A folder with several tables names them NAME.text.ts and NAME.text.ko.ts. English is bundled with the code
- * that imports it. Every other language is one lazily loaded chunk, so its files import only types from the
- * English ones.
+ * that imports it. The other languages are one lazily loaded chunk, so their files import only types from
+ * the English ones.
  */
 
 /** All text tables of one language, by the ID that was passed to `defineText`. */
@@ -22,25 +22,19 @@ type Language = {
   readonly switchTitle: string;
   /** BCP 47 tag for formatting dates and times. */
   readonly locale: string;
-  /** Null for English, in which the tables are defined. */
-  readonly chunk: {
-    readonly load: () => Promise<{ readonly modules: { readonly [path: string]: Translations } }>;
-    readonly loadError: string;
-  } | null;
+  /** The message for when the translations fail to load. Every language except English needs it. */
+  readonly loadError?: string;
 };
 
 /** The UI languages by ISO 639-1 code, in the order in which the language button cycles through them. */
 export const languages = {
-  en: { name: 'English', switchTitle: 'Show in English', locale: 'en-GB', chunk: null },
+  en: { name: 'English', switchTitle: 'Show in English', locale: 'en-GB' },
   ko: {
     name: '한국어',
     switchTitle: '한국어로 보기',
     locale: 'ko',
-    chunk: {
-      load: () => import('./korean.js'),
-      loadError:
-        '한국어를 불러오지 못했습니다. 서버가 업데이트되었거나 응답하지 않습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
-    },
+    loadError:
+      '한국어를 불러오지 못했습니다. 서버가 업데이트되었거나 응답하지 않습니다. 서버가 켜져 있을 때 이 탭을 새로고침하세요.',
   },
 } satisfies { readonly [code: string]: Language };
 
@@ -89,22 +83,21 @@ export function restoreLanguage(): Promise<void> {
   return applyLanguage(languageCodes.find((code) => code === preferred) ?? 'en');
 }
 
-/** Downloads every language, so that the user can still switch after the server has gone offline. */
-export function preloadLanguages(): Promise<unknown> {
-  return Promise.all(languageCodes.map((code) => languages[code].chunk?.load()));
+/** Downloads the translations. Call it early, so that the user can switch after the server has gone offline. */
+export function loadTranslations() {
+  return import('./translations.js');
 }
 
 async function applyLanguage(code: LanguageCode): Promise<void> {
   lastRequested = code;
   languageError.value = null;
-  const { chunk } = languages[code];
   let translations: Translations | null = null;
-  if (chunk !== null) {
+  if (code !== 'en') {
     try {
-      translations = Object.assign({}, ...Object.values((await chunk.load()).modules));
+      translations = (await loadTranslations()).getTranslations(code);
     } catch (cause) {
       console.warn(`The language "${code}" could not be loaded:`, cause);
-      languageError.value = chunk.loadError;
+      languageError.value = languages[code].loadError;
       return;
     }
   }

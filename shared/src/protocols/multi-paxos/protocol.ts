@@ -61,6 +61,7 @@ export const multiPaxos: Protocol<MultiPaxosState, ClientState, MultiPaxosMessag
   },
   cost: {
     messagesPerCommand: (n) => 2 * (n - 1),
+    delays: [2, 4],
     quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
   },
 };

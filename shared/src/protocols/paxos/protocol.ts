@@ -37,5 +37,5 @@ export const paxos: Protocol<PaxosState, never, PaxosMessage, PaxosOptions> = {
     evidenceNotes: ['accepted', 'chosen'],
   },
   // The count covers both phases, and assumes that each acceptor notifies every learner.
-  cost: { messagesPerCommand: (n) => (n - 1) * (n + 3), quietOptions: {} },
+  cost: { messagesPerCommand: (n) => (n - 1) * (n + 3), delays: [4, 4], quietOptions: {} },
 };

@@ -64,6 +64,7 @@ export const pbft: Protocol<PbftState, ClientState, PbftMessage, PbftOptions> = 
   },
   cost: {
     messagesPerCommand: (n) => (n - 1) * (2 * n + 1),
+    delays: [4, 5],
     quietOptions: { statusMs: 5_000, viewTimeoutMs: 60_000, viewTimeoutMaxMs: 60_000 },
   },
 };

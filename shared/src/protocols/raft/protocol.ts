@@ -79,6 +79,7 @@ export const raft: Protocol<RaftState, ClientState, RaftMessage, RaftOptions> = 
   },
   cost: {
     messagesPerCommand: (n) => 2 * (n - 1),
+    delays: [2, 4],
     quietOptions: { heartbeatMs: 10_000, electionTimeoutMinMs: 30_000, electionTimeoutMaxMs: 60_000 },
   },
 };

@@ -72,5 +72,5 @@ export const zab: Protocol<ZabState, ClientState, ZabMessage, ZabOptions> = {
     createChecker: (voters) => new ZabChecker(voters),
     evidenceNotes: ['epoch-promised'],
   },
-  cost: { messagesPerCommand: (n) => 2 * (n - 1), quietOptions: { tickMs: 250 } },
+  cost: { messagesPerCommand: (n) => 2 * (n - 1), delays: [2, 4], quietOptions: { tickMs: 250 } },
 };

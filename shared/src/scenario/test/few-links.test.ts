@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { nextBoolean, nextInt, pickRandom, seedRandom } from '../../core/index.js';
-import { listProtocolNames } from '../../manifest.js';
+import { findManifest, listProtocolNames } from '../../manifest.js';
 import { parseScenarioFile, runScenario } from '../index.js';
 
 /** A network topology: the number of nodes and the directed links that are cut. */
@@ -53,36 +53,33 @@ const commits = ['put /x 1 at leader as write', 'run until write answered within
  */
 const seeds = [1, 2, 3, 4, 5, 22, 41, 43];
 
-// PBFT needs a larger quorum than these graphs leave.
-describe.each(listProtocolNames('log').filter((name) => name !== 'pbft'))(
-  '%s: a network with cut links in which one quorum is still fully connected',
-  (protocol) => {
-    test('elects a leader and commits with four nodes, whichever links outside the quorum are cut', () => {
-      expect(graphsOfFour.length).toBeGreaterThan(20);
-      for (const graph of graphsOfFour)
-        expect(
-          failureOf(`cluster 4 ${protocol}`, ...cutsOf(graph), 'run until leader', ...commits),
-        ).toBeNull();
-    });
+// A Byzantine quorum is larger than the one that these graphs leave.
+describe.each(
+  listProtocolNames('log').filter((name) => findManifest(name)?.faultModel.maxByzantineNodes === undefined),
+)('%s: a network with cut links in which one quorum is still fully connected', (protocol) => {
+  test('elects a leader and commits with four nodes, whichever links outside the quorum are cut', () => {
+    expect(graphsOfFour.length).toBeGreaterThan(20);
+    for (const graph of graphsOfFour)
+      expect(failureOf(`cluster 4 ${protocol}`, ...cutsOf(graph), 'run until leader', ...commits)).toBeNull();
+  });
 
-    test.each(seeds)(
-      'elects a leader and commits in random topology %i, although the logs differ in length',
-      (seed) => {
-        const graph = sampleGraph(seed);
-        const failure = failureOf(
-          `cluster ${graph.count} ${protocol} seed ${seed}`,
-          'run until leader',
-          'call leader as old',
-          'cut old -> 1 2 3',
-          'put /y 1 at old',
-          'run 5ms',
-          'heal',
-          ...cutsOf(graph),
-          'run 1500ms',
-          ...commits,
-        );
-        expect(failure).toBeNull();
-      },
-    );
-  },
-);
+  test.each(seeds)(
+    'elects a leader and commits in random topology %i, although the logs differ in length',
+    (seed) => {
+      const graph = sampleGraph(seed);
+      const failure = failureOf(
+        `cluster ${graph.count} ${protocol} seed ${seed}`,
+        'run until leader',
+        'call leader as old',
+        'cut old -> 1 2 3',
+        'put /y 1 at old',
+        'run 5ms',
+        'heal',
+        ...cutsOf(graph),
+        'run 1500ms',
+        ...commits,
+      );
+      expect(failure).toBeNull();
+    },
+  );
+});

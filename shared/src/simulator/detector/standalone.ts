@@ -12,8 +12,7 @@ import {
 } from '../../detector/index.js';
 
 const standalone: Protocol<DetectorState, object, DetectorMessage, DetectorOptions> = {
-  // A placeholder name. This protocol is not in the registry, and the name is never shown.
-  name: 'best-effort',
+  name: 'detector',
   // It takes no requests and has no store.
   kind: 'broadcast',
   instances: { server: { process: failureDetector, runsAt: 'all' } },

@@ -5,25 +5,16 @@ import { listMeasuredProtocols, measureSingleCommandCost } from './cost.js';
 /** The documentation page, with one row per protocol and size as printed by `npm run cost`. */
 const page = readFileSync(new URL('../../../../docs/costs.md', import.meta.url), 'utf8');
 
-/** Expected message delays for a client on the leader's node and on another node. */
-const delays: { readonly [protocol: string]: readonly [atLeader: number, elsewhere: number] } = {
-  raft: [2, 4],
-  'multi-paxos': [2, 4],
-  zab: [2, 4],
-  paxos: [4, 4],
-  pbft: [4, 5],
-};
-
 describe.each(listMeasuredProtocols())(
   'the cost of a command under $name',
-  ({ name: protocol, messagesPerCommand }) => {
+  ({ name: protocol, messagesPerCommand, delays }) => {
     test.each([4, 5])(
       "matches the message counts and delays given in the protocol's paper and in docs/costs.md, with %i nodes",
       (nodes) => {
         const atLeader = measureSingleCommandCost(protocol, nodes, 'leader');
         const elsewhere = measureSingleCommandCost(protocol, nodes, 'other');
         expect(atLeader.messages).toBe(messagesPerCommand(nodes));
-        expect([atLeader.delays, elsewhere.delays]).toEqual(delays[protocol]);
+        expect([atLeader.delays, elsewhere.delays]).toEqual(delays);
         const { messages, bytes, messagesAfter, writes } = atLeader;
         const row = [
           protocol,

@@ -1,4 +1,5 @@
-import { assert, type CostModel, type NodeId, type ProtocolName } from '../../core/index.js';
+import { assert, type CostModel, type NodeId } from '../../core/index.js';
+import { listProtocolNames, type ProtocolName } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
 import type { ScriptedAnswer, ScriptedCluster } from './scripted-cluster.js';
@@ -32,7 +33,8 @@ export type MeasuredProtocol = CostModel & {
 
 /** Returns the protocols that have a cost model. */
 export function listMeasuredProtocols(): readonly MeasuredProtocol[] {
-  return Object.values(protocols).flatMap(({ name, kind, cost, faultModel }) => {
+  return listProtocolNames().flatMap((name) => {
+    const { kind, cost, faultModel } = protocols[name];
     if (cost === undefined) return [];
     // Tolerating a Byzantine node takes four nodes.
     const [sizes, size] = faultModel.maxByzantineNodes === undefined ? [[3, 4, 5, 7], 5] : [[4, 5, 7], 4];

@@ -4,7 +4,7 @@ import { TraceInvariantChecker } from '../../check/index.js';
 import { type AnyProtocol, getProcessNamesForNode } from '../../core/index.js';
 import { UnsignedEquivocationDetector } from '../../evidence/index.js';
 import type { ByzantineStrategy } from '../../faults/index.js';
-import { listProtocolNames } from '../../manifest.js';
+import { findManifest, listProtocolNames } from '../../manifest.js';
 import { findProtocol } from '../../registry.js';
 import { encodeValue } from '../../wire/index.js';
 
@@ -45,7 +45,11 @@ function broadcastFromByzantine(name: string, strategy: ByzantineStrategy) {
   };
 }
 
-describe.each(listProtocolNames('broadcast'))('%s broadcast', (name) => {
+const protocolsWithMutator = listProtocolNames('broadcast').filter(
+  (name) => findManifest(name)?.mutator !== undefined,
+);
+
+describe.each(protocolsWithMutator)('%s broadcast', (name) => {
   test('an equivocating sender makes correct nodes deliver different payloads for one message id', () => {
     const { texts, failures, violated, evidence } = broadcastFromByzantine(name, 'equivocating');
     expect(texts[0]).toEqual(['meet at 5']);

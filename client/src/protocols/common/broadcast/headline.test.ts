@@ -53,7 +53,7 @@ test.each(listProtocolNames('broadcast'))(
       }
     });
     for (const kind of ['spreading', 'delivered-by-all']) expect(headlineKinds).toContain(kind);
-    if (isFull) expect(never.size > 0).toBe(name === 'best-effort');
+    if (isFull) expect(never.size > 0).toBe(getProtocolView(name).isNeverRelayed);
   },
 );
 

@@ -59,6 +59,7 @@ export type Headline<Step extends string = string> =
 
 /** An attempt to replace the leader: `nodes` are at the same `step` of it, in the same epoch. */
 export type LeaderChange<Step extends string = string> = {
+  /** If the nodes report a `phase` in `Observation.detail`, the step has the same name. */
   readonly step: Step;
   readonly nodes: readonly NodeId[];
   readonly epoch: number;

@@ -6,6 +6,7 @@ import {
   checkNarrationInSimulations,
 } from '../../../../testing/narration/simulated.js';
 import { type CommandLogEntry, hasLogEntry } from '../../../model/narration/command-entry.js';
+import { type Narration } from '../../../model/narration/narration-state.js';
 import { createRecapForLateJoiner } from '../../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import { getProtocolView } from '../../registry.js';
@@ -26,7 +27,7 @@ test.each(listProtocolNames('log'))(
       if (!recent.some((truth) => matchesLogs(history, truth)))
         expect({ seed, when, history, recent }).toBe('true');
       for (const event of createRecapForLateJoiner(narration, Number.POSITIVE_INFINITY))
-        if (!recent.some((truth) => isStillTrue(event, truth)))
+        if (!recent.some((truth) => isStillTrue(event, narration, truth)))
           expect({ seed, when, event, recent }).toBe('true');
       const headline = computeHeadline(
         rules,
@@ -36,7 +37,7 @@ test.each(listProtocolNames('log'))(
       );
       if (headline === null) return;
       headlineKinds.add(headline.kind);
-      if (!recent.some((truth) => isTrue(headline, truth)))
+      if (!recent.some((truth) => isTrue(headline, narration, truth)))
         expect({ seed, when, headline, recent }).toBe('true');
     });
     for (const kind of ['elected', 'committed']) expect(headlineKinds).toContain(kind);
@@ -67,13 +68,13 @@ function matchesLogs({ branches }: MergedLog, { nodes }: ActualNodeStates): bool
   );
 }
 
-function isStillTrue(event: TimelineEvent, truth: ActualNodeStates): boolean {
+function isStillTrue(event: TimelineEvent, narration: Narration, truth: ActualNodeStates): boolean {
   switch (event.kind) {
     case 'elected': {
       // The report that this leader stepped down may be delayed. Its successor gets a separate event.
       const isNext = (state: Observation | null): boolean =>
         state !== null && state.leader !== null && state.epoch > event.epoch;
-      return isTrue({ ...event, votes: 0 }, truth) || ![...truth.nodes.values()].some(isNext);
+      return isTrue({ ...event, votes: 0 }, narration, truth) || ![...truth.nodes.values()].some(isNext);
     }
     case 'committed':
       // The commit was checked when it appeared as a headline. It remains true even if every node that stores
@@ -87,25 +88,15 @@ function isStillTrue(event: TimelineEvent, truth: ActualNodeStates): boolean {
   }
 }
 
-const leaderChangeRoles: { readonly [step: string]: string } = {
-  election: 'candidate',
-  'pre-vote': 'pre-candidate',
-  transfer: 'candidate',
-  'phase-1': 'preparing',
-  discovery: 'prospective-leader',
-  synchronization: 'prospective-leader',
-  'view-change': 'view-change',
-};
-
 /**
- * Returns whether a node's reported phase matches this step of a leader change. Only ZAB reports a phase, so
- * it is always true for other protocols.
+ * Returns whether a node's reported phase matches this step of a leader change. It is true if the
+ * protocol reports no phase.
  */
 function isInPhase({ detail }: Observation, step: string): boolean {
   return (detail['phase'] ?? step) === step;
 }
 
-function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
+function isTrue(headline: Headline, narration: Narration, { nodes }: ActualNodeStates): boolean {
   const states = [...nodes.values()].filter((state) => state !== null);
   const leads = (node: NodeId, epoch?: number): boolean => {
     const state = nodes.get(node);
@@ -127,7 +118,7 @@ function isTrue(headline: Headline, { nodes }: ActualNodeStates): boolean {
         const state = nodes.get(node) ?? null;
         return (
           state !== null &&
-          state.role === leaderChangeRoles[headline.step] &&
+          state.role === narration.members.get(node)?.role &&
           state.epoch === headline.epoch &&
           isInPhase(state, headline.step)
         );
