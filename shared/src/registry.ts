@@ -1,4 +1,4 @@
-import { type AnyProtocol } from './core/index.js';
+import type { AnyProtocol } from './core/index.js';
 import { isProtocolName, type ProtocolName } from './manifest.js';
 import { bestEffortProtocol } from './protocols/best-effort/index.js';
 import { gossipProtocol } from './protocols/gossip/index.js';

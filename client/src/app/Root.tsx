@@ -2,6 +2,8 @@ import { useEffect } from 'preact/hooks';
 import { canControl } from '../cluster/cluster.js';
 import { useChallenge } from '../lessons/challenges/session/context.js';
 import type { Action } from '../screens/actions/action.js';
+import { ActionButton } from '../screens/actions/action.js';
+import { leaveRoom } from '../screens/actions/page-actions.js';
 import { LoadingMessage, Slot } from '../screens/feature.js';
 import { Overlay } from '../screens/frame/Overlay.js';
 import { PreferenceButtons } from '../screens/frame/PreferenceButtons.js';
@@ -9,10 +11,9 @@ import { topBarText } from '../screens/frame/text.js';
 import { HomePage } from '../screens/home/HomePage.js';
 import { errorPageText, homeText, joiningText } from '../screens/home/text.js';
 import { type RoomConnection, type RoomError, requireConnection } from '../stores/connection.js';
-import { useCluster, useCommands, useConnection, useNavigation, useRoom } from '../stores/index.js';
+import { useCluster, useConnection, useNavigation, useRoom } from '../stores/index.js';
 import { getRoomInfo, isSpectator } from '../stores/room.js';
 import { errorsText, noticesText } from '../stores/text.js';
-import { Button } from '../ui/Button.js';
 import { loadFonts } from '../ui/mount-page.js';
 import { keepScreenAwake } from '../ui/platform/keep-awake.js';
 import { formatDateTime } from '../ui/text/format-time.js';
@@ -125,8 +126,6 @@ function LoadingPage() {
  */
 function WrongHostPage() {
   const room = useRoom();
-  const connection = useConnection();
-  const commands = useCommands();
   const text = errorPageText.value;
   return (
     <main class="home">
@@ -136,9 +135,7 @@ function WrongHostPage() {
       </p>
       <p class="muted">{text.hostMismatchAdvice}</p>
       <div>
-        <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).leave())}>
-          {topBarText.value.leave}
-        </Button>
+        <ActionButton action={{ ...leaveRoom, kind: () => 'main' }} />
       </div>
     </main>
   );
@@ -146,7 +143,6 @@ function WrongHostPage() {
 
 function Joining() {
   const connection = useConnection();
-  const commands = useCommands();
   const text = joiningText.value;
   return (
     <main class="home">
@@ -155,9 +151,7 @@ function Joining() {
         {requireConnection(connection).progress.value ?? homeText.value.working}
       </p>
       <div>
-        <Button onClick={() => commands.act(() => requireConnection(connection).leave())}>
-          {text.leave}
-        </Button>
+        <ActionButton action={leaveRoom}>{text.leave}</ActionButton>
       </div>
     </main>
   );

@@ -4,7 +4,6 @@ import { ChallengeContext, type ChallengeControls } from '../lessons/challenges/
 import type { Action } from '../screens/actions/action.js';
 import { installKeyboardShortcuts } from '../screens/actions/keyboard.js';
 import { getPageActions } from '../screens/actions/page-actions.js';
-import { followGroups } from '../stores/group-navigation.js';
 import { createStores, type Stores, StoresProvider } from '../stores/index.js';
 import { mountPage } from '../ui/mount-page.js';
 import { Root } from './Root.js';
@@ -24,7 +23,6 @@ export function mountCluster(stores: Stores, element: Element, contexts: PageCon
   const getActions = () => getPageActions(stores, actions);
   // Install the shortcuts before rendering, because an effect would miss keys pressed before the first frame.
   const removeShortcuts = installKeyboardShortcuts(stores, getActions);
-  const stopFollowingGroups = followGroups(stores);
   mountPage(
     <StoresProvider stores={stores}>
       <PlaygroundContext.Provider value={playground}>
@@ -37,7 +35,6 @@ export function mountCluster(stores: Stores, element: Element, contexts: PageCon
   );
   return () => {
     removeShortcuts();
-    stopFollowingGroups();
     render(null, element);
   };
 }

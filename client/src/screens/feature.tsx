@@ -14,6 +14,8 @@ import type { ClusterMember } from './members.js';
 /** The places in the screens that features can fill, with the props that each place passes. */
 export type SlotProps = {
   topBar: NoProps;
+  /** Replaces the size of the run, after the protocol's name in the top bar. */
+  runSummary: NoProps;
   /** The selected screen of a room: the lobby, the cluster view, the user's own node or the projector view. */
   screen: NoProps;
   /** Replaces the selected screen. */
@@ -34,6 +36,10 @@ export type SlotProps = {
   lobbyDiagram: NoProps;
   /** Below the choice of protocol. */
   startOptions: NoProps;
+  /** Replaces the settings and buttons that start and stop a single cluster. */
+  startControls: NoProps;
+  /** Replaces the label that says whether a tab is a voter. */
+  tabRole: { readonly tab: TabInfo };
   /** Replaces the checkbox that makes a tab a voter. */
   voterChoice: { readonly tab: TabInfo };
 
@@ -98,6 +104,8 @@ export type Feature = {
   readonly resultsViews?: readonly Panel[];
   /** The actions whose shortcuts work on the screens of a room. */
   readonly actions?: readonly Action[];
+  /** Returns the voters that the lobby shows instead of those of a single cluster, or null. */
+  readonly lobbyVoters?: (stores: Stores<'cluster' | 'room'>) => readonly string[] | null;
   /**
    * Returns a headline that replaces the usual one, or null. `urgent` is the headline about a violation or an
    * equivocation, if there is one.

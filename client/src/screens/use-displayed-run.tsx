@@ -10,8 +10,9 @@ import {
   useViewStore,
 } from '../stores/index.js';
 import { isSpectator } from '../stores/room.js';
+import { ActionButton } from './actions/action.js';
 import { findAgreementViolation } from './cluster/safety/violation.js';
-import { BroadcastNumbersButton } from './commands/BroadcastNumbersButton.js';
+import { broadcastBurst } from './commands/broadcast-numbers.js';
 import { useClusterMembers } from './members.js';
 import { getNarratedRun, getRunProtocol } from './run-protocol.js';
 import { UserText } from './UserText.js';
@@ -38,11 +39,15 @@ export function useDisplayedRun(): DisplayedRun {
       selection.chosenEntry.value = index;
     },
     UserText,
-    BurstButton: BroadcastNumbersButton,
+    BurstButton,
   };
 }
 
 /** Renders one of a protocol's panels for the displayed run. */
 export function ProtocolPanel({ of: Panel }: { readonly of: FunctionComponent<PanelProps> }) {
   return <Panel run={useDisplayedRun()} />;
+}
+
+function BurstButton() {
+  return <ActionButton action={broadcastBurst} />;
 }

@@ -6,7 +6,6 @@ import {
   type Cluster,
   canControl,
   getProtocolKind,
-  getRunId,
   isRunActive,
   requireControl,
 } from '../cluster/cluster.js';
@@ -117,15 +116,6 @@ export class CommandStore {
     this.#endScenario?.();
     this.#endScenario = end;
     this.scenarioName.value = scenarioName;
-  }
-
-  /** Pauses or resumes the run. */
-  togglePause(): void {
-    const cluster = this.#cluster;
-    this.act(() => {
-      const [control, run] = [requireControl(cluster), getRunId(cluster)];
-      return cluster.readStatus().paused ? control.resume(run) : control.pause(run);
-    });
   }
 
   /** Submits a command at the user's own node. */

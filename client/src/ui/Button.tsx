@@ -1,16 +1,18 @@
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 
+export type ButtonKind = 'plain' | 'main' | 'fault' | 'quiet';
+
 type Props = {
   /** The click handler. Without one, the button submits the enclosing form. */
   readonly onClick?: () => void;
   readonly children: ComponentChildren;
-  readonly kind?: 'plain' | 'main' | 'fault' | 'quiet';
+  readonly kind?: ButtonKind | undefined;
   /** The reason why the button is disabled. Null or absent if it is enabled. */
   readonly disabledReason?: string | null | undefined;
   readonly title?: string | undefined;
-  readonly pressed?: boolean;
-  readonly label?: string;
+  readonly pressed?: boolean | undefined;
+  readonly label?: string | undefined;
 };
 
 /**

@@ -10,6 +10,7 @@ import {
   requireControl,
 } from '../../cluster/cluster.js';
 import { getByzantineStrategyChoices } from '../../model/faults/byzantine-strategies.js';
+import { type Action, ActionButton, controlRun } from '../../screens/actions/action.js';
 import { faultsText } from '../../screens/cluster/inspector/text.js';
 import type { ClusterMember } from '../../screens/members.js';
 import { byzantineStateText } from '../../screens/text.js';
@@ -160,36 +161,31 @@ function Outcome(props: {
   readonly behaviours: readonly ByzantineNodeInfo[];
 }) {
   const cluster = useCluster();
-  const commands = useCommands();
   const text = byzantineText.value;
   const { member, disabledReason, behaviours } = props;
   const isSuspect = behaviours.length === 0 && suspicion(cluster, member) !== null;
   const isRevealed = behaviours.length > 0 && behaviours.every(({ revealed }) => revealed);
   const nothing = behaviours.length === 0 && !isSuspect ? text.nothingToReveal : null;
+  const stop: Action = {
+    label: () => text.stop,
+    kind: () => 'main',
+    disabledReason: () => disabledReason ?? nothing,
+    perform: controlRun((control, run) => control.byzantine.remove(member.id, undefined, run)),
+  };
+  const reveal: Action = {
+    label: () => text.reveal,
+    kind: () => 'fault',
+    disabledReason: () => nothing ?? (isRevealed ? text.isRevealed : null),
+    perform: controlRun((control, run) => control.reveal(member.id, run)),
+  };
   return (
     <>
       <p class="byzantine-status" role="status">
         {outcomeText(cluster, member, behaviours)}
       </p>
       <div class="buttons">
-        <Button
-          kind="main"
-          disabledReason={disabledReason ?? nothing}
-          onClick={() =>
-            commands.act(() =>
-              requireControl(cluster).byzantine.remove(member.id, undefined, getRunId(cluster)),
-            )
-          }
-        >
-          {text.stop}
-        </Button>
-        <Button
-          kind="fault"
-          disabledReason={nothing ?? (isRevealed ? text.isRevealed : null)}
-          onClick={() => commands.act(() => requireControl(cluster).reveal(member.id, getRunId(cluster)))}
-        >
-          {text.reveal}
-        </Button>
+        <ActionButton action={stop} />
+        <ActionButton action={reveal} />
       </div>
     </>
   );

@@ -1,20 +1,14 @@
 import type { GroupInfo } from '../../api/types.js';
-import { canControl, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
+import { ActionButton } from '../../screens/actions/action.js';
+import { describeRunSize, RunSummary, showsAllGroups } from '../../screens/frame/TopBar.js';
 import { topBarText } from '../../screens/frame/text.js';
 import { showGroup } from '../../stores/group-navigation.js';
-import {
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useSelection,
-} from '../../stores/index.js';
+import { type Stores, useStores } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
-import { Button } from '../../ui/Button.js';
 import { BoltIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
+import { toggleGroupsPause } from './actions.js';
 import { groupsText } from './text.js';
 import './groups.css';
 
@@ -23,24 +17,20 @@ import './groups.css';
  * between the overview and a single group, and lets the host pause all groups.
  */
 export function GroupBar() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const selection = useSelection();
+  const stores = useStores();
+  const { room, navigation } = stores;
   const text = groupsText.value;
   const groups = getGroups(room);
   const isOverview = navigation.isOverview.value;
-  const members = new Set(groups.flatMap((group) => group.voters));
-  const watching = getEligibleVoterTabs(roster.tabs).filter((tab) => !members.has(tab.id)).length;
+  const watching = countWatchingTabs(stores);
+  const togglePause = toggleGroupsPause(groups);
   return (
     <div class="group-bar">
       <nav class="views" aria-label={text.label}>
         <button
           type="button"
           aria-current={isOverview ? 'true' : undefined}
-          onClick={() => showGroup({ room, commands, navigation, selection }, null)}
+          onClick={() => showGroup(stores, null)}
         >
           {text.overview}
         </button>
@@ -49,7 +39,7 @@ export function GroupBar() {
             key={group.run}
             type="button"
             aria-current={!isOverview && group.shown ? 'true' : undefined}
-            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
+            onClick={() => showGroup(stores, group.run)}
           >
             {groupText.value.name(group.number)} <GroupBadges group={group} />
           </button>
@@ -57,7 +47,11 @@ export function GroupBar() {
       </nav>
       {isOverview && watching > 0 && <p class="muted">{text.watching(watching)}</p>}
       <span class="space" />
-      {isOverview && canControl(cluster) && <PauseAll />}
+      {isOverview && (
+        <ActionButton action={togglePause}>
+          {togglePause.isPressed?.(stores) ? <PlayIcon /> : <PauseIcon />} {togglePause.label(stores)}
+        </ActionButton>
+      )}
     </div>
   );
 }
@@ -82,24 +76,23 @@ function GroupBadges(props: { readonly group: GroupInfo }) {
   );
 }
 
-function PauseAll() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const commands = useCommands();
-  const text = groupsText.value;
-  const groups = getGroups(room);
-  const isPaused = groups.every((group) => group.paused);
-  const change = (): Promise<unknown> =>
-    Promise.all(
-      groups
-        .filter((group) => group.paused === isPaused)
-        .map(({ run }) =>
-          isPaused ? requireControl(cluster).resume(run) : requireControl(cluster).pause(run),
-        ),
-    );
+/** Describes the displayed group, or all groups, in the top bar. */
+export function GroupSummary() {
+  const stores = useStores();
+  const groups = getGroups(stores.room);
+  const shown = groups.find((group) => group.shown);
+  if (shown !== undefined && !showsAllGroups(stores.navigation))
+    return <RunSummary parts={[groupText.value.name(shown.number), describeRunSize(stores.cluster, 0)]} />;
+  const watching = countWatchingTabs(stores);
   return (
-    <Button pressed={isPaused} onClick={() => commands.act(change)}>
-      {isPaused ? <PlayIcon /> : <PauseIcon />} {isPaused ? text.resumeAll : text.pauseAll}
-    </Button>
+    <RunSummary
+      parts={[groupText.value.count(groups.length), watching > 0 && topBarText.value.watching(watching)]}
+    />
   );
+}
+
+/** Counts the tabs that could be voters but are in no group. */
+function countWatchingTabs({ room, roster }: Stores<'room' | 'roster'>): number {
+  const members = new Set(getGroups(room).flatMap((group) => group.voters));
+  return getEligibleVoterTabs(roster.tabs).filter((tab) => !members.has(tab.id)).length;
 }

@@ -1,21 +1,18 @@
-import { canControl } from '../../cluster/cluster.js';
+import { maxGroups, type TabGroupAssignment } from '../../api/plan-groups.js';
+import type { TabInfo } from '../../api/types.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { groupChoice, groupSizes } from '../../screens/lobby/group-choice.js';
+import { ActionButton } from '../../screens/actions/action.js';
+import { getLobbyProtocol } from '../../screens/lobby/protocol-choice.js';
+import { describeFaultTolerance, RunButtons, RunSettings } from '../../screens/lobby/StartPanel.js';
 import { lobbyText } from '../../screens/lobby/text.js';
-import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
 import { showGroup } from '../../stores/group-navigation.js';
-import {
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useSelection,
-} from '../../stores/index.js';
-import { getGroups, requireRoom } from '../../stores/room.js';
+import { useRoster, useStores } from '../../stores/index.js';
+import { getGroups } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
-import { groupsText } from './text.js';
+import { startGroups, stopGroup } from './actions.js';
+import { groupChoice, groupSizes } from './group-choice.js';
+import { groupPlanText, groupsText } from './text.js';
 import './group-choice.css';
 
 /** Lets the host choose, before a run starts, between one cluster and groups of a given size. */
@@ -50,13 +47,8 @@ export function GroupSizeSelector() {
 }
 
 /** A preview of the planned groups, which replaces the mesh diagram while the host is choosing groups. */
-export function GroupPreview() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
+export function GroupPreview({ plan }: { readonly plan: TabGroupAssignment }) {
   const text = groupsText.value;
-  const { plan } = getVoterChoice({ cluster, room, roster });
-  if (plan === null) return null;
   const { groups, observers } = plan;
   return (
     <section class="panel group-preview" aria-label={text.label}>
@@ -104,35 +96,62 @@ function GroupMemberNames(props: { readonly members: readonly string[] }) {
 
 /** Lists the running groups, each with a button to view it and, for the host, a button to stop it. */
 export function RunningGroups() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const selection = useSelection();
-  const text = groupsText.value;
+  const stores = useStores();
   return (
     <ul class="group-lines">
-      {getGroups(room).map((group) => (
+      {getGroups(stores.room).map((group) => (
         <li key={group.run}>
-          <button
-            type="button"
-            class="group-title"
-            onClick={() => showGroup({ room, commands, navigation, selection }, group.run)}
-          >
+          <button type="button" class="group-title" onClick={() => showGroup(stores, group.run)}>
             {groupText.value.name(group.number)}
           </button>
           <GroupMemberNames members={group.voters} />
-          {canControl(cluster) && (
-            <Button
-              kind="quiet"
-              label={`${text.stop}: ${groupText.value.name(group.number)}`}
-              onClick={() => commands.act(() => requireRoom(room).api.groups.stop(group.run))}
-            >
-              {text.stop}
-            </Button>
-          )}
+          <ActionButton action={stopGroup(group)} />
         </li>
       ))}
     </ul>
+  );
+}
+
+/** The settings and the button that start the planned groups. It describes the smallest group's fault tolerance. */
+export function GroupStartControls({ plan }: { readonly plan: TabGroupAssignment }) {
+  const protocol = getLobbyProtocol(useStores());
+  const sizes = plan.groups.map((members) => members.length);
+  const tolerance =
+    sizes.length === 0
+      ? describeFaultTolerance(protocol, 0)
+      : groupPlanText.value.each(describeFaultTolerance(protocol, Math.min(...sizes)));
+  return (
+    <>
+      <RunSettings tolerance={tolerance} />
+      <RunButtons action={startGroups(plan)} />
+    </>
+  );
+}
+
+const watches = 'watches';
+
+/** A drop-down with which the host assigns a tab to a group before a run starts. */
+export function GroupSelect(props: { readonly tab: TabInfo; readonly plan: TabGroupAssignment }) {
+  const text = groupsText.value;
+  const { tab, plan } = props;
+  const at = plan.groups.findIndex((members) => members.includes(tab.id));
+  const { length } = plan.groups;
+  return (
+    <select
+      class="button group-select"
+      aria-label={text.groupOf(tab.name)}
+      value={at < 0 ? watches : String(at)}
+      onChange={({ currentTarget: { value } }) =>
+        groupChoice.move(plan, tab.id, value === watches ? null : Number(value))
+      }
+    >
+      {plan.groups.map((_, i) => (
+        <option key={i} value={String(i)}>
+          {groupText.value.name(i + 1)}
+        </option>
+      ))}
+      {length < maxGroups && <option value={String(length)}>{text.newGroup}</option>}
+      <option value={watches}>{text.watches}</option>
+    </select>
   );
 }

@@ -1,10 +1,10 @@
 import { findManifest } from '@quorate/shared/manifest';
 import type { GroupInfo } from '../../api/types.js';
-import { canControl, requireControl } from '../../cluster/cluster.js';
 import { isNodeShownAsRunning } from '../../model/layout/node-appearance.js';
 import { findFirstDivergence } from '../../model/view-state/digests.js';
 import { logText } from '../../protocols/common/log/text.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
+import { ActionButton } from '../../screens/actions/action.js';
 import { GroupRing } from '../../screens/cluster/diagram/GroupRing.js';
 import { formatSpeed } from '../../screens/frame/SpeedSlider.js';
 import { topBarText } from '../../screens/frame/text.js';
@@ -21,11 +21,11 @@ import {
 } from '../../stores/index.js';
 import { getGroups } from '../../stores/room.js';
 import { groupText } from '../../stores/text.js';
-import { Button } from '../../ui/Button.js';
 import { BoltIcon, CrownIcon, PauseIcon, PlayIcon } from '../../ui/icons.js';
 import { redact } from '../../ui/redaction/redact.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
+import { toggleGroupPause } from './actions.js';
 import { groupsText } from './text.js';
 import './groups.css';
 import '../../screens/cluster/playback/playback.css';
@@ -81,7 +81,9 @@ function GroupCard(props: { readonly group: GroupInfo }) {
           <GroupDivergence group={group} />
           <GroupState group={group} members={members} />
         </div>
-        {canControl(cluster) && <PauseOne group={group} />}
+        <ActionButton action={toggleGroupPause(group)}>
+          {group.paused ? <PlayIcon /> : <PauseIcon />}
+        </ActionButton>
       </footer>
     </article>
   );
@@ -207,26 +209,5 @@ function GroupFaults({ group, members }: Props) {
     <span class="faulty">
       <BoltIcon /> {problems.join(' · ')}
     </span>
-  );
-}
-
-function PauseOne(props: { readonly group: GroupInfo }) {
-  const cluster = useCluster();
-  const commands = useCommands();
-  const { run, paused, number } = props.group;
-  const labels = paused ? topBarText.value.resume : topBarText.value.pause;
-  return (
-    <Button
-      pressed={paused}
-      label={`${labels}: ${groupText.value.name(number)}`}
-      title={labels}
-      onClick={() =>
-        commands.act(() =>
-          paused ? requireControl(cluster).resume(run) : requireControl(cluster).pause(run),
-        )
-      }
-    >
-      {paused ? <PlayIcon /> : <PauseIcon />}
-    </Button>
   );
 }

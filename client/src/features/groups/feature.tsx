@@ -1,44 +1,85 @@
+import { computed, effect, untracked } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import type { Action } from '../../screens/actions/action.js';
 import type { Feature } from '../../screens/feature.js';
-import { groupChoice } from '../../screens/lobby/group-choice.js';
-import { getVoterChoice } from '../../screens/lobby/voter-choice.js';
-import { showGroup } from '../../stores/group-navigation.js';
-import { getGroups, getTabs } from '../../stores/room.js';
-import { GroupBar } from './GroupBar.js';
-import { GroupPreview, GroupSizeSelector, RunningGroups } from './GroupChoice.js';
+import { RunButtons } from '../../screens/lobby/StartPanel.js';
+import { selectGroup } from '../../stores/group-navigation.js';
+import { type Stores, useStores } from '../../stores/index.js';
+import { getGroups, getOwnGroup } from '../../stores/room.js';
+import { groupText } from '../../stores/text.js';
+import { showNextGroup, stopAllGroups } from './actions.js';
+import { GroupBar, GroupSummary } from './GroupBar.js';
+import {
+  GroupPreview,
+  GroupSelect,
+  GroupSizeSelector,
+  GroupStartControls,
+  RunningGroups,
+} from './GroupChoice.js';
 import { GroupOverview } from './GroupOverview.js';
-import { GroupSelect } from './GroupSelect.js';
-import { groupsText } from './text.js';
-
-/** Shows the next group's cluster, or the overview after the last group. */
-const showNextGroup: Action = {
-  label: () => groupsText.value.nextShortcut,
-  shortcut: { keys: ['g'], when: ({ room }) => getGroups(room).length > 0 },
-  isAvailable: ({ room }) => room !== null,
-  perform: (stores) => {
-    const running = getGroups(stores.room);
-    const at = stores.navigation.isOverview.value ? -1 : running.findIndex((group) => group.shown);
-    showGroup(stores, running[at + 1]?.run ?? null);
-  },
-};
+import { getGroupPlan } from './group-choice.js';
+import { groupPlanText } from './text.js';
 
 /** Splits a large class into groups that each run their own cluster. */
 export const groups: Feature = {
   slots: {
-    lobbyDiagram: (stores) => getVoterChoice(stores).plan !== null && <GroupPreview />,
+    background: () => <GroupFollower />,
+    runSummary: ({ room }) => getGroups(room).length > 0 && <GroupSummary />,
+    lobbyDiagram: (stores) => {
+      const plan = getGroupPlan(stores);
+      return plan !== null && <GroupPreview plan={plan} />;
+    },
     startOptions: ({ cluster, room }) => (
       <>
         {canControl(cluster) && !isRunActive(cluster) && <GroupSizeSelector />}
         {getGroups(room).length > 0 && <RunningGroups />}
       </>
     ),
-    voterChoice: ({ room }, { tab }) => {
-      const plan = groupChoice.plan(getTabs(room));
+    startControls: (stores) => {
+      const { length } = getGroups(stores.room);
+      if (length > 0)
+        return <RunButtons action={stopAllGroups} status={groupPlanText.value.running(length)} />;
+      const plan = getGroupPlan(stores);
+      return plan !== null && <GroupStartControls plan={plan} />;
+    },
+    tabRole: ({ room }, { tab }) => {
+      const group = getGroups(room).find(({ voters }) => voters.includes(tab.id));
+      return group !== undefined && <>{groupText.value.name(group.number)}</>;
+    },
+    voterChoice: (stores, { tab }) => {
+      const plan = getGroupPlan(stores);
       return plan !== null && <GroupSelect tab={tab} plan={plan} />;
     },
     aboveClusterView: ({ room }) => getGroups(room).length > 0 && <GroupBar />,
     run: ({ navigation }) => navigation.isOverview.value && <GroupOverview />,
   },
   actions: [showNextGroup],
+  lobbyVoters: (stores) => {
+    const running = getGroups(stores.room);
+    return running.length > 0
+      ? running.flatMap(({ voters }) => voters)
+      : (getGroupPlan(stores)?.groups.flat() ?? null);
+  },
 };
+
+function GroupFollower() {
+  const stores = useStores();
+  useEffect(() => followGroups(stores), [stores.cluster]);
+  return null;
+}
+
+/** Keeps the displayed group consistent with the current screen. Returns a function that stops doing so. */
+function followGroups(stores: Stores): () => void {
+  const { room, navigation } = stores;
+  const hasGroups = computed(() => getGroups(room).length > 0);
+  let hadGroups = false;
+  return effect(() => {
+    // Reset the choice when the groups stop, so that it does not apply to later groups.
+    if (hadGroups && !hasGroups.value) navigation.chosenOverview.value = null;
+    hadGroups = hasGroups.value;
+    // The own-node view always shows this tab's group, whichever group was viewed last.
+    const own = getOwnGroup(room);
+    if (navigation.view.value === 'my-node' && own?.shown === false)
+      untracked(() => selectGroup(stores, own.run));
+  });
+}

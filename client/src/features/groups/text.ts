@@ -27,3 +27,17 @@ export const groupsText = defineText('groups', {
   resumeAll: 'Resume all',
   watching: (n: number) => `${formatCount(n, 'tab')} watching`,
 });
+
+/** Text for starting and stopping groups. */
+export const groupPlanText = defineText('groupPlan', {
+  each: (survives: string) => `each group ${survives}`,
+  stopAll: 'Stop all',
+  start: (protocol: string, groups: number) => `Start ${protocol} in ${formatCount(groups, 'group')}`,
+  running: (groups: number) => `${formatCount(groups, 'group is', 'groups are')} running.`,
+  none: 'There are too few tabs for a group of this size.',
+  few: (group: string, min: number) =>
+    min === 3
+      ? `${group} has two voters, which tolerate no crashes. Give it three, or one.`
+      : `${group} has too few voters for this protocol. Give it ${min}, or one.`,
+  many: (group: string) => `${group} has more than nine voters.`,
+});

@@ -1,5 +1,6 @@
-import { getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import { isRunActive } from '../../cluster/cluster.js';
 import type { Action } from '../../screens/actions/action.js';
+import { ActionButton, controlRun } from '../../screens/actions/action.js';
 import { narrationText } from '../../screens/cluster/headline/text.js';
 import {
   useCluster,
@@ -33,7 +34,7 @@ export function SuggestedPollButton() {
   if (!canManageRoom(room) || getPoll(room) !== null) return null;
   // The playground has no class to poll.
   const [best] = connection !== null ? suggestPolls(getPollContext(stores)) : [];
-  if (best === undefined) return <ResumeButton />;
+  if (best === undefined) return <ActionButton action={resumeRun} />;
   const ask = parseSentenceMarkup(getPollText(stores, best).ask)
     .map((piece) => piece.text)
     .join('');
@@ -49,18 +50,14 @@ export function SuggestedPollButton() {
   );
 }
 
-/** A Resume button, shown when the run is paused and no poll applies. */
-function ResumeButton() {
-  const cluster = useCluster();
-  const commands = useCommands();
-  if (!isRunActive(cluster) || !cluster.status.value.paused || commands.historyDisabledReason() !== null)
-    return null;
-  return (
-    <Button kind="main" onClick={() => commands.act(() => requireControl(cluster).resume(getRunId(cluster)))}>
-      {narrationText.value.resume}
-    </Button>
-  );
-}
+/** Offered when the run is paused and no poll applies. */
+const resumeRun: Action = {
+  label: () => narrationText.value.resume,
+  kind: () => 'main',
+  isAvailable: ({ cluster, commands }) =>
+    isRunActive(cluster) && cluster.status.value.paused && commands.historyDisabledReason() === null,
+  perform: controlRun((control, run) => control.resume(run)),
+};
 
 /** Opens the dialog for choosing or writing a poll. */
 export const newPoll: Action = {

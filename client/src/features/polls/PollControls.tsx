@@ -1,15 +1,8 @@
 import { useState } from 'preact/hooks';
 import type { PollInfo } from '../../api/types.js';
-import {
-  useCluster,
-  useCommands,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useSelection,
-  useViewStore,
-} from '../../stores/index.js';
-import { getTabs, requireRoom } from '../../stores/room.js';
+import { type Action, ActionButton, controlRoom } from '../../screens/actions/action.js';
+import { useCluster, useRoster, useStores } from '../../stores/index.js';
+import { getTabs } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { closePollAndResume } from './close-poll.js';
 import { getPollText } from './poll-text.js';
@@ -24,30 +17,10 @@ import '../../screens/cluster/headline/headline.css';
  */
 export function PollControls(props: { readonly question: PollInfo }) {
   const { question } = props;
-  const cluster = useCluster();
-  const room = useRoom();
-  const viewStore = useViewStore();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const selection = useSelection();
+  const { room, roster } = useStores();
   const text = pollsText.value;
   const [isOpen, setIsOpen] = useState(false);
   const takesAnswers = question.phase === 'open' || question.phase === 'discuss';
-  /**
-   * Closes the poll. A built-in poll then resumes the cluster, whose behaviour reveals the correct answer. A
-   * custom poll only publishes the response counts.
-   */
-  const close = async (): Promise<void> => {
-    if (question.topic === 'own') return requireRoom(room).api.polls.reveal(null);
-    if (question.topic === 'warm-up')
-      return requireRoom(room).api.polls.reveal(question.choices.indexOf(question.about[0] ?? ''));
-    return closePollAndResume(
-      { cluster, room, viewStore, roster, commands, navigation, selection },
-      question,
-    );
-  };
-  const isOver = question.phase === 'revealed';
   const asleep = takesAnswers ? findUnresponsiveNodes(question, getTabs(room)) : [];
   return (
     <div class="buttons time-controls">
@@ -61,30 +34,43 @@ export function PollControls(props: { readonly question: PollInfo }) {
           {isOpen ? text.hideAnswers : text.showAnswers}
         </Button>
       )}
-      {question.phase === 'open' && (
-        <Button
-          title={text.discussTitle}
-          onClick={() => commands.act(() => requireRoom(room).api.polls.discuss())}
-        >
-          {text.discuss}
-        </Button>
-      )}
-      {takesAnswers && (
-        <Button kind="main" onClick={() => commands.act(close)}>
-          {question.topic === 'own' || question.topic === 'warm-up' ? text.close : text.resumeAndReveal}
-        </Button>
-      )}
-      {!takesAnswers && (
-        <Button
-          kind={isOver ? 'main' : 'plain'}
-          onClick={() => commands.act(() => requireRoom(room).api.polls.withdraw())}
-        >
-          {isOver ? text.done : text.closePoll}
-        </Button>
-      )}
+      {question.phase === 'open' && <ActionButton action={startDiscussion} />}
+      <ActionButton action={takesAnswers ? closePoll(question) : withdrawPoll(question)} />
       {isOpen && <Counts question={question} />}
     </div>
   );
+}
+
+const startDiscussion: Action = {
+  label: () => pollsText.value.discuss,
+  title: () => pollsText.value.discussTitle,
+  perform: controlRoom(({ polls }) => polls.discuss()),
+};
+
+/**
+ * Closes a poll. A built-in poll then resumes the cluster, whose behaviour reveals the correct answer. A custom
+ * poll only publishes the response counts.
+ */
+function closePoll(poll: PollInfo): Action {
+  const { topic, choices, about } = poll;
+  return {
+    label: () => pollsText.value[topic === 'own' || topic === 'warm-up' ? 'close' : 'resumeAndReveal'],
+    kind: () => 'main',
+    perform: controlRoom(({ polls }, stores) => {
+      if (topic === 'own') return polls.reveal(null);
+      return topic === 'warm-up'
+        ? polls.reveal(choices.indexOf(about[0] ?? ''))
+        : closePollAndResume(stores, poll);
+    }),
+  };
+}
+
+function withdrawPoll({ phase }: PollInfo): Action {
+  return {
+    label: () => pollsText.value[phase === 'revealed' ? 'done' : 'closePoll'],
+    kind: () => (phase === 'revealed' ? 'main' : 'plain'),
+    perform: controlRoom(({ polls }) => polls.withdraw()),
+  };
 }
 
 /** Shows how many students picked each choice, before and after the discussion. */

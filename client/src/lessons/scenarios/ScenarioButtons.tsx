@@ -5,7 +5,7 @@ import { ActionButton } from '../../screens/actions/action.js';
 import { diagramText } from '../../screens/cluster/diagram/text.js';
 import { narrationText } from '../../screens/cluster/headline/text.js';
 import { PauseConditionSelect } from '../../screens/cluster/playback/PauseConditionSelect.js';
-import { SignalingButton } from '../../screens/lobby/invite/SignalingButton.js';
+import { toggleSignaling } from '../../screens/lobby/invite/InvitePanel.js';
 import { useClusterMembers } from '../../screens/members.js';
 import { useCluster, useCommands, useRoster } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
@@ -28,7 +28,7 @@ export function ScenarioButtons() {
         <Menu title={text.more}>
           <ActionButton action={newPoll} />
           <StartButtons isPrimary={false} />
-          <SignalingButton />
+          <ActionButton action={toggleSignaling} />
         </Menu>
       )}
       {/* This button appears and disappears, so it comes last, where it moves no other button. */}

@@ -1,6 +1,6 @@
 import type { Stores } from '../../stores/index.js';
 import type { Action } from './action.js';
-import { findActionForKey } from './action.js';
+import { findActionForKey, performAction } from './action.js';
 
 /** Selector for elements that consume letter keys, either as text or to find an option. */
 const fields = 'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, select';
@@ -58,7 +58,7 @@ function handleShortcut(
   const focused = document.activeElement ?? document.body;
   if (takesKey(focused, key, isClicked)) return false;
   const action = findActionForKey(actions, stores, key);
-  action?.perform(stores, key);
+  if (action !== undefined) performAction(action, stores, key);
   // Space must not press a clicked button again even if it has no action, except in a dialog.
   return (
     action !== undefined ||

@@ -1,4 +1,5 @@
 import { isRunActive } from '../../cluster/cluster.js';
+import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
 import { isSpectator } from '../../stores/room.js';
 import { languageCodes, languages, nextLanguage, setLanguage } from '../../ui/text/language.js';
@@ -6,6 +7,7 @@ import { setTheme, theme } from '../../ui/theme.js';
 import { features } from '../feature.js';
 import { themeText, topBarText } from '../frame/text.js';
 import type { Action } from './action.js';
+import { controlRun } from './action.js';
 import { shortcutText } from './text.js';
 
 /* The actions that are part of the first download. The others come with the features. */
@@ -19,7 +21,15 @@ export const togglePause: Action = {
   },
   isAvailable: ({ cluster }) => cluster.control !== null,
   disabledReason: ({ commands }) => commands.hostOnlyReason(),
-  perform: ({ commands }) => commands.togglePause(),
+  perform: controlRun((control, run, { cluster }) =>
+    cluster.readStatus().paused ? control.resume(run) : control.pause(run),
+  ),
+};
+
+export const leaveRoom: Action = {
+  label: () => topBarText.value.leave,
+  isAvailable: ({ connection }) => connection !== null,
+  perform: async ({ connection }) => requireConnection(connection).leave(),
 };
 
 const toggleProjector: Action = {

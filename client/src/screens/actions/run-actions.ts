@@ -1,11 +1,14 @@
-import { getRunId, requireControl } from '../../cluster/cluster.js';
+import { getRunId } from '../../cluster/cluster.js';
 import { findVotersWithClosedTabs } from '../../model/membership/tabs.js';
+import { computeReplayRange, type ReplayRange } from '../../model/timeline/timeline-position.js';
+import type { Stores } from '../../stores/index.js';
 import { getRoomInfo, isSpectator } from '../../stores/room.js';
 import { narrationText } from '../cluster/headline/text.js';
 import { safetyText } from '../cluster/safety/text.js';
 import { commandFieldId } from '../commands/TextLineInput.js';
 import { topBarText } from '../frame/text.js';
 import type { Action } from './action.js';
+import { controlRun } from './action.js';
 import { shortcutText } from './text.js';
 
 /* The actions of the screens that show a run. */
@@ -43,18 +46,42 @@ export const stepBack: Action = {
   perform: ({ timeline }) => timeline.stepBack(),
 };
 
-export const goToNow = {
-  label: ({ viewStore }) => (viewStore.isFinished ? narrationText.value.toEnd : safetyText.value.toNow),
-  shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
-  disabledReason: ({ cluster, room, roster, viewStore, timeline }) => {
-    const isLive = viewStore.past.shown.value === null && timeline.jumpedTo.value === null;
-    // The projector may still show a replay that this tab requested, for example before it switched groups.
-    const replay = getRoomInfo(room)?.projectorReplay ?? null;
-    const hasOwnReplay = replay !== null && replay.run === getRunId(cluster) && replay.by === roster.self?.id;
-    return isLive && !hasOwnReplay ? narrationText.value.isNow : null;
+/** A speed at which individual messages can be followed by eye. */
+const readableTimeScale = 1 / 20;
+
+/** Returns the interval that leads up to the displayed timeline event, or null if there is none. */
+function getReplayRange({ viewStore }: Stores<'viewStore'>): ReplayRange | null {
+  const { narration, clock } = viewStore.timelineView.value;
+  const past = viewStore.past.shown.value;
+  const last = narration.events.findLastIndex(({ atMs }) => past === null || atMs <= past.clusterMs);
+  // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
+  const pace = viewStore.isFinished ? Math.min(clock.timeScale, readableTimeScale) : clock.timeScale;
+  return computeReplayRange(narration.events, last, pace);
+}
+
+export const replaySlowly: Action = {
+  label: () => narrationText.value.slowly,
+  disabledReason: (stores) => (getReplayRange(stores) === null ? narrationText.value.nothingBefore : null),
+  perform: (stores) => {
+    const range = getReplayRange(stores);
+    if (range !== null) stores.timeline.replay(range);
   },
+};
+
+function isShowingNow({ cluster, room, roster, viewStore, timeline }: Stores): boolean {
+  // The projector may still show a replay that this tab requested, for example before it switched groups.
+  const replay = getRoomInfo(room)?.projectorReplay ?? null;
+  const hasOwnReplay = replay !== null && replay.run === getRunId(cluster) && replay.by === roster.self?.id;
+  return viewStore.past.shown.value === null && timeline.jumpedTo.value === null && !hasOwnReplay;
+}
+
+export const goToNow: Action = {
+  label: ({ viewStore }) => (viewStore.isFinished ? narrationText.value.toEnd : safetyText.value.toNow),
+  kind: (stores) => (isShowingNow(stores) ? 'plain' : 'main'),
+  shortcut: { keys: ['n'], help: () => shortcutText.value.goToNow },
+  disabledReason: (stores) => (isShowingNow(stores) ? narrationText.value.isNow : null),
   perform: ({ timeline }) => timeline.goToNow(),
-} satisfies Action;
+};
 
 export const runActions: readonly Action[] = [focusCommandInput, selectAdjacentNode, stepBack, goToNow];
 
@@ -67,8 +94,8 @@ export const clearFaults: Action = {
     return text.clearFaultsTitle + (closed.length === 0 ? '' : `. ${text.offlineHint(closed.join(', '))}`);
   },
   disabledReason: ({ commands }) => commands.hostOnlyReason(),
-  perform: ({ cluster, commands }) => {
+  perform: controlRun((control, run, { commands }) => {
     commands.setScenario(null);
-    commands.act(() => requireControl(cluster).clearFaults(getRunId(cluster)));
-  },
+    return control.clearFaults(run);
+  }),
 };

@@ -1,7 +1,9 @@
 import type { ClientApi } from '../../api/types.js';
+import type { Action } from '../actions/action.js';
+import { chatText } from './text.js';
 
 /** The number of messages in a burst: few enough to follow on screen, and enough to be reordered. */
-export const numberedMessageCount = 5;
+const numberedMessageCount = 5;
 
 /**
  * Broadcasts a burst of numbered messages concurrently, which makes reordered or missing deliveries easy to
@@ -11,3 +13,15 @@ export async function broadcastNumberedMessages(client: ClientApi, name: string)
   const numbers = Array.from({ length: numberedMessageCount }, (_, i) => i + 1);
   await Promise.all(numbers.map((number) => client.broadcast(`${name} ${number}`)));
 }
+
+/** If two users perform this action together, the result shows whether all nodes deliver in the same order. */
+export const broadcastBurst: Action = {
+  label: () => chatText.value.numbered(numberedMessageCount),
+  title: () => chatText.value.numberedHint,
+  kind: () => 'quiet',
+  disabledReason: ({ commands }) => commands.sendDisabledReason(),
+  perform: async ({ roster, commands, navigation }) => {
+    navigation.showResults('deliveries');
+    await broadcastNumberedMessages(commands.client(), roster.self?.name ?? '');
+  },
+};

@@ -1,16 +1,9 @@
+import type { Cluster } from '../../cluster/cluster.js';
 import { canControl, getProtocolKind, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import {
-  useCluster,
-  useConnection,
-  useNavigation,
-  useRoom,
-  useRoster,
-  useStores,
-} from '../../stores/index.js';
+import { useConnection, useNavigation, useRoom, useStores } from '../../stores/index.js';
 import type { NavigationStore, ViewName } from '../../stores/navigation.js';
 import { canManageRoom, getGroups, getRoomInfo } from '../../stores/room.js';
-import { groupText } from '../../stores/text.js';
 import { Button } from '../../ui/Button.js';
 import { useTransientText } from '../../ui/hooks/useTransientText.js';
 import { PauseIcon, PlayIcon } from '../../ui/icons.js';
@@ -19,7 +12,7 @@ import { Tabs } from '../../ui/Tabs.js';
 import { ActionButton } from '../actions/action.js';
 import { togglePause, toggleRoomCode } from '../actions/page-actions.js';
 import { clearFaults } from '../actions/run-actions.js';
-import { useIsPageReplaced } from '../feature.js';
+import { Slot, useIsPageReplaced } from '../feature.js';
 import { useInvite } from '../lobby/invite/invite.js';
 import { lobbyText } from '../lobby/text.js';
 import { RejectedUpdatesBadge } from '../notices/RejectedUpdatesBadge.js';
@@ -84,47 +77,41 @@ function ProjectorButton() {
 }
 
 function RunChip() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const navigation = useNavigation();
-  const text = topBarText.value;
-  const status = cluster.status.value;
-  const groups = getGroups(room);
-  if (!isRunActive(cluster) || status.protocol === null) return null;
-  const voters = groups.length === 0 ? status.voters : groups.flatMap((group) => group.voters);
-  const watching = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
-  const isAll = groups.length > 0 && showsAllGroups(navigation);
-  const shown = groups.find((group) => group.shown);
-  // Under a broadcast protocol, every tab is a node and none votes.
-  const isBroadcast = getProtocolKind(cluster) === 'broadcast';
-  const size = isBroadcast
-    ? text.nodes(status.voters.length + (groups.length === 0 ? watching : 0))
-    : text.voters(status.voters.length);
-  const what = [
-    shown === undefined || isAll ? '' : groupText.value.name(shown.number),
-    isAll ? groupText.value.count(groups.length) : size,
-    watching === 0 || ((shown !== undefined || isBroadcast) && !isAll)
-      ? ''
-      : text[isAll ? 'watching' : 'clients'](watching),
-  ];
+  const { cluster, roster } = useStores();
+  if (!isRunActive(cluster) || cluster.status.value.protocol === null) return null;
+  const { voters } = cluster.status.value;
+  const others = getEligibleVoterTabs(roster.tabs).filter((tab) => !voters.includes(tab.id)).length;
+  const hasClients = others > 0 && getProtocolKind(cluster) !== 'broadcast';
   return (
     <span class="chip run">
       <strong>{getRunText(cluster).name}</strong>
-      {what
-        .filter((part) => part !== '')
-        .map((part, i) => (
-          <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>
-        ))}
+      <Slot name="runSummary">
+        <RunSummary
+          parts={[describeRunSize(cluster, others), hasClients && topBarText.value.clients(others)]}
+        />
+      </Slot>
     </span>
   );
+}
+
+/** Counts the run's voters. Under a broadcast protocol it counts the nodes, which include the non-voters. */
+export function describeRunSize(cluster: Cluster, nonVoters: number): string {
+  const { length } = cluster.status.value.voters;
+  const text = topBarText.value;
+  return getProtocolKind(cluster) === 'broadcast' ? text.nodes(length + nonVoters) : text.voters(length);
+}
+
+export function RunSummary({ parts }: { readonly parts: readonly (string | false)[] }) {
+  return parts
+    .filter((part) => part !== false)
+    .map((part, i) => <span key={part}>{` ${i === 0 ? '' : '· '}${part}`}</span>);
 }
 
 /**
  * Returns whether the screen shows all groups at once. A group is a subset of the room's tabs that runs its
  * own cluster.
  */
-function showsAllGroups(navigation: NavigationStore): boolean {
+export function showsAllGroups(navigation: NavigationStore): boolean {
   const view = navigation.view.value;
   return view === 'lobby' || (view === 'cluster' && navigation.isOverview.value);
 }

@@ -1,3 +1,4 @@
+import { isRunActive } from '../../cluster/cluster.js';
 import { useCluster, useConnection, useRoom, useRoster } from '../../stores/index.js';
 import { Slot } from '../feature.js';
 import { InvitePanel } from './invite/InvitePanel.js';
@@ -5,7 +6,7 @@ import { MeshDiagram } from './MeshDiagram.js';
 import { PermissionsPanel } from './permissions/PermissionsPanel.js';
 import { StartPanel } from './StartPanel.js';
 import { TabList } from './TabList.js';
-import { chooseVoters, getVoterChoice } from './voter-choice.js';
+import { getVoterChoice } from './voter-choice.js';
 import { isWaitingForHost, WaitingPanel } from './WaitingPanel.js';
 import './lobby.css';
 
@@ -18,21 +19,15 @@ export function Lobby() {
   const room = useRoom();
   const connection = useConnection();
   const roster = useRoster();
-  const { voters, plan } = getVoterChoice({ cluster, room, roster });
+  const isPlanning = getVoterChoice({ cluster, room, roster }).isDivided && !isRunActive(cluster);
   return (
-    <main class={plan === null ? 'lobby' : 'lobby planning'}>
+    <main class={isPlanning ? 'lobby planning' : 'lobby'}>
       {connection !== null ? <InvitePanel /> : <Slot name="standaloneSetup" />}
       <Slot name="lobbyDiagram">
         <MeshDiagram />
       </Slot>
       {isWaitingForHost({ cluster, room }) ? <WaitingPanel /> : <StartPanel />}
-      <TabList
-        voters={voters}
-        plan={plan}
-        choose={(id) =>
-          chooseVoters(voters.includes(id) ? voters.filter((each) => each !== id) : [...voters, id])
-        }
-      />
+      <TabList />
       {connection !== null && <PermissionsPanel />}
     </main>
   );

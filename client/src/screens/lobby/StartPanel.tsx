@@ -1,7 +1,6 @@
 import { signal } from '@preact/signals';
 import { findManifest, listProtocolNames } from '@quorate/shared/manifest';
-import type { TabGroupAssignment } from '../../api/plan-groups.js';
-import { canControl, getRunId, isRunActive, requireControl } from '../../cluster/cluster.js';
+import { canControl, isRunActive, requireControl } from '../../cluster/cluster.js';
 import {
   computeFaultTolerance,
   findVoterSelectionProblem,
@@ -9,26 +8,17 @@ import {
   moveOwnTabToEnd,
 } from '../../model/membership/voters.js';
 import { getProtocolName, getProtocolView } from '../../protocols/registry.js';
-import {
-  type Stores,
-  useCluster,
-  useCommands,
-  useConnection,
-  useNavigation,
-  useRoom,
-  useRoster,
-} from '../../stores/index.js';
-import { getGroups, getHostName, isSpectator, requireRoom } from '../../stores/room.js';
-import { groupText } from '../../stores/text.js';
+import { type Stores, useCluster, useStores } from '../../stores/index.js';
+import { getHostName, isSpectator } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { Slot } from '../feature.js';
 import { SpeedSlider } from '../frame/SpeedSlider.js';
 import { getRunText } from '../run-protocol.js';
-import { findGroupPlanProblem } from './group-choice.js';
-import { chooseProtocol, getChosenProtocol, getLobbyText } from './protocol-choice.js';
-import { groupPlanText, lobbyText } from './text.js';
-import { chooseVoters, getVoterChoice, type VoterChoice } from './voter-choice.js';
+import { chooseProtocol, getLobbyProtocol, getLobbyText } from './protocol-choice.js';
+import { lobbyText } from './text.js';
+import { chooseVoters, getVoterChoice } from './voter-choice.js';
 import { LeaveButton } from './WaitingPanel.js';
 import './lobby.css';
 
@@ -42,41 +32,24 @@ const chosenTimeScale = signal(1 / 20);
 
 /** The lobby panel that configures the next run's protocol, voters and speed, and lets the host start it. */
 export function StartPanel() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const connection = useConnection();
-  const roster = useRoster();
-  const stores = { cluster, room, roster };
-  const choice = getVoterChoice(stores);
-  const protocol = cluster.status.value.protocol ?? getChosenProtocol(room);
+  const { cluster, room } = useStores();
   // Before a run starts, only the tab that controls it knows the selected protocol.
   const isKnown = isRunActive(cluster) || canControl(cluster);
-  const disabledReason =
-    choice.plan === null
-      ? startDisabledReason(stores, choice.voters, protocol)
-      : splitDisabledReason(choice.plan, protocol);
   return (
     <section class="panel start" aria-label={lobbyText.value.chooseProtocol}>
       <header>
         <h2>{lobbyText.value.chooseProtocol}</h2>
       </header>
-      <Protocols chosen={isKnown ? protocol : null} />
+      <Protocols chosen={isKnown ? getLobbyProtocol({ cluster, room }) : null} />
       <Slot name="startOptions" />
-      {getGroups(room).length === 0 && isKnown && <Choices {...choice} protocol={protocol} />}
-      <div class="buttons">
+      <Slot name="startControls">
+        {isKnown && <RunSettings />}
         {isRunActive(cluster) ? (
-          <RunningButtons />
+          <RunButtons action={stopRun} status={lobbyText.value.running(getRunText(cluster).name)} />
         ) : (
-          <StartButton
-            plan={choice.plan}
-            voters={choice.voters}
-            protocol={protocol}
-            disabledReason={disabledReason}
-          />
+          <RunButtons action={startRun} />
         )}
-        {connection !== null && !isSpectator(room) && <LeaveButton />}
-      </div>
-      <p class="hint">{isRunActive(cluster) ? runningText(stores) : disabledReason}</p>
+      </Slot>
     </section>
   );
 }
@@ -111,39 +84,43 @@ function Protocols(props: { readonly chosen: string | null }) {
   );
 }
 
-/** Shows the number of voters, the faults that they tolerate and the speed control. */
-function Choices(props: VoterChoice & { readonly protocol: string }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const lobby = getLobbyText({ cluster, room });
-  const { voters, plan, next } = props;
+/**
+ * Shows the number of voters, the faults that they tolerate and the speed control. `tolerance` replaces the
+ * description of the faults that a single cluster tolerates.
+ */
+export function RunSettings(props: { readonly tolerance?: string }) {
+  const stores = useStores();
+  const { cluster } = stores;
+  const lobby = getLobbyText(stores);
+  const protocol = getLobbyProtocol(stores);
+  const { voters, isDivided, isSuggested, next } = getVoterChoice(stores);
   const pace = isRunActive(cluster) ? cluster.status.value.pace : chosenTimeScale.value;
-  const kind = findManifest(props.protocol)?.kind;
+  const canEdit = canControl(cluster) && !isRunActive(cluster);
   const toleratesNoByzantine =
-    voters.length > 1 && computeFaultTolerance(props.protocol, voters.length).byzantineNodes === 0;
+    voters.length > 1 && computeFaultTolerance(protocol, voters.length).byzantineNodes === 0;
   return (
     <div class="choices">
       <p>
         {lobby.voters} <strong>{voters.length}</strong>
-        {kind !== 'broadcast' && (
+        {findManifest(protocol)?.kind !== 'broadcast' && (
           // Emphasise the text if there are too few voters to tolerate a Byzantine node.
           <span class={toleratesNoByzantine ? '' : 'muted'}>
             {' '}
-            — {faultToleranceText(voters, plan, props.protocol)}
+            — {props.tolerance ?? describeFaultTolerance(protocol, voters.length)}
           </span>
         )}
       </p>
-      {canControl(cluster) && !isRunActive(cluster) && plan === null && !props.isSuggested && (
+      {canEdit && !isDivided && !isSuggested && (
         <Button kind="quiet" onClick={() => chooseVoters(null)}>
           {lobby.suggest}
         </Button>
       )}
-      {canControl(cluster) && !isRunActive(cluster) && plan === null && next !== null && (
+      {canEdit && !isDivided && next !== null && (
         <Button kind="quiet" onClick={() => chooseVoters(next)}>
           {lobby.rotateVoters}
         </Button>
       )}
-      {canControl(cluster) && !isRunActive(cluster) && (
+      {canEdit && (
         <SpeedSlider
           pace={pace}
           disabledReason={null}
@@ -152,133 +129,84 @@ function Choices(props: VoterChoice & { readonly protocol: string }) {
           }}
         />
       )}
-      {getProtocolView(props.protocol).election?.hasTimeout === true && (
+      {getProtocolView(protocol).election?.hasTimeout === true && (
         <p class="muted">{lobby.electionTakes(commonText.value.ms(electionMs / pace))}</p>
       )}
     </div>
   );
 }
 
-/**
- * Describes how many crashed and Byzantine nodes the cluster tolerates. With groups, it describes the
- * smallest group.
- */
-function faultToleranceText(
-  voters: readonly string[],
-  plan: TabGroupAssignment | null,
-  protocol: string,
-): string {
+/** Describes how many crashed and Byzantine nodes a cluster of this size tolerates. */
+export function describeFaultTolerance(protocol: string, voters: number): string {
   const text = lobbyText.value;
-  if (voters.length === 0) return text.crashTolerance(null);
-  const least = plan === null ? voters.length : Math.min(...plan.groups.map((members) => members.length));
-  const { byzantineNodes, crashes } = computeFaultTolerance(protocol, least);
-  const description =
-    byzantineNodes === null ? text.crashTolerance(crashes) : text.byzantineTolerance(byzantineNodes, crashes);
-  return plan === null ? description : groupPlanText.value.each(description);
+  if (voters === 0) return text.crashTolerance(null);
+  const { byzantineNodes, crashes } = computeFaultTolerance(protocol, voters);
+  return byzantineNodes === null
+    ? text.crashTolerance(crashes)
+    : text.byzantineTolerance(byzantineNodes, crashes);
 }
 
-function RunningButtons() {
-  const cluster = useCluster();
-  const room = useRoom();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const isGrouped = getGroups(room).length > 0;
+/** The button that starts or stops a run. Below it is `status`, or else the reason why it is disabled. */
+export function RunButtons({ action, status }: { readonly action: Action; readonly status?: string }) {
+  const stores = useStores();
   return (
     <>
-      <Button kind="main" onClick={() => navigation.show('cluster')}>
-        {lobbyText.value.viewCluster}
-      </Button>
-      <Button
-        disabledReason={commands.hostOnlyReason()}
-        onClick={() =>
-          commands.act(() =>
-            isGrouped ? requireRoom(room).api.groups.stop() : requireControl(cluster).stop(getRunId(cluster)),
-          )
-        }
-      >
-        {isGrouped ? groupPlanText.value.stopAll : lobbyText.value.stop}
-      </Button>
+      <div class="buttons">
+        <ActionButton action={viewCluster} />
+        <ActionButton action={action} />
+        {!isSpectator(stores.room) && <LeaveButton />}
+      </div>
+      <p class="hint">{status ?? action.disabledReason?.(stores)}</p>
     </>
   );
 }
 
-type StartProps = {
-  readonly plan: TabGroupAssignment | null;
-  readonly voters: readonly string[];
-  readonly protocol: string;
-  readonly disabledReason: string | null;
+const viewCluster: Action = {
+  label: () => lobbyText.value.viewCluster,
+  kind: () => 'main',
+  isAvailable: ({ cluster }) => isRunActive(cluster),
+  perform: ({ navigation }) => navigation.show('cluster'),
 };
 
-function StartButton({ plan, voters, protocol, disabledReason }: StartProps) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const roster = useRoster();
-  const commands = useCommands();
-  const navigation = useNavigation();
-  const name = getProtocolName(protocol);
-  const begin = (): Promise<unknown> =>
-    plan === null
-      ? requireControl(cluster).start({ protocol, voters: moveOwnTabToEnd(voters, roster.self?.id) })
-      : requireRoom(room).api.groups.split(plan.groups, { protocol });
-  return (
-    <Button
-      kind="main"
-      disabledReason={disabledReason}
-      onClick={() => start({ cluster, commands, navigation }, begin)}
-    >
-      {plan === null ? lobbyText.value.start(name) : groupPlanText.value.start(name, plan.groups.length)}
-    </Button>
-  );
-}
+const stopRun: Action = {
+  label: () => lobbyText.value.stop,
+  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  perform: controlRun((control, run) => control.stop(run)),
+};
+
+const startRun: Action = {
+  label: (stores) => lobbyText.value.start(getProtocolName(getLobbyProtocol(stores))),
+  kind: () => 'main',
+  disabledReason: (stores) => {
+    const text = getLobbyText(stores);
+    if (!canControl(stores.cluster)) return text.willStart(getHostName(stores.room));
+    const protocol = getLobbyProtocol(stores);
+    const problem = findVoterSelectionProblem(getVoterChoice(stores).voters, protocol);
+    const few = text.votersFew(getProtocolName(protocol), getMinVoterCount(protocol));
+    return problem && { none: text.votersNone, few, many: text.votersMany }[problem];
+  },
+  perform: (stores) => {
+    const voters = moveOwnTabToEnd(getVoterChoice(stores).voters, stores.roster.self?.id);
+    return startAndView(stores, (protocol) => requireControl(stores.cluster).start({ protocol, voters }));
+  },
+};
 
 /** True while a run is starting, so that a second click on Start is ignored. */
 let isStarting = false;
 
-function start(
-  { cluster, commands, navigation }: Stores<'cluster' | 'commands' | 'navigation'>,
-  begin: () => Promise<unknown>,
-): void {
+/** Sets the chosen speed, calls `start` with the chosen protocol, and then shows the cluster view. */
+export async function startAndView(
+  stores: Stores,
+  start: (protocol: string) => Promise<unknown>,
+): Promise<void> {
   if (isStarting) return;
   isStarting = true;
-  commands.act(async () => {
-    try {
-      await requireControl(cluster).pace.set(chosenTimeScale.peek());
-      await begin();
-      navigation.show('cluster');
-    } finally {
-      isStarting = false;
-    }
-  });
-}
-
-function runningText({ cluster, room }: Stores<'cluster' | 'room'>): string {
-  const groups = getGroups(room);
-  if (groups.length > 0) return groupPlanText.value.running(groups.length);
-  return lobbyText.value.running(getRunText(cluster).name);
-}
-
-/** Returns why a run cannot start now, or null if it can. */
-function startDisabledReason(
-  stores: Stores<'cluster' | 'room'>,
-  voters: readonly string[],
-  protocol: string,
-): string | null {
-  const { cluster, room } = stores;
-  const text = getLobbyText(stores);
-  if (!canControl(cluster)) return text.willStart(getHostName(room));
-  const problem = findVoterSelectionProblem(voters, protocol);
-  if (problem === null) return null;
-  const few = text.votersFew(getProtocolName(protocol), getMinVoterCount(protocol));
-  return { none: text.votersNone, few, many: text.votersMany }[problem];
-}
-
-/** Returns why the planned groups cannot start, or null if they can. */
-function splitDisabledReason(plan: TabGroupAssignment, protocol: string): string | null {
-  const problem = findGroupPlanProblem(plan, protocol);
-  if (problem === null) return null;
-  const group = groupText.value.name(problem.group);
-  if (problem.why === 'none') return groupPlanText.value.none;
-  return problem.why === 'few'
-    ? groupPlanText.value.few(group, getMinVoterCount(protocol))
-    : groupPlanText.value.many(group);
+  const protocol = getLobbyProtocol(stores);
+  try {
+    await requireControl(stores.cluster).pace.set(chosenTimeScale.peek());
+    await start(protocol);
+    stores.navigation.show('cluster');
+  } finally {
+    isStarting = false;
+  }
 }

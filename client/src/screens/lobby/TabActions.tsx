@@ -4,6 +4,7 @@ import { useCommands, useRoom } from '../../stores/index.js';
 import { isHost, requireRoom } from '../../stores/room.js';
 import { Button } from '../../ui/Button.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { type Action, ActionButton, controlRoom } from '../actions/action.js';
 import { homeText } from '../home/text.js';
 import { roomControlText } from './text.js';
 import './tab-list.css';
@@ -19,18 +20,13 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
   const text = roomControlText.value;
   const { tab, close } = props;
   const [name, setName] = useState<string | null>(null);
-  const act = (action: () => Promise<void>): void =>
-    commands.act(async () => {
-      await action();
-      close();
-    });
   if (name !== null) {
     return (
       <form
         class="tab-actions"
         onSubmit={(event) => {
           event.preventDefault();
-          act(() => requireRoom(room).api.members.rename(tab.id, name));
+          commands.act(() => requireRoom(room).api.members.rename(tab.id, name).then(close));
         }}
       >
         <input
@@ -50,33 +46,46 @@ export function TabActions(props: { readonly tab: TabInfo; readonly close: () =>
       </form>
     );
   }
+  const closeAfter = (action: Action): Action => ({
+    ...action,
+    perform: async (stores, key) => {
+      await action.perform(stores, key);
+      close();
+    },
+  });
   return (
     <div class="tab-actions buttons">
-      {isHost(room) && !tab.host && !tab.watching && (
-        <Button
-          title={text.appointTitle}
-          onClick={() =>
-            act(() =>
-              tab.coHost
-                ? requireRoom(room).api.members.dismiss(tab.id)
-                : requireRoom(room).api.members.appoint(tab.id),
-            )
-          }
-        >
-          {tab.coHost ? text.dismiss : text.appoint}
-        </Button>
-      )}
+      <ActionButton action={closeAfter(toggleCoHost(tab))} />
       {!tab.watching && <Button onClick={() => setName(tab.name)}>{text.rename}</Button>}
-      {!tab.host && (
-        <Button
-          kind="fault"
-          disabledReason={tab.coHost ? text.dismissFirst : null}
-          title={text.removeTitle}
-          onClick={() => act(() => requireRoom(room).api.members.remove(tab.id))}
-        >
-          {text.remove}
-        </Button>
-      )}
+      <ActionButton action={closeAfter(removeTab(tab))} />
     </div>
   );
+}
+
+function toggleCoHost({ id, host, coHost, watching }: TabInfo): Action {
+  return {
+    label: () => roomControlText.value[coHost ? 'dismiss' : 'appoint'],
+    title: () => roomControlText.value.appointTitle,
+    isAvailable: ({ room }) => isHost(room) && !host && !watching,
+    perform: controlRoom(({ members }) => (coHost ? members.dismiss(id) : members.appoint(id))),
+  };
+}
+
+function removeTab({ id, host, coHost }: TabInfo): Action {
+  return {
+    label: () => roomControlText.value.remove,
+    title: () => roomControlText.value.removeTitle,
+    kind: () => 'fault',
+    isAvailable: () => !host,
+    disabledReason: () => (coHost ? roomControlText.value.dismissFirst : null),
+    perform: controlRoom(({ members }) => members.remove(id)),
+  };
+}
+
+export function readmitTab({ id, name }: Pick<TabInfo, 'id' | 'name'>): Action {
+  return {
+    label: () => roomControlText.value.readmit(name),
+    kind: () => 'quiet',
+    perform: controlRoom(({ members }) => members.readmit(id)),
+  };
 }

@@ -1,44 +1,34 @@
 import { useState } from 'preact/hooks';
 import { isTabReachable } from '../../api/link-path.js';
-import type { TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
 import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { countTabs, getTabRole } from '../../model/membership/tab-counts.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
-import { useCluster, useCommands, useRoom } from '../../stores/index.js';
-import { canManageRoom, getGroups, getRoomInfo, getTabs, requireRoom } from '../../stores/room.js';
+import { useCluster, useRoom, useStores } from '../../stores/index.js';
+import { canManageRoom, getRoomInfo, getTabs } from '../../stores/room.js';
 import { tabName } from '../../stores/roster.js';
-import { groupText } from '../../stores/text.js';
-import { Button } from '../../ui/Button.js';
 import { getNameInitial } from '../../ui/initial.js';
 import { commonText } from '../../ui/text/common.text.js';
+import { ActionButton } from '../actions/action.js';
 import { Slot } from '../feature.js';
 import { getLobbyText } from './protocol-choice.js';
-import { TabActions } from './TabActions.js';
+import { readmitTab, TabActions } from './TabActions.js';
 import { formatBrowserName } from './tab-text.js';
 import { linkText, nodeStateText, roomControlText } from './text.js';
+import { getVoterChoice, toggleVoter } from './voter-choice.js';
 import './tab-list.css';
 
-type Props = {
-  readonly voters: readonly string[];
-  /**
-   * The planned division of the tabs into groups, or null if none is planned or the groups are already
-   * running.
-   */
-  readonly plan: TabGroupAssignment | null;
-  readonly choose: (id: string) => void;
-};
-
 /** Lists every tab with its name, browser and connection. The host selects the voters here. */
-export function TabList(props: Props) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const text = getLobbyText({ cluster, room });
+export function TabList() {
+  const stores = useStores();
+  const { room } = stores;
+  const text = getLobbyText(stores);
+  const { voters, isDivided } = getVoterChoice(stores);
+  const removed = getRoomInfo(room)?.removed ?? [];
   const tabs = getTabs(room);
   const able = getEligibleVoterTabs(tabs);
-  const { here, vote, watch, closed } = countTabs(tabs, props.voters);
-  const isGrouped = props.plan !== null || getGroups(room).length > 0;
-  const kinds = [canManageRoom(room) ? 'managed' : '', isGrouped ? 'grouped' : ''];
+  const { here, vote, watch, closed } = countTabs(tabs, voters);
+  const kinds = [canManageRoom(room) ? 'managed' : '', isDivided ? 'grouped' : ''];
   return (
     <section class={`panel tab-list ${kinds.join(' ')}`} aria-label={text.tabs(here)}>
       <header>
@@ -47,38 +37,27 @@ export function TabList(props: Props) {
       </header>
       <ul>
         {tabs.map((tab) => (
-          <Row key={tab.id} tab={tab} canVote={able.includes(tab)} {...props} />
+          <Row key={tab.id} tab={tab} canVote={able.includes(tab)} voters={voters} />
         ))}
-        {canManageRoom(room) && <Removed />}
+        {canManageRoom(room) && removed.length > 0 && (
+          <li>
+            <div class="tab-actions">
+              {removed.map((tab) => (
+                <ActionButton key={tab.id} action={readmitTab(tab)} />
+              ))}
+            </div>
+          </li>
+        )}
       </ul>
     </section>
   );
 }
 
-/** Buttons that readmit tabs that were removed from the room. */
-function Removed() {
-  const room = useRoom();
-  const commands = useCommands();
-  const removed = getRoomInfo(room)?.removed ?? [];
-  if (removed.length === 0) return null;
-  return (
-    <li>
-      <div class="tab-actions">
-        {removed.map(({ id, name }) => (
-          <Button
-            key={id}
-            kind="quiet"
-            onClick={() => commands.act(() => requireRoom(room).api.members.readmit(id))}
-          >
-            {roomControlText.value.readmit(name)}
-          </Button>
-        ))}
-      </div>
-    </li>
-  );
-}
-
-function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }) {
+function Row(props: {
+  readonly tab: TabInfo;
+  readonly voters: readonly string[];
+  readonly canVote: boolean;
+}) {
   const cluster = useCluster();
   const room = useRoom();
   const lobby = getLobbyText({ cluster, room });
@@ -86,7 +65,6 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
   const { tab } = props;
   const part = getTabRole(tab, props.voters);
   const votes = part === 'votes';
-  const group = getGroups(room).find(({ voters }) => voters.includes(tab.id));
   const mayChoose = canControl(cluster) && !isRunActive(cluster) && props.canVote;
   const connection = connectionOf(tab);
   const [isOpen, setOpen] = useState(false);
@@ -117,14 +95,18 @@ function Row(props: Props & { readonly tab: TabInfo; readonly canVote: boolean }
               type="checkbox"
               checked={votes}
               aria-label={lobby.willVote(tab.name)}
-              onChange={() => props.choose(tab.id)}
+              onChange={() => toggleVoter(props.voters, tab.id)}
             />
             <span>{lobby.votes}</span>
           </label>
         </Slot>
       ) : (
         <span class={votes ? 'will votes' : 'will'}>
-          {part === 'none' ? '' : group === undefined ? lobby[part] : groupText.value.name(group.number)}
+          {part !== 'none' && (
+            <Slot name="tabRole" props={{ tab }}>
+              {lobby[part]}
+            </Slot>
+          )}
         </span>
       )}
       {canManageRoom(room) && (

@@ -1,9 +1,9 @@
 import { canControl, isRunActive } from '../../cluster/cluster.js';
-import { requireConnection } from '../../stores/connection.js';
 import type { Stores } from '../../stores/index.js';
-import { useCommands, useConnection, useRoom } from '../../stores/index.js';
+import { useRoom } from '../../stores/index.js';
 import { getHostName, isSpectator } from '../../stores/room.js';
-import { Button } from '../../ui/Button.js';
+import { ActionButton } from '../actions/action.js';
+import { leaveRoom } from '../actions/page-actions.js';
 import { topBarText } from '../frame/text.js';
 import { joiningText } from '../home/text.js';
 import { KeepScreenOnHint } from './KeepScreenOnHint.js';
@@ -28,17 +28,8 @@ export function WaitingPanel() {
 }
 
 export function LeaveButton() {
-  const connection = useConnection();
-  const commands = useCommands();
-  const text = topBarText.value;
   return (
-    <Button
-      kind="quiet"
-      title={text.leaveTitle}
-      onClick={() => commands.act(() => requireConnection(connection).leave())}
-    >
-      {text.leave}
-    </Button>
+    <ActionButton action={{ ...leaveRoom, kind: () => 'quiet', title: () => topBarText.value.leaveTitle }} />
   );
 }
 

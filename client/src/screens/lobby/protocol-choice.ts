@@ -1,6 +1,5 @@
 import { signal } from '@preact/signals';
 import { defaultProtocolName, findManifest } from '@quorate/shared/manifest';
-import { getProtocolKind, isRunActive } from '../../cluster/cluster.js';
 import type { RoomSignals } from '../../room/index.js';
 import type { Stores } from '../../stores/index.js';
 import { getRoomInfo } from '../../stores/room.js';
@@ -13,15 +12,18 @@ export function getChosenProtocol(room: RoomSignals | null): string {
   return picked.value ?? getRoomInfo(room)?.lastProtocol ?? defaultProtocolName;
 }
 
+/** Returns the protocol that is running or, if none is, the one to run next. */
+export function getLobbyProtocol({ cluster, room }: Stores<'cluster' | 'room'>): string {
+  return cluster.status.value.protocol ?? getChosenProtocol(room);
+}
+
 /**
  * Returns the lobby's UI text, adapted to the running or chosen protocol. For example, broadcast protocols
  * have no voters, so their text avoids that word.
  */
-export function getLobbyText({ cluster, room }: Stores<'cluster' | 'room'>): typeof lobbyText.value {
-  const lobby = lobbyText.value;
-  const broadcastLobby = broadcastLobbyText.value;
-  const kind = isRunActive(cluster) ? getProtocolKind(cluster) : findManifest(getChosenProtocol(room))?.kind;
-  return kind === 'broadcast' ? { ...lobby, ...broadcastLobby } : lobby;
+export function getLobbyText(stores: Stores<'cluster' | 'room'>): typeof lobbyText.value {
+  const isBroadcast = findManifest(getLobbyProtocol(stores))?.kind === 'broadcast';
+  return isBroadcast ? { ...lobbyText.value, ...broadcastLobbyText.value } : lobbyText.value;
 }
 
 export function chooseProtocol(name: string): void {

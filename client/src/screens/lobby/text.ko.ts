@@ -3,7 +3,6 @@ import { formatNumber } from '../../ui/text/sentence.js';
 import type {
   broadcastLobbyText,
   devicesText,
-  groupPlanText,
   linkText,
   lobbyText,
   nodeStateText,
@@ -79,19 +78,6 @@ export const broadcastLobby: typeof broadcastLobbyText.value = {
   voters: '코어 노드',
   rotateVoters: '코어 노드 교대',
   votersNone: '코어 노드를 고르세요.',
-};
-
-export const groupPlan: typeof groupPlanText.value = {
-  each: (survives) => `그룹마다 ${survives}`,
-  stopAll: '모두 종료',
-  start: (protocol, groups) => `그룹 ${formatNumber(groups)}개로 ${protocol} 시작`,
-  running: (groups) => `그룹 ${formatNumber(groups)}개가 실행 중입니다.`,
-  none: '이 크기의 그룹을 만들기에는 탭이 모자랍니다.',
-  few: (group, min) =>
-    min === 3
-      ? `${appendKoreanParticle(group, '은/는')} 투표 노드가 2개라 하나만 다운되어도 멈춥니다. 3개나 1개로 하세요.`
-      : `${appendKoreanParticle(group, '은/는')} 이 프로토콜을 실행하기에 투표 노드가 모자랍니다. ${min}개나 1개로 하세요.`,
-  many: (group) => `${group}의 투표 노드가 9개를 넘습니다.`,
 };
 
 export const roomControl: typeof roomControlText.value = {

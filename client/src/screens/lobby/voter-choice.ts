@@ -1,11 +1,9 @@
 import { signal } from '@preact/signals';
-import type { TabGroupAssignment } from '../../api/plan-groups.js';
-import { canControl, isRunActive } from '../../cluster/cluster.js';
+import { isRunActive } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { rotateVoters, suggestVoters } from '../../model/membership/voters.js';
 import type { Stores } from '../../stores/index.js';
-import { getGroups, getTabs } from '../../stores/room.js';
-import { groupChoice } from './group-choice.js';
+import { features } from '../feature.js';
 import { getChosenProtocol } from './protocol-choice.js';
 
 /** The voters that the host has chosen, or null to use the suggested ones. */
@@ -13,8 +11,8 @@ const chosen = signal<readonly string[] | null>(null);
 
 export type VoterChoice = {
   readonly voters: readonly string[];
-  /** The planned division of the tabs into groups, or null for a single cluster or during a run. */
-  readonly plan: TabGroupAssignment | null;
+  /** True if a feature has divided the room into several clusters, whose voters these are. */
+  readonly isDivided: boolean;
   readonly isSuggested: boolean;
   /**
    * The voters to use in the next run so that other tabs get a turn. It has the same size as the current set.
@@ -29,9 +27,16 @@ export function getVoterChoice(stores: Stores<'cluster' | 'room' | 'roster'>): V
   const present = getEligibleVoterTabs(roster.tabs).map((tab) => tab.id);
   const picked =
     chosen.value?.filter((id) => present.includes(id)) ?? suggestVoters(roster.tabs, getChosenProtocol(room));
-  const plan = isRunActive(cluster) || !canControl(cluster) ? null : groupChoice.plan(getTabs(room));
-  const voters = isRunActive(cluster) ? runningVoters(stores) : (plan?.groups.flat() ?? picked);
-  return { voters, plan, isSuggested: chosen.value === null, next: rotateVoters(roster.tabs, voters) };
+  const divided = features.value
+    .map(({ lobbyVoters }) => lobbyVoters?.(stores) ?? null)
+    .find((each) => each !== null);
+  const voters = divided ?? (isRunActive(cluster) ? cluster.status.value.voters : picked);
+  return {
+    voters,
+    isDivided: divided !== undefined,
+    isSuggested: chosen.value === null,
+    next: rotateVoters(roster.tabs, voters),
+  };
 }
 
 /** Sets the voters for the next run. Pass null to use the suggested ones. */
@@ -39,8 +44,7 @@ export function chooseVoters(voters: readonly string[] | null): void {
   chosen.value = voters;
 }
 
-/** Returns the voters of the current run, or of all running groups. */
-function runningVoters({ cluster, room }: Stores<'cluster' | 'room'>): readonly string[] {
-  const groups = getGroups(room);
-  return groups.length === 0 ? cluster.status.value.voters : groups.flatMap((group) => group.voters);
+/** Adds a node to the voters of the next run, or removes it. */
+export function toggleVoter(voters: readonly string[], node: string): void {
+  chosen.value = voters.includes(node) ? voters.filter((each) => each !== node) : [...voters, node];
 }

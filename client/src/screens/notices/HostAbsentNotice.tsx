@@ -1,13 +1,12 @@
 import { canControl } from '../../cluster/cluster.js';
-import { requireConnection } from '../../stores/connection.js';
-import { useCluster, useCommands, useConnection, useNavigation, useRoom } from '../../stores/index.js';
+import { useCluster, useNavigation, useRoom } from '../../stores/index.js';
 import { getTabs } from '../../stores/room.js';
-import { Button } from '../../ui/Button.js';
 import { useSustainedCondition } from '../../ui/hooks/useSustained.js';
 import { Sentence } from '../../ui/Sentence.js';
 import { markUpNodeName } from '../../ui/text/sentence.js';
-import { roomControlText } from '../lobby/text.js';
+import { ActionButton } from '../actions/action.js';
 import { offlineText } from '../text.js';
+import { openNewRoom } from './ReopenedRoomPrompt.js';
 
 /** How long to wait before showing the notice, which is enough for the host's page to reload. */
 const reloadGraceMs = 10_000;
@@ -20,8 +19,6 @@ const reloadGraceMs = 10_000;
 export function HostAbsentNotice() {
   const cluster = useCluster();
   const room = useRoom();
-  const connection = useConnection();
-  const commands = useCommands();
   const navigation = useNavigation();
   const tabs = getTabs(room);
   const self = tabs.find((tab) => tab.self);
@@ -46,11 +43,7 @@ export function HostAbsentNotice() {
           <Sentence text={text.coHosts(coHosts.map(({ name }) => markUpNodeName(name)))} />
         )}
       </p>
-      {wasHost && coHosts.length === 0 && (
-        <Button kind="main" onClick={() => commands.act(() => requireConnection(connection).openNew())}>
-          {roomControlText.value.openNew}
-        </Button>
-      )}
+      {wasHost && coHosts.length === 0 && <ActionButton action={{ ...openNewRoom, kind: () => 'main' }} />}
     </section>
   );
 }

@@ -1,17 +1,25 @@
-import { requireControl } from '../../cluster/cluster.js';
 import { requireConnection } from '../../stores/connection.js';
-import { useCluster, useCommands, useConnection, useRoom } from '../../stores/index.js';
+import { useConnection, useRoom } from '../../stores/index.js';
 import { isHost } from '../../stores/room.js';
-import { Button } from '../../ui/Button.js';
+import { type Action, ActionButton, controlRun } from '../actions/action.js';
 import { nodeFailureText } from './text.js';
 import './notices.css';
 
+const restartOwnNode: Action = {
+  label: () => nodeFailureText.value.restart,
+  kind: () => 'main',
+  perform: controlRun((control) => control.restart()),
+};
+
+const joinAsNewNode: Action = {
+  label: () => nodeFailureText.value.joinAsNew,
+  perform: async ({ connection }) => requireConnection(connection).joinAsNewNode?.(),
+};
+
 /** Shows why this tab's node stopped by itself, and how to recover. */
 export function NodeFailureNotice() {
-  const cluster = useCluster();
   const room = useRoom();
   const connection = useConnection();
-  const commands = useCommands();
   const failure = connection?.nodeFailure?.value ?? null;
   if (failure === null) return null;
   const text = nodeFailureText.value;
@@ -28,14 +36,8 @@ export function NodeFailureNotice() {
         </p>
       </div>
       <div class="buttons">
-        <Button kind="main" onClick={() => commands.act(() => requireControl(cluster).restart())}>
-          {text.restart}
-        </Button>
-        {isDiskUnreadable && (
-          <Button onClick={() => commands.act(async () => requireConnection(connection).joinAsNewNode?.())}>
-            {text.joinAsNew}
-          </Button>
-        )}
+        <ActionButton action={restartOwnNode} />
+        {isDiskUnreadable && <ActionButton action={joinAsNewNode} />}
       </div>
     </section>
   );

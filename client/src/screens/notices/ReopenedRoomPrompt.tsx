@@ -1,8 +1,14 @@
 import { requireConnection } from '../../stores/connection.js';
-import { useCommands, useConnection } from '../../stores/index.js';
+import { useConnection } from '../../stores/index.js';
 import { Button } from '../../ui/Button.js';
 import { formatDateTime } from '../../ui/text/format-time.js';
+import { type Action, ActionButton } from '../actions/action.js';
 import { roomControlText } from '../lobby/text.js';
+
+export const openNewRoom: Action = {
+  label: () => roomControlText.value.openNew,
+  perform: async ({ connection }) => requireConnection(connection).openNew(),
+};
 
 /**
  * Asks a user who has returned to an empty room whether to continue it or open a new one, and shows when it
@@ -10,7 +16,6 @@ import { roomControlText } from '../lobby/text.js';
  */
 export function ReopenedRoomPrompt() {
   const connection = useConnection();
-  const commands = useCommands();
   const text = roomControlText.value;
   const savedAtMs = connection?.reopened.value ?? null;
   if (savedAtMs === null) return null;
@@ -21,9 +26,7 @@ export function ReopenedRoomPrompt() {
         <Button kind="main" onClick={() => requireConnection(connection).continueRoom()}>
           {text.continueRoom}
         </Button>
-        <Button onClick={() => commands.act(() => requireConnection(connection).openNew())}>
-          {text.openNew}
-        </Button>
+        <ActionButton action={openNewRoom} />
       </div>
     </section>
   );

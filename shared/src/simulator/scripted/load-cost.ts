@@ -1,5 +1,5 @@
 import { assert, type NodeId } from '../../core/index.js';
-import { type ProtocolName } from '../../manifest.js';
+import type { ProtocolName } from '../../manifest.js';
 import type { CommandCost } from './cost.js';
 import { openCostMeasurementCluster, takeMessageAndWriteCounts } from './quiet-cluster.js';
 import type { ScriptedCluster } from './scripted-cluster.js';

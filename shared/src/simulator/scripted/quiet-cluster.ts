@@ -1,5 +1,5 @@
 import { assert, clientInstanceName, type NodeId } from '../../core/index.js';
-import { type ProtocolName } from '../../manifest.js';
+import type { ProtocolName } from '../../manifest.js';
 import { protocols } from '../../registry.js';
 import type { MessageId, TraceEvent } from '../../trace/index.js';
 import { ScriptedCluster } from './scripted-cluster.js';

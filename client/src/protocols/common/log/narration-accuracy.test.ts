@@ -6,7 +6,7 @@ import {
   checkNarrationInSimulations,
 } from '../../../../testing/narration/simulated.js';
 import { type CommandLogEntry, hasLogEntry } from '../../../model/narration/command-entry.js';
-import { type Narration } from '../../../model/narration/narration-state.js';
+import type { Narration } from '../../../model/narration/narration-state.js';
 import { createRecapForLateJoiner } from '../../../model/timeline/recap.js';
 import type { TimelineEvent } from '../../../model/timeline/timeline-events.js';
 import { getProtocolView } from '../../registry.js';

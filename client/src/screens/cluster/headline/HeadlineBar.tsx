@@ -1,14 +1,12 @@
 import { getProtocolKind } from '../../../cluster/cluster.js';
 import { findLeaders, headlineDisplayDurationMs } from '../../../model/narration/current-state.js';
-import { computeReplayRange } from '../../../model/timeline/timeline-position.js';
 import { eventText } from '../../../protocols/common/text.js';
 import { type Stores, useCluster, useRoster, useStores, useViewStore } from '../../../stores/index.js';
-import { Button } from '../../../ui/Button.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { Sentence } from '../../../ui/Sentence.js';
 import { markUpNodeName, parseSentenceMarkup } from '../../../ui/text/sentence.js';
 import { ActionButton } from '../../actions/action.js';
-import { goToNow, stepBack } from '../../actions/run-actions.js';
+import { goToNow, replaySlowly, stepBack } from '../../actions/run-actions.js';
 import type { HeadlineText } from '../../feature.js';
 import { features, Slot } from '../../feature.js';
 import { useClusterMembers } from '../../members.js';
@@ -24,40 +22,6 @@ import { Timeline } from './Timeline.js';
 import { narrationText } from './text.js';
 import { useAlarmHeadline } from './use-alarm.js';
 import './headline.css';
-
-/** A speed at which individual messages can be followed by eye. */
-const readableTimeScale = 1 / 20;
-
-/**
- * The buttons that step back, replay and return to the present. All are always rendered, so that none moves
- * under the pointer.
- */
-function TimeControls() {
-  const stores = useStores();
-  const { viewStore, timeline } = stores;
-  const text = narrationText.value;
-  const { narration, clock } = viewStore.timelineView.value;
-  const { events: timelineEvents } = narration;
-  const past = viewStore.past.shown.value;
-  const last = timelineEvents.findLastIndex(
-    (timelineEvent) => past === null || timelineEvent.atMs <= past.clusterMs,
-  );
-  // A recording of a simulation runs at full speed, so its replay needs an explicit slowdown.
-  const pace = viewStore.isFinished ? Math.min(clock.timeScale, readableTimeScale) : clock.timeScale;
-  const replay = computeReplayRange(timelineEvents, last, pace);
-  return (
-    <div class="buttons time-controls">
-      <ActionButton action={stepBack} />
-      <Button
-        disabledReason={replay === null ? text.nothingBefore : null}
-        onClick={() => replay !== null && timeline.replay(replay)}
-      >
-        {text.slowly}
-      </Button>
-      <ActionButton action={goToNow} kind={goToNow.disabledReason(stores) === null ? 'main' : 'plain'} />
-    </div>
-  );
-}
 
 /**
  * Shows the headline, a large sentence about the current state of the run, with its explanation and the
@@ -90,7 +54,12 @@ export function HeadlineBar() {
       </div>
       {!stores.navigation.isProjector && (
         <Slot name="headlineControls">
-          <TimeControls />
+          {/* All three are always rendered, so that none moves under the pointer. */}
+          <div class="buttons time-controls">
+            <ActionButton action={stepBack} />
+            <ActionButton action={replaySlowly} />
+            <ActionButton action={goToNow} />
+          </div>
         </Slot>
       )}
       <Timeline />

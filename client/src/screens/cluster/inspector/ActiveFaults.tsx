@@ -1,16 +1,16 @@
 import { anyNodeWildcard, type ClockFault } from '@quorate/shared/faults';
-import { requireControl } from '../../../cluster/cluster.js';
 import {
   type ClockFaultListItem,
   groupFaultsForDisplay,
   type LinkFaultListItem,
 } from '../../../model/faults/fault-lines.js';
 import { findVotersWithClosedTabs } from '../../../model/membership/tabs.js';
-import { useCluster, useCommands, useRoster } from '../../../stores/index.js';
+import { useCluster, useRoster } from '../../../stores/index.js';
 import type { Roster } from '../../../stores/roster.js';
-import { Button } from '../../../ui/Button.js';
 import { commonText } from '../../../ui/text/common.text.js';
+import { ActionButton } from '../../actions/action.js';
 import { topBarText } from '../../frame/text.js';
+import { removeFaults } from './node-actions.js';
 import { faultsText, inspectorText } from './text.js';
 import './inspector.css';
 
@@ -25,7 +25,6 @@ const maxNames = 5;
 export function ActiveFaults() {
   const cluster = useCluster();
   const roster = useRoster();
-  const commands = useCommands();
   const text = faultsText.value;
   const lines = groupFaultsForDisplay(cluster.faults.value);
   const closed = findVotersWithClosedTabs(cluster.status.value, roster.tabs).map((tab) => tab.name);
@@ -40,17 +39,7 @@ export function ActiveFaults() {
               {lineText(line, roster)}
               {'from' in line && <small>{text.affected(line.touched)}</small>}
             </span>
-            <Button
-              kind="quiet"
-              disabledReason={commands.controlsDisabledReason()}
-              onClick={() =>
-                commands.act(() =>
-                  Promise.all(line.ids.map((id) => requireControl(cluster).faults.remove(id))),
-                )
-              }
-            >
-              {commonText.value.remove}
-            </Button>
+            <ActionButton action={removeFaults(line.ids)} />
           </li>
         ))}
       </ul>

@@ -1,19 +1,15 @@
 import type { MessageDisplayInfo } from '@quorate/shared/core';
 import type { ComponentChildren } from 'preact';
-import type { ManualStepRequest } from '../../../api/types.js';
-import { getRunId, requireControl } from '../../../cluster/cluster.js';
-import { getInboxMessages, isNextMessageOnLink } from '../../../model/view-state/flights.js';
+import { getInboxMessages } from '../../../model/view-state/flights.js';
 import type { TrackedMessage } from '../../../model/view-state/state.js';
-import { useCluster, useCommands, useRoom, useRoster, useViewStore } from '../../../stores/index.js';
-import { isSpectator } from '../../../stores/room.js';
-import { errorsText } from '../../../stores/text.js';
-import { Button } from '../../../ui/Button.js';
+import { useCluster, useStores, useViewStore } from '../../../stores/index.js';
 import { usePeriodicRerender } from '../../../ui/hooks/usePeriodicRerender.js';
 import { commonText } from '../../../ui/text/common.text.js';
 import { formatNumber } from '../../../ui/text/sentence.js';
+import { type Action, ActionButton, isActionAvailable, performAction } from '../../actions/action.js';
 import { getRunText } from '../../run-protocol.js';
 import { MessageMarker } from '../diagram/MessageMarker.js';
-import { stepText } from '../playback/text.js';
+import { deliverMessage, dropMessage, fireTimer, getMessageName } from './node-actions.js';
 import { inspectorText } from './text.js';
 import './inspector.css';
 
@@ -59,35 +55,29 @@ export function PendingEventsList(props: { readonly node: string }) {
     <ul class={`pending-list ${paused ? 'paused' : ''}`}>
       <Timers node={props.node} />
       {shown.map((flight) => (
-        <QueuedMessage key={flight.id} flight={flight} isFirst={isNextMessageOnLink(view, flight)} />
+        <QueuedMessage key={flight.id} flight={flight} />
       ))}
       {isEmpty && <li class="hint">{inspectorText.value.nothingPending}</li>}
     </ul>
   );
 }
 
-function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirst: boolean }) {
-  const cluster = useCluster();
-  const roster = useRoster();
-  const { id, info, from, to } = props.flight;
-  const sender = roster.nameOf(from);
-  const { messageNames, wording } = getRunText(useCluster());
-  const kind = messageNames?.[info.kind] ?? info.kind;
+function QueuedMessage({ flight }: { readonly flight: TrackedMessage }) {
+  const stores = useStores();
+  const { info } = flight;
+  const sender = stores.roster.nameOf(flight.from);
+  const kind = getMessageName(stores, flight);
   const { ballot } = info.summary;
-  const payload = typeof ballot === 'number' ? wording.epochLabel(ballot) : describePayload(info);
+  const payload =
+    typeof ballot === 'number'
+      ? getRunText(stores.cluster).wording.epochLabel(ballot)
+      : describePayload(info);
   const about = [sender, payload].filter((part) => part !== '').join(' · ');
   return (
     <StepItem
       title={`${kind} ${inspectorText.value.from(sender)}`}
-      does={stepText.value.deliver(kind)}
-      disabledReason={props.isFirst ? null : errorsText.value['not-first']}
-      next={{ node: to, deliver: id, kind: info.kind }}
-      // Dropping a single message is offered only in the playground, because a class would hardly notice it.
-      otherwise={
-        cluster.rewind !== null
-          ? { does: stepText.value.drop(kind), next: { node: to, lose: id, kind: info.kind } }
-          : undefined
-      }
+      step={deliverMessage(flight)}
+      drop={dropMessage(flight)}
     >
       <MessageMarker info={info} />
       <span class="kind clip">{kind}</span>
@@ -101,52 +91,37 @@ function QueuedMessage(props: { readonly flight: TrackedMessage; readonly isFirs
  */
 function StepItem(props: {
   readonly title: string;
-  readonly does: string;
-  readonly disabledReason: string | null;
-  readonly next: ManualStepRequest;
-  readonly otherwise?: { readonly does: string; readonly next: ManualStepRequest } | undefined;
+  readonly step: Action;
+  readonly drop?: Action;
   readonly class?: string;
   readonly children: ComponentChildren;
 }) {
-  const cluster = useCluster();
-  const room = useRoom();
-  const commands = useCommands();
-  const { paused } = cluster.status.value;
+  const stores = useStores();
+  const { step, drop } = props;
   const look = `pending-item ${props.class ?? ''}`;
-  if (!paused || isSpectator(room) || cluster.control === null) {
+  if (!isActionAvailable(step, stores)) {
     return (
       <li class={look} title={props.title}>
         {props.children}
       </li>
     );
   }
-  const disabledReason = commands.controlsDisabledReason() ?? props.disabledReason;
-  const { otherwise } = props;
+  const disabledReason = step.disabledReason?.(stores) ?? null;
+  const canDrop = drop !== undefined && isActionAvailable(drop, stores);
   return (
-    <li class={otherwise === undefined ? '' : 'pending-choice'}>
+    <li class={canDrop ? 'pending-choice' : ''}>
       <button
         type="button"
         class={`${look} stepping`}
-        title={disabledReason ?? props.does}
+        title={disabledReason ?? step.label(stores)}
         aria-disabled={disabledReason !== null}
         onClick={() => {
-          if (disabledReason === null)
-            commands.act(() => requireControl(cluster).step(props.next, getRunId(cluster)));
+          if (disabledReason === null) performAction(step, stores);
         }}
       >
         {props.children}
       </button>
-      {otherwise !== undefined && (
-        <Button
-          kind="quiet"
-          disabledReason={disabledReason}
-          title={otherwise.does}
-          label={otherwise.does}
-          onClick={() => commands.act(() => requireControl(cluster).step(otherwise.next, getRunId(cluster)))}
-        >
-          ×
-        </Button>
-      )}
+      {canDrop && <ActionButton action={drop}>×</ActionButton>}
     </li>
   );
 }
@@ -179,9 +154,7 @@ function Timers(props: { readonly node: string }) {
             class="running"
             key={name}
             title={labels[name] ?? name}
-            does={stepText.value.fire(labels[name] ?? name)}
-            disabledReason={null}
-            next={{ node: props.node, fire: name }}
+            step={fireTimer(props.node, name)}
           >
             <svg class="timer" viewBox="-10 -10 20 20" aria-hidden="true">
               <circle r="7" class="track" />

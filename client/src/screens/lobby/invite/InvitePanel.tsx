@@ -1,28 +1,45 @@
 import { useState } from 'preact/hooks';
+import { usesRelay } from '../../../api/link-path.js';
 import { requireConnection } from '../../../stores/connection.js';
-import { useCommands, useConnection, useNavigation, useRoom } from '../../../stores/index.js';
-import { isSpectator } from '../../../stores/room.js';
+import { useCommands, useConnection, useRoom } from '../../../stores/index.js';
+import { getRoomInfo, isSpectator } from '../../../stores/room.js';
 import { Button } from '../../../ui/Button.js';
 import { CopyField } from '../../../ui/CopyField.js';
 import { useTransientText } from '../../../ui/hooks/useTransientText.js';
 import { copyText } from '../../../ui/platform/copy-text.js';
 import { QrCode } from '../../../ui/QrCode.js';
 import { commonText } from '../../../ui/text/common.text.js';
+import { type Action, ActionButton, controlRoom } from '../../actions/action.js';
 import { Slot } from '../../feature.js';
-import { lobbyText } from '../text.js';
+import { lobbyText, signalingText } from '../text.js';
 import { HostKey } from './HostKey.js';
 import { formatRoomCode, mayShowCertificateWarning, useInvite } from './invite.js';
-import { ServerStatusLine } from './ServerStatusLine.js';
-import { SignalingButton } from './SignalingButton.js';
 import './invite.css';
 
 const tabsToOpen = ['Ada', 'Jun', 'Minji', 'Tomás', 'Lea'] as const;
 
+/** Stops or resumes WebRTC signaling on the server, which keeps serving web pages either way. */
+export const toggleSignaling: Action = {
+  label: ({ room }) => signalingText.value[getRoomInfo(room)?.signalingEnabled === false ? 'resume' : 'stop'],
+  title: () => signalingText.value.title,
+  isAvailable: ({ room }) => !isSpectator(room),
+  disabledReason: ({ commands }) => commands.hostOnlyReason(),
+  perform: controlRoom((api, { room }) =>
+    getRoomInfo(room)?.signalingEnabled === false ? api.resumeSignaling() : api.stopSignaling(),
+  ),
+};
+
+const enlargeCode: Action = {
+  label: () => lobbyText.value.enlargeCode,
+  perform: async ({ navigation }) => {
+    navigation.overlay.value = 'code';
+    await document.documentElement.requestFullscreen();
+  },
+};
+
 /** Shows the room's QR code, address and room code, large enough to read from ten metres. */
 export function InvitePanel() {
-  const room = useRoom();
   const commands = useCommands();
-  const navigation = useNavigation();
   const text = lobbyText.value;
   const invite = useInvite();
   const [feedback, setFeedback] = useTransientText();
@@ -56,18 +73,11 @@ export function InvitePanel() {
       <div class="buttons">
         <Button onClick={copy}>{text.copy}</Button>
         <Slot name="inviteButtons" />
-        <Button
-          onClick={() => {
-            navigation.overlay.value = 'code';
-            commands.act(() => document.documentElement.requestFullscreen());
-          }}
-        >
-          {text.enlargeCode}
-        </Button>
+        <ActionButton action={enlargeCode} />
         <Button title={text.openTabsTitle} onClick={openTabs}>
           {text.openTabs}
         </Button>
-        {!isSpectator(room) && <SignalingButton />}
+        <ActionButton action={toggleSignaling} />
         <AddressChoice />
       </div>
       {hasCopyFailed && <CopyField label={text.copy} text={invite.link} hasFailed />}
@@ -127,4 +137,17 @@ export function RoomCodeDialog() {
       </div>
     </div>
   );
+}
+
+import './invite.css';
+
+/** Shows in one sentence whether the signaling server is reachable and whether the room still needs it. */
+function ServerStatusLine() {
+  const room = useRoom();
+  const info = getRoomInfo(room);
+  const text = lobbyText.value;
+  if (usesRelay(info?.tabs ?? [])) return <p class="hint">{text.serverRelays}</p>;
+  if (info?.signalingEnabled === false) return <p class="hint">{signalingText.value.waits}</p>;
+  if (info?.server === 'online') return <p class="hint routine">{text.serverOnly}</p>;
+  return <p class="hint">{info?.server === 'offline' ? text.serverOffline : text.serverConnecting}</p>;
 }

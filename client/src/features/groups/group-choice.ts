@@ -1,8 +1,11 @@
 import { signal } from '@preact/signals';
 import { divideTabsIntoGroups, moveTabToGroup, type TabGroupAssignment } from '../../api/plan-groups.js';
 import type { TabInfo } from '../../api/types.js';
+import { canControl, isRunActive } from '../../cluster/cluster.js';
 import { getEligibleVoterTabs } from '../../model/membership/tabs.js';
 import { findVoterSelectionProblem } from '../../model/membership/voters.js';
+import type { Stores } from '../../stores/index.js';
+import { getTabs } from '../../stores/room.js';
 
 /** The group sizes that the host can choose. */
 export const groupSizes = [3, 4, 5, 7] as const;
@@ -70,4 +73,9 @@ export function findGroupPlanProblem(
     if (why !== null) return { why, group: i + 1 };
   }
   return null;
+}
+
+/** Returns the groups that this tab plans to start, or null if it plans a single cluster or a run is active. */
+export function getGroupPlan({ cluster, room }: Stores<'cluster' | 'room'>): TabGroupAssignment | null {
+  return isRunActive(cluster) || !canControl(cluster) ? null : groupChoice.plan(getTabs(room));
 }

@@ -1,0 +1,80 @@
+import type { NodeInfo } from '../../api/types.js';
+import { maxVoters, minVoters } from '../../model/membership/voters.js';
+import { type Action, controlRun } from '../../screens/actions/action.js';
+import { lobbyText } from '../../screens/lobby/text.js';
+import type { ClusterMember } from '../../screens/members.js';
+import type { Stores } from '../../stores/index.js';
+import { membershipText } from './text.js';
+
+export function rotateVotersTo(next: readonly string[]): Action {
+  return { ...changeVoters(() => next), label: () => lobbyText.value.rotateVoters };
+}
+
+export function addVoter(tab: NodeInfo): Action {
+  return {
+    ...changeVoters(
+      (voters) => [...voters, tab.id],
+      (count) => (count >= maxVoters ? membershipText.value.tooMany(maxVoters) : null),
+    ),
+    label: () => membershipText.value.addVoter(tab.name),
+    kind: () => 'quiet',
+  };
+}
+
+export function removeVoter(member: ClusterMember): Action {
+  return {
+    ...changeVoters(
+      (voters) => voters.filter((id) => id !== member.id),
+      (count) => (count <= minVoters ? membershipText.value.tooFew(minVoters) : null),
+    ),
+    label: () => membershipText.value.removeVoter(member.name),
+  };
+}
+
+export function replaceVoter(member: ClusterMember, next: NodeInfo): Action {
+  return {
+    ...changeVoters((voters) => [...voters.filter((id) => id !== member.id), next.id]),
+    label: () => membershipText.value.replace(member.name, next.name),
+    kind: () => 'main',
+  };
+}
+
+/** Cancels a change while the new nodes are still catching up. */
+export const cancelChange: Action = {
+  label: () => membershipText.value.cancel,
+  perform: changeVoters((voters) => voters).perform,
+};
+
+export function transferLeadership({ id, name, look }: ClusterMember): Action {
+  return {
+    label: () => membershipText.value.transferLeadership(name),
+    disabledReason: (stores) =>
+      changeInProgressReason(stores) ?? (look === 'leader' ? membershipText.value.alreadyLeader(name) : null),
+    perform: controlRun((control, run) => control.transferLeadership(id, run)),
+  };
+}
+
+export const recoverUnsafely: Action = {
+  label: () => membershipText.value.unsafeRecovery,
+  kind: () => 'fault',
+  perform: controlRun((control, run) => control.unsafeRecovery(run)),
+};
+
+/** Replaces the current voters. `sizeReason` returns why their number does not allow the change, or null. */
+function changeVoters(
+  change: (voters: readonly string[]) => readonly string[],
+  sizeReason: (count: number) => string | null = () => null,
+): Omit<Action, 'label'> {
+  return {
+    disabledReason: (stores) =>
+      changeInProgressReason(stores) ?? sizeReason(stores.cluster.status.value.voters.length),
+    perform: controlRun((control, run, { cluster }) =>
+      control.reconfigure(change(cluster.status.value.voters), run),
+    ),
+  };
+}
+
+function changeInProgressReason({ cluster }: Stores): string | null {
+  const { incoming, learners } = cluster.status.value;
+  return incoming.length > 0 || learners.length > 0 ? membershipText.value.changing : null;
+}

@@ -1,0 +1,201 @@
+import { anyNodeWildcard } from '@quorate/shared/faults';
+import type { ActiveFault, Fault, ManualStepRequest } from '../../../api/types.js';
+import { canControl } from '../../../cluster/cluster.js';
+import {
+  type ClockFaultPreset,
+  createBidirectionalFaults,
+  createClockFault,
+  findActiveFaultsBetween,
+  type LinkFaultKind,
+  presetDelayMs,
+  presetDropRate,
+} from '../../../model/faults/node-faults.js';
+import { isNodeIsolated, isNodeShownAsRunning } from '../../../model/layout/node-appearance.js';
+import { isNextMessageOnLink } from '../../../model/view-state/flights.js';
+import type { TrackedMessage } from '../../../model/view-state/state.js';
+import type { Stores } from '../../../stores/index.js';
+import { getRoomInfo, isSpectator } from '../../../stores/room.js';
+import { errorsText } from '../../../stores/text.js';
+import { commonText } from '../../../ui/text/common.text.js';
+import { type Action, controlRun } from '../../actions/action.js';
+import type { ClusterMember } from '../../members.js';
+import { getRunText } from '../../run-protocol.js';
+import { stepText } from '../playback/text.js';
+import { faultsText } from './text.js';
+
+/* The actions on one node, one message or one timer. */
+
+/** Crashes a running node, or restarts one that is down. Students may do this to their own node. */
+export function crashOrRestart(member: ClusterMember): Action {
+  const isRestart = (stores: Stores): boolean =>
+    !isNodeShownAsRunning(member.look) && crashDeniedReason(stores, member) === null;
+  return {
+    label: (stores) => faultsText.value[isRestart(stores) ? 'restart' : 'crash'],
+    kind: (stores) => (isRestart(stores) ? 'main' : 'fault'),
+    disabledReason: (stores) =>
+      isRestart(stores)
+        ? cannotRestartReason(member)
+        : (crashDeniedReason(stores, member) ?? downReason(member)),
+    perform: controlRun((control, _, stores) =>
+      isRestart(stores) ? control.restart(member.id) : control.crash(member.id),
+    ),
+  };
+}
+
+/** Returns why this tab may not crash or restart the node, or null if it may. */
+export function crashDeniedReason({ cluster, room, commands }: Stores, member: ClusterMember): string | null {
+  const isPast = commands.historyDisabledReason();
+  if (isPast !== null || canControl(cluster)) return isPast;
+  if (!member.isSelf) return faultsText.value.notYours;
+  return getRoomInfo(room)?.studentPermissions === 'nothing' ? faultsText.value.notAllowed : null;
+}
+
+/** Says that the node has crashed or left, or returns null if it has not. */
+export function downReason({ look }: ClusterMember): string | null {
+  if (look === 'crashed') return faultsText.value.isCrashed;
+  return look === 'left' ? faultsText.value.hasLeft : null;
+}
+
+/** Returns why the node cannot be restarted, or null if it can. A closed tab must be reopened by its user. */
+function cannotRestartReason({ look, tab }: ClusterMember): string | null {
+  if (look === 'left') return faultsText.value.hasLeft;
+  return tab !== undefined && tab.presence !== 'here' ? faultsText.value.tabClosed : null;
+}
+
+export function isolateNode(member: ClusterMember): Action {
+  const alreadyIsolated = ({ cluster, roster }: Stores): string | null =>
+    isNodeIsolated(member.id, roster.nodes.value, cluster.faults.value) ? faultsText.value.alreadyCut : null;
+  return {
+    ...toggleLinkFault('cut', member, anyNodeWildcard, alreadyIsolated),
+    label: () => faultsText.value.isolate,
+  };
+}
+
+export function cutLink(member: ClusterMember, other: string): Action {
+  return { ...toggleLinkFault('cut', member, other), label: ({ roster }) => roster.nameOf(other) };
+}
+
+export function dropNodeMessages(member: ClusterMember): Action {
+  return {
+    ...toggleLinkFault('drop', member, anyNodeWildcard),
+    label: () => faultsText.value.drop(Math.round(presetDropRate * 100)),
+    title: () => faultsText.value.dropTitle,
+  };
+}
+
+export function delayNodeMessages(member: ClusterMember): Action {
+  return {
+    ...toggleLinkFault('delay', member, anyNodeWildcard),
+    label: () => faultsText.value.slow(commonText.value.ms(presetDelayMs)),
+    title: () => faultsText.value.slowTitle,
+  };
+}
+
+/** Changes a node's clock. A changed rate can be switched off again, but a jump cannot be undone. */
+export function skewClock(member: ClusterMember, preset: ClockFaultPreset): Action {
+  const create = ({ cluster }: Stores) => createClockFault(preset, member.id, cluster.status.value.pace);
+  const findActive = (stores: Stores): readonly ActiveFault[] =>
+    stores.cluster.faults.value.filter(
+      ({ fault }) =>
+        fault.kind === 'clock' &&
+        fault.node === member.id &&
+        fault.rate !== 1 &&
+        fault.rate === create(stores).rate,
+    );
+  return {
+    ...toggleFaults(findActive, (stores) => [create(stores)]),
+    label: () => faultsText.value.clock[preset],
+    disabledReason: ({ commands }) => commands.controlsDisabledReason() ?? downReason(member),
+  };
+}
+
+/** Toggles a fault on both directions of a link. An active fault can be removed even if the node is down. */
+function toggleLinkFault(
+  kind: LinkFaultKind,
+  member: ClusterMember,
+  other: string,
+  cannotAddReason: (stores: Stores) => string | null = () => null,
+): Omit<Action, 'label'> {
+  const findActive = ({ cluster }: Stores) =>
+    findActiveFaultsBetween(cluster.faults.value, kind, member.id, other);
+  return {
+    ...toggleFaults(findActive, () => createBidirectionalFaults(kind, member.id, other)),
+    disabledReason: (stores) =>
+      stores.commands.controlsDisabledReason() ??
+      (findActive(stores).length > 0 ? null : (downReason(member) ?? cannotAddReason(stores))),
+  };
+}
+
+/** Removes the faults that `findActive` returns or, if there are none, adds those that `create` returns. */
+function toggleFaults(
+  findActive: (stores: Stores) => readonly ActiveFault[],
+  create: (stores: Stores) => readonly Fault[],
+): Pick<Action, 'isPressed' | 'perform'> {
+  return {
+    isPressed: (stores) => findActive(stores).length > 0,
+    perform: controlRun(({ faults }, run, stores) => {
+      const active = findActive(stores);
+      return active.length > 0
+        ? Promise.all(active.map(({ id }) => faults.remove(id)))
+        : Promise.all(create(stores).map((fault) => faults.add(fault, run)));
+    }),
+  };
+}
+
+export function removeFaults(ids: readonly string[]): Action {
+  return {
+    label: () => commonText.value.remove,
+    kind: () => 'quiet',
+    disabledReason: ({ commands }) => commands.controlsDisabledReason(),
+    perform: controlRun(({ faults }) => Promise.all(ids.map((id) => faults.remove(id)))),
+  };
+}
+
+export function deliverMessage(message: TrackedMessage): Action {
+  return {
+    ...step({ node: message.to, deliver: message.id, kind: message.info.kind }, message),
+    label: (stores) => stepText.value.deliver(getMessageName(stores, message)),
+  };
+}
+
+export function dropMessage(message: TrackedMessage): Action {
+  const label = (stores: Stores): string => stepText.value.drop(getMessageName(stores, message));
+  return {
+    ...step({ node: message.to, lose: message.id, kind: message.info.kind }, message),
+    label,
+    title: label,
+    accessibleName: label,
+    kind: () => 'quiet',
+    // Only the playground offers this, because a class would hardly notice one lost message.
+    isAvailable: (stores) => canStep(stores) && stores.cluster.rewind !== null,
+  };
+}
+
+export function fireTimer(node: string, timer: string): Action {
+  return {
+    ...step({ node, fire: timer }),
+    label: ({ cluster }) => stepText.value.fire(getRunText(cluster).timers[timer] ?? timer),
+  };
+}
+
+/** Returns the name of a message's type in the running protocol's terms. */
+export function getMessageName({ cluster }: Stores<'cluster'>, { info }: TrackedMessage): string {
+  return getRunText(cluster).messageNames?.[info.kind] ?? info.kind;
+}
+
+/** Runs one step of a paused run. A step that handles a message needs it to be the next one on its link. */
+function step(request: ManualStepRequest, message?: TrackedMessage): Omit<Action, 'label'> {
+  return {
+    isAvailable: canStep,
+    disabledReason: ({ commands, viewStore }) =>
+      commands.controlsDisabledReason() ??
+      (message === undefined || isNextMessageOnLink(viewStore.panels.value, message)
+        ? null
+        : errorsText.value['not-first']),
+    perform: controlRun((control, run) => control.step(request, run)),
+  };
+}
+
+function canStep({ cluster, room }: Stores): boolean {
+  return cluster.status.value.paused && !isSpectator(room) && cluster.control !== null;
+}
