@@ -266,7 +266,7 @@ export const roomMutants: readonly BaseMutant[] = [
     edits: [
       {
         file: 'net/mesh/peer-connector',
-        find: 'if (this.#owners.size > 0) this.#backOff(); if (attempt.upAtMs',
+        find: 'this.#backOff(); if (attempt.upAtMs',
         replace: 'if (attempt.upAtMs',
       },
     ],

@@ -12,7 +12,7 @@ import { parseTurnUrls, turnSecretEnvName } from './ice/turn.js';
 import { defaultServerLimits } from './limits.js';
 import { createRequestSourceResolver } from './proxy.js';
 
-export const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const;
+const logLevels = ['silent', 'error', 'warn', 'info', 'debug'] as const;
 
 export type CliOptions = {
   readonly port: number;

@@ -1,6 +1,5 @@
 export { createWebRtcMeshWithRelayFallback } from './browser/page-mesh.js';
-export { createBrowserMeshDependencies } from './browser/ports.js';
-export { browserScheduler } from './browser/scheduler.js';
+export { browserScheduler, createBrowserMeshDependencies } from './browser/ports.js';
 export { SignalingClient } from './browser/signaling.js';
 export { SignalingError, type SignalingErrorCode, transientErrorCodes } from './browser/signaling-error.js';
 export { createSimplePeerConnectionFactory } from './browser/simple-peer-connection.js';

@@ -33,8 +33,4 @@ export class RateLimiter {
   async penalise(key: string, points: number): Promise<void> {
     await this.#points.penalty(key, points);
   }
-
-  async refund(key: string, points: number): Promise<void> {
-    await this.#points.reward(key, points);
-  }
 }

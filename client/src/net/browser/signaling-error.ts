@@ -1,4 +1,4 @@
-import { type Refusal, type RefusalCode, RefusalSchema } from '@quorate/shared/wire';
+import { createValidationRefusal, type Refusal, type RefusalCode, RefusalSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 
 /** The server's refusal codes, plus the errors that the client detects itself. */
@@ -51,6 +51,17 @@ export const undeliveredSignalErrorCodes: ReadonlySet<SignalingErrorCode> = new 
 
 export function toSignalingError({ code, message, retryAfterMs }: Refusal): SignalingError {
   return new SignalingError(code, message, retryAfterMs);
+}
+
+/** Validates a request before it is sent. Throws the `SignalingError` with which the server would refuse it. */
+export function validateRequest<Schema extends v.GenericSchema>(
+  event: string,
+  schema: Schema,
+  request: v.InferInput<Schema>,
+): v.InferOutput<Schema> {
+  const parsed = v.safeParse(schema, request, { abortEarly: true });
+  if (!parsed.success) throw toSignalingError(createValidationRefusal(event, parsed.issues));
+  return parsed.output;
 }
 
 export function createServerUnreachableError(): SignalingError {

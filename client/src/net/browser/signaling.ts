@@ -1,7 +1,5 @@
 import {
-  type AckResponse,
   AckResponseSchema,
-  createValidationRefusal,
   type IceServer,
   IceServersSchema,
   type JoinRequest,
@@ -12,7 +10,7 @@ import {
   MemberLeftSchema,
   type MembershipProof,
   OpenRequestSchema,
-  type RoomResponse,
+  type RefusedResponse,
   RoomResponseSchema,
   SignalEventSchema,
   SignalRequestSchema,
@@ -34,8 +32,14 @@ import {
   toSignalingError,
   transientErrorCodes,
   undeliveredSignalErrorCodes,
+  validateRequest,
 } from './signaling-error.js';
-import { createSocket, maxReconnectDelayMs, type SignalingSocket } from './signaling-socket.js';
+import {
+  createSocket,
+  maxReconnectDelayMs,
+  type SignalingSocket,
+  waitForConnection,
+} from './signaling-socket.js';
 
 /**
  * The state of the connection to the signaling server.
@@ -69,16 +73,6 @@ export type NodeIdOwnershipProver = (connection: string) => Promise<MembershipPr
 /** A socket with a timeout set, used for requests that expect an acknowledgement. */
 type TimedSocket = ReturnType<SignalingSocket['timeout']>;
 type RoomMembership = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
-
-function check<Schema extends v.GenericSchema>(
-  event: string,
-  schema: Schema,
-  request: v.InferInput<Schema>,
-): v.InferOutput<Schema> {
-  const parsed = v.safeParse(schema, request, { abortEarly: true });
-  if (!parsed.success) throw toSignalingError(createValidationRefusal(event, parsed.issues));
-  return parsed.output;
-}
 
 /**
  * A tab's connection to the signaling server. After joining a room it reconnects indefinitely. When it
@@ -121,9 +115,7 @@ export class SignalingClient {
 
   constructor({ url, timeoutMs = 8000 }: SignalingOptions = {}) {
     this.#timeoutMs = timeoutMs;
-    this.#socket = createSocket(url);
-    this.#listenToConnection();
-    this.#listenToRoom();
+    this.#socket = this.#createSocket(url);
   }
 
   get state(): SignalingState {
@@ -170,10 +162,12 @@ export class SignalingClient {
    * @throws SignalingError `unreachable`, `bad-name`, `too-many-rooms`, `rate-limited`, ...
    */
   async open(name: string, nodeId: string): Promise<SignalingRoomInfo> {
-    const checked = check('open', OpenRequestSchema, { name, nodeId });
+    const checked = validateRequest('open', OpenRequestSchema, { name, nodeId });
     await this.#connect();
     const request = { ...checked, ...(await this.#proof()) };
-    const room = await this.#requestRoom((socket) => socket.emitWithAck('open', request));
+    const room = await this.#request('room', RoomResponseSchema, (socket) =>
+      socket.emitWithAck('open', request),
+    );
     return this.#onJoined({ name: checked.name, nodeId, code: room.code, watch: false }, room);
   }
 
@@ -186,13 +180,15 @@ export class SignalingClient {
    * `rate-limited`, ...
    */
   async join(request: JoinRequest): Promise<SignalingRoomInfo> {
-    const checked = check('join', JoinRequestSchema, request);
+    const checked = validateRequest('join', JoinRequestSchema, request);
     const { code, name, nodeId, watch = false } = checked;
     const membership: RoomMembership = { code, name, nodeId, watch };
     try {
       await this.#connect();
       const request = { ...checked, ...(await this.#proof()) };
-      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
+      const room = await this.#request('room', RoomResponseSchema, (socket) =>
+        socket.emitWithAck('join', request),
+      );
       return this.#onJoined(membership, room);
     } catch (error) {
       if (
@@ -215,9 +211,9 @@ export class SignalingClient {
    * ...
    */
   async signal(to: string, generation: number, data: Json): Promise<void> {
-    const request = check('signal', SignalRequestSchema, { to, generation, data });
+    const request = validateRequest('signal', SignalRequestSchema, { to, generation, data });
     if (!this.#socket.connected) throw createServerUnreachableError();
-    await this.#requestAck((socket) => socket.emitWithAck('signal', request));
+    await this.#request('done', AckResponseSchema, (socket) => socket.emitWithAck('signal', request));
   }
 
   /**
@@ -249,9 +245,7 @@ export class SignalingClient {
   /** Sets the server's URL. A tab that is still trying to join a room continues at the new URL. */
   setUrl(url: string): void {
     this.#socket.off().disconnect();
-    this.#socket = createSocket(url);
-    this.#listenToConnection();
-    this.#listenToRoom();
+    this.#socket = this.#createSocket(url);
     if (this.#membership) this.#retryLater(0);
   }
 
@@ -295,7 +289,8 @@ export class SignalingClient {
     const { connected } = this.#socket;
     this.#clearMembership();
     try {
-      if (connected) await this.#requestAck((socket) => socket.emitWithAck('leave', {}));
+      if (connected)
+        await this.#request('done', AckResponseSchema, (socket) => socket.emitWithAck('leave', {}));
     } catch (error) {
       // The server removes the member when the connection closes, so a failed `leave` request is harmless.
       this.#report(error);
@@ -311,8 +306,15 @@ export class SignalingClient {
     this.#disconnect();
   }
 
-  #listenToConnection(): void {
-    const socket = this.#socket;
+  #createSocket(url: string | undefined): SignalingSocket {
+    const socket = createSocket(url);
+    this.#listenToConnection(socket);
+    this.#listenToRoom(socket);
+    this.#relay.listenTo(socket);
+    return socket;
+  }
+
+  #listenToConnection(socket: SignalingSocket): void {
     socket.on('connect', () => {
       if (this.#membership) void this.#rejoin(this.#membership);
       else this.#setState('online');
@@ -332,31 +334,32 @@ export class SignalingClient {
     });
   }
 
-  #listenToRoom(): void {
-    this.#relay.listenTo(this.#socket);
-    this.#socket.on('signal', (event) => {
-      const parsed = v.safeParse(SignalEventSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(createBadResponseError('signal'));
-      this.#signalListeners.emit(parsed.output.from, parsed.output.generation, parsed.output.data);
-    });
-    this.#socket.on('memberJoined', (event) => {
-      const parsed = v.safeParse(MemberJoinedSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(createBadResponseError('memberJoined'));
-      this.#members.set(parsed.output.nodeId, parsed.output);
+  #listenToRoom(socket: SignalingSocket): void {
+    const on = <Payload>(
+      event: 'signal' | 'memberJoined' | 'memberLeft' | 'iceServers',
+      schema: v.GenericSchema<unknown, Payload>,
+      handle: (payload: Payload) => void,
+    ) =>
+      socket.on(event, (payload: unknown) => {
+        const parsed = v.safeParse(schema, payload, { abortEarly: true });
+        if (parsed.success) handle(parsed.output);
+        else this.#report(createBadResponseError(event));
+      });
+    on('signal', SignalEventSchema, ({ from, generation, data }) =>
+      this.#signalListeners.emit(from, generation, data),
+    );
+    on('memberJoined', MemberJoinedSchema, (member) => {
+      this.#members.set(member.nodeId, member);
       this.#memberListeners.emit(this.members);
     });
-    this.#socket.on('memberLeft', (event) => {
-      const parsed = v.safeParse(MemberLeftSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(createBadResponseError('memberLeft'));
-      this.#members.delete(parsed.output.nodeId);
+    on('memberLeft', MemberLeftSchema, ({ nodeId }) => {
+      this.#members.delete(nodeId);
       this.#memberListeners.emit(this.members);
     });
-    this.#socket.on('iceServers', (event) => {
-      const parsed = v.safeParse(IceServersSchema, event, { abortEarly: true });
-      if (!parsed.success) return this.#report(createBadResponseError('iceServers'));
-      this.#iceServers = parsed.output;
+    on('iceServers', IceServersSchema, (iceServers) => {
+      this.#iceServers = iceServers;
     });
-    this.#socket.on('replaced', () => {
+    socket.on('replaced', () => {
       // Reconnecting would evict the other connection, and the two would keep replacing each other.
       this.#clearMembership();
       this.#disconnect();
@@ -372,7 +375,9 @@ export class SignalingClient {
     try {
       const request = { ...membership, known: true, ...(await this.#proof()) };
       if (membership !== this.#membership) return;
-      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
+      const room = await this.#request('room', RoomResponseSchema, (socket) =>
+        socket.emitWithAck('join', request),
+      );
       if (membership === this.#membership) this.#onJoined(membership, room);
     } catch (error) {
       if (this.#isPaused) return;
@@ -406,56 +411,28 @@ export class SignalingClient {
     const { signal: closed } = this.#closing;
     if (closed.aborted) return Promise.reject(createConnectionClosedError());
     if (socket.connected) return Promise.resolve();
-    return new Promise((resolve, reject) => {
-      const finish = (error?: SignalingError) => {
-        clearTimeout(timer);
-        socket.off('connect', onConnect).off('connect_error', onConnectError);
-        closed.removeEventListener('abort', onClosed);
-        if (error) reject(error);
-        else resolve();
-      };
-      const onConnect = () => finish();
-      const onClosed = () => finish(createConnectionClosedError());
-      const onConnectError = (error: Error) => {
-        // Any error other than a refusal is a network error, and the network may recover before the timeout.
-        const refusal = parseHandshakeRefusal(error);
-        if (refusal) finish(refusal);
-      };
-      const timer = setTimeout(() => {
-        this.#disconnectIfIdle();
-        finish(createServerUnreachableError());
-      }, this.#timeoutMs);
-      socket.on('connect', onConnect).on('connect_error', onConnectError);
-      closed.addEventListener('abort', onClosed);
-      this.#setState('connecting');
-      socket.connect();
-    });
+    const connected = waitForConnection(socket, this.#timeoutMs, closed, () => this.#disconnectIfIdle());
+    this.#setState('connecting');
+    socket.connect();
+    return connected;
   }
 
-  async #requestRoom(send: (socket: TimedSocket) => Promise<RoomResponse>): Promise<SignalingRoomInfo> {
-    const answer = await this.#request(send);
-    const parsed = v.safeParse(RoomResponseSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw createBadResponseError('room');
-    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
-    return parsed.output;
-  }
-
-  async #requestAck(send: (socket: TimedSocket) => Promise<AckResponse>): Promise<void> {
-    const answer = await this.#request(send);
-    const parsed = v.safeParse(AckResponseSchema, answer, { abortEarly: true });
-    if (!parsed.success) throw createBadResponseError('done');
-    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
-  }
-
-  async #request<Response>(send: (socket: TimedSocket) => Promise<Response>): Promise<Response> {
-    try {
-      return await send(this.#socket.timeout(this.#timeoutMs));
-    } catch {
+  /** Sends a request and resolves to its validated response. `what` names the response in an error message. */
+  async #request<Accepted extends { readonly ok: true }>(
+    what: string,
+    schema: v.GenericSchema<unknown, Accepted | RefusedResponse>,
+    send: (socket: TimedSocket) => Promise<unknown>,
+  ): Promise<Accepted> {
+    const response = await send(this.#socket.timeout(this.#timeoutMs)).catch(() => {
       // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
       // room to rejoin, disconnect to release any membership that the server granted in the meantime.
       this.#disconnectIfIdle();
       throw this.#closing.signal.aborted ? createConnectionClosedError() : createServerUnreachableError();
-    }
+    });
+    const parsed = v.safeParse(schema, response, { abortEarly: true });
+    if (!parsed.success) throw createBadResponseError(what);
+    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
+    return parsed.output;
   }
 
   #retryLater(afterMs: number): void {

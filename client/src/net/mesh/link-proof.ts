@@ -1,3 +1,4 @@
+import { concatBytes } from '@noble/hashes/utils.js';
 import { equalBytes } from '@quorate/shared/core';
 import { decodeValue, encodeValue, WireError } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -49,10 +50,7 @@ export function encodeSignedHandshakeData({
   verifier,
 }: SignedHandshakeData): Uint8Array<ArrayBuffer> {
   const content = encodeValue([LINK_PROTOCOL_VERSION, room, partyTuple(signer), partyTuple(verifier)]);
-  const encoded = new Uint8Array(TAG.length + content.length);
-  encoded.set(TAG);
-  encoded.set(content, TAG.length);
-  return encoded;
+  return concatBytes(TAG, content);
 }
 
 /** Decodes the data that a peer signed in the handshake. Returns null if the bytes are malformed. */

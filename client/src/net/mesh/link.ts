@@ -2,13 +2,9 @@ import {
   type ChannelName,
   type FrameLane,
   FrameReader,
-  getChannelForPriorityClass,
   type LinkViolationCode,
   MAX_FRAME_BYTES,
-  MAX_MESSAGE_BYTES,
-  type MessageWriter,
   PeerProtocolViolation,
-  SendQueue,
   type WirePriorityClass,
 } from '../framing/index.js';
 import type { ConnectionSignal } from '../signaling/signals.js';
@@ -20,29 +16,12 @@ import type {
   SendOutcome,
 } from '../types.js';
 import type { Connection, ConnectionEndReason } from './connection.js';
+import { FrameSender, LOW_WATER_BYTES } from './frame-sender.js';
 import { Handshake, type HandshakeMessage } from './handshake.js';
 import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from './link-messages.js';
+import { LinkMonitor } from './link-monitor.js';
 import type { PeerConnectorDependencies } from './peer-context.js';
 
-/**
- * Sending on a data channel pauses while this many bytes are buffered. The limits are low so that urgent
- * frames do not wait behind much data. The low-priority `bulk` channel buffers only one message, because it
- * shares its congestion window with `main`.
- */
-const HIGH_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 256 * 1024, bulk: 1 };
-const LOW_WATER_BYTES: Readonly<Record<ChannelName, number>> = { main: 128 * 1024, bulk: 0 };
-const SILENT_AFTER_MS = 4_000;
-/**
- * A link sends a ping after receiving nothing for this long. Any incoming message also shows that the peer is
- * alive.
- */
-const PING_AFTER_MS = 1_000;
-const RESPONSIVE_WITHIN_MS = 3_000;
-/** Maximum interval between round-trip time measurements. */
-const MEASURE_EVERY_MS = 10_000;
-/** How long to wait for a pong before sending another ping. */
-const PING_TIMEOUT_MS = 10_000;
-const STATS_EVERY_MS = 10_000;
 const MAX_VIOLATIONS = 10;
 const VIOLATION_WINDOW_MS = 10_000;
 /**
@@ -55,7 +34,6 @@ const PROOF_TIMEOUT_MS = 10_000;
  * receives that message.
  */
 const GOODBYE_LINGER_MS = 1_000;
-const SMOOTHING = 0.5;
 
 export type LinkEndReason = { readonly reason: LinkDownReason; readonly problem: LinkFailureReason | null };
 
@@ -89,22 +67,21 @@ export type LinkOptions = Pick<
 
 type Phase = 'opening' | 'up' | 'ended';
 
-type ChannelState = { readonly reader: FrameReader; readonly queue: SendQueue };
-
 /**
- * A single connection to a peer; reconnecting creates a new `Link`. It authenticates both sides and then
- * handles frames, pings, silence detection, protocol violations and shutdown. Until the peer is
- * authenticated, its frames are not delivered and its pings are not answered.
+ * A single connection to a peer; reconnecting creates a new `Link`. It authenticates both sides, dispatches
+ * incoming frames, counts protocol violations and shuts down. Until the peer is authenticated, its frames are
+ * not delivered and its pings are not answered.
  */
 export class Link {
   readonly #options: LinkOptions;
   readonly #events: LinkEvents;
   readonly #connection: Connection;
-  readonly #channels: Readonly<Record<ChannelName, ChannelState>>;
+  readonly #readers = { main: new FrameReader('main'), bulk: new FrameReader('bulk') };
+  readonly #sender: FrameSender;
+  readonly #monitor: LinkMonitor;
   readonly #handshake: Handshake;
   #cancelDeadline = (): void => undefined;
   #phase: Phase = 'opening';
-  #flushing = false;
   /** True once the data channels are open. From then on the link enforces its own handshake timeout. */
   isOpen = false;
   #isOtherVersion = false;
@@ -113,24 +90,19 @@ export class Link {
    * before the peer's own proof has been verified.
    */
   #hello: { readonly wanted: boolean } | null = null;
-  #lastReceivedAtMs: number;
-  #silent = false;
-  #usesTurn = false;
-  #statsAtMs = Number.NEGATIVE_INFINITY;
-  #ping: { readonly token: number; readonly sentAtMs: number } | null = null;
-  #pings = 0;
-  #measuredAtMs = Number.NEGATIVE_INFINITY;
   #violationsAtMs: number[] = [];
-  roundTripMs: number | null = null;
 
   constructor(options: LinkOptions, events: LinkEvents) {
     this.#options = options;
     this.#events = events;
-    this.#channels = {
-      main: channelState('main', options.writer),
-      bulk: channelState('bulk', options.writer),
-    };
-    this.#lastReceivedAtMs = options.scheduler.now();
+    this.#monitor = new LinkMonitor({
+      scheduler: options.scheduler,
+      sendPing: (token) => this.#queueLinkMessage({ type: 'ping', token }),
+      checkTurn: (done) => this.#connection.usesTurn(done),
+      onChange: () => {
+        if (this.isUp) events.onChange();
+      },
+    });
     this.#handshake = new Handshake({
       ...options,
       send: (message) => this.#queueLinkMessage(message),
@@ -145,12 +117,16 @@ export class Link {
         },
         onReady: () => this.#onReady(),
         onMessage: (channel, message) => this.#onMessage(channel, message),
-        onWritable: () => this.#flush(),
-        onIce: (reachable) => this.#onIce(reachable),
+        onWritable: () => this.#sender.flush(),
+        onIce: (reachable) => {
+          // No action is needed when ICE recovers: the next incoming message clears the silent state.
+          if (this.isUp && !reachable) this.#monitor.markSilent();
+        },
         onTampered: (tampering) => events.onTampered(tampering),
         onEnd: (end) => this.#onConnectionEnd(end),
       },
     );
+    this.#sender = new FrameSender(this.#connection, options, () => this.isOpen && this.#phase !== 'ended');
   }
 
   get isUp(): boolean {
@@ -158,15 +134,16 @@ export class Link {
   }
 
   get state(): 'connecting' | 'direct' | 'turn' | 'silent' {
-    if (this.#phase !== 'up') return 'connecting';
-    if (this.#silent) return 'silent';
-    return this.#usesTurn ? 'turn' : 'direct';
+    return this.isUp ? this.#monitor.state : 'connecting';
+  }
+
+  get roundTripMs(): number | null {
+    return this.#monitor.roundTripMs;
   }
 
   /** True if the link is up and has received something from the peer recently. */
   get isResponsive(): boolean {
-    const idleMs = this.#options.scheduler.now() - this.#lastReceivedAtMs;
-    return this.#phase === 'up' && !this.#silent && idleMs <= RESPONSIVE_WITHIN_MS;
+    return this.isUp && this.#monitor.isResponsive;
   }
 
   signal(signal: ConnectionSignal): void {
@@ -175,13 +152,11 @@ export class Link {
 
   send(lane: FrameLane, frame: Uint8Array): SendOutcome {
     if (frame.length > MAX_FRAME_BYTES) return 'too-large';
-    if (this.#phase !== 'up') return 'no-link';
-    if (!this.#push(lane, frame)) return 'overflow';
-    return this.#isBackedUp(getChannelForPriorityClass(lane)) ? 'queued' : 'sent';
+    return this.isUp ? this.#sender.send(lane, frame) : 'no-link';
   }
 
   openChannel(id: number): RTCDataChannel | null {
-    return this.#phase === 'up' ? (this.#connection.openChannel?.(id) ?? null) : null;
+    return this.isUp ? (this.#connection.openChannel?.(id) ?? null) : null;
   }
 
   /** Tells the peer whether this tab still needs the link. A link that neither side needs is closed. */
@@ -203,19 +178,9 @@ export class Link {
    * the peer's silence is not counted.
    */
   tick(wasSuspended: boolean): void {
-    if (this.#phase !== 'up') return;
-    const now = this.#options.scheduler.now();
-    if (wasSuspended) this.#lastReceivedAtMs = now;
-    if (now - this.#lastReceivedAtMs > SILENT_AFTER_MS) this.#setSilent(true);
-    const isDue =
-      now - this.#lastReceivedAtMs >= PING_AFTER_MS || now - this.#measuredAtMs >= MEASURE_EVERY_MS;
-    if (isDue && (this.#ping === null || now - this.#ping.sentAtMs > PING_TIMEOUT_MS)) {
-      this.#pings = (this.#pings + 1) >>> 0;
-      this.#ping = { token: this.#pings, sentAtMs: now };
-      this.#queueLinkMessage({ type: 'ping', token: this.#pings });
-    }
-    if (now - this.#statsAtMs > STATS_EVERY_MS) this.#readStats(now);
-    this.#flush();
+    if (!this.isUp) return;
+    this.#monitor.tick(wasSuspended);
+    this.#sender.flush();
   }
 
   /**
@@ -223,22 +188,14 @@ export class Link {
    * unloading and cannot wait.
    */
   end(reason: LinkDownReason, linger = true): void {
-    if (this.#phase === 'ended') return;
+    if (this.#phase !== 'ended') this.#closeWith({ type: 'goodbye', reason }, linger);
+  }
+
+  #closeWith(finalMessage: LinkMessage, linger: boolean): void {
     this.#close();
-    if (this.isOpen) this.#sendImmediately({ type: 'goodbye', reason });
-    this.#closeConnection(linger);
-  }
-
-  /** Sends a message directly, bypassing the queue, because the message that ends a link must not wait. */
-  #sendImmediately(message: LinkMessage): void {
-    const { writer } = this.#options;
-    writer.put('link', encodeLinkMessage(message), 0);
-    this.#connection.send('main', writer.takeMessage());
-  }
-
-  #closeConnection(linger: boolean): void {
-    const { scheduler } = this.#options;
-    if (linger && this.isOpen) scheduler.after(GOODBYE_LINGER_MS, () => this.#connection.destroy());
+    if (this.isOpen) this.#sender.sendImmediately(encodeLinkMessage(finalMessage));
+    if (linger && this.isOpen)
+      this.#options.scheduler.after(GOODBYE_LINGER_MS, () => this.#connection.destroy());
     else this.#connection.destroy();
   }
 
@@ -289,10 +246,8 @@ export class Link {
    */
   #abort(problem: LinkFailureReason, finalMessage: LinkMessage = { type: 'goodbye', reason: 'lost' }): void {
     if (this.#phase !== 'opening') return;
-    this.#flush();
-    this.#close();
-    if (this.isOpen) this.#sendImmediately(finalMessage);
-    this.#closeConnection(true);
+    this.#sender.flush();
+    this.#closeWith(finalMessage, true);
     this.#events.onEnd({ reason: 'lost', problem });
   }
 
@@ -306,11 +261,8 @@ export class Link {
 
   #onMessage(channel: ChannelName, message: unknown): void {
     if (this.#phase === 'ended') return;
-    this.#lastReceivedAtMs = this.#options.scheduler.now();
-    this.#setSilent(false);
-    const violation = this.#channels[channel].reader.read(message, (lane, frame) =>
-      this.#onFrame(lane, frame),
-    );
+    this.#monitor.recordMessage();
+    const violation = this.#readers[channel].read(message, (lane, frame) => this.#onFrame(lane, frame));
     if (violation !== null) this.handleViolation(violation);
   }
 
@@ -318,16 +270,11 @@ export class Link {
     if (this.#phase === 'ended') return;
     if (lane === 'link') {
       const message = decodeLinkMessage(frame);
-      if (message instanceof PeerProtocolViolation) this.handleViolation(message);
-      else this.#onLinkMessage(message);
-      return;
+      return message instanceof PeerProtocolViolation
+        ? this.handleViolation(message)
+        : this.#onLinkMessage(message);
     }
-    if (!this.#handshake.isProven) {
-      this.handleViolation(
-        new PeerProtocolViolation('out-of-sequence', 'received a frame before sending hello'),
-      );
-      return;
-    }
+    if (!this.#handshake.isProven) return this.#rejectOutOfSequence('received a frame before sending hello');
     // A frame on the bulk channel can overtake `hello`, which the peer must already have sent.
     this.#markUp();
     this.#events.onFrame(lane, frame);
@@ -350,9 +297,7 @@ export class Link {
         // The peer has authenticated this side and is updating its `hello` while its own proof is still being
         // verified here.
         if (message.type === 'wanted' && this.#hello !== null) return this.#onHello(message.wanted);
-        this.handleViolation(
-          new PeerProtocolViolation('out-of-sequence', `received ${message.type} before the proof`),
-        );
+        this.#rejectOutOfSequence(`received ${message.type} before the proof`);
     }
   }
 
@@ -364,48 +309,24 @@ export class Link {
   }
 
   #onHandshake(message: HandshakeMessage): void {
-    const violation =
-      this.#phase === 'up'
-        ? new PeerProtocolViolation(
-            'out-of-sequence',
-            `received ${message.type} on a link that is already up`,
-          )
-        : this.#handshake.handleMessage(message);
+    if (this.isUp) return this.#rejectOutOfSequence(`received ${message.type} on a link that is already up`);
+    const violation = this.#handshake.handleMessage(message);
     if (violation !== null) this.handleViolation(violation);
   }
 
   #onProvenMessage(message: Extract<LinkMessage, { type: 'wanted' | 'ping' | 'pong' }>): void {
     switch (message.type) {
       case 'wanted':
-        this.#events.onPeerWants(message.wanted);
-        return;
+        return this.#events.onPeerWants(message.wanted);
       case 'ping':
-        this.#queueLinkMessage({ type: 'pong', token: message.token });
-        return;
+        return this.#queueLinkMessage({ type: 'pong', token: message.token });
       case 'pong':
-        this.#onPong(message.token);
+        return this.#monitor.recordPong(message.token);
     }
   }
 
-  #onPong(token: number): void {
-    if (this.#ping?.token !== token) return;
-    const measured = this.#options.scheduler.now() - this.#ping.sentAtMs;
-    this.#ping = null;
-    this.#measuredAtMs = this.#options.scheduler.now();
-    const before = this.roundTripMs ?? measured;
-    this.roundTripMs = before + SMOOTHING * (measured - before);
-    this.#events.onChange();
-  }
-
-  #onIce(reachable: boolean): void {
-    // No action is needed when ICE recovers: the next incoming message clears the silent state.
-    if (this.#phase === 'up' && !reachable) this.#setSilent(true);
-  }
-
-  #setSilent(silent: boolean): void {
-    if (silent === this.#silent) return;
-    this.#silent = silent;
-    if (this.#phase === 'up') this.#events.onChange();
+  #rejectOutOfSequence(description: string): void {
+    this.handleViolation(new PeerProtocolViolation('out-of-sequence', description));
   }
 
   /**
@@ -443,64 +364,6 @@ export class Link {
 
   #queueLinkMessage(message: LinkMessage): void {
     // If a peer triggers more replies than the lane can hold, the excess replies are dropped.
-    this.#push('link', encodeLinkMessage(message));
+    this.#sender.queue('link', encodeLinkMessage(message));
   }
-
-  #push(lane: WirePriorityClass, frame: Uint8Array): boolean {
-    if (!this.#channels[getChannelForPriorityClass(lane)].queue.push(lane, frame)) return false;
-    if (!this.#flushing) {
-      this.#flushing = true;
-      this.#options.scheduler.soon(() => {
-        this.#flushing = false;
-        this.#flush();
-      });
-    }
-    return true;
-  }
-
-  /**
-   * Returns true if the channel is so full that a newly queued frame will not be sent at the end of this
-   * event loop turn.
-   */
-  #isBackedUp(channel: ChannelName): boolean {
-    const { main, bulk } = this.#channels;
-    const mainBytes = main.queue.bytes + this.#connection.bufferedBytes('main');
-    if (mainBytes > HIGH_WATER_BYTES.main) return true;
-    return (
-      channel === 'bulk' && bulk.queue.bytes + this.#connection.bufferedBytes('bulk') > MAX_MESSAGE_BYTES
-    );
-  }
-
-  /**
-   * Writes queued messages to the data channels until their buffers are full. `onWritable` resumes the work
-   * later. Low-priority (`bulk`) data is written only when nothing more urgent is queued.
-   */
-  #flush(): void {
-    if (this.#phase === 'ended' || !this.isOpen) return;
-    this.#fill('main');
-    if (this.#channels.main.queue.isEmpty) this.#fill('bulk');
-  }
-
-  #fill(channel: ChannelName): void {
-    const { queue } = this.#channels[channel];
-    while (this.#connection.bufferedBytes(channel) < HIGH_WATER_BYTES[channel]) {
-      const message = queue.next();
-      if (message === null) return;
-      this.#connection.send(channel, message);
-    }
-  }
-
-  #readStats(now: number): void {
-    this.#statsAtMs = now;
-    const update = (usesTurn: boolean | null): void => {
-      if (usesTurn === null || usesTurn === this.#usesTurn || this.#phase !== 'up') return;
-      this.#usesTurn = usesTurn;
-      this.#events.onChange();
-    };
-    this.#connection.usesTurn(update);
-  }
-}
-
-function channelState(channel: ChannelName, writer: MessageWriter): ChannelState {
-  return { reader: new FrameReader(channel), queue: new SendQueue(channel, writer) };
 }

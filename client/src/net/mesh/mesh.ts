@@ -1,3 +1,4 @@
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { type FrameLane, MessageWriter, PeerProtocolViolation } from '../framing/index.js';
 import { isForwardingFrame } from '../signaling/forwarding-messages.js';
 import { SignalForwarder } from '../signaling/signal-forwarder.js';
@@ -11,15 +12,16 @@ import type {
   LinkDownReason,
   LinkInfo,
   LinkState,
-  Mesh,
   MeshListener,
   Scheduler,
+  SendOutcome,
   SignalingTransport,
   SignalRoute,
   SingleTransportMesh,
 } from '../types.js';
 import type { ConnectionFactory } from './connection.js';
 import type { MeshIdentityProvider } from './identity.js';
+import type { Link } from './link.js';
 import { combineListeners } from './mesh-listeners.js';
 import { PeerConnector } from './peer-connector.js';
 import type { PeerConnectorDependencies } from './peer-context.js';
@@ -78,7 +80,7 @@ export function createMesh(options: MeshOptions): SingleTransportMesh {
 }
 
 class PeerMesh implements SingleTransportMesh {
-  readonly #pairs = new Map<string, PeerConnector>();
+  readonly #connectors = new Map<string, PeerConnector>();
   readonly #listeners = new Set<MeshListener>();
   readonly #events: Required<MeshListener>;
   readonly #context: PeerConnectorDependencies;
@@ -95,7 +97,7 @@ class PeerMesh implements SingleTransportMesh {
 
   constructor(options: MeshOptions) {
     const { signal, identity, page } = options;
-    const session = newSession(identity);
+    const session = bytesToHex(identity.randomBytes(SESSION_BYTES));
     this.#events = combineListeners(this.#listeners, options.scheduler);
     this.#context = {
       ...options,
@@ -139,40 +141,40 @@ class PeerMesh implements SingleTransportMesh {
     // Wake only after `leave`. An unloading page must not reconnect just because a listener reacts to its
     // links going down.
     if (this.#presence === 'left') this.#wake();
-    this.#pair(peer).want(owner);
+    this.#connector(peer).want(owner);
   }
 
   release(peer: string, owner: string): void {
-    this.#pairs.get(peer)?.release(owner);
+    this.#connectors.get(peer)?.release(owner);
   }
 
   stateOf(peer: string): LinkState {
-    return this.#pairs.get(peer)?.info.state ?? 'closed';
+    return this.#connectors.get(peer)?.info.state ?? 'closed';
   }
 
   drop(peer: string, reason: LinkDownReason): void {
-    this.#pairs.get(peer)?.drop(reason);
+    this.#connectors.get(peer)?.drop(reason);
   }
 
   handleViolation(peer: string, violation: PeerProtocolViolation): boolean {
-    const pair = this.#pairs.get(peer);
-    if (pair?.isUp !== true) return false;
-    pair.handleViolation(violation);
+    const link = this.#link(peer);
+    if (link?.isUp !== true) return false;
+    link.handleViolation(violation);
     return true;
   }
 
-  send(peer: string, lane: Parameters<Mesh['send']>[1], frame: Uint8Array): ReturnType<Mesh['send']> {
-    return this.#pairs.get(peer)?.send(lane, frame) ?? 'no-link';
+  send(peer: string, lane: FrameLane, frame: Uint8Array): SendOutcome {
+    return this.#link(peer)?.send(lane, frame) ?? 'no-link';
   }
 
   openChannel(peer: string, id: number): RTCDataChannel | null {
-    return this.#pairs.get(peer)?.openChannel(id) ?? null;
+    return this.#link(peer)?.openChannel(id) ?? null;
   }
 
   links(): ReadonlyMap<string, LinkInfo> {
     const links = new Map<string, LinkInfo>();
-    for (const [peer, pair] of this.#pairs) {
-      if (!pair.isIdle) links.set(peer, pair.info);
+    for (const [peer, connector] of this.#connectors) {
+      if (!connector.isIdle) links.set(peer, connector.info);
     }
     return links;
   }
@@ -185,7 +187,7 @@ class PeerMesh implements SingleTransportMesh {
   goodbye(kind: 'crash' | 'leave'): void {
     const reason = kind === 'leave' ? 'left' : 'crashed';
     this.#presence = reason;
-    for (const pair of this.#pairs.values()) pair.stop(reason);
+    for (const connector of this.#connectors.values()) connector.stop(reason);
   }
 
   close(): void {
@@ -194,8 +196,8 @@ class PeerMesh implements SingleTransportMesh {
     this.#cancelTick();
     this.#page.removeEventListener('pagehide', this.#onPageHide);
     this.#page.removeEventListener('pageshow', this.#onPageShow);
-    for (const pair of this.#pairs.values()) pair.destroy();
-    this.#pairs.clear();
+    for (const connector of this.#connectors.values()) connector.destroy();
+    this.#connectors.clear();
     this.#listeners.clear();
   }
 
@@ -208,7 +210,7 @@ class PeerMesh implements SingleTransportMesh {
   #wake(): void {
     if (this.#presence === 'awake' || this.#closed) return;
     this.#presence = 'awake';
-    for (const pair of this.#pairs.values()) pair.start();
+    for (const connector of this.#connectors.values()) connector.start();
   }
 
   #createForwarder(self: string, session: string): SignalForwarder {
@@ -217,18 +219,22 @@ class PeerMesh implements SingleTransportMesh {
       session,
       now: () => this.#context.scheduler.now(),
       neighbours: () => this.#neighbours(),
-      send: (neighbour, frame) => this.#pairs.get(neighbour)?.send('control', frame),
+      send: (neighbour, frame) => this.#link(neighbour)?.send('control', frame),
       onSignal: (from, generation, data, tab) => {
         // Any forwarding tab could have forged the signal, so ignore it while the direct link to the peer is
         // responsive.
-        if (this.#pairs.get(from)?.isResponsive !== true)
+        if (this.#link(from)?.isResponsive !== true)
           this.#onSignal(from, generation, data, { by: 'tab', tab });
       },
     });
   }
 
+  #link(peer: string): Link | null {
+    return this.#connectors.get(peer)?.link ?? null;
+  }
+
   #neighbours(): readonly string[] {
-    return [...this.#pairs].flatMap(([peer, pair]) => (pair.isResponsive ? [peer] : []));
+    return [...this.#connectors].flatMap(([peer, connector]) => (connector.link?.isResponsive ? [peer] : []));
   }
 
   #onFrame(peer: string, lane: FrameLane, frame: Uint8Array<ArrayBuffer>): void {
@@ -240,24 +246,24 @@ class PeerMesh implements SingleTransportMesh {
     else this.handleViolation(peer, violation);
   }
 
-  #pair(peer: string): PeerConnector {
-    const known = this.#pairs.get(peer);
+  #connector(peer: string): PeerConnector {
+    const known = this.#connectors.get(peer);
     if (known !== undefined) return known;
-    this.#evictIdlePair();
-    const pair = new PeerConnector(peer, this.#context);
-    this.#pairs.set(peer, pair);
-    return pair;
+    this.#evictIdleConnector();
+    const connector = new PeerConnector(peer, this.#context);
+    this.#connectors.set(peer, connector);
+    return connector;
   }
 
   /**
    * Evicts one idle peer if the peer table is full. Records of idle peers are normally kept, in order to
    * recognise stale messages sent before the peer reloaded its page.
    */
-  #evictIdlePair(): void {
-    if (this.#pairs.size < MAX_PEERS) return;
-    for (const [peer, pair] of this.#pairs) {
-      if (!pair.isIdle) continue;
-      this.#pairs.delete(peer);
+  #evictIdleConnector(): void {
+    if (this.#connectors.size < MAX_PEERS) return;
+    for (const [peer, connector] of this.#connectors) {
+      if (!connector.isIdle) continue;
+      this.#connectors.delete(peer);
       return;
     }
   }
@@ -268,13 +274,13 @@ class PeerMesh implements SingleTransportMesh {
       return this.#context.events.onViolationReported(from, invalidSignalReply.code);
     const signal = parseSignal(generation, data);
     if (signal instanceof PeerProtocolViolation) return this.#refuseSignal(from, signal);
-    this.#evictIdlePair();
-    if (!this.#pairs.has(from) && this.#pairs.size >= MAX_PEERS)
+    this.#evictIdleConnector();
+    if (!this.#connectors.has(from) && this.#connectors.size >= MAX_PEERS)
       return this.#refuseSignal(
         from,
         new PeerProtocolViolation('bad-signal', `more than ${MAX_PEERS} peers`),
       );
-    if (this.#pair(from).onSignal(generation, signal, route)) return;
+    if (this.#connector(from).onSignal(generation, signal, route)) return;
     const text = `${signal.kind} came from the wrong side; the node with the smaller id sends the offers`;
     this.#refuseSignal(from, new PeerProtocolViolation('bad-signal', text));
   }
@@ -287,7 +293,9 @@ class PeerMesh implements SingleTransportMesh {
     this.#context.events.onViolation(from, violation);
     const now = this.#context.scheduler.now();
     if (!this.#refusals.tryConsume(from, now) || !this.#allRefusals.tryConsume('', now)) return;
-    if (this.#pairs.get(from)?.reportViolation(violation.code) !== true) this.#refuse(from);
+    const link = this.#link(from);
+    if (link?.isUp) link.reportViolation(violation.code);
+    else this.#refuse(from);
   }
 
   #tick(): void {
@@ -295,16 +303,11 @@ class PeerMesh implements SingleTransportMesh {
     const wasSuspended = now - this.#tickedAtMs > SUSPENDED_AFTER_MS;
     this.#tickedAtMs = now;
     this.#cancelTick = this.#context.scheduler.after(TICK_MS, () => this.#tick());
-    for (const pair of this.#pairs.values()) pair.tick(wasSuspended);
+    for (const connector of this.#connectors.values()) connector.link?.tick(wasSuspended);
   }
 }
 
 /** Returns true if the signaling message starts a new connection attempt rather than continuing one. */
 function startsAttempt(data: unknown): boolean {
   return typeof data === 'object' && data !== null && 'kind' in data && initiatingKinds.has(data.kind);
-}
-
-/** Generates a random session id that distinguishes this page load from all others of the same tab. */
-function newSession({ randomBytes }: MeshIdentityProvider): string {
-  return [...randomBytes(SESSION_BYTES)].map((byte) => byte.toString(16).padStart(2, '0')).join('');
 }

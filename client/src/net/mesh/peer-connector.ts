@@ -1,5 +1,4 @@
-import type { FrameLane, LinkViolationCode, PeerProtocolViolation } from '../framing/index.js';
-import { SignalRouteSelector } from '../signaling/signal-route-selector.js';
+import { OfferTracker, PeerSessionTracker } from '../signaling/signal-order.js';
 import type { ConnectionSignal, MeshSignalingMessage } from '../signaling/signals.js';
 import {
   isAuthFailureReason,
@@ -7,36 +6,18 @@ import {
   type LinkFailureReason,
   type LinkInfo,
   type LinkState,
-  type SendOutcome,
   type SignalRoute,
 } from '../types.js';
 import { type ConnectionAttempt, toMeshSignal } from './attempt.js';
-import { EarlyCandidateBuffer } from './early-candidates.js';
 import { Link, type LinkEndReason } from './link.js';
 import type { PeerConnectorDependencies } from './peer-context.js';
-import { PeerSessionTracker } from './peer-sessions.js';
+import { RetryPolicy } from './retry-policy.js';
 
-export const CONNECTION_SETUP_TIMEOUT_MS = 15_000;
-const BACKOFF_BASE_MS = 500;
-const MAX_BACKOFF_MS = 15_000;
-/** A link that stays up this long counts as a success, so the backoff resets when it ends. */
-const STABLE_AFTER_MS = 10_000;
-/**
- * After the browser runs out of peer connections, the retry delay is at least as long as after this many
- * failures. That gives the browser time to garbage-collect closed connections.
- */
-const CONNECTION_LIMIT_PENALTY = 4;
-/**
- * After an authentication failure, the retry delay is at least as long as after this many ordinary failures.
- * An attacker is likely to interfere again.
- */
-const AUTH_FAILURE_PENALTY = 3;
-/** The minimum interval between connection attempts for a peer that keeps requesting them. */
-const MIN_CONNECT_INTERVAL_MS = 1_000;
+const CONNECTION_SETUP_TIMEOUT_MS = 15_000;
 /** Maximum number of signals (an offer and its candidates) kept for resending. */
 const MAX_SENT_SIGNALS = 64;
 
-type CandidateSignal = MeshSignalingMessage & { readonly kind: 'candidate' };
+type SignalOf<Kind> = Extract<MeshSignalingMessage, { kind: Kind }>;
 
 type Phase =
   | { readonly kind: 'idle' }
@@ -60,118 +41,84 @@ export class PeerConnector {
   #phase: Phase = IDLE;
   #peerWants = false;
   readonly #sessions = new PeerSessionTracker();
-  /**
-   * Identifies the last SDP offer received, by the peer's page load (`session`) and its attempt number
-   * (`generation`).
-   */
-  #lastOffer: { readonly session: string; readonly generation: number } | null = null;
-  readonly #early = new EarlyCandidateBuffer();
-  readonly #routeSelector = new SignalRouteSelector();
-  #authFailedAtMs = Number.NEGATIVE_INFINITY;
+  readonly #offers = new OfferTracker();
+  readonly #retries: RetryPolicy;
   #generation = 0;
-  #failures = 0;
   #problem: LinkFailureReason | null = null;
-  #connectedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(peer: string, context: PeerConnectorDependencies) {
     this.peer = peer;
     this.#context = context;
     this.#initiator = context.self < peer;
+    this.#retries = new RetryPolicy(context);
   }
 
   get isIdle(): boolean {
     return this.#phase.kind === 'idle' && this.#owners.size === 0;
   }
 
-  get isUp(): boolean {
-    return this.#phase.kind === 'linked' && this.#phase.attempt.link.isUp;
-  }
-
-  /** True if the link is up and has received something from the peer recently. */
-  get isResponsive(): boolean {
-    return this.#phase.kind === 'linked' && this.#phase.attempt.link.isResponsive;
+  /** The current link, which may not be up yet. Null between attempts. */
+  get link(): Link | null {
+    return this.#attempt?.link ?? null;
   }
 
   get info(): LinkInfo {
-    const link = this.#phase.kind === 'linked' ? this.#phase.attempt.link : null;
     return {
       state: this.#state(),
       generation: this.#generation,
-      roundTripMs: link?.roundTripMs ?? null,
+      roundTripMs: this.link?.roundTripMs ?? null,
       problem: this.#problem,
     };
+  }
+
+  get #attempt(): ConnectionAttempt | null {
+    return this.#phase.kind === 'linked' ? this.#phase.attempt : null;
+  }
+
+  get #isUp(): boolean {
+    return this.link?.isUp === true;
   }
 
   want(owner: string): void {
     this.#owners.add(owner);
     if (this.#phase.kind === 'idle') this.start();
-    else if (this.#phase.kind === 'linked' && this.#owners.size === 1)
-      this.#phase.attempt.link.sendWanted(true);
+    else if (this.#owners.size === 1) this.link?.sendWanted(true);
   }
 
   release(owner: string): void {
     if (!this.#owners.delete(owner) || this.#owners.size > 0) return;
     if (this.#phase.kind === 'waiting') this.#goIdle();
-    if (this.#phase.kind !== 'linked') return;
-    this.#phase.attempt.link.sendWanted(false);
+    this.link?.sendWanted(false);
     // Let an attempt in progress finish, because the peer may want the link. The `hello` messages settle
     // that.
-    if (this.isUp) this.#closeIfUnwanted();
+    if (this.#isUp) this.#closeIfUnwanted();
   }
 
   /**
-   * Says `goodbye` to the peer and stops connecting. If `reason` is `crashed`, a later call to `start`
+   * Sends `goodbye` to the peer and stops connecting. If `reason` is `crashed`, a later call to `start`
    * restores the link.
    */
   stop(reason: 'crashed' | 'left'): void {
     if (reason === 'left') this.#owners.clear();
-    if (this.#phase.kind === 'linked') {
-      this.#endAttempt(this.#phase.attempt, reason, { reason: 'released', problem: null }, reason === 'left');
-    }
+    this.#endAttempt(reason, { reason: 'released', problem: null }, reason === 'left');
     this.#goIdle();
   }
 
   start(): void {
     if (this.#phase.kind !== 'idle' || !this.#context.isAwake() || this.#owners.size === 0) return;
-    if (this.#initiator) this.#connect(this.#routeSelector.nextViaPeers());
+    if (this.#initiator) this.#connect(this.#retries.nextViaPeers());
     else this.#requestAttempt();
   }
 
   /** Stops without notifying the peer. */
   destroy(): void {
-    if (this.#phase.kind === 'linked') {
-      this.#phase.attempt.cancelDeadline();
-      this.#phase.attempt.link.destroy();
-    }
+    this.#attempt?.cancelDeadline();
+    this.link?.destroy();
     this.#goIdle();
   }
 
   drop(reason: LinkDownReason): void {
-    if (this.#phase.kind === 'linked' && this.isUp)
-      this.#endAttempt(this.#phase.attempt, reason, undefined, false);
-  }
-
-  send(lane: FrameLane, frame: Uint8Array): SendOutcome {
-    return this.#phase.kind === 'linked' ? this.#phase.attempt.link.send(lane, frame) : 'no-link';
-  }
-
-  openChannel(id: number): RTCDataChannel | null {
-    return this.#phase.kind === 'linked' ? this.#phase.attempt.link.openChannel(id) : null;
-  }
-
-  /** Informs the peer of a protocol violation over the link. Returns false if the link is not up. */
-  reportViolation(code: LinkViolationCode): boolean {
-    if (this.#phase.kind !== 'linked' || !this.isUp) return false;
-    this.#phase.attempt.link.reportViolation(code);
-    return true;
-  }
-
-  handleViolation(violation: PeerProtocolViolation): void {
-    if (this.#phase.kind === 'linked') this.#phase.attempt.link.handleViolation(violation);
-  }
-
-  tick(wasSuspended: boolean): void {
-    if (this.#phase.kind === 'linked') this.#phase.attempt.link.tick(wasSuspended);
+    if (this.#isUp) this.#endAttempt(reason, undefined, false);
   }
 
   /**
@@ -184,7 +131,7 @@ export class PeerConnector {
     if (!this.#observeSession(signal.session)) return true;
     switch (signal.kind) {
       case 'offer':
-        this.#onOffer(generation, signal.session, signal.sdp, route);
+        this.#onOffer(generation, signal, route);
         break;
       case 'answer':
         this.#onAnswer(generation, signal, route);
@@ -193,7 +140,7 @@ export class PeerConnector {
         this.#onCandidate(generation, signal);
         break;
       case 'request-offer':
-        this.#onOfferRequest(generation, signal.session, signal.initiatorSession, route);
+        this.#onOfferRequest(generation, signal, route);
         break;
       case 'probe':
         this.#onProbe(generation, signal.session, route);
@@ -206,7 +153,7 @@ export class PeerConnector {
       case 'idle':
         return 'closed';
       case 'waiting':
-        return this.#failures === 0 ? 'connecting' : 'backoff';
+        return this.#retries.hasFailed ? 'backoff' : 'connecting';
       case 'linked':
         return this.#phase.attempt.link.state;
     }
@@ -219,104 +166,74 @@ export class PeerConnector {
    * load has superseded it.
    */
   #observeSession(session: string): boolean {
-    const page = this.#sessions.observe(session, this.#context.scheduler.now(), this.isUp);
+    const page = this.#sessions.observe(session, this.#context.scheduler.now(), this.#isUp);
     if (page !== 'next') return page === 'same';
-    const attempt = this.#phase.kind === 'linked' ? this.#phase.attempt : null;
     // Keep an unanswered offer, because the peer's new page may still answer it.
-    if (attempt !== null && attempt.peerSession !== null) {
-      this.#endAttempt(attempt, 'replaced', { reason: 'crashed', problem: null });
-    }
-    // A forwarder can forge a new session id, so do not reset the backoff soon after an authentication
-    // failure.
-    if (this.#sinceAuthFailureMs >= MAX_BACKOFF_MS) this.#failures = 0;
+    if (this.#attempt?.peerSession !== null)
+      this.#endAttempt('replaced', { reason: 'crashed', problem: null });
+    this.#retries.recordPeerReload();
     return true;
   }
 
-  #onOffer(generation: number, session: string, sdp: string, route: SignalRoute): void {
-    if (this.#lastOffer?.session === session && generation <= this.#lastOffer.generation) return;
-    if (this.#sinceAuthFailureMs < MIN_CONNECT_INTERVAL_MS) return;
-    this.#lastOffer = { session, generation };
-    if (this.#phase.kind === 'linked') this.#endAttempt(this.#phase.attempt, 'replaced');
+  #onOffer(generation: number, { session, sdp }: SignalOf<'offer'>, route: SignalRoute): void {
+    if (this.#offers.isStale({ session, generation }) || this.#retries.ignoresOffers) return;
+    const candidates = this.#offers.accept({ session, generation });
+    this.#endAttempt('replaced');
     this.#peerWants = true;
-    const { link } = this.#open(generation, session, route, route.by === 'tab');
+    const link = this.#open(generation, session, route, route.by === 'tab');
     link.signal({ type: 'offer', sdp });
-    for (const candidate of this.#early.takeCandidates({ session, generation }))
-      link.signal({ type: 'candidate', candidate });
+    for (const candidate of candidates) link.signal({ type: 'candidate', candidate });
   }
 
-  #onCandidate(generation: number, signal: CandidateSignal): void {
-    const { session, initiatorSession, candidate } = signal;
-    const attempt = this.#attempt(generation, initiatorSession);
+  #onCandidate(generation: number, { session, initiatorSession, candidate }: SignalOf<'candidate'>): void {
+    const attempt = this.#findAttempt(generation, initiatorSession);
     if (attempt === null) {
-      if (!this.#initiator) this.#keepEarly(generation, session, candidate);
+      if (!this.#initiator) this.#offers.addEarlyCandidate({ session, generation }, candidate);
     } else if ((attempt.peerSession ?? session) === session) {
       attempt.link.signal({ type: 'candidate', candidate });
     }
   }
 
-  #keepEarly(generation: number, session: string, candidate: CandidateSignal['candidate']): void {
-    if (this.#lastOffer?.session === session && generation <= this.#lastOffer.generation) return;
-    this.#early.add({ session, generation }, candidate);
-  }
-
-  #onAnswer(
-    generation: number,
-    signal: MeshSignalingMessage & { readonly kind: 'answer' },
-    route: SignalRoute,
-  ): void {
-    const { session, initiatorSession, sdp } = signal;
-    const attempt = this.#attempt(generation, initiatorSession);
+  #onAnswer(generation: number, answer: SignalOf<'answer'>, route: SignalRoute): void {
+    const attempt = this.#findAttempt(generation, answer.initiatorSession);
     if (attempt === null || attempt.peerSession !== null) return;
-    attempt.peerSession = session;
+    attempt.peerSession = answer.session;
     attempt.route = route;
-    attempt.link.signal({ type: 'answer', sdp });
+    attempt.link.signal({ type: 'answer', sdp: answer.sdp });
   }
 
-  #onOfferRequest(
-    generation: number,
-    session: string,
-    initiatorSession: string | null,
-    route: SignalRoute,
-  ): void {
-    if (this.#phase.kind === 'linked') {
-      const { attempt } = this.#phase;
-      if (attempt.peerSession === null) {
-        this.#peerWants = true;
-        const viaPeers = attempt.viaPeers || route.by === 'tab';
-        for (const signal of attempt.sent) this.#signal(attempt.generation, signal, viaPeers);
-        return;
-      }
-      const dropped = initiatorSession === attempt.initiatorSession && generation === attempt.generation;
-      // Unless the peer has dropped this attempt, it sent the request before it saw the offer.
-      if (!dropped && session === attempt.peerSession) return;
-      this.#endAttempt(attempt, 'replaced');
-    }
-    this.#peerWants = true;
-    const dueMs = this.#connectedAtMs + MIN_CONNECT_INTERVAL_MS - this.#context.scheduler.now();
+  #onOfferRequest(generation: number, request: SignalOf<'request-offer'>, route: SignalRoute): void {
     // The request just arrived by this route, so the peer is reachable that way.
     const viaPeers = route.by === 'tab';
-    if (this.#failures === 0 || dueMs <= 0) this.#connect(viaPeers);
-    else this.#pause(dueMs, () => this.#connect(viaPeers));
+    const attempt = this.#attempt;
+    if (attempt?.peerSession === null) {
+      this.#peerWants = true;
+      for (const signal of attempt.sent)
+        this.#signal(attempt.generation, signal, attempt.viaPeers || viaPeers);
+      return;
+    }
+    // Unless the peer has dropped the current attempt, it sent the request before it saw the offer.
+    const isDropped = this.#findAttempt(generation, request.initiatorSession) !== null;
+    if (!isDropped && request.session === attempt?.peerSession) return;
+    this.#endAttempt('replaced');
+    this.#peerWants = true;
+    const delayMs = this.#retries.connectDelayMs;
+    if (delayMs <= 0) this.#connect(viaPeers);
+    else this.#pause(delayMs, () => this.#connect(viaPeers));
   }
 
   #onProbe(generation: number, session: string, route: SignalRoute): void {
-    if (this.#phase.kind === 'linked') {
-      const { attempt } = this.#phase;
-      // The probe is stale: a newer offer has overtaken it.
-      if (attempt.initiatorSession === session && attempt.generation > generation) return;
-      this.#endAttempt(attempt, 'lost');
-    }
+    const attempt = this.#attempt;
+    // The probe is stale: a newer offer has overtaken it.
+    if (attempt?.initiatorSession === session && attempt.generation > generation) return;
+    this.#endAttempt('lost');
     this.#requestOffer(route.by === 'tab');
   }
 
-  get #sinceAuthFailureMs(): number {
-    return this.#context.scheduler.now() - this.#authFailedAtMs;
-  }
-
-  #attempt(generation: number, initiatorSession: string): ConnectionAttempt | null {
-    if (this.#phase.kind !== 'linked') return null;
-    const { attempt } = this.#phase;
-    return attempt.generation === generation && attempt.initiatorSession === initiatorSession
+  /** Returns the current attempt if these values identify it, and null otherwise. */
+  #findAttempt(generation: number, initiatorSession: string | null): ConnectionAttempt | null {
+    const attempt = this.#attempt;
+    return attempt?.generation === generation && attempt.initiatorSession === initiatorSession
       ? attempt
       : null;
   }
@@ -328,23 +245,19 @@ export class PeerConnector {
   // Attempts
 
   #connect(viaPeers: boolean): void {
-    this.#connectedAtMs = this.#context.scheduler.now();
+    this.#retries.recordConnect();
     this.#open(this.#context.nextGeneration(), this.#context.session, { by: 'server' }, viaPeers);
   }
 
-  #open(
-    generation: number,
-    initiatorSession: string,
-    route: SignalRoute,
-    viaPeers: boolean,
-  ): ConnectionAttempt {
+  #open(generation: number, initiatorSession: string, route: SignalRoute, viaPeers: boolean): Link {
     this.#goIdle();
     this.#generation = generation;
     const { scheduler, events } = this.#context;
     const fail = (): void => {
       // Once the channels are open, the link enforces its own handshake timeout.
-      if (!attempt.link.isOpen)
-        this.#endAttempt(attempt, 'lost', { reason: 'lost', problem: 'set-up-timeout' });
+      if (attempt.link.isOpen) return;
+      attempt.link.end('lost');
+      this.#onAttemptEnd(attempt, { reason: 'lost', problem: 'set-up-timeout' });
     };
     const attempt: ConnectionAttempt = {
       link: new Link(
@@ -377,7 +290,7 @@ export class PeerConnector {
     };
     this.#phase = { kind: 'linked', attempt };
     events.onChange(this.peer);
-    return attempt;
+    return attempt.link;
   }
 
   #onConnectionSignal(attempt: ConnectionAttempt, signal: ConnectionSignal): void {
@@ -392,7 +305,7 @@ export class PeerConnector {
     attempt.cancelDeadline();
     attempt.upAtMs = this.#context.scheduler.now();
     this.#problem = null;
-    this.#routeSelector.recordSuccess(attempt.route);
+    this.#retries.recordSuccess(attempt.route);
     this.#context.events.onUp(this.peer);
     this.#context.events.onChange(this.peer);
   }
@@ -403,45 +316,32 @@ export class PeerConnector {
   }
 
   #closeIfUnwanted(): void {
-    if (this.#owners.size > 0 || this.#peerWants || this.#phase.kind !== 'linked') return;
-    this.#endAttempt(this.#phase.attempt, 'released');
+    if (this.#owners.size === 0 && !this.#peerWants) this.#endAttempt('released');
   }
 
   /**
-   * Ends the current connection attempt. The peer is given the reason `goodbye`, and local listeners are
-   * given the reason `end`.
+   * Ends the current connection attempt, if there is one. The peer is given the reason `goodbye`, and local
+   * listeners are given the reason `end`.
    */
   #endAttempt(
-    attempt: ConnectionAttempt,
     goodbye: LinkDownReason,
     end: LinkEndReason = { reason: goodbye, problem: null },
     linger = true,
   ): void {
+    const attempt = this.#attempt;
+    if (attempt === null) return;
     attempt.link.end(goodbye, linger);
     this.#onAttemptEnd(attempt, end);
   }
 
   #onAttemptEnd(attempt: ConnectionAttempt, { reason, problem }: LinkEndReason): void {
-    if (this.#phase.kind !== 'linked' || this.#phase.attempt !== attempt) return;
+    if (this.#attempt !== attempt) return;
     attempt.cancelDeadline();
     this.#phase = IDLE;
     this.#peerWants = false;
     this.#problem = problem;
-    const now = this.#context.scheduler.now();
-    if (attempt.upAtMs !== null && now - attempt.upAtMs >= STABLE_AFTER_MS) this.#failures = 0;
-    // A link that was replaced or is no longer wanted does not count as a failure.
-    if (reason !== 'replaced' && reason !== 'released') this.#failures += 1;
-    if (problem === 'too-many-connections') {
-      this.#failures = Math.max(this.#failures, CONNECTION_LIMIT_PENALTY);
-    }
-    if (isAuthFailureReason(problem)) {
-      this.#failures = Math.max(this.#failures, AUTH_FAILURE_PENALTY);
-      this.#authFailedAtMs = now;
-    }
-    // An attacker on this route may be withholding the proofs.
-    if (isAuthFailureReason(problem) || problem === 'proof-timeout')
-      this.#routeSelector.recordFailure(attempt.route);
-    if (this.#owners.size > 0) this.#backOff();
+    this.#retries.recordEnd(attempt, { reason, problem });
+    this.#backOff();
     if (attempt.upAtMs !== null) this.#context.events.onDown(this.peer, reason);
     if (isAuthFailureReason(problem)) this.#context.events.onAuthFailed(this.peer, problem, attempt.route);
     this.#context.events.onChange(this.peer);
@@ -454,9 +354,14 @@ export class PeerConnector {
     this.#phase = IDLE;
   }
 
-  #backOff(doublings = this.#failures): void {
-    const longestMs = Math.min(MAX_BACKOFF_MS, BACKOFF_BASE_MS * 2 ** doublings);
-    this.#pause(longestMs * (0.5 + 0.5 * this.#context.random()), () => this.#retry());
+  /** Schedules a retry if this tab still needs the link, and otherwise goes idle. */
+  #backOff(extraFailures = 0): void {
+    if (this.#owners.size === 0) return this.#goIdle();
+    this.#pause(this.#retries.sampleBackoffMs(extraFailures), () => {
+      this.#retries.recordTimeout();
+      this.#requestAttempt();
+      this.#context.events.onChange(this.peer);
+    });
   }
 
   #pause(delayMs: number, next: () => void): void {
@@ -464,31 +369,18 @@ export class PeerConnector {
     this.#phase = { kind: 'waiting', cancel: this.#context.scheduler.after(delayMs, next) };
   }
 
-  #retry(): void {
-    this.#failures += 1;
-    this.#requestAttempt();
-    this.#context.events.onChange(this.peer);
-  }
-
   /** Asks the peer to take part in a new attempt, then backs off exponentially. */
   #requestAttempt(): void {
-    const session = this.#context.session;
-    const viaPeers = this.#routeSelector.nextViaPeers();
-    if (this.#initiator) {
-      this.#signal(this.#generation, { kind: 'probe', session }, viaPeers);
-      if (this.#owners.size > 0) this.#backOff();
-      else this.#goIdle();
-    } else {
-      this.#requestOffer(viaPeers);
-    }
+    const viaPeers = this.#retries.nextViaPeers();
+    if (!this.#initiator) return this.#requestOffer(viaPeers);
+    this.#signal(this.#generation, { kind: 'probe', session: this.#context.session }, viaPeers);
+    this.#backOff();
   }
 
   #requestOffer(viaPeers: boolean): void {
-    const session = this.#context.session;
-    const initiatorSession = this.#lastOffer?.session ?? null;
-    const generation = this.#lastOffer?.generation ?? 0;
+    const { session } = this.#context;
+    const { session: initiatorSession = null, generation = 0 } = this.#offers.last ?? {};
     this.#signal(generation, { kind: 'request-offer', session, initiatorSession }, viaPeers);
-    if (this.#owners.size > 0) this.#backOff(this.#failures + 1);
-    else this.#goIdle();
+    this.#backOff(1);
   }
 }

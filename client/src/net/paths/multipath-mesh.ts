@@ -17,7 +17,7 @@ import { MultipathLink, type TransportPathName } from './handover.js';
  * How long WebRTC is tried alone before the server relay is tried too, as in Happy Eyeballs (RFC 8305). On a
  * good network the server therefore relays nothing.
  */
-export const WEBRTC_HEAD_START_MS = 400;
+const WEBRTC_HEAD_START_MS = 400;
 /**
  * How long the relay connection stays open after WebRTC starts working. By then the peer has switched to
  * WebRTC too.

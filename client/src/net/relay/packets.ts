@@ -24,7 +24,7 @@ const NUMBER_OFFSET = 13;
 const HEADER_BYTES = 17;
 const TAG_BYTES = 16;
 const NONCE_BYTES = 12;
-export const X25519_KEY_BYTES = 32;
+const X25519_KEY_BYTES = 32;
 export const MAX_PACKET_NUMBER = 0xffff_ffff;
 
 /** One end of a relay connection: the tab's id and its public key for this connection. */

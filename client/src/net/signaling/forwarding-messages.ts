@@ -1,3 +1,4 @@
+import { concatBytes } from '@noble/hashes/utils.js';
 import { CounterSchema } from '@quorate/shared/core';
 import { decodeValue, encodeValue } from '@quorate/shared/wire';
 import * as v from 'valibot';
@@ -13,7 +14,7 @@ export const MESH_FRAME_TAG = 0xc1;
  * Maximum size of a frame that forwards signaling between tabs. Larger frames are rejected without being
  * decoded. An SDP description is at most 32 KiB.
  */
-export const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
+const MAX_FORWARDING_FRAME_BYTES = 40 * 1024;
 /**
  * Maximum number of links that a forwarded message may cross. An overlay of 100 tabs with six links each has
  * a diameter of four or five.
@@ -58,11 +59,7 @@ export function isForwardingFrame(frame: Uint8Array): boolean {
 }
 
 export function encodeForwardingMessage(message: ForwardingMessage): Uint8Array<ArrayBuffer> {
-  const encoded = encodeValue(message);
-  const frame = new Uint8Array(encoded.length + 1);
-  frame[0] = MESH_FRAME_TAG;
-  frame.set(encoded, 1);
-  return frame;
+  return concatBytes(Uint8Array.of(MESH_FRAME_TAG), encodeValue(message));
 }
 
 /** Decodes and validates a frame for which `isForwardingFrame` is true. */
