@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { VirtualClock } from '../net/virtual/virtual-network.js';
 import {
   type FetchInputsOutcome,
-  maxCachedPublicKeys,
   NodeHandle,
   type NodeWorkerCallbacks,
   type RequestOutcome,
 } from './node-handle.js';
+import { maxCachedPublicKeys } from './node-settings.js';
 import { createFakeKeyPair } from './virtual-ports.js';
 import type { FromWorkerMessage, ToWorkerMessage, WorkerRequest } from './worker/messages.js';
 
@@ -218,11 +218,11 @@ describe('the public key cache', () => {
     return [...nodes];
   };
 
-  test('`forgetKey` deletes the public key of a non-voter but keeps that of a voter', () => {
+  test('`forgetPublicKey` deletes the public key of a non-voter but keeps that of a voter', () => {
     const { nodeHandle, worker } = createIdleNode();
-    nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
-    for (const node of ['voter', 'guest']) nodeHandle.publicKey(node, key);
-    for (const node of ['voter', 'guest']) nodeHandle.forgetKey(node);
+    nodeHandle.settings.joinRun({ ...run, voters: ['n1', 'voter'] });
+    for (const node of ['voter', 'guest']) nodeHandle.settings.addPublicKey(node, key);
+    for (const node of ['voter', 'guest']) nodeHandle.settings.forgetPublicKey(node);
     expect(known(worker())).toEqual(['voter']);
     nodeHandle.crash('for a test');
     nodeHandle.restart();
@@ -231,11 +231,11 @@ describe('the public key cache', () => {
 
   test('evicts unused keys when full and keeps those of voters and linked tabs', () => {
     const { nodeHandle, worker } = createIdleNode();
-    nodeHandle.joinRun({ ...run, voters: ['n1', 'voter'] });
-    nodeHandle.peer('linked', true);
-    for (const node of ['voter', 'linked']) nodeHandle.publicKey(node, key);
-    for (let i = 0; i < 2 * maxCachedPublicKeys; i++) nodeHandle.publicKey(`made-up-${i}`, key);
-    nodeHandle.publicKey('newcomer', key);
+    nodeHandle.settings.joinRun({ ...run, voters: ['n1', 'voter'] });
+    nodeHandle.settings.setPeerUp('linked', true);
+    for (const node of ['voter', 'linked']) nodeHandle.settings.addPublicKey(node, key);
+    for (let i = 0; i < 2 * maxCachedPublicKeys; i++) nodeHandle.settings.addPublicKey(`made-up-${i}`, key);
+    nodeHandle.settings.addPublicKey('newcomer', key);
     expect(known(worker())).toHaveLength(maxCachedPublicKeys);
     expect(known(worker())).toEqual(expect.arrayContaining(['voter', 'linked', 'newcomer']));
   });
@@ -246,8 +246,8 @@ describe('Byzantine behaviour', () => {
 
   test("a node's Byzantine behaviour is restored each time its worker restarts", () => {
     const { nodeHandle, worker } = createIdleNode();
-    nodeHandle.joinRun(run);
-    nodeHandle.setByzantine('run1', spec);
+    nodeHandle.settings.joinRun(run);
+    nodeHandle.settings.setByzantine('run1', spec);
     const observed = (): unknown[] =>
       worker()
         .posted.filter(({ type }) => type === 'setByzantine' || type === 'run')
@@ -258,10 +258,10 @@ describe('Byzantine behaviour', () => {
       return observed();
     };
     expect(again()).toEqual([spec, 'run']);
-    nodeHandle.setByzantine('run1', null);
+    nodeHandle.settings.setByzantine('run1', null);
     expect(again()).toEqual(['run']);
-    nodeHandle.setByzantine('run1', spec);
-    nodeHandle.endRun('run1');
+    nodeHandle.settings.setByzantine('run1', spec);
+    nodeHandle.settings.endRun('run1');
     expect(again()).toEqual([]);
   });
 });

@@ -1,22 +1,20 @@
 import type { AdminAction, InstanceName, NodeId, RunId } from '@quorate/shared/core';
-import type { ByzantineSpec, FaultWithId } from '@quorate/shared/faults';
 import type {
   BreakpointHit,
   InputRecording,
   ManualStep,
   ManualStepError,
-  Membership,
   RequestResult,
 } from '@quorate/shared/runtime';
 import type { WireErrorCode } from '@quorate/shared/wire';
 import type { Scheduler } from '../net/index.js';
 import type { StoredKeys } from './keys/index.js';
+import { NodeSettings } from './node-settings.js';
 import { WatchRegistry } from './watches.js';
 import type {
   FromWorkerMessage,
   NodeFailure,
   OutgoingFrame,
-  RunConfig,
   ToWorkerMessage,
   WorkerRequest,
 } from './worker/messages.js';
@@ -31,11 +29,6 @@ const maxPendingRequests = 4_096;
  * page restarts it this often.
  */
 const incarnationsPerPage = 1_000_000;
-/**
- * Maximum number of cached public keys. It exceeds the number of tabs in a room, so the keys in use always
- * fit.
- */
-export const maxCachedPublicKeys = 1_024;
 const busy = { ok: false, error: 'busy' } as const;
 
 /** The page's interface to the Web Worker that runs a node. */
@@ -100,34 +93,27 @@ type WantLink = Extract<FromWorkerMessage, { type: 'wantLink' }>;
  * no worker, requests fail immediately with `crashed`.
  */
 export class NodeHandle {
+  /** The user's pending watches, which are one-time subscriptions to changes in the replicated store. */
+  readonly watches = new WatchRegistry();
+  readonly settings = new NodeSettings(
+    (message) => this.#post(message),
+    (run) => this.watches.cancelRun(run),
+  );
   readonly #options: NodeHandleOptions;
-  readonly #peers = new Set<NodeId>();
-  readonly #publicKeys = new Map<NodeId, Uint8Array>();
   readonly #pending = new Map<number, (outcome: RequestOutcome) => void>();
   readonly #pendingInputs = new Map<number, (outcome: FetchInputsOutcome) => void>();
+  readonly #pendingSteps = new Map<number, (outcome: ManualStepOutcome) => void>();
   /**
    * The links that the worker has requested. They are released when it crashes, since it cannot do that
    * itself.
    */
   readonly #linkRequests = new Map<string, WantLink>();
   #worker: NodeWorkerConnection | null = null;
-  #runs = new Map<RunId, RunConfig>();
-  /** The ids of the runs that have ended. It stays small, because a room lists only a few runs. */
-  readonly #ended = new Set<RunId>();
-  readonly #steps = new Map<number, (outcome: ManualStepOutcome) => void>();
-  /** The user's pending watches, which are one-time subscriptions to changes in the replicated store. */
-  readonly watches = new WatchRegistry();
-  #timeScale = { pace: 1, paused: false };
-  #hasTraceReaders = false;
-  #administrators: readonly NodeId[] | null = [];
-  #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
-  /** This node's Byzantine behaviour in each run. It is sent to every new worker. */
-  readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
   #nextRequest = 1;
   #requestBatch: WorkerRequest[] = [];
   #hasDisk = false;
   #failure: NodeFailure | null = null;
-  #openCallbacks: (() => void)[] = [];
+  readonly #openCallbacks: (() => void)[] = [];
   #incarnation = 0;
 
   constructor(options: NodeHandleOptions) {
@@ -137,10 +123,6 @@ export class NodeHandle {
 
   get alive(): boolean {
     return this.#worker !== null;
-  }
-
-  get isPaused(): boolean {
-    return this.#timeScale.paused;
   }
 
   /** Why the worker stopped by itself. Null while it runs, and after a deliberate crash. */
@@ -154,100 +136,18 @@ export class NodeHandle {
     else this.#openCallbacks.push(done);
   }
 
-  /**
-   * Makes the node take part in a run, also after later restarts. If it already does, the call applies the
-   * new configuration, such as changed faults and breakpoints.
-   */
-  joinRun(run: RunConfig): void {
-    const current = this.#runs.get(run.run);
-    this.#runs.set(run.run, run);
-    if (current === undefined) return this.#post({ type: 'run', run });
-    if (run.instances.some((name) => !current.instances.includes(name)))
-      this.#post({ type: 'extend', run: run.run, instances: run.instances });
-    this.setFaults(run.run, run.faults);
-    if (run.breakpoints.length > 0 || current.breakpoints.length > 0)
-      this.#post({ type: 'breakpoints', run: run.run, breakpoints: run.breakpoints });
-  }
-
-  /** Stops taking part in every run except the given one. */
-  leaveRunsExcept(run: RunId | null): void {
-    for (const id of [...this.#runs.keys()]) {
-      if (id === run) continue;
-      this.#runs.delete(id);
-      this.#post({ type: 'stop', run: id });
-      this.watches.cancelRun(id);
-    }
-  }
-
-  /** Ends a run permanently and deletes its data from this node's disk. */
-  endRun(run: RunId): void {
-    this.#runs.delete(run);
-    this.#byzantineSpecs.delete(run);
-    if (this.#ended.has(run)) return;
-    this.#ended.add(run);
-    this.#post({ type: 'end', run });
-    this.watches.cancelRun(run);
-  }
-
-  setFaults(run: RunId, faults: readonly FaultWithId[]): void {
-    const current = this.#runs.get(run);
-    if (current === undefined) return;
-    this.#runs.set(run, { ...current, faults });
-    this.#post({ type: 'faults', run, faults });
-  }
-
-  /**
-   * Sets this node's Byzantine behaviour in a run, now and after each restart. Null makes the node correct
-   * again.
-   */
-  setByzantine(run: RunId, spec: ByzantineSpec | null): void {
-    if (spec === null) this.#byzantineSpecs.delete(run);
-    else this.#byzantineSpecs.set(run, spec);
-    this.#post({ type: 'setByzantine', run, spec });
-  }
-
-  setTimeScale(pace: number, paused: boolean): void {
-    if (this.#timeScale.pace === pace && this.#timeScale.paused === paused) return;
-    this.#timeScale = { pace, paused };
-    this.#post({ type: 'pace', pace, paused });
-  }
-
-  /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */
-  setAdministrators(nodes: readonly NodeId[] | null): void {
-    if (nodes?.join() === this.#administrators?.join()) return;
-    this.#administrators = nodes;
-    this.#post({ type: 'administrators', nodes });
-  }
-
-  /**
-   * Sets which nodes take part in a run, also after later restarts. Incoming messages are checked against
-   * this membership.
-   */
-  setMembership(run: RunId, membership: Membership): void {
-    this.#membership = { type: 'membership', run, membership };
-    this.#post(this.#membership);
-  }
-
   /** Calls `done` once the worker has applied all earlier settings, or has crashed. */
   sync(done: () => void): void {
-    if (this.#worker === null) return done();
-    const id = this.#nextRequest++;
-    this.#steps.set(id, () => done());
-    this.#post({ type: 'sync', id });
+    this.#call(
+      this.#pendingSteps,
+      () => done(),
+      (id) => ({ type: 'sync', id }),
+    );
   }
 
   /** Makes the paused node execute one event: deliver a message, drop a message or fire a timer. */
   step(run: RunId, step: ManualStep, done: (outcome: ManualStepOutcome) => void): void {
-    if (this.#worker === null) return done('crashed');
-    const id = this.#nextRequest++;
-    this.#steps.set(id, done);
-    this.#post({ type: 'step', id, run, step });
-  }
-
-  peer(peer: NodeId, up: boolean): void {
-    if (up) this.#peers.add(peer);
-    else this.#peers.delete(peer);
-    this.#post({ type: 'peer', peer, up });
+    this.#call(this.#pendingSteps, done, (id) => ({ type: 'step', id, run, step }));
   }
 
   /** Detaches the worker's data channel to a peer. Frames to and from that peer then go through the page. */
@@ -275,47 +175,8 @@ export class NodeHandle {
     this.#post({ type: 'linkFailed', peer });
   }
 
-  /**
-   * Registers a tab's public key for verifying its signatures. The cache is bounded, because anyone can
-   * create new keys. The keys of voters and connected tabs are never evicted.
-   */
-  publicKey(node: NodeId, publicKey: Uint8Array): void {
-    if (this.#publicKeys.has(node)) return;
-    if (this.#publicKeys.size >= maxCachedPublicKeys) {
-      const unused = [...this.#publicKeys.keys()].find((one) => !this.#peers.has(one) && !this.#isVoter(one));
-      if (unused === undefined) return;
-      this.#dropKey(unused);
-    }
-    this.#publicKeys.set(node, publicKey);
-    this.#post({ type: 'publicKey', node, publicKey });
-  }
-
-  /** Deletes a departed tab's public key. Voters' keys are kept, to verify their earlier signatures. */
-  forgetKey(node: NodeId): void {
-    if (this.#publicKeys.has(node) && !this.#isVoter(node)) this.#dropKey(node);
-  }
-
-  #isVoter(node: NodeId): boolean {
-    return [...this.#runs.values()].some(({ voters }) => voters.includes(node));
-  }
-
-  #dropKey(node: NodeId): void {
-    this.#publicKeys.delete(node);
-    this.#post({ type: 'forgetKey', node });
-  }
-
   receive(from: NodeId, frame: Uint8Array<ArrayBuffer>, isBulk = false): void {
     this.#worker?.post({ type: 'frame', from, frame, isBulk }, [frame.buffer]);
-  }
-
-  /**
-   * Sets whether any tab is displaying this node's trace (its recorded events). If none is, the worker sends
-   * those events less often.
-   */
-  setTraceLive(isLive: boolean): void {
-    if (this.#hasTraceReaders === isLive) return;
-    this.#hasTraceReaders = isLive;
-    this.#post({ type: 'traceLive', isLive });
   }
 
   requestKeyframe(): void {
@@ -359,10 +220,19 @@ export class NodeHandle {
 
   /** Fetches the input events that a protocol instance has recorded, as far back as they are retained. */
   inputs(run: RunId, instance: InstanceName, done: (outcome: FetchInputsOutcome) => void): void {
+    this.#call(this.#pendingInputs, done, (id) => ({ type: 'inputs', id, run, instance }));
+  }
+
+  /** Posts a message with a new id, and keeps `done` in `pending` until the worker replies or crashes. */
+  #call<Done extends (outcome: 'crashed') => void>(
+    pending: Map<number, Done>,
+    done: Done,
+    createMessage: (id: number) => ToWorkerMessage,
+  ): void {
     if (this.#worker === null) return done('crashed');
     const id = this.#nextRequest++;
-    this.#pendingInputs.set(id, done);
-    this.#post({ type: 'inputs', id, run, instance });
+    pending.set(id, done);
+    this.#post(createMessage(id));
   }
 
   /** Terminates the worker immediately. It sends nothing more, and any state that was not durable is lost. */
@@ -371,7 +241,7 @@ export class NodeHandle {
     this.#worker.terminate();
     this.#worker = null;
     this.#requestBatch = [];
-    const waiting = [this.#pending, this.#pendingInputs, this.#steps].flatMap((asked) => {
+    const waiting = [this.#pending, this.#pendingInputs, this.#pendingSteps].flatMap((asked) => {
       const answers = [...asked.values()];
       asked.clear();
       return answers;
@@ -414,16 +284,7 @@ export class NodeHandle {
     this.#worker = worker;
     this.#failure = null;
     this.#post(this.#createOpenMessage());
-    this.#post({ type: 'pace', ...this.#timeScale });
-    this.#post({ type: 'traceLive', isLive: this.#hasTraceReaders });
-    this.#post({ type: 'administrators', nodes: this.#administrators });
-    if (this.#membership !== null) this.#post(this.#membership);
-    for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
-    for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
-    for (const run of this.#ended) this.#post({ type: 'end', run });
-    // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
-    for (const [run, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', run, spec });
-    for (const run of this.#runs.values()) this.#post({ type: 'run', run });
+    this.settings.replay();
   }
 
   #fail(failure: NodeFailure): void {
@@ -444,9 +305,7 @@ export class NodeHandle {
   }
 
   #notifyOpened(): void {
-    const waiting = this.#openCallbacks;
-    this.#openCallbacks = [];
-    for (const done of waiting) done();
+    for (const done of this.#openCallbacks.splice(0)) done();
   }
 
   #wantLink(request: WantLink): void {
@@ -475,11 +334,11 @@ export class NodeHandle {
       case 'inputs':
         return popEntry(this.#pendingInputs, message.id)?.(message.recording);
       case 'stepped':
-        return popEntry(this.#steps, message.id)?.(message.error);
+        return popEntry(this.#pendingSteps, message.id)?.(message.error);
       case 'breakpointHit':
-        // The worker has paused itself. Record that, or `setTimeScale` would skip the command that resumes it
-        // as a duplicate.
-        if (message.hit.action === 'pause') this.setTimeScale(this.#timeScale.pace, true);
+        // The worker has paused itself. Record that, or the message that resumes it would be skipped as a
+        // duplicate.
+        if (message.hit.action === 'pause') this.settings.pause();
         return listener.onBreakpointHit(message.run, message.hit);
       case 'trace':
         return listener.onTrace(message.chunk);

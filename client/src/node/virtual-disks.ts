@@ -4,7 +4,7 @@ import { createMemoryDisk, type DurableDiskAreas, type MemoryDiskOptions } from 
 import type { OpenDiskOptions, OpenedDisk } from './disk/index.js';
 
 /** A worker's handle on an open simulated disk. Only the handle with the highest `generation` may write. */
-type DiskLease = { readonly platter: DurableDiskAreas; readonly generation: number };
+type DiskLease = { readonly areas: DurableDiskAreas; readonly generation: number };
 
 /**
  * Simulates the browser storage that serves as each node's disk. A disk survives its worker, and opening it
@@ -32,12 +32,12 @@ export class VirtualDisks {
     if (found === undefined && mustExist) return new DiskError('lost', `the disk of node ${node} is gone`);
     const generation = fence?.generation ?? found?.generation ?? 0;
     if (found !== undefined && found.generation > generation) return supersededError();
-    const opening: DiskLease = { platter: found?.platter ?? new Map(), generation };
+    const opening: DiskLease = { areas: found?.areas ?? new Map(), generation };
     this.#newest.set(node, opening);
     const disk = createMemoryDisk({
       schedule,
       flushMs: this.#flushMs,
-      durableAreas: opening.platter,
+      durableAreas: opening.areas,
       refusal: () => this.#writeError(node, opening),
     });
     return { disk, kind: 'indexeddb', created: found === undefined };

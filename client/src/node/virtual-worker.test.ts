@@ -45,8 +45,8 @@ class TestCluster {
       recoverFrom: null,
     };
     for (const handle of this.handles.values()) {
-      for (const { publicKey } of keys) handle.publicKey(deriveNodeId(publicKey), publicKey);
-      handle.joinRun(run);
+      for (const { publicKey } of keys) handle.settings.addPublicKey(deriveNodeId(publicKey), publicKey);
+      handle.settings.joinRun(run);
     }
     for (const node of nodes) this.#link(node, true);
   }
@@ -137,8 +137,8 @@ class TestCluster {
   #link(node: NodeId, up: boolean): void {
     for (const other of this.handles.keys()) {
       if (other === node || !this.handle(other).alive) continue;
-      this.handle(other).peer(node, up);
-      this.handle(node).peer(other, up);
+      this.handle(other).settings.setPeerUp(node, up);
+      this.handle(node).settings.setPeerUp(other, up);
     }
   }
 

@@ -2,12 +2,12 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { Member } from '@quorate/shared/wire';
 import type { RoomInfo } from '../api/types.js';
 import { Listeners } from '../net/index.js';
-import { deriveNodeId, type NodeHandle } from '../node/index.js';
+import type { NodeHandle } from '../node/index.js';
 import { AntiEntropy } from './control-plane/anti-entropy.js';
 import { ControlPlane } from './control-plane/control-plane.js';
 import type { ControlMessage, RejectionNotice } from './control-plane/messages.js';
-import { createGossipOverlayEnvironment } from './control-plane/page.js';
 import type { NodeAction } from './control-plane/remote-command.js';
+import { createGossipOverlayEnvironment } from './control-plane/room-overlay.js';
 import { DataPlane, leftRoomCrashReason } from './data-plane/data-plane.js';
 import type { DocumentChange } from './document/changes.js';
 import {
@@ -79,7 +79,6 @@ export class Room {
   #selectedRun: RunId | null = null;
   /** Linked tabs that run another version and cannot read this tab's messages. */
   readonly #otherVersions = new Set<NodeId>();
-  #isLinkUpdateDue = false;
   #isOver = false;
   #halted = false;
 
@@ -120,7 +119,7 @@ export class Room {
         this.#presence.publishOwnRecord();
       },
     });
-    this.byzantine = this.#createByzantine(this.nodeHandle);
+    this.byzantine = this.#createByzantine();
     this.answers = this.#createAnswers();
     this.#antiEntropy = new AntiEntropy({
       peers: this.#controlPlane.peers,
@@ -168,7 +167,7 @@ export class Room {
         isRemoved: (node) => this.#isRemoved(node),
         isPartial: () => this.links.isPartial,
         isPresent: (peer) => this.links.isPresent(peer),
-        onLinkRequestsChanged: () => this.#updateLinksSoon(),
+        onLinkRequestsChanged: () => this.links.updateSoon(),
       },
     );
   }
@@ -201,7 +200,7 @@ export class Room {
       isConfirmed: (node) => this.links.isConfirmed(node),
       onForget: (node) => {
         this.trace.forget(node);
-        this.nodeHandle?.forgetKey(node);
+        this.nodeHandle?.settings.forgetPublicKey(node);
       },
       sendToOwner: (tab) => this.#antiEntropy.sendRecord(tab),
       onWrite: () => this.#changed.emit(),
@@ -231,13 +230,13 @@ export class Room {
     });
   }
 
-  #createByzantine(nodeHandle: NodeHandle | null): ByzantineController {
+  #createByzantine(): ByzantineController {
     return new ByzantineController({
       self: this.self,
       stored: this.#secrets.byzantine,
       save: (byzantine, done) => this.#saveSecrets({ byzantine }, done),
       version: () => this.#document.version,
-      nodeHandle,
+      settings: this.nodeHandle?.settings ?? null,
       isPresent: (node) => this.links.isPresent(node),
       change: (change, done) => this.change(change, done),
       sendCommand: (node, command, done) => this.sendCommand(node, command, done),
@@ -262,7 +261,7 @@ export class Room {
 
   #begin(): void {
     const { tabs, mesh, page } = this.#options;
-    for (const tab of tabs) this.#learnKey(tab);
+    for (const tab of tabs) this.#addPublicKey(tab);
     // The tab may have closed before it could announce that it had answered.
     const answered = this.answers.lastAnswered;
     const noProjector = { projectorReplay: null, projectorOverlay: null };
@@ -432,8 +431,7 @@ export class Room {
     switch (message.type) {
       case 'hello':
         this.byzantine.linkUp(from);
-        this.#applyTabRecords(this.#presence.filterAcceptable(message.tabs, message.document), from);
-        if (message.document !== null) this.#document.offer(from, message.document);
+        this.#mergeState(from, message);
         this.trace.greet(from);
         this.answers.sendPending();
         break;
@@ -444,8 +442,7 @@ export class Room {
       case 'digest':
         return this.#antiEntropy.compare(from, message);
       case 'sync':
-        this.#applyTabRecords(this.#presence.filterAcceptable(message.tabs, message.document), from);
-        if (message.document !== null) this.#document.offer(from, message.document);
+        this.#mergeState(from, message);
         if (message.wantsReply) this.#antiEntropy.sendState(from, false);
         break;
       case 'document':
@@ -501,19 +498,24 @@ export class Room {
     return this.#controlPlane.peers.has(node) || this.#presence.roster.get(node) !== undefined;
   }
 
+  /** Merges a neighbour's copy of the room document and of the tabs' records. */
+  #mergeState(from: NodeId, { tabs, document }: Extract<ControlMessage, { type: 'hello' | 'sync' }>): void {
+    this.#applyTabRecords(this.#presence.filterAcceptable(tabs, document), from);
+    if (document !== null) this.#document.offer(from, document);
+  }
+
   #applyTabRecords(tabs: readonly TabRecord[], from: NodeId): void {
     for (const tab of tabs) {
-      if (tab.publicKey !== null && deriveNodeId(tab.publicKey) !== tab.id) continue;
       if (!this.#presence.receiveRecord(tab, from)) continue;
-      this.#learnKey(tab);
+      this.#addPublicKey(tab);
       this.#dataPlane.peers.updatePeer(tab.id);
       this.#save();
     }
     this.links.update();
   }
 
-  #learnKey({ id, publicKey }: TabRecord): void {
-    if (publicKey !== null) this.nodeHandle?.publicKey(id, publicKey);
+  #addPublicKey({ id, publicKey }: TabRecord): void {
+    if (publicKey !== null) this.nodeHandle?.settings.addPublicKey(id, publicKey);
   }
 
   /** Persists and applies a new document version, and broadcasts it if `mustBroadcast` is set. */
@@ -543,16 +545,6 @@ export class Room {
     if (this.#isOver || !(isGone || document.ended)) return;
     this.#isOver = true;
     this.#options.onOver(isGone ? 'removed' : 'ended', document.changedAtMs);
-  }
-
-  /** Schedules one update of this tab's connections, so that several changes in a row are batched. */
-  #updateLinksSoon(): void {
-    if (this.#isLinkUpdateDue) return;
-    this.#isLinkUpdateDue = true;
-    this.page.scheduler.soon(() => {
-      this.#isLinkUpdateDue = false;
-      this.links.update();
-    });
   }
 
   #updateSignaling(): void {

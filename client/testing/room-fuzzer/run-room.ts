@@ -1,8 +1,8 @@
+import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { nextBoolean, nextInt, pickRandom, type RandomState, seedRandom } from '@quorate/shared/core';
 import { SimulatedRoom } from '../../src/cluster/simulated-room/simulated-room.js';
 import type { VirtualTab } from '../../src/cluster/simulated-room/virtual-tab.js';
-import { computeSha256 } from '../../src/room/document/signed.js';
 import { ActionHistory } from './action-history.js';
 import { sendForgedTabRecord, sendUnauthorisedMessage } from './attacks.js';
 import { findLostRename, findVerifiablePuts } from './durability-checks.js';
@@ -358,7 +358,7 @@ export class RoomFuzzer {
   fingerprint(): string {
     const traces = this.sim.openTabs.map(({ room }) => JSON.stringify(room.trace.telemetry.events()));
     const text = [...this.#log, ...this.#digests, ...traces].join('\n');
-    return bytesToHex(computeSha256(new TextEncoder().encode(text)));
+    return bytesToHex(sha256(new TextEncoder().encode(text)));
   }
 
   async #advance(ms: number): Promise<void> {

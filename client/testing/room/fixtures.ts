@@ -1,6 +1,7 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { deriveNodeId } from '../../src/node/index.js';
-import { applyDocumentChange, type DocumentChange } from '../../src/room/document/changes.js';
+import { applyDocumentChange } from '../../src/room/document/apply-change.js';
+import type { DocumentChange } from '../../src/room/document/changes.js';
 import { createRoomDocument } from '../../src/room/document/document.js';
 import {
   type RoomDocumentVersion,

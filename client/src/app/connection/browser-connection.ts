@@ -1,16 +1,9 @@
 import { computed, effect, type Signal, signal } from '@preact/signals';
-import type { NodeId } from '@quorate/shared/core';
 import { QuorateError } from '../../api/error.js';
 import { withTimeout } from '../../browser/index.js';
 import { isNetworkCheckRoom } from '../../features/network-check/index.js';
 import { reloadIfOutdated } from '../../net/browser/outdated.js';
-import {
-  createBrowserMeshDependencies,
-  createWebRtcMeshWithRelayFallback,
-  SignalingClient,
-  SignalingError,
-  transientErrorCodes,
-} from '../../net/index.js';
+import { SignalingClient, SignalingError, transientErrorCodes } from '../../net/index.js';
 import {
   claimIdentity,
   createIdentity,
@@ -19,88 +12,28 @@ import {
   type IdentityClaim,
   listStoredIdentities,
   type NodeFailure,
-  NodeHandle,
-  type NodeListener,
   type UnclaimedIdentity,
 } from '../../node/index.js';
-import { browserPageEnvironment } from '../../room/browser/page.js';
-import {
-  createMeshIdentityProvider,
-  createNodeIdOwnershipProver,
-  createSigner,
-} from '../../room/browser/signatures.js';
-import {
-  checkDisplayName,
-  createRoomDocument,
-  getHostFingerprint,
-  Quorate,
-  Room,
-  type RoomDocumentVersion,
-  signFirstDocumentVersion,
-} from '../../room/index.js';
+import { createNodeIdOwnershipProver } from '../../room/browser/signatures.js';
+import { checkDisplayName, getHostFingerprint, Quorate, Room } from '../../room/index.js';
 import { RoomSignals } from '../../room/room-signals.js';
 import { joiningText } from '../../screens/home/text.js';
-import type { RoomConnection, RoomError, RoomNotice, StoredIdentity } from '../../stores/connection.js';
+import type { RoomConnection, RoomError, StoredIdentity } from '../../stores/connection.js';
 import { errorsText } from '../../stores/text.js';
-import { commonText } from '../../ui/text/common.text.js';
 import { formatRoomQuery, parseFullMeshLimit, parseRoute } from './address.js';
-import { describeBrowser } from './browser-name.js';
+import { createBrowserRoom, createFirstVersion, type LocalMember, memberFromClaim } from './browser-room.js';
+import { ConnectionNotices } from './notices.js';
 import { emptyStoredRoom, RoomStorage, type StoredRoom } from './room-storage.js';
 import { ServerLocator } from './server/page-server.js';
-import { cacheWorkerScripts, hasWorkerDownloadFailed, startWorker } from './start-worker.js';
+import { cacheWorkerScripts, hasWorkerDownloadFailed } from './start-worker.js';
 import { parseRoomCode, toQuorateError, validateHostKey } from './validation.js';
-
-/**
- * This page's identity in its room. A spectator's page has only a temporary node id, which it needs to
- * connect to other tabs.
- */
-type LocalMember = {
-  readonly nodeId: NodeId;
-  /** The key pair that proves ownership of the node id. */
-  readonly identity: UnclaimedIdentity;
-  readonly code: string;
-  readonly name: string;
-  readonly claim: IdentityClaim | null;
-};
 
 /** The member name of a watch-only page, as the server and other tabs see it. */
 const watcherName = 'Watching';
 /** Time after which the page reports that start-up is slow. Start-up continues regardless. */
 const slowStartMs = 5_000;
-/** A save that takes longer than this is reported on the screen. */
-const slowSaveMs = 10_000;
+
 const serverRetryMs = 1_000;
-
-function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
-  const { nodeId, name } = claim.identity;
-  return { nodeId, identity: claim.identity, code, name, claim };
-}
-
-/** Creates the first version of a new room's shared settings, signed by its host. */
-function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
-  const document = createRoomDocument(code, identity.nodeId, Date.now(), commonText.value.defaultPresets);
-  return new Promise((resolve, reject) =>
-    signFirstDocumentVersion(createSigner(identity), document, (version) => {
-      if (version === null)
-        reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
-      else resolve(version);
-    }),
-  );
-}
-
-function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
-  const { nodeId, room, keys, generation } = identity;
-  return new NodeHandle({
-    self: nodeId,
-    room,
-    keys,
-    fence: { generation },
-    isReturning: origin === 'returning',
-    listener,
-    createWorker: startWorker,
-    ...browserPageEnvironment,
-  });
-}
 
 /** Connects this tab to a real room, with WebRTC links and a node running in a Web Worker. */
 export class BrowserConnection implements RoomConnection {
@@ -114,29 +47,13 @@ export class BrowserConnection implements RoomConnection {
     () => this.#waitingFor.value ?? (this.#isSlow.value ? joiningText.value.slow : null),
   );
   readonly nodeFailure: Signal<NodeFailure | null> = signal(null);
-  readonly #isPacketRefused = signal(false);
-  /** Whether the latest room state has not been saved, because the save failed or is slow. */
-  readonly #isUnsaved = signal(false);
-  /** Whether the stored room was unreadable and no new room state has been saved since. */
-  readonly #isRoomDiscarded = signal(false);
-  readonly #isChunkMissing = signal(false);
-  /** Whether the server has rejected this page's version of the signaling protocol. */
-  readonly #isIncompatible = signal(false);
-  readonly notice = computed<RoomNotice | null>(() => {
-    if (this.#isIncompatible.value) return 'server-upgraded';
-    if (this.room.info.value !== null && (this.#isChunkMissing.value || hasWorkerDownloadFailed.value))
-      return 'load-failed';
-    if (typeof RTCPeerConnection === 'undefined' && !this.#signaling.hasRelay) return 'no-links';
-    if (this.#isUnsaved.value) return 'not-persisted';
-    if (this.#isRoomDiscarded.value) return 'room-discarded';
-    if (this.room.isMixed.value) return 'mixed-versions';
-    return this.#isPacketRefused.value ? 'packet-too-large' : null;
-  });
-  readonly invitedTo = invitation();
+  readonly invitedTo = readInvitation();
   readonly reopened: Signal<number | null> = signal(null);
   readonly #storage = new RoomStorage();
   readonly #signaling = new SignalingClient();
   readonly #server = new ServerLocator(this.#signaling);
+  readonly #notices = new ConnectionNotices(this.room, this.#signaling);
+  readonly notice = this.#notices.current;
   readonly addresses = this.#server.pages;
   /**
    * Whether to check for a newer build before entering a room. The home page may have been open since before
@@ -147,10 +64,6 @@ export class BrowserConnection implements RoomConnection {
   #room: Room | null = null;
 
   constructor() {
-    window.addEventListener('vite:preloadError', ({ payload }) => {
-      // The system's fonts are a good enough fallback.
-      if (!payload.message.includes('/fonts-')) this.#isChunkMissing.value = true;
-    });
     effect(() => {
       // Another member has joined, so stop asking whether to continue the reopened room.
       if (this.room.info.value?.tabs.some((tab) => !tab.self && tab.presence === 'here') === true)
@@ -327,12 +240,12 @@ export class BrowserConnection implements RoomConnection {
    * that were offline at the time.
    */
   async #load({ code, nodeId }: LocalMember, hostKey: string | null): Promise<StoredRoom> {
-    const kept = await this.#storage.load(code, nodeId);
-    const { version } = kept;
-    this.#isRoomDiscarded.value = kept.wasDiscarded;
+    const stored = await this.#storage.load(code, nodeId);
+    const { version } = stored;
+    this.#notices.isRoomDiscarded.value = stored.wasDiscarded;
     // The stored room has a different host than the link names, so it is another room with the same code.
     if (hostKey !== null && !(version?.document.host.startsWith(hostKey) ?? false)) return emptyStoredRoom;
-    return kept;
+    return stored;
   }
 
   /**
@@ -370,58 +283,23 @@ export class BrowserConnection implements RoomConnection {
 
   async #enterRoom(
     member: LocalMember,
-    kept: StoredRoom,
+    stored: StoredRoom,
     hasJoinedServer: boolean,
     linkKey: string | null = null,
   ): Promise<void> {
-    const { nodeId: self, identity, code, name, claim } = member;
+    const { nodeId: self, code, name, claim } = member;
     const watching = claim === null;
-    const keptKey =
-      kept.version === null || !kept.byLink ? null : getHostFingerprint(kept.version.document.host);
-    const hostKey = linkKey ?? keptKey;
-    const signer = createSigner(identity);
-    const ports = createBrowserMeshDependencies(() => this.#signaling.iceServers);
-    const mesh = createWebRtcMeshWithRelayFallback(
-      this.#signaling,
-      createMeshIdentityProvider(code, signer),
-      ports,
-    );
+    const storedKey =
+      stored.version === null || !stored.byLink ? null : getHostFingerprint(stored.version.document.host);
+    const hostKey = linkKey ?? storedKey;
     const maxFullMeshSize = parseFullMeshLimit(window.location.search);
-    const room = new Room({
-      self,
-      name,
-      code,
-      browser: describeBrowser(navigator.userAgent),
-      page: browserPageEnvironment,
-      mesh,
-      maxFullMeshSize,
-      version: kept.version,
+    const room = createBrowserRoom(member, stored, this.#signaling, {
       hostKey,
-      tabs: kept.tabs,
-      signer: watching ? null : signer,
-      byzantine: kept.byzantine,
-      answers: kept.answers,
-      createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
-      setSignalingEnabled: (wanted) => {
-        if (wanted) this.#signaling.resume();
-        else this.#signaling.pause();
-      },
-      save: (toKeep, done) => {
+      maxFullMeshSize,
+      save: (state, done) => {
         if (watching) return done(null);
-        // A slow save shows a notice until it completes. It has not failed, so the caller keeps waiting.
-        const slowTimer = setTimeout(() => {
-          this.#isUnsaved.value = true;
-        }, slowSaveMs);
-        const settle: typeof done = (error) => {
-          clearTimeout(slowTimer);
-          this.#isUnsaved.value = error !== null;
-          this.#isRoomDiscarded.value = false;
-          done(error);
-        };
-        this.#storage.save({ ...toKeep, node: self, byLink: hostKey !== null }).then(
-          () => settle(null),
-          (cause: unknown) => settle(toQuorateError(cause)),
-        );
+        const saving = this.#storage.save({ ...state, node: self, byLink: hostKey !== null });
+        this.#notices.trackSave(saving, done);
       },
       onOver: (why, changedAtMs) => {
         this.#onRoomOver(why, changedAtMs).catch((cause: unknown) =>
@@ -437,7 +315,8 @@ export class BrowserConnection implements RoomConnection {
     const { members } = this.#signaling;
     room.setMembers(members);
     const isAlone = hasJoinedServer && members.every((member) => member.nodeId === self);
-    if (kept.savedAtMs !== null && kept.version !== null && isAlone) this.reopened.value = kept.savedAtMs;
+    if (stored.savedAtMs !== null && stored.version !== null && isAlone)
+      this.reopened.value = stored.savedAtMs;
     const search = formatRoomQuery(
       { page: watching ? 'watch' : 'join', room: code, name, key: hostKey },
       maxFullMeshSize,
@@ -464,17 +343,14 @@ export class BrowserConnection implements RoomConnection {
   }
 
   #connect(room: Room): void {
+    this.#notices.followSignaling();
     this.#signaling.onMembers((members) => room.setMembers(members));
     this.#signaling.onState((state) => {
       room.setServer(state);
-      if (state !== 'online') return;
-      this.#isIncompatible.value = false;
-      if (room.nodeHandle !== null) cacheWorkerScripts();
+      if (state === 'online' && room.nodeHandle !== null) cacheWorkerScripts();
     });
     this.#signaling.onError((error) => {
       if (error.code === 'replaced') return this.#stopAsSuperseded(error.message);
-      if (error.code === 'version-mismatch') this.#isIncompatible.value = true;
-      if (error.code === 'packet-too-large') this.#isPacketRefused.value = true;
       console.warn(`Signaling server error: ${error.message}`);
     });
     room.setServer(this.#signaling.state);
@@ -493,7 +369,7 @@ export class BrowserConnection implements RoomConnection {
  * Returns the room code and the host's key fingerprint from this page's URL, or null if the URL is not an
  * invitation link.
  */
-function invitation(): RoomConnection['invitedTo'] {
+function readInvitation(): RoomConnection['invitedTo'] {
   const address = parseRoute(window.location.search);
   if (address.page === 'host' || address.room === null) return null;
   return { room: address.room, key: address.key };

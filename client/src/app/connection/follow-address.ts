@@ -18,8 +18,8 @@ export function reloadOnHistoryNavigation(connection: RoomConnection, room: Room
  */
 function isDifferentPage(connection: RoomConnection, { info }: RoomSignals): boolean {
   const address = parseRoute(window.location.search);
-  const isAtFront = connection.page.peek() === 'home';
-  if (isAtFront !== (address.page === 'home')) return true;
+  const isAtHome = connection.page.peek() === 'home';
+  if (isAtHome !== (address.page === 'home')) return true;
   const room = info.peek();
   return room !== null && address.page !== 'home' && address.page !== 'host' && address.room !== room.code;
 }

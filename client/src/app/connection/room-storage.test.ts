@@ -1,7 +1,7 @@
+import { sha256 } from '@noble/hashes/sha2.js';
 import { encodeValue } from '@quorate/shared/wire';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { createSigner, fakeSignature, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';
-import { computeSha256 } from '../../room/document/signed.js';
 import { emptyStoredRoom, RoomStorage } from './room-storage.js';
 
 /** Replaces IndexedDB with a single record. */
@@ -33,7 +33,7 @@ const current = openTestRoom(host);
 function createOldRecord() {
   const { studentPermissions, poll, presets, signalingEnabled, ...unchanged } = current.document;
   const document = { ...unchanged, version: 9, students: studentPermissions, question: poll, words: presets };
-  const body = encodeValue({ charter: computeSha256(current.signed.charter), document });
+  const body = encodeValue({ charter: sha256(current.signed.charter), document });
   const tag = new TextEncoder().encode('quorate room document 1\n');
   const signature = fakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
   return {

@@ -10,18 +10,18 @@ export function copyScriptToBlobUrl(
   url: string,
   copies = new Map<string, Promise<string>>(),
 ): Promise<string> {
-  const copy = copies.get(url) ?? fetchWithParts(url, copies);
+  const copy = copies.get(url) ?? copyWithImports(url, copies);
   copies.set(url, copy);
   return copy;
 }
 
-async function fetchWithParts(url: string, copies: Map<string, Promise<string>>): Promise<string> {
+async function copyWithImports(url: string, copies: Map<string, Promise<string>>): Promise<string> {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url} responded with status ${response.status}`);
   const text = await response.text();
-  const copyPart = async (name: string) =>
+  const copyImport = async (name: string) =>
     [name, await copyScriptToBlobUrl(new URL(name, url).href, copies)] as const;
-  const parts = new Map(await Promise.all((text.match(chunkReference) ?? []).map(copyPart)));
-  const linked = text.replace(chunkReference, (name) => parts.get(name) ?? name);
+  const imports = new Map(await Promise.all((text.match(chunkReference) ?? []).map(copyImport)));
+  const linked = text.replace(chunkReference, (name) => imports.get(name) ?? name);
   return URL.createObjectURL(new Blob([linked], { type: 'text/javascript' }));
 }

@@ -200,7 +200,7 @@ function roundUpToStep(ms: number): number {
  * different time, so the nodes are paused directly first.
  */
 function pauseAllNodes({ openTabs, host: { quorate } }: SimulatedRoom): Promise<unknown> {
-  for (const { room } of openTabs) room.nodeHandle?.setTimeScale(room.run?.pace ?? 1, true);
+  for (const { room } of openTabs) room.nodeHandle?.settings.setTimeScale(room.run?.pace ?? 1, true);
   const groups = quorate.groups.list().map(({ run }) => quorate.pause(run));
   return groups.length > 0 ? Promise.all(groups) : quorate.pause();
 }

@@ -74,7 +74,7 @@ export type ClaimIdentityOptions = {
 /** Maximum number of alternative names ("tiger 2", "tiger 3", …) to try when a name is already in use. */
 const maxNameAttempts = 200;
 
-export class TooManyTabsError extends Error {
+class TooManyTabsError extends Error {
   override readonly name = 'TooManyTabsError';
 }
 

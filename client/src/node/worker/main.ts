@@ -51,6 +51,6 @@ scope.onmessage = (event: MessageEvent<ToWorkerMessage>) => worker.receive(event
  * Passes a promise's result to `done`. A rejection, or an error thrown by `done`, fails the worker instead of
  * being lost.
  */
-function toCallback<T>(promise: Promise<T>, done: (toCallback: T) => void): void {
+function toCallback<T>(promise: Promise<T>, done: (result: T) => void): void {
   promise.then(done).catch((cause: unknown) => worker.fail(cause));
 }

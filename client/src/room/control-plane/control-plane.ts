@@ -1,3 +1,4 @@
+import { concatBytes } from '@noble/hashes/utils.js';
 import type { NodeId } from '@quorate/shared/core';
 import { decodeValue, WireError } from '@quorate/shared/wire';
 import { type FrameLane, type Mesh, PeerRateLimiter, type SendOutcome } from '../../net/index.js';
@@ -43,13 +44,6 @@ export type ControlPlaneOptions = GossipOverlayRoomServices & {
   /** Returns true if some present tab has no link to this one. */
   readonly isPartial: () => boolean;
 };
-
-function withTag(plane: number, frame: Uint8Array): Uint8Array<ArrayBuffer> {
-  const bytes = new Uint8Array(frame.length + 1);
-  bytes[0] = plane;
-  bytes.set(frame, 1);
-  return bytes;
-}
 
 /**
  * Sends and receives a tab's messages over its links to other tabs. It carries both the room's control
@@ -140,12 +134,12 @@ export class ControlPlane {
    * Returns false if it was dropped.
    */
   sendTrace(to: NodeId, frame: Uint8Array): boolean {
-    const outcome = this.#mesh.send(to, 'bulk', withTag(traceFrameTag, frame));
+    const outcome = this.#mesh.send(to, 'bulk', concatBytes(Uint8Array.of(traceFrameTag), frame));
     return outcome === 'sent' || outcome === 'queued';
   }
 
   sendDataFrame(to: NodeId, frame: Uint8Array, bulk: boolean): void {
-    if (bulk) this.#mesh.send(to, 'bulk', withTag(dataFrameTag, frame));
+    if (bulk) this.#mesh.send(to, 'bulk', concatBytes(Uint8Array.of(dataFrameTag), frame));
     else this.#mesh.send(to, 'protocol', frame);
   }
 

@@ -12,7 +12,7 @@ import {
   type PlumtreeGossipMessage,
   parseGossipOptions,
 } from '@quorate/shared/protocols/gossip';
-import type { GossipOverlayEnvironment } from './page.js';
+import type { Scheduler } from '../../net/index.js';
 
 /** Maximum payload size of one room broadcast, in bytes. */
 export const maxBroadcastBytes = 64 * 1024;
@@ -48,6 +48,33 @@ const options = parseGossipOptions({
   payloadBytesMax: maxBroadcastBytes,
 });
 
+/**
+ * The range of the random number that is combined with a page's start time to form its incarnation number. It
+ * distinguishes page loads that start in the same millisecond.
+ */
+const incarnationsPerMs = 64;
+
+/** What the gossip overlay needs from its page: a scheduler, a random seed and an incarnation number. */
+type GossipOverlayEnvironment = {
+  readonly scheduler: Scheduler;
+  /** The seed for the overlay's random choices. */
+  readonly seed: number;
+  /**
+   * A number that distinguishes the page loads of one tab, so that their broadcast ids do not collide. It is
+   * derived from the wall clock and need only be unique, not increasing.
+   */
+  readonly incarnation: number;
+};
+
+/** Creates the seed and incarnation number for a page that is starting now. */
+export function createGossipOverlayEnvironment(
+  scheduler: Scheduler,
+  random: () => number,
+): GossipOverlayEnvironment {
+  const incarnation = scheduler.dateMs() * incarnationsPerMs + Math.floor(random() * incarnationsPerMs);
+  return { scheduler, seed: Math.floor(random() * 2 ** 32), incarnation };
+}
+
 /** What the gossip overlay needs from its room. */
 export type GossipOverlayRoomServices = GossipOverlayEnvironment & {
   readonly self: NodeId;
@@ -71,7 +98,6 @@ export class RoomGossipOverlay {
   /** The peers to which HyParView requests links: its active view, and those that it is inviting into it. */
   readonly requestedPeers = new Set<NodeId>();
   readonly #context: RoomGossipOverlayDependencies;
-  readonly #process = gossipServer;
   readonly #state;
   readonly #timers = new Map<string, () => void>();
   readonly #events: ProcessEvent<GossipMessage>[] = [];
@@ -83,7 +109,7 @@ export class RoomGossipOverlay {
   constructor(context: RoomGossipOverlayDependencies) {
     const { self, seed, incarnation, scheduler } = context;
     this.#context = context;
-    this.#state = this.#process.create({ self, run: 'room', voters: [], options, seed });
+    this.#state = gossipServer.create({ self, run: 'room', voters: [], options, seed });
     const disk = { values: { incarnation: incarnation - 1 }, log: [], snapshot: null };
     this.#dispatch({ type: 'start', now: scheduler.now(), disk });
   }
@@ -158,7 +184,7 @@ export class RoomGossipOverlay {
     this.#isStepping = true;
     try {
       for (let next = this.#events.shift(); next !== undefined; next = this.#events.shift())
-        for (const effect of this.#process.step(this.#state, next)) this.#execute(effect);
+        for (const effect of gossipServer.step(this.#state, next)) this.#execute(effect);
     } finally {
       this.#isStepping = false;
     }

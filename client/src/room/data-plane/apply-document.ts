@@ -1,31 +1,35 @@
-import { getProcessNamesForNode, type NodeId } from '@quorate/shared/core';
-import type { NodeHandle } from '../../node/index.js';
+import { type AnyProtocolManifest, getProcessNamesForNode, type NodeId } from '@quorate/shared/core';
+import { findManifest } from '@quorate/shared/manifest';
+import type { NodeSettings } from '../../node/index.js';
 import { listBreakpointsForNode } from '../document/breakpoints.js';
-import { findActiveRunForNode, nodeRunsServer, type RoomDocument } from '../document/document.js';
-import { findSupportedProtocolManifest } from './run-protocol.js';
+import {
+  findActiveRunForNode,
+  nodeRunsServer,
+  type RoomDocument,
+  type RunEntry,
+} from '../document/document.js';
 
 /** Configures the node `self` to match the room document: its run, membership, speed, faults and breakpoints. */
-export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocument, self: NodeId): void {
+export function applyDocumentToNode(settings: NodeSettings, document: RoomDocument, self: NodeId): void {
   const run = findActiveRunForNode(document, self);
   // Keep a run's data while a run recovered from it is active, because the source node may have to redo the
   // recovery.
   const recoverySources = new Set(
     document.runs.flatMap(({ running, recoveredFrom }) => (running ? [recoveredFrom?.run] : [])),
   );
-  for (const { id, running } of document.runs)
-    if (!running && !recoverySources.has(id)) nodeHandle.endRun(id);
-  nodeHandle.leaveRunsExcept(run?.id ?? null);
+  for (const { id, running } of document.runs) if (!running && !recoverySources.has(id)) settings.endRun(id);
+  settings.leaveRunsExcept(run?.id ?? null);
   const protocol = run === null ? null : findSupportedProtocolManifest(run);
   if (run === null || protocol === null) return;
-  nodeHandle.setMembership(run.id, {
+  settings.setMembership(run.id, {
     servers: run.servers,
     retired: run.retired,
     isGroup: run.group !== null,
     removed: document.removed,
   });
   // Resume only after the breakpoints are set, because the very first event may hit one.
-  nodeHandle.setTimeScale(run.pace, run.paused || nodeHandle.isPaused);
-  nodeHandle.joinRun({
+  settings.setTimeScale(run.pace, run.paused || settings.isPaused);
+  settings.joinRun({
     run: run.id,
     protocol: run.protocol,
     voters: run.voters,
@@ -35,5 +39,21 @@ export function applyDocumentToNode(nodeHandle: NodeHandle, document: RoomDocume
     breakpoints: listBreakpointsForNode(run, self),
     recoverFrom: run.recoveredFrom?.node === self ? run.recoveredFrom.run : null,
   });
-  nodeHandle.setTimeScale(run.pace, run.paused);
+  settings.setTimeScale(run.pace, run.paused);
+}
+
+/**
+ * Returns the description (manifest) of a run's protocol. Returns null if this page does not support the
+ * protocol or its options, for example because the host runs a newer version.
+ */
+function findSupportedProtocolManifest(run: RunEntry): AnyProtocolManifest | null {
+  try {
+    const protocol = findManifest(run.protocol);
+    protocol?.parseOptions(run.options);
+    if (protocol !== null) return protocol;
+    console.error(`Unknown protocol ${run.protocol}: this page is older than the host's, so reload it.`);
+  } catch (cause) {
+    console.error(`Cannot parse the options of run ${run.id}:`, cause);
+  }
+  return null;
 }

@@ -12,7 +12,7 @@ import {
   type RoomDocument,
   upsertRun,
 } from '../document/document.js';
-import { isRemovedFromRoom, listNodesWithControlPermission } from '../document/permissions.js';
+import { isRemovedFromRoom, listNodesWithControlPermission, listSigners } from '../document/permissions.js';
 import type { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
 import type { TabPresenceTracker } from '../tabs/presence.js';
@@ -85,7 +85,7 @@ export class DataPlane {
     // Update peers first, so that a new run does not start by contacting members of another group.
     this.peers.updateAll();
     if (this.nodeHandle === null) return;
-    this.nodeHandle.setAdministrators(listNodesWithControlPermission(version));
+    this.nodeHandle.settings.setAdministrators(listNodesWithControlPermission(version));
     this.#configureNode();
     presence.write(this.nodeHandle.alive ? { nodeState: run === null ? 'idle' : 'running' } : {});
   }
@@ -106,9 +106,8 @@ export class DataPlane {
     const entry = run && findPendingBreakpoint(run, breakpoint, by);
     if (version === null || run === null || entry === null) return;
     if (entry.breakpoint.action === 'pause' && findActiveRunForNode(version.document, self)?.id === id)
-      this.nodeHandle?.setTimeScale(run.pace, true);
-    const signers = [version.document.host, ...version.charter.coHosts];
-    if (signers.find((node) => links.isPresent(node)) !== self) return;
+      this.nodeHandle?.settings.setTimeScale(run.pace, true);
+    if (listSigners(version).find((node) => links.isPresent(node)) !== self) return;
     document.change({ kind: 'breakpointHit', run: id, breakpoint, node: by }, self, (error) => {
       // Another node may have hit the breakpoint first, or it may have been removed or its run stopped.
       if (error === null || error.code === 'not-pending' || error.code === 'not-running') return;
@@ -149,7 +148,7 @@ export class DataPlane {
       else run = recordBreakpointHit(run, entry, self);
     }
     const runs = run === null ? document.runs : upsertRun(document.runs, run);
-    applyDocumentToNode(this.nodeHandle, { ...document, runs }, self);
+    applyDocumentToNode(this.nodeHandle.settings, { ...document, runs }, self);
   }
 
   #listener(): NodeListener {

@@ -20,7 +20,7 @@ function make() {
     },
     sendChannelId: () => undefined,
     nodeHandle: () => ({
-      peer: (peer, up) => events.push(`${peer} ${up ? 'up' : 'down'}`),
+      settings: { setPeerUp: (peer, up) => events.push(`${peer} ${up ? 'up' : 'down'}`) },
       linkFailed: (peer) => events.push(`${peer} failed`),
       dropChannel: () => undefined,
       attachChannel: () => false,

@@ -1,12 +1,16 @@
 import type { NodeId } from '@quorate/shared/core';
 import type { Mesh } from '../../net/index.js';
-import type { NodeHandle } from '../../node/index.js';
+import type { NodeHandle, NodeSettings } from '../../node/index.js';
 import { type ChannelNegotiatorDependencies, DataChannelNegotiator } from './channel-negotiator.js';
+
+type ConnectedNode = Pick<NodeHandle, 'linkFailed' | 'attachChannel' | 'dropChannel'> & {
+  readonly settings: Pick<NodeSettings, 'setPeerUp'>;
+};
 
 export type NodePeersDependencies = Pick<ChannelNegotiatorDependencies, 'self' | 'sendChannelId'> & {
   readonly mesh: Pick<Mesh, 'want' | 'release' | 'links' | 'openChannel'>;
   /** Returns this tab's node. Null if the page only observes or the room is still being set up. */
-  readonly nodeHandle: () => Pick<NodeHandle, 'peer' | 'linkFailed' | 'attachChannel' | 'dropChannel'> | null;
+  readonly nodeHandle: () => ConnectedNode | null;
   /** The tabs to which this tab has an open link. */
   readonly linked: ReadonlySet<NodeId>;
   readonly isNodeCrashed: (peer: NodeId) => boolean;
@@ -49,7 +53,7 @@ export class NodePeerTracker {
     if (isUp !== this.#up.has(peer)) {
       if (isUp) this.#up.add(peer);
       else this.#up.delete(peer);
-      nodeHandle()?.peer(peer, isUp);
+      nodeHandle()?.settings.setPeerUp(peer, isUp);
       if (isUp) this.channels.peerUp(peer);
       else this.channels.peerDown(peer);
     }

@@ -39,7 +39,7 @@ export function resumeRun(run: RunEntry): RunEntry {
   return { ...run, breakpoints, paused: false, stoppedAt: null };
 }
 
-export function isBreakpointSetAt(run: RunEntry, { breakpoint }: BreakpointWithId, node: NodeId): boolean {
+function isBreakpointSetAt(run: RunEntry, { breakpoint }: BreakpointWithId, node: NodeId): boolean {
   return breakpoint.nodes?.includes(node) ?? nodeRunsServer(run, node);
 }
 

@@ -37,7 +37,7 @@ const indexSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 /** The ids of the nodes that act as servers in a run, as opposed to being only clients. */
 export const ServerIdListSchema = v.pipe(v.array(NodeIdSchema), v.minLength(1), v.maxLength(maxServers));
 /** One publicly revealed Byzantine strategy of a node. `ended` is true if the node has stopped using it. */
-export const RevealedByzantineStrategySchema = v.object({
+const RevealedByzantineStrategySchema = v.object({
   node: NodeIdSchema,
   strategy: v.picklist(byzantineStrategies),
   ended: v.optional(v.boolean(), false),

@@ -52,6 +52,11 @@ export function getRoomRole(version: RoomDocumentVersion | null, node: NodeId): 
   return version?.charter.coHosts.includes(node) === true ? 'co-host' : 'student';
 }
 
+/** Returns the tabs that may sign the room document: the host first, and then the co-hosts. */
+export function listSigners({ document, charter }: RoomDocumentVersion): readonly NodeId[] {
+  return [document.host, ...charter.coHosts];
+}
+
 /**
  * Checks whether `node` may control the cluster (start runs, inject faults, set the speed, crash other
  * nodes). Returns an error code, or null if it may.
@@ -64,11 +69,8 @@ export function checkControlPermission(version: RoomDocumentVersion | null, node
 }
 
 /** Returns the nodes that may control the cluster, or null if all nodes may. */
-export function listNodesWithControlPermission({
-  document,
-  charter,
-}: RoomDocumentVersion): readonly NodeId[] | null {
-  return document.studentPermissions === 'everything' ? null : [document.host, ...charter.coHosts];
+export function listNodesWithControlPermission(version: RoomDocumentVersion): readonly NodeId[] | null {
+  return version.document.studentPermissions === 'everything' ? null : listSigners(version);
 }
 
 /** Checks whether `node` may make this document change. Returns an error code, or null if it may. */

@@ -3,7 +3,7 @@ import { DisplayNameSchema } from '@quorate/shared/wire';
 import * as v from 'valibot';
 
 /** Maximum number of preset values: as many buttons as fit on a phone. */
-export const maxPresetValues = 6;
+const maxPresetValues = 6;
 
 /** The preset values that anyone in the room can submit with one click. */
 export const PresetValuesSchema = v.object({

@@ -6,7 +6,8 @@ import { CountedLog } from '../tools/counted-log.js';
 import { catchQuorateError, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
 import { rejectionNoticeRateLimits } from '../tools/refusals.js';
-import { applyDocumentChange, type DocumentChange } from './changes.js';
+import { applyDocumentChange } from './apply-change.js';
+import type { DocumentChange } from './changes.js';
 import { countChangesBySigner } from './document.js';
 import { checkDocumentChangePermission, createPermissionDeniedError, getRoomRole } from './permissions.js';
 import {

@@ -1,4 +1,5 @@
 import { sha256 } from '@noble/hashes/sha2.js';
+import { concatBytes } from '@noble/hashes/utils.js';
 import {
   CounterSchema,
   compareIds,
@@ -109,22 +110,22 @@ const documentTag = new TextEncoder().encode('quorate room document 1\n');
  * `InvalidDocumentVersionError`. It does not verify the signatures; call `verifyDocumentSignatures` for that.
  */
 export function decodeDocumentVersion(signed: SignedDocument, code: string): RoomDocumentVersion {
-  const charter = parsed(CharterSchema, signed.charter, 'charter');
-  const body = parsed(BodySchema, signed.body, 'document');
+  const charter = parsePart(CharterSchema, signed.charter, 'charter');
+  const body = parsePart(BodySchema, signed.body, 'document');
   const { document } = body;
   const signer = deriveNodeId(signed.key);
   const host = deriveNodeId(charter.key);
   if (document.code !== code || charter.code !== code)
     throw new InvalidDocumentVersionError('it belongs to another room');
   if (document.host !== host) throw new InvalidDocumentVersionError('its charter belongs to another host');
-  if (!equalBytes(body.charter, computeSha256(signed.charter)))
+  if (!equalBytes(body.charter, sha256(signed.charter)))
     throw new InvalidDocumentVersionError('it is bound to another charter');
   if (signer !== host && !charter.coHosts.includes(signer))
     throw new InvalidDocumentVersionError('its signer is neither the host nor a co-host');
   if (document.ended && signer !== host)
     throw new InvalidDocumentVersionError('only the host can end a room');
   if (document.removed.includes(host)) throw new InvalidDocumentVersionError('it removes the host');
-  return { signed, charter, document, signer, digest: computeSha256(signed.body).join() };
+  return { signed, charter, document, signer, digest: sha256(signed.body).join() };
 }
 
 /**
@@ -136,9 +137,9 @@ export function verifyDocumentSignatures(
   verify: SignatureVerifier,
   done: (isValid: boolean) => void,
 ): void {
-  verify(charter.key, tagged(charterTag, signed.charter), signed.charterSignature, (isValid) => {
+  verify(charter.key, concatBytes(charterTag, signed.charter), signed.charterSignature, (isValid) => {
     if (!isValid) return done(false);
-    verify(signed.key, tagged(documentTag, signed.body), signed.signature, done);
+    verify(signed.key, concatBytes(documentTag, signed.body), signed.signature, done);
   });
 }
 
@@ -190,11 +191,6 @@ export function compareDocumentVersions(a: RoomDocumentVersion, b: RoomDocumentV
   );
 }
 
-/** Returns the SHA-256 digest of the bytes. Works without WebCrypto. */
-export function computeSha256(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
-  return sha256(bytes).slice();
-}
-
 type SignedCharter = Pick<SignedDocument, 'charter' | 'charterSignature'>;
 
 function signAll(
@@ -204,7 +200,7 @@ function signAll(
   done: OnSigned,
 ): void {
   const bytes = encodeValue(charter);
-  signer.sign(tagged(charterTag, bytes), (signature) => {
+  signer.sign(concatBytes(charterTag, bytes), (signature) => {
     if (signature === null) return done(null);
     signDocument(signer, { charter: bytes, charterSignature: signature.slice() }, document, done);
   });
@@ -216,20 +212,20 @@ function signDocument(
   document: RoomDocument,
   done: OnSigned,
 ): void {
-  const body = encodeValue({ charter: computeSha256(charter), document });
-  signer.sign(tagged(documentTag, body), (signature) => {
+  const body = encodeValue({ charter: sha256(charter), document });
+  signer.sign(concatBytes(documentTag, body), (signature) => {
     if (signature === null) return done(null);
     const signed = { charter, charterSignature, body, key: signer.publicKey, signature: signature.slice() };
     done(decodeDocumentVersion(signed, document.code));
   });
 }
 
-function parsed<Schema extends v.GenericSchema>(
+function parsePart<Schema extends v.GenericSchema>(
   schema: Schema,
   bytes: Uint8Array,
   what: string,
 ): v.InferOutput<Schema> {
-  const result = v.safeParse(schema, decoded(bytes, what));
+  const result = v.safeParse(schema, decodePart(bytes, what));
   if (result.success) return result.output;
   const [issue] = result.issues;
   throw new InvalidDocumentVersionError(
@@ -237,7 +233,7 @@ function parsed<Schema extends v.GenericSchema>(
   );
 }
 
-function decoded(bytes: Uint8Array, what: string): unknown {
+function decodePart(bytes: Uint8Array, what: string): unknown {
   try {
     return decodeValue(bytes);
   } catch (error) {
@@ -245,11 +241,4 @@ function decoded(bytes: Uint8Array, what: string): unknown {
       throw new InvalidDocumentVersionError(`its ${what} cannot be decoded: ${error.message}`);
     throw error;
   }
-}
-
-function tagged(tag: Uint8Array, bytes: Uint8Array): Uint8Array {
-  const all = new Uint8Array(tag.length + bytes.length);
-  all.set(tag);
-  all.set(bytes, tag.length);
-  return all;
 }

@@ -59,7 +59,7 @@ function openTab({ node: self }: Signer): void {
         done(null);
       },
       version: () => version,
-      nodeHandle: {
+      settings: {
         setByzantine: (run, spec) => {
           const how =
             spec === null ? 'correct' : `${spec.strategies.join(' ')} ${spec.colluders.map(nameOf)}`;

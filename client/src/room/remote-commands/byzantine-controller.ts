@@ -2,15 +2,15 @@ import type { NodeId, RunId } from '@quorate/shared/core';
 import type { ByzantineSpec, ByzantineStrategy } from '@quorate/shared/faults';
 import { QuorateError } from '../../api/error.js';
 import type { ByzantineNodeInfo } from '../../api/types.js';
-import type { NodeHandle } from '../../node/index.js';
+import type { NodeSettings } from '../../node/index.js';
 import type { ByzantineCommand } from '../control-plane/remote-command.js';
 import type { DocumentChange } from '../document/changes.js';
 import { findActiveRun, listActiveRuns, type RoomDocument, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission, getRoomRole } from '../document/permissions.js';
 import type { RoomDocumentVersion } from '../document/signed.js';
-import type { DoneCallback } from '../tools/done.js';
+import { createFailureLogger, type DoneCallback } from '../tools/done.js';
 import { FairTaskQueue } from '../tools/fair-task-queue.js';
-import { type ByzantineRecord, type ByzantineRecords, maxByzantineRecords } from './byzantine-records.js';
+import { type ByzantineRecord, ByzantineRecordStore, type ByzantineRecords } from './byzantine-records.js';
 import {
   addByzantineStrategy,
   checkByzantineStrategy,
@@ -20,6 +20,7 @@ import {
   removeByzantineStrategy,
 } from './byzantine-specs.js';
 import { type CollusionRegistration, CollusionRegistry } from './collusion-registry.js';
+import { CollusionReporter } from './collusion-reporter.js';
 
 /** Maximum number of queued changes to Byzantine behaviour. */
 const maxQueuedChanges = 64;
@@ -29,8 +30,9 @@ export type ByzantineControllerDependencies = {
   readonly stored: ByzantineRecords;
   readonly save: (records: ByzantineRecords, done: DoneCallback) => void;
   readonly version: () => RoomDocumentVersion | null;
-  /** This tab's node, or null if the page only observes. */
-  readonly nodeHandle: Pick<NodeHandle, 'setByzantine'> | null;
+  /** The settings of this tab's node, or null if the page only observes. */
+  readonly settings: Pick<NodeSettings, 'setByzantine'> | null;
+  /** Returns whether a tab is present. This tab always is. */
   readonly isPresent: (node: NodeId) => boolean;
   readonly change: (change: DocumentChange, done: DoneCallback) => void;
   /** Sends a command directly to another tab, and to no other. */
@@ -45,29 +47,26 @@ export type ByzantineControllerDependencies = {
  */
 export class ByzantineController {
   readonly #context: ByzantineControllerDependencies;
-  /** The Byzantine behaviour that this tab knows about, with one record for each node and run. */
-  #records: ByzantineRecords;
+  readonly #records: ByzantineRecordStore;
   readonly #changing = new FairTaskQueue(maxQueuedChanges);
   #isAnnouncingEnd = false;
   /** Nodes that may not have received this tab's last command. */
   readonly #unreachable: Set<NodeId>;
-  /** The most recently saved records, as JSON. */
-  #saved: string;
-  /**
-   * The runs in which this node has stopped colluding and is waiting for the host to acknowledge that. Each
-   * value is a token for the latest notification sent.
-   */
-  readonly #withdrawals = new Map<RunId, symbol>();
+  readonly #collusion: CollusionReporter;
   readonly #registry = new CollusionRegistry((node, command, done) => this.#send(node, command, done));
 
   constructor(context: ByzantineControllerDependencies) {
     this.#context = context;
-    this.#records = context.stored;
-    this.#saved = JSON.stringify(context.stored);
+    this.#records = new ByzantineRecordStore(context.stored, context.save);
+    this.#collusion = new CollusionReporter({
+      ...context,
+      ownSpec: (run) => this.#records.getSpec(run, context.self),
+      send: (node, command, done) => this.#send(node, command, done),
+    });
     this.#unreachable = new Set(context.stored.flatMap(({ node }) => (node === context.self ? [] : [node])));
     for (const { node, run, spec } of context.stored)
       if (node === context.self)
-        context.nodeHandle?.setByzantine(
+        context.settings?.setByzantine(
           run,
           getEffectiveByzantineSpec(findActiveRun(this.#document, run), spec),
         );
@@ -82,36 +81,9 @@ export class ByzantineController {
     return getRoomRole(this.#context.version(), this.#context.self) !== 'student';
   }
 
-  #recordOf(run: RunId, node: NodeId): ByzantineRecord | undefined {
-    return this.#records.find((record) => record.run === run && record.node === node);
-  }
-
-  #ownStrategies(run: RunId): readonly ByzantineStrategy[] {
-    return this.#recordOf(run, this.#context.self)?.spec?.strategies ?? [];
-  }
-
-  /** Returns the Byzantine behaviour that this tab has assigned to nodes in a run, by node. */
-  #configuredByThisTab(run: RunId): Map<NodeId, ByzantineSpec> {
-    return new Map(
-      this.#records.flatMap(({ by, node, spec, ...record }) =>
-        record.run === run && by === this.#context.self && spec !== null ? [[node, spec]] : [],
-      ),
-    );
-  }
-
   /** Returns true if, as far as this tab knows, it was the last to set the node's behaviour. */
   #hasSet(run: RunId, node: NodeId): boolean {
-    return this.#recordOf(run, node)?.by === this.#context.self;
-  }
-
-  /** Stores a record, replacing any for the same node and run. */
-  #put(record: ByzantineRecord): void {
-    this.#forget(record);
-    this.#records = [...this.#records, record].slice(-maxByzantineRecords);
-  }
-
-  #forget({ run, node }: Pick<ByzantineRecord, 'run' | 'node'>): void {
-    this.#records = this.#records.filter((record) => record.run !== run || record.node !== node);
+    return this.#records.get(run, node)?.by === this.#context.self;
   }
 
   /**
@@ -120,15 +92,13 @@ export class ByzantineController {
    */
   #canEndOwn(run: RunId): boolean {
     const { self } = this.#context;
-    return (this.#recordOf(run, self)?.by ?? self) === self || this.#isHostOrCoHost;
+    return (this.#records.get(run, self)?.by ?? self) === self || this.#isHostOrCoHost;
   }
 
   /** Returns the Byzantine nodes in a run that this tab is allowed to know about. */
   listByzantineNodes({ id, revealed }: RunEntry): readonly ByzantineNodeInfo[] {
     const { self } = this.#context;
-    const own = this.#ownStrategies(id);
-    const configured = this.#configuredByThisTab(id);
-    configured.delete(self);
+    const own = this.#records.getSpec(id, self)?.strategies ?? [];
     const canEnd = (node: NodeId): boolean => (node === self ? this.#canEndOwn(id) : this.#isHostOrCoHost);
     const publicEntries = revealed.map((entry) => {
       const { node, strategy } = entry;
@@ -136,10 +106,12 @@ export class ByzantineController {
       const ended = entry.ended || (node === self && !own.includes(strategy));
       return { node, strategy, revealed: true, ended, canEnd: !ended && canEnd(node) };
     });
-    const secret = [...configured].map(([node, { strategies }]) => ({ node, strategies }));
+    const configured = this.#records.all
+      .filter(({ run, by, node }) => run === id && by === self && node !== self)
+      .map(({ node, spec }) => ({ node, strategies: spec?.strategies ?? [] }));
     return [
       ...publicEntries,
-      ...[...secret, { node: self, strategies: own }].flatMap(({ node, strategies }) =>
+      ...[...configured, { node: self, strategies: own }].flatMap(({ node, strategies }) =>
         strategies
           .filter(
             (strategy) => !publicEntries.some((r) => r.node === node && r.strategy === strategy && !r.ended),
@@ -164,14 +136,14 @@ export class ByzantineController {
     if (run === null) return done(new QuorateError('not-running', 'That run is not active in this tab.'));
     if (command.kind === 'collude') return this.#acceptRegistration(run, by, command, done);
     if (command.kind === 'colluders') return this.#acceptColluders(run, command, done);
-    const own = this.#recordOf(run.id, self)?.spec ?? null;
+    const own = this.#records.getSpec(run.id, self);
     if (command.kind === 'reveal') {
       if (own === null)
         return done(new QuorateError('bad-fault', `As far as this tab knows, ${self} is not Byzantine.`));
       return change({ kind: 'reveal', run: run.id, node: self, strategies: own.strategies }, done);
     }
     const { spec, amends } = command;
-    if (amends && this.#recordOf(run.id, self)?.by !== by)
+    if (amends && this.#records.get(run.id, self)?.by !== by)
       return done(
         new QuorateError('bad-fault', `Another tab has since changed the Byzantine behaviour of ${self}.`),
       );
@@ -192,53 +164,24 @@ export class ByzantineController {
     // If another tab sent the command, that tab updates the document itself.
     if (by === self) this.#announceOwnEnded();
     if (isSamePlan) return done(null);
-    if (getCollusionPlanNumber(spec) === null) this.#withdrawals.set(run.id, Symbol());
-    else this.#withdrawals.delete(run.id);
-    if (by === self) return this.#register(run, () => done(null));
-    // Another tab's order has a deadline, so its reply must not wait for a second round trip.
-    this.#register(run, () => undefined);
+    if (by === self) return this.#collusion.reportChange(run.id, () => done(null));
+    // Another tab's command has a deadline, so its reply must not wait for a second round trip.
+    this.#collusion.reportChange(run.id);
     done(null);
   }
 
   #setOwn(run: RunEntry, by: NodeId, spec: ByzantineSpec | null): void {
-    const { self, nodeHandle } = this.#context;
+    const { self, settings } = this.#context;
     const active = getEffectiveByzantineSpec(run, spec);
-    if (
-      !isSameByzantineSpec(getEffectiveByzantineSpec(run, this.#recordOf(run.id, self)?.spec ?? null), active)
-    )
-      nodeHandle?.setByzantine(run.id, active);
-    if (spec === null) this.#forget({ run: run.id, node: self });
-    else this.#put({ run: run.id, node: self, by, spec });
-  }
-
-  /** Reports to the host's `CollusionRegistry` whether this node colludes. Failures are retried later. */
-  #register(run: RunEntry, settled: () => void): void {
-    const { self, isPresent } = this.#context;
-    const version = this.#context.version();
-    const candidates = version === null ? [] : [version.document.host, ...version.charter.coHosts];
-    const registry = candidates.find((node) => node === self || isPresent(node));
-    if (registry === undefined) return settled();
-    const spec = this.#recordOf(run.id, self)?.spec ?? null;
-    const command = {
-      kind: 'collude',
-      run: run.id,
-      plan: getCollusionPlanNumber(spec),
-      members: spec?.colluders ?? [],
-    } as const;
-    const withdrawal = this.#withdrawals.get(run.id);
-    this.#send(registry, command, (error) => {
-      // A co-host's acknowledgement is not enough: the host may return with this node still in its registry.
-      const isAcknowledged = error === null && registry === version?.document.host;
-      if (isAcknowledged && this.#withdrawals.get(run.id) === withdrawal) this.#withdrawals.delete(run.id);
-      settled();
-    });
+    if (!isSameByzantineSpec(getEffectiveByzantineSpec(run, this.#records.getSpec(run.id, self)), active))
+      settings?.setByzantine(run.id, active);
+    if (spec === null) this.#records.delete(run.id, self);
+    else this.#records.put({ run: run.id, node: self, by, spec });
   }
 
   /** Resends this node's collusion status in each run to `CollusionRegistry`. Call it periodically. */
   refreshCollusion(): void {
-    for (const run of listActiveRuns(this.#document))
-      if (this.#ownStrategies(run.id).includes('colluding') || this.#withdrawals.has(run.id))
-        this.#register(run, () => undefined);
+    this.#collusion.refresh();
   }
 
   #acceptRegistration(run: RunEntry, from: NodeId, command: CollusionRegistration, done: DoneCallback): void {
@@ -254,7 +197,7 @@ export class ByzantineController {
     { plan, members }: Extract<ByzantineCommand, { kind: 'colluders' }>,
     done: DoneCallback,
   ): void {
-    const own = this.#recordOf(run.id, this.#context.self);
+    const own = this.#records.get(run.id, this.#context.self);
     if (own === undefined || own.spec === null || getCollusionPlanNumber(own.spec) !== plan)
       return done(new QuorateError('bad-fault', 'This node does not collude under that plan.'));
     this.#setOwn(run, own.by, { ...own.spec, colluders: members });
@@ -288,10 +231,10 @@ export class ByzantineController {
    * Returns the strategies that the document lists as active for a node but that this tab knows have ended.
    */
   #endedStrategies(run: RunId, node: NodeId): readonly ByzantineStrategy[] {
-    const records = this.#recordOf(run, node)?.spec?.strategies ?? [];
+    const active = this.#records.getSpec(run, node)?.strategies ?? [];
     const revealed = findActiveRun(this.#document, run)?.revealed ?? [];
     return revealed
-      .filter((entry) => entry.node === node && !entry.ended && !records.includes(entry.strategy))
+      .filter((entry) => entry.node === node && !entry.ended && !active.includes(entry.strategy))
       .map(({ strategy }) => strategy);
   }
 
@@ -310,10 +253,10 @@ export class ByzantineController {
 
   /** Adds a Byzantine strategy to a node. */
   add(run: RunEntry, node: NodeId, strategy: ByzantineStrategy, plan: number, done: DoneCallback): void {
-    const { self, isPresent } = this.#context;
+    const { isPresent } = this.#context;
     const problem = this.#refusal(node) ?? checkByzantineStrategy(run, node, strategy);
     if (problem !== null) return done(problem);
-    if (node !== self && !isPresent(node))
+    if (!isPresent(node))
       return done(
         new QuorateError('unreachable', `${node} is not present. If its tab is closed, open it again.`),
       );
@@ -345,7 +288,7 @@ export class ByzantineController {
       this.#set(run.id, node, left, hasSet && strategy !== null, (error) => {
         const isAway = error?.code === 'unreachable';
         // Do not resend later: the node would reject an amendment from this tab.
-        if (isAway && !hasSet) this.#forget({ run: run.id, node });
+        if (isAway && !hasSet) this.#records.delete(run.id, node);
         this.#save((failed) => ended(isAway && hasSet ? failed : (error ?? failed)));
       });
     });
@@ -399,7 +342,7 @@ export class ByzantineController {
     if (!this.#isHostOrCoHost) return;
     // A tab that has reloaded no longer retries its withdrawal.
     this.#registry.verify(node);
-    for (const record of this.#records)
+    for (const record of this.#records.all)
       if (record.node === node && findActiveRun(this.#document, record.run) !== null)
         this.#sendSpec(record, true, () => this.#save(logSaveError));
   }
@@ -416,20 +359,19 @@ export class ByzantineController {
   /** Applies a new room document, discarding the Byzantine behaviour of runs that have ended. */
   follow({ runs, removed }: RoomDocument): void {
     this.#announceOwnEnded();
-    this.#registry.retain(runs.filter(({ running }) => running));
+    const active = runs.filter(({ running }) => running);
+    this.#registry.retain(active);
     this.#registry.purge(removed);
-    for (const id of this.#withdrawals.keys())
-      if (!runs.some((run) => run.id === id && run.running)) this.#withdrawals.delete(id);
+    this.#collusion.retain(active);
     const ended = new Set(runs.filter(({ running }) => !running).map(({ id }) => id));
-    const left = this.#records.filter(({ run }) => !ended.has(run));
-    if (left.length === this.#records.length) return;
-    this.#records = left;
-    this.#save(logSaveError);
+    const obsolete = this.#records.all.filter(({ run }) => ended.has(run));
+    for (const { run, node } of obsolete) this.#records.delete(run, node);
+    if (obsolete.length > 0) this.#save(logSaveError);
   }
 
   #refusal(node: NodeId): QuorateError | null {
-    const { nodeHandle, version, self } = this.#context;
-    if (nodeHandle === null)
+    const { settings, version, self } = this.#context;
+    if (settings === null)
       return new QuorateError('watching', 'This page is only an observer and has no node.');
     const code = checkByzantinePermission(version(), self, node);
     if (code === null) return null;
@@ -456,7 +398,7 @@ export class ByzantineController {
    * record of its own uses the strategies that have been made public.
    */
   #specOf({ id, revealed }: RunEntry, node: NodeId): ByzantineSpec | null {
-    const known = this.#recordOf(id, node)?.spec ?? null;
+    const known = this.#records.getSpec(id, node);
     if (known !== null || node === this.#context.self || !this.#isHostOrCoHost) return known;
     const strategies = revealed.flatMap((record) =>
       record.node === node && !record.ended ? record.strategy : [],
@@ -481,13 +423,13 @@ export class ByzantineController {
     const { run, node, spec } = record;
     const command = { kind: 'setByzantine', run, spec, amends } as const;
     if (node === this.#context.self) return this.#execute(node, command, done);
-    if (!this.#records.includes(record)) this.#put(record);
+    if (!this.#records.all.includes(record)) this.#records.put(record);
     this.#context.sendCommand(node, command, (error) => {
       if (error?.code === 'unreachable') this.#unreachable.add(node);
       const isOver = error === null ? spec === null : error.code === 'bad-fault';
       // A newer record may have replaced this one meanwhile.
-      const isNewest = this.#records.includes(record);
-      if (isOver && isNewest) this.#forget(record);
+      const isNewest = this.#records.all.includes(record);
+      if (isOver && isNewest) this.#records.delete(run, node);
       const endedStrategies = error === null && isNewest ? this.#endedStrategies(run, node) : [];
       if (endedStrategies.length === 0) done(error);
       else this.#announceEnded(run, node, endedStrategies, () => done(null));
@@ -495,15 +437,9 @@ export class ByzantineController {
   }
 
   #save(done: DoneCallback): void {
-    const { onChange, save } = this.#context;
-    onChange();
-    const text = JSON.stringify(this.#records);
-    if (text === this.#saved) return done(null);
-    this.#saved = text;
-    save(this.#records, done);
+    this.#context.onChange();
+    this.#records.save(done);
   }
 }
 
-const logSaveError: DoneCallback = (error) => {
-  if (error !== null) console.error('Byzantine behaviour could not be saved to disk:', error);
-};
+const logSaveError = createFailureLogger('Byzantine behaviour could not be saved to disk');

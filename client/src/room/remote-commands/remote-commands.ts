@@ -20,6 +20,7 @@ import {
   checkDocumentChangePermission,
   createPermissionDeniedError,
   getRoomRole,
+  listSigners,
 } from '../document/permissions.js';
 import type { PollAnswer } from '../document/poll.js';
 import type { RoomDocumentReplica } from '../document/shared-document.js';
@@ -89,7 +90,7 @@ export class RemoteCommands {
     if (refusal !== null || version === null) return done(createPermissionDeniedError(refusal ?? 'not-host'));
     if (nodeHandle === null) return done(new QuorateError('watching', 'This page is only an observer.'));
     if (getRoomRole(version, self) !== 'student') return document.change(change, self, done);
-    const signer = [version.document.host, ...version.charter.coHosts].find((id) => links.isPresent(id));
+    const signer = listSigners(version).find((id) => links.isPresent(id));
     if (signer === undefined)
       return done(
         new QuorateError('unreachable', 'Neither the host nor a co-host is present to sign this change.'),

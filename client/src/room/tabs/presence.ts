@@ -1,6 +1,7 @@
 import { equalBytes, type NodeId, nextCounterValue } from '@quorate/shared/core';
 import type { ProjectorOverlay, ProjectorReplay, RoomInfo, TabInfo } from '../../api/types.js';
 import type { LinkInfo, Scheduler } from '../../net/index.js';
+import { deriveNodeId } from '../../node/index.js';
 import { listActiveRuns } from '../document/document.js';
 import { getRoomRole, isRemovedFromRoom } from '../document/permissions.js';
 import type { RoomDocumentVersion, SignedDocument } from '../document/signed.js';
@@ -188,6 +189,7 @@ export class TabPresenceTracker {
    */
   receiveRecord(tab: TabRecord, from: NodeId): boolean {
     const { self, peers } = this.#context;
+    if (tab.publicKey !== null && deriveNodeId(tab.publicKey) !== tab.id) return false;
     // Records are not signed, so only a linked tab's own link can update its record.
     const current = this.roster.get(tab.id);
     if (tab.id !== from && peers.has(tab.id) && current !== undefined) {

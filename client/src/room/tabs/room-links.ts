@@ -32,7 +32,7 @@ export type RoomLinksDependencies = {
    * report.
    */
   readonly isRemoved: (node: NodeId) => boolean;
-  readonly scheduler: Pick<Scheduler, 'now' | 'after'>;
+  readonly scheduler: Pick<Scheduler, 'now' | 'after' | 'soon'>;
 };
 
 /**
@@ -64,6 +64,7 @@ export class RoomLinks {
   /** Callbacks that are waiting for a link, by tab. */
   readonly #waiting = new Map<NodeId, Set<DoneCallback>>();
   #uses = 0;
+  #isUpdateScheduled = false;
 
   constructor(context: RoomLinksDependencies) {
     this.#context = context;
@@ -99,9 +100,9 @@ export class RoomLinks {
   /** Keeps links to the run's servers for a while, because this tab is about to send them a request. */
   ensureServerLinks(): void {
     const now = this.#context.scheduler.now();
-    const isAsking = now < this.#needsServersUntilMs;
+    const isHeld = now < this.#needsServersUntilMs;
     this.#needsServersUntilMs = now + serverLinkHoldMs;
-    if (!isAsking) this.update();
+    if (!isHeld) this.update();
   }
 
   /**
@@ -174,6 +175,16 @@ export class RoomLinks {
     );
     this.#servers.set(this.#hasServer ? servers : none, isUp, now);
     this.#clientLinks.set(now < this.#needsServersUntilMs ? servers : none, isUp, now);
+  }
+
+  /** Schedules one call to `update`, so that several changes in a row are batched. */
+  updateSoon(): void {
+    if (this.#isUpdateScheduled) return;
+    this.#isUpdateScheduled = true;
+    this.#context.scheduler.soon(() => {
+      this.#isUpdateScheduled = false;
+      this.update();
+    });
   }
 
   /**

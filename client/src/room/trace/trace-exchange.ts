@@ -70,7 +70,7 @@ export type TraceExchangeDependencies = Pick<EvidenceLogDependencies, 'room' | '
   /** Returns whether a tab belongs to this room and was not removed. */
   readonly isKnown: (node: NodeId) => boolean;
   /** Returns this tab's node, or null if the page only observes. */
-  readonly nodeHandle: () => Pick<NodeHandle, 'setTraceLive' | 'requestKeyframe'> | null;
+  readonly nodeHandle: () => Pick<NodeHandle, 'settings' | 'requestKeyframe'> | null;
 };
 
 /**
@@ -283,7 +283,7 @@ export class TraceExchange {
     const pollDelayMs = this.#follower.pollDelayMsFor(this.#context.self) ?? backgroundPollDelayMs;
     this.#context
       .nodeHandle()
-      ?.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
+      ?.settings.setTraceLive(this.#effectiveScope !== 'nothing' || pollDelayMs < backgroundPollDelayMs);
   }
 
   get #effectiveScope(): TraceSubscriptionScope {

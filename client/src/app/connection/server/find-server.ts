@@ -11,7 +11,7 @@ export type SignalingServerInfo = {
 };
 
 /** The `config.json` of a statically hosted client, which names its signaling server. */
-const CopyConfigSchema = v.object({ server: v.string() });
+const StaticHostConfigSchema = v.object({ server: v.string() });
 
 /** Requests to a machine that is switched off hang instead of failing, so they need a timeout. */
 const defaultTimeoutMs = 8_000;
@@ -85,7 +85,7 @@ export async function findSignalingServer(
   if (response === null || response.status >= 500) return { url: folder.href, config: null };
   const config = parseConfig(response.json);
   if (config !== null) return { url: folder.href, config };
-  const url = v.is(CopyConfigSchema, response.json) ? parseBaseUrl(response.json.server) : null;
+  const url = v.is(StaticHostConfigSchema, response.json) ? parseBaseUrl(response.json.server) : null;
   if (url === null)
     throw new QuorateError('no-server', `${file} must contain {"server": "https://quorate.school.example"}.`);
   return checkRemoteServer(url);

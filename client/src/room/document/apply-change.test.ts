@@ -2,7 +2,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { maxGroups } from '../../api/plan-groups.js';
-import { applyDocumentChange, type DocumentChange } from './changes.js';
+import { applyDocumentChange } from './apply-change.js';
+import type { DocumentChange } from './changes.js';
 import {
   findActiveRunForNode,
   maxDocumentSigners,

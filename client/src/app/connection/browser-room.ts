@@ -1,0 +1,97 @@
+import type { NodeId } from '@quorate/shared/core';
+import { QuorateError } from '../../api/error.js';
+import {
+  createBrowserMeshDependencies,
+  createWebRtcMeshWithRelayFallback,
+  SignalingClient,
+} from '../../net/index.js';
+import {
+  type IdentityClaim,
+  NodeHandle,
+  type NodeListener,
+  type UnclaimedIdentity,
+} from '../../node/index.js';
+import { browserPageEnvironment } from '../../room/browser/page.js';
+import { createMeshIdentityProvider, createSigner } from '../../room/browser/signatures.js';
+import {
+  createRoomDocument,
+  Room,
+  type RoomDocumentVersion,
+  signFirstDocumentVersion,
+} from '../../room/index.js';
+import type { RoomOptions } from '../../room/room-options.js';
+import { commonText } from '../../ui/text/common.text.js';
+import { describeBrowser } from './browser-name.js';
+import type { StoredRoom } from './room-storage.js';
+import { startWorker } from './start-worker.js';
+
+/**
+ * This page's identity in its room. A spectator's page has only a temporary node id, which it needs to
+ * connect to other tabs.
+ */
+export type LocalMember = {
+  readonly nodeId: NodeId;
+  /** The key pair that proves ownership of the node id. */
+  readonly identity: UnclaimedIdentity;
+  readonly code: string;
+  readonly name: string;
+  readonly claim: IdentityClaim | null;
+};
+
+export function memberFromClaim(claim: IdentityClaim, code: string): LocalMember {
+  const { nodeId, name } = claim.identity;
+  return { nodeId, identity: claim.identity, code, name, claim };
+}
+
+/** Creates the first version of a new room's shared settings, signed by its host. */
+export function createFirstVersion({ identity }: IdentityClaim, code: string): Promise<RoomDocumentVersion> {
+  const document = createRoomDocument(code, identity.nodeId, Date.now(), commonText.value.defaultPresets);
+  return new Promise((resolve, reject) =>
+    signFirstDocumentVersion(createSigner(identity), document, (version) => {
+      if (version === null)
+        reject(new QuorateError('internal', 'The browser could not create a signature. Reload this tab.'));
+      else resolve(version);
+    }),
+  );
+}
+
+function createNodeHandle({ identity, origin }: IdentityClaim, listener: NodeListener): NodeHandle {
+  const { nodeId, room, keys, generation } = identity;
+  return new NodeHandle({
+    self: nodeId,
+    room,
+    keys,
+    fence: { generation },
+    isReturning: origin === 'returning',
+    listener,
+    createWorker: startWorker,
+    ...browserPageEnvironment,
+  });
+}
+
+/** Creates a `Room` that uses the browser's WebRTC, cryptography and Web Workers, starting from stored state. */
+export function createBrowserRoom(
+  { nodeId: self, identity, code, name, claim }: LocalMember,
+  { version, tabs, byzantine, answers }: StoredRoom,
+  signaling: SignalingClient,
+  options: Pick<RoomOptions, 'hostKey' | 'maxFullMeshSize' | 'save' | 'onOver'>,
+): Room {
+  const signer = createSigner(identity);
+  const ports = createBrowserMeshDependencies(() => signaling.iceServers);
+  return new Room({
+    ...options,
+    self,
+    name,
+    code,
+    browser: describeBrowser(navigator.userAgent),
+    page: browserPageEnvironment,
+    mesh: createWebRtcMeshWithRelayFallback(signaling, createMeshIdentityProvider(code, signer), ports),
+    version,
+    tabs,
+    byzantine,
+    answers,
+    signer: claim === null ? null : signer,
+    createNode: claim === null ? null : (listener) => createNodeHandle(claim, listener),
+    setSignalingEnabled: (wanted) => (wanted ? signaling.resume() : signaling.pause()),
+  });
+}

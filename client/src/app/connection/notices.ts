@@ -1,0 +1,71 @@
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import type { SignalingClient } from '../../net/index.js';
+import type { RoomSignals } from '../../room/index.js';
+import type { DoneCallback } from '../../room/tools/done.js';
+import type { RoomNotice } from '../../stores/connection.js';
+import { hasWorkerDownloadFailed } from './start-worker.js';
+import { toQuorateError } from './validation.js';
+
+/** A save that takes longer than this is reported on the screen. */
+const slowSaveMs = 10_000;
+
+/** Tracks the problems that do not stop a tab from taking part in its room, such as a failed save. */
+export class ConnectionNotices {
+  /** The most important problem, or null if there is none. */
+  readonly current: ReadonlySignal<RoomNotice | null>;
+  /** Whether the stored room was unreadable and no new room state has been saved since. */
+  readonly isRoomDiscarded = signal(false);
+  /** Whether the latest room state has not been saved, because the save failed or is slow. */
+  readonly #isUnsaved = signal(false);
+  readonly #isChunkMissing = signal(false);
+  /** Whether the server has rejected this page's version of the signaling protocol. */
+  readonly #isIncompatible = signal(false);
+  readonly #isPacketRefused = signal(false);
+  readonly #signaling: SignalingClient;
+
+  constructor(room: RoomSignals, signaling: SignalingClient) {
+    this.#signaling = signaling;
+    this.current = computed(() => {
+      if (this.#isIncompatible.value) return 'server-upgraded';
+      if (room.info.value !== null && (this.#isChunkMissing.value || hasWorkerDownloadFailed.value))
+        return 'load-failed';
+      if (typeof RTCPeerConnection === 'undefined' && !signaling.hasRelay) return 'no-links';
+      if (this.#isUnsaved.value) return 'not-persisted';
+      if (this.isRoomDiscarded.value) return 'room-discarded';
+      if (room.isMixed.value) return 'mixed-versions';
+      return this.#isPacketRefused.value ? 'packet-too-large' : null;
+    });
+    window.addEventListener('vite:preloadError', ({ payload }) => {
+      // The system's fonts are a good enough fallback.
+      if (!payload.message.includes('/fonts-')) this.#isChunkMissing.value = true;
+    });
+  }
+
+  /** Starts tracking the signaling server's errors. Call it once the tab has entered its room. */
+  followSignaling(): void {
+    this.#signaling.onState((state) => {
+      if (state === 'online') this.#isIncompatible.value = false;
+    });
+    this.#signaling.onError(({ code }) => {
+      if (code === 'version-mismatch') this.#isIncompatible.value = true;
+      if (code === 'packet-too-large') this.#isPacketRefused.value = true;
+    });
+  }
+
+  /** Passes the result of a save to `done`. A slow save shows a notice, but has not failed and may still complete. */
+  trackSave(saving: Promise<void>, done: DoneCallback): void {
+    const slowTimer = setTimeout(() => {
+      this.#isUnsaved.value = true;
+    }, slowSaveMs);
+    const settle: DoneCallback = (error) => {
+      clearTimeout(slowTimer);
+      this.#isUnsaved.value = error !== null;
+      this.isRoomDiscarded.value = false;
+      done(error);
+    };
+    saving.then(
+      () => settle(null),
+      (cause: unknown) => settle(toQuorateError(cause)),
+    );
+  }
+}

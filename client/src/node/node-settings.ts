@@ -1,0 +1,159 @@
+import type { NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec } from '@quorate/shared/faults';
+import type { Membership } from '@quorate/shared/runtime';
+import type { RunConfig, ToWorkerMessage } from './worker/messages.js';
+
+/**
+ * Maximum number of cached public keys. It exceeds the number of tabs in a room, so the keys in use always
+ * fit.
+ */
+export const maxCachedPublicKeys = 1_024;
+
+/**
+ * The configuration of this tab's node, which outlives its worker. Each change is posted to the current worker,
+ * and `replay` posts everything to a new one.
+ */
+export class NodeSettings {
+  readonly #post: (message: ToWorkerMessage) => void;
+  readonly #onRunStopped: (run: RunId) => void;
+  readonly #runs = new Map<RunId, RunConfig>();
+  /** The ids of the runs that have ended. It stays small, because a room lists only a few runs. */
+  readonly #ended = new Set<RunId>();
+  readonly #byzantineSpecs = new Map<RunId, ByzantineSpec>();
+  readonly #peers = new Set<NodeId>();
+  readonly #publicKeys = new Map<NodeId, Uint8Array>();
+  #timeScale = { pace: 1, paused: false };
+  #hasTraceReaders = false;
+  #administrators: readonly NodeId[] | null = [];
+  #membership: Extract<ToWorkerMessage, { type: 'membership' }> | null = null;
+
+  constructor(post: (message: ToWorkerMessage) => void, onRunStopped: (run: RunId) => void) {
+    this.#post = post;
+    this.#onRunStopped = onRunStopped;
+  }
+
+  get isPaused(): boolean {
+    return this.#timeScale.paused;
+  }
+
+  /** Posts all settings to a newly started worker. */
+  replay(): void {
+    this.#post({ type: 'pace', ...this.#timeScale });
+    this.#post({ type: 'traceLive', isLive: this.#hasTraceReaders });
+    this.#post({ type: 'administrators', nodes: this.#administrators });
+    if (this.#membership !== null) this.#post(this.#membership);
+    for (const [node, publicKey] of this.#publicKeys) this.#post({ type: 'publicKey', node, publicKey });
+    for (const peer of this.#peers) this.#post({ type: 'peer', peer, up: true });
+    for (const run of this.#ended) this.#post({ type: 'end', run });
+    // Send the Byzantine behaviour before the run starts, so that it applies to the very first message.
+    for (const [run, spec] of this.#byzantineSpecs) this.#post({ type: 'setByzantine', run, spec });
+    for (const run of this.#runs.values()) this.#post({ type: 'run', run });
+  }
+
+  /** Makes the node take part in a run. If it already does, applies changes such as faults and breakpoints. */
+  joinRun(run: RunConfig): void {
+    const current = this.#runs.get(run.run);
+    this.#runs.set(run.run, run);
+    if (current === undefined) return this.#post({ type: 'run', run });
+    if (run.instances.some((name) => !current.instances.includes(name)))
+      this.#post({ type: 'extend', run: run.run, instances: run.instances });
+    this.#post({ type: 'faults', run: run.run, faults: run.faults });
+    if (run.breakpoints.length > 0 || current.breakpoints.length > 0)
+      this.#post({ type: 'breakpoints', run: run.run, breakpoints: run.breakpoints });
+  }
+
+  /** Stops taking part in every run except the given one. */
+  leaveRunsExcept(run: RunId | null): void {
+    for (const id of [...this.#runs.keys()]) {
+      if (id === run) continue;
+      this.#runs.delete(id);
+      this.#post({ type: 'stop', run: id });
+      this.#onRunStopped(id);
+    }
+  }
+
+  /** Ends a run permanently and deletes its data from this node's disk. */
+  endRun(run: RunId): void {
+    this.#runs.delete(run);
+    this.#byzantineSpecs.delete(run);
+    if (this.#ended.has(run)) return;
+    this.#ended.add(run);
+    this.#post({ type: 'end', run });
+    this.#onRunStopped(run);
+  }
+
+  /** Sets this node's Byzantine behaviour in a run. Null makes the node correct again. */
+  setByzantine(run: RunId, spec: ByzantineSpec | null): void {
+    if (spec === null) this.#byzantineSpecs.delete(run);
+    else this.#byzantineSpecs.set(run, spec);
+    this.#post({ type: 'setByzantine', run, spec });
+  }
+
+  setTimeScale(pace: number, paused: boolean): void {
+    if (this.#timeScale.pace === pace && this.#timeScale.paused === paused) return;
+    this.#timeScale = { pace, paused };
+    this.#post({ type: 'pace', pace, paused });
+  }
+
+  pause(): void {
+    this.setTimeScale(this.#timeScale.pace, true);
+  }
+
+  /** Sets which nodes may request a membership change or a leadership transfer. Null allows every node. */
+  setAdministrators(nodes: readonly NodeId[] | null): void {
+    if (nodes?.join() === this.#administrators?.join()) return;
+    this.#administrators = nodes;
+    this.#post({ type: 'administrators', nodes });
+  }
+
+  /** Sets which nodes take part in a run. Incoming messages are checked against this membership. */
+  setMembership(run: RunId, membership: Membership): void {
+    this.#membership = { type: 'membership', run, membership };
+    this.#post(this.#membership);
+  }
+
+  /**
+   * Sets whether any tab is displaying this node's trace (its recorded events). If none is, the worker sends
+   * those events less often.
+   */
+  setTraceLive(isLive: boolean): void {
+    if (this.#hasTraceReaders === isLive) return;
+    this.#hasTraceReaders = isLive;
+    this.#post({ type: 'traceLive', isLive });
+  }
+
+  setPeerUp(peer: NodeId, up: boolean): void {
+    if (up) this.#peers.add(peer);
+    else this.#peers.delete(peer);
+    this.#post({ type: 'peer', peer, up });
+  }
+
+  /**
+   * Registers a tab's public key for verifying its signatures. The cache is bounded, because anyone can
+   * create new keys. The keys of voters and connected tabs are never evicted.
+   */
+  addPublicKey(node: NodeId, publicKey: Uint8Array): void {
+    if (this.#publicKeys.has(node)) return;
+    if (this.#publicKeys.size >= maxCachedPublicKeys) {
+      const unused = [...this.#publicKeys.keys()].find((one) => !this.#peers.has(one) && !this.#isVoter(one));
+      if (unused === undefined) return;
+      this.#dropKey(unused);
+    }
+    this.#publicKeys.set(node, publicKey);
+    this.#post({ type: 'publicKey', node, publicKey });
+  }
+
+  /** Deletes a departed tab's public key. Voters' keys are kept, to verify their earlier signatures. */
+  forgetPublicKey(node: NodeId): void {
+    if (this.#publicKeys.has(node) && !this.#isVoter(node)) this.#dropKey(node);
+  }
+
+  #isVoter(node: NodeId): boolean {
+    return [...this.#runs.values()].some(({ voters }) => voters.includes(node));
+  }
+
+  #dropKey(node: NodeId): void {
+    this.#publicKeys.delete(node);
+    this.#post({ type: 'forgetKey', node });
+  }
+}

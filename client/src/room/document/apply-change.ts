@@ -1,0 +1,301 @@
+import { type NodeId, nextCounterValue, type RunId } from '@quorate/shared/core';
+import * as v from 'valibot';
+import { QuorateError } from '../../api/error.js';
+import { maxFaults } from '../../api/limits.js';
+import { addBreakpoints, findPendingBreakpoint, recordBreakpointHit, resumeRun } from './breakpoints.js';
+import type { DocumentChange, DocumentChangeKind } from './changes.js';
+import {
+  countChangesBySigner,
+  findActiveRun,
+  listActiveRuns,
+  maxDocumentSigners,
+  maxRemovedTabs,
+  maxRenamedTabs,
+  type RoomDocument,
+  type RunEntry,
+  ServerIdListSchema,
+  updateRun,
+  upsertRun,
+} from './document.js';
+import {
+  assertNoActiveRuns,
+  assertNotInOtherGroup,
+  removeGroupMembers,
+  startGroups,
+  stopGroups,
+} from './group-changes.js';
+import { isPollAcceptingAnswers } from './poll.js';
+import { advancePoll, getPollIfRunActive, openPoll, recountPoll, withdrawPoll } from './poll-changes.js';
+import { maxHiddenWords } from './presets.js';
+import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
+
+type Runs = RoomDocument['runs'];
+type ChangeOf<Kind extends DocumentChangeKind> = Extract<DocumentChange, { kind: Kind }>;
+type Applied = { readonly document: RoomDocument; readonly coHosts: readonly NodeId[] };
+
+/**
+ * Returns the unsigned document and co-host list that result from `signer` making this change. Throws a
+ * `QuorateError` if the change no longer applies.
+ */
+export function applyDocumentChange(
+  version: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+  nowMs: number,
+): Applied {
+  const { document, charter } = version;
+  if (document.ended) throw new QuorateError('ended', 'The room has been ended by its host.');
+  const fields = computeChangedFields(version, change, signer);
+  assertNoRevivedRun(document, fields.runs ?? []);
+  const { runs, poll } = { ...document, ...fields };
+  return {
+    coHosts: changeCoHosts(charter.coHosts, document, change),
+    document: {
+      ...document,
+      ...fields,
+      poll: getPollIfRunActive({ runs, poll }),
+      version: nextCounterValue(document.version),
+      changedAtMs: Math.max(nowMs, document.changedAtMs),
+      changes: countChange(version, signer),
+    },
+  };
+}
+
+/**
+ * Throws if a change would restart a run that has been stopped. That is unsafe, because the run's nodes have
+ * deleted their state and could contradict their earlier messages.
+ */
+function assertNoRevivedRun({ runs }: RoomDocument, after: Runs): void {
+  const isOver = (id: RunId): boolean => runs.some((run) => run.id === id && !run.running);
+  if (after.some((run) => run.running && isOver(run.id)))
+    throw new QuorateError('not-running', 'That run has ended. Start a new one: quorate.start().');
+}
+
+function computeChangedFields(
+  version: RoomDocumentVersion,
+  change: DocumentChange,
+  signer: NodeId,
+): Partial<RoomDocument> {
+  const { document } = version;
+  switch (change.kind) {
+    case 'start':
+      assertNoActiveRuns(listActiveRuns(document));
+      return { runs: upsertRun(document.runs, { ...change.run, group: null }) };
+    case 'split':
+      return { runs: startGroups(document, change.runs) };
+    case 'stop':
+      return { runs: updateRun(document.runs, requireRun(document, change.run).id, { running: false }) };
+    case 'stopGroups':
+      return { runs: stopGroups(document, change.runs) };
+    case 'addServers':
+      return { runs: addServers(document, change) };
+    case 'retireServers':
+      return { runs: retireServers(document, change) };
+    case 'unsafeRecovery':
+      return { runs: recoverRun(document, change) };
+    case 'pause':
+      return { runs: pauseOrResume(document, change) };
+    case 'breakpoints':
+      return { runs: changeBreakpoints(document, change) };
+    case 'breakpointHit':
+      return { runs: hitBreakpoint(document, change) };
+    case 'pace':
+      return { pace: change.pace, runs: setRoomPace(document.runs, change.pace) };
+    case 'groupPace':
+      return {
+        runs: updateRun(document.runs, requireRun(document, change.run).id, { pace: change.pace }),
+      };
+    case 'faults':
+      return { runs: changeFaults(document, change) };
+    case 'reveal':
+      return { runs: revealStrategies(document, change) };
+    case 'endByzantine':
+      return { runs: endStrategies(document, change) };
+    case 'signalingEnabled':
+      return { signalingEnabled: change.wanted };
+    case 'openPoll':
+      return openPoll(document, change.content, signer);
+    case 'advancePoll':
+      return advancePoll(document, change.serial, change.phase, change.outcome);
+    case 'recount':
+      return recountPoll(document, change.serial, change);
+    case 'withdraw':
+      return withdrawPoll(document, change.serial);
+    case 'setStudentPermissions':
+      return { studentPermissions: change.permissions };
+    case 'setPresets':
+      return { presets: change.presets };
+    case 'hideWord':
+      return { hiddenWords: hideWord(document, change.word) };
+    case 'showWord':
+      return { hiddenWords: document.hiddenWords.filter((word) => word !== change.word) };
+    case 'rename':
+      return { names: renameTab(document, change.node, change.name) };
+    case 'remove':
+      return { removed: removeTab(version, change.node) };
+    case 'readmit':
+      return { removed: document.removed.filter((node) => node !== change.node) };
+    case 'end':
+      return { ended: true, runs: document.runs.map((run) => ({ ...run, running: false })) };
+    case 'appoint':
+    case 'dismiss':
+      return {};
+  }
+}
+
+function requireRun(document: RoomDocument, id: RunId): RunEntry {
+  const run = findActiveRun(document, id);
+  if (run !== null) return run;
+  throw new QuorateError('not-running', 'That run has been stopped.');
+}
+
+function addServers(document: RoomDocument, { run: id, servers }: ChangeOf<'addServers'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) assertNotInOtherGroup(document, run, servers);
+  const all = v.safeParse(ServerIdListSchema, [...new Set([...run.servers, ...servers])]);
+  if (!all.success)
+    throw new QuorateError('bad-voters', 'This run has had too many servers: start a new one.');
+  const retired = run.retired.filter((node) => !servers.includes(node));
+  return updateRun(document.runs, id, { servers: all.output, retired });
+}
+
+function retireServers(document: RoomDocument, { run: id, nodes }: ChangeOf<'retireServers'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) return removeGroupMembers(document, run, nodes);
+  const retired = run.servers.filter((node) => nodes.includes(node) || run.retired.includes(node));
+  return updateRun(document.runs, id, { retired });
+}
+
+function recoverRun(document: RoomDocument, { run: id, next }: ChangeOf<'unsafeRecovery'>): Runs {
+  const run = requireRun(document, id);
+  if (run.group !== null) assertNotInOtherGroup(document, run, next.servers);
+  return upsertRun(updateRun(document.runs, id, { running: false }), { ...next, group: run.group });
+}
+
+function setRoomPace(runs: Runs, pace: number): Runs {
+  return runs.map((run) => (run.running && run.group === null ? { ...run, pace } : run));
+}
+
+function pauseOrResume(
+  document: RoomDocument,
+  { run: id, paused, until, committed = 0, reason }: ChangeOf<'pause'>,
+): Runs {
+  const { poll } = document;
+  if (!paused && poll?.run === id && isPollAcceptingAnswers(poll))
+    throw new QuorateError('poll-open', 'A poll is open. Close it first.');
+  const run = requireRun(document, id);
+  if (paused) return updateRun(document.runs, id, { paused, stoppedAt: reason ?? null });
+  if (until === null) return upsertRun(document.runs, resumeRun(run));
+  const breakpoint = {
+    action: 'pause',
+    on: { event: until, afterIndex: committed },
+    untilResume: true,
+  } as const;
+  const entry = { id: `until-${document.version}`, breakpoint, hitBy: null };
+  return upsertRun(document.runs, addBreakpoints(resumeRun(run), [entry]));
+}
+
+function changeBreakpoints(document: RoomDocument, { run: id, remove, add }: ChangeOf<'breakpoints'>): Runs {
+  const run = requireRun(document, id);
+  const breakpoints = remove === 'all' ? [] : run.breakpoints.filter((entry) => !remove.includes(entry.id));
+  return upsertRun(document.runs, addBreakpoints({ ...run, breakpoints }, add));
+}
+
+function hitBreakpoint(document: RoomDocument, change: ChangeOf<'breakpointHit'>): Runs {
+  const run = requireRun(document, change.run);
+  const entry = findPendingBreakpoint(run, change.breakpoint, change.node);
+  if (entry === null) throw new QuorateError('not-pending', 'That breakpoint has been hit or removed.');
+  return upsertRun(document.runs, recordBreakpointHit(run, entry, change.node));
+}
+
+function changeFaults(document: RoomDocument, { run: id, end, add }: ChangeOf<'faults'>): Runs {
+  const before = requireRun(document, id).faults;
+  const stored = end === 'all' ? [] : before.filter((entry) => !end.includes(entry.id));
+  const faults = [...stored.filter((entry) => !add.some((each) => each.id === entry.id)), ...add];
+  if (faults.length > maxFaults) {
+    throw new QuorateError(
+      'bad-fault',
+      `At most ${maxFaults} faults can be active at a time. Use '*' for every node, or clear some.`,
+    );
+  }
+  return updateRun(document.runs, id, { faults });
+}
+
+function revealStrategies(document: RoomDocument, { run: id, node, strategies }: ChangeOf<'reveal'>): Runs {
+  const { revealed, servers } = requireRun(document, id);
+  if (!servers.includes(node))
+    throw new QuorateError('unknown-node', `${node} has no server in that run, so it cannot be Byzantine.`);
+  const others = revealed.filter((entry) => entry.node !== node);
+  return updateRun(document.runs, id, {
+    revealed: [...others, ...strategies.map((strategy) => ({ node, strategy, ended: false }))],
+  });
+}
+
+function endStrategies(
+  document: RoomDocument,
+  { run: id, node, strategies }: ChangeOf<'endByzantine'>,
+): Runs {
+  const revealed = requireRun(document, id).revealed.map((entry) =>
+    entry.node === node && strategies.includes(entry.strategy) ? { ...entry, ended: true } : entry,
+  );
+  return updateRun(document.runs, id, { revealed });
+}
+
+function hideWord({ hiddenWords }: RoomDocument, word: string): RoomDocument['hiddenWords'] {
+  if (hiddenWords.includes(word)) return hiddenWords;
+  if (hiddenWords.length >= maxHiddenWords)
+    throw new QuorateError(
+      'too-large',
+      `At most ${maxHiddenWords} words can be hidden. Show one of them again first.`,
+    );
+  return [...hiddenWords, word];
+}
+
+function renameTab({ names }: RoomDocument, node: NodeId, name: string): RoomDocument['names'] {
+  const others = names.filter((entry) => entry.node !== node);
+  if (others.length >= maxRenamedTabs)
+    throw new QuorateError('too-large', `At most ${maxRenamedTabs} tabs of a room can be renamed.`);
+  return [...others, { node, name }];
+}
+
+function removeTab({ document, charter }: RoomDocumentVersion, node: NodeId): RoomDocument['removed'] {
+  const { removed, host } = document;
+  if (node === host || charter.coHosts.includes(node)) {
+    throw new QuorateError(
+      'not-allowed',
+      'The host and co-hosts cannot be removed. The host must dismiss a co-host first.',
+    );
+  }
+  if (removed.includes(node)) return removed;
+  if (removed.length >= maxRemovedTabs)
+    throw new QuorateError('too-large', `At most ${maxRemovedTabs} tabs can be removed from a room.`);
+  return [...removed, node];
+}
+
+function changeCoHosts(
+  coHosts: readonly NodeId[],
+  { host, removed }: RoomDocument,
+  change: DocumentChange,
+): readonly NodeId[] {
+  if (change.kind === 'dismiss') return coHosts.filter((id) => id !== change.node);
+  if (change.kind !== 'appoint' || change.node === host || coHosts.includes(change.node)) return coHosts;
+  if (removed.includes(change.node))
+    throw new QuorateError('not-allowed', 'That tab has been removed from the room.');
+  if (coHosts.length >= maxCoHosts)
+    throw new QuorateError('too-large', `A room has at most ${maxCoHosts} co-hosts.`);
+  return [...coHosts, change.node];
+}
+
+/**
+ * Returns the document's per-signer change counters with `signer`'s incremented. If there are too many
+ * counters, those of former co-hosts are dropped.
+ */
+function countChange({ document, charter }: RoomDocumentVersion, signer: NodeId): RoomDocument['changes'] {
+  const count = nextCounterValue(countChangesBySigner(document, signer));
+  const changes = [...document.changes.filter(({ by }) => by !== signer), { by: signer, count }];
+  while (changes.length > maxDocumentSigners) {
+    const former = changes.findIndex(({ by }) => by !== document.host && !charter.coHosts.includes(by));
+    changes.splice(former, 1);
+  }
+  return changes;
+}

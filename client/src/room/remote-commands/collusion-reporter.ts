@@ -1,0 +1,67 @@
+import type { NodeId, RunId } from '@quorate/shared/core';
+import type { ByzantineSpec } from '@quorate/shared/faults';
+import { listActiveRuns } from '../document/document.js';
+import { listSigners } from '../document/permissions.js';
+import type { RoomDocumentVersion } from '../document/signed.js';
+import type { DoneCallback } from '../tools/done.js';
+import { getCollusionPlanNumber } from './byzantine-specs.js';
+import type { CollusionRegistration } from './collusion-registry.js';
+
+export type CollusionReporterDependencies = {
+  readonly version: () => RoomDocumentVersion | null;
+  /** Returns whether a tab is present. This tab always is. */
+  readonly isPresent: (node: NodeId) => boolean;
+  readonly ownSpec: (run: RunId) => ByzantineSpec | null;
+  readonly send: (node: NodeId, command: CollusionRegistration, done: DoneCallback) => void;
+};
+
+/** Reports whether this tab's node colludes to the `CollusionRegistry` of the host, or else of a co-host. */
+export class CollusionReporter {
+  readonly #context: CollusionReporterDependencies;
+  /**
+   * The runs in which this node has stopped colluding and is waiting for the host to acknowledge that. Each
+   * value is a token for the latest withdrawal.
+   */
+  readonly #withdrawals = new Map<RunId, symbol>();
+
+  constructor(context: CollusionReporterDependencies) {
+    this.#context = context;
+  }
+
+  /** Reports that this node has started or stopped colluding. If that fails, `refresh` retries it. */
+  reportChange(run: RunId, onSettled?: () => void): void {
+    if (getCollusionPlanNumber(this.#context.ownSpec(run)) === null) this.#withdrawals.set(run, Symbol());
+    else this.#withdrawals.delete(run);
+    this.#report(run, onSettled);
+  }
+
+  /** Repeats the report for each run in which this node colludes or has an unacknowledged withdrawal. */
+  refresh(): void {
+    const { version, ownSpec } = this.#context;
+    for (const { id } of listActiveRuns(version()?.document ?? null))
+      if (getCollusionPlanNumber(ownSpec(id)) !== null || this.#withdrawals.has(id)) this.#report(id);
+  }
+
+  /** Forgets all runs except these. */
+  retain(runs: readonly { readonly id: RunId }[]): void {
+    for (const id of this.#withdrawals.keys())
+      if (!runs.some((run) => run.id === id)) this.#withdrawals.delete(id);
+  }
+
+  #report(run: RunId, onSettled?: () => void): void {
+    const { isPresent, ownSpec, send } = this.#context;
+    const version = this.#context.version();
+    const signers = version === null ? [] : listSigners(version);
+    const registry = signers.find((node) => isPresent(node));
+    if (registry === undefined) return onSettled?.();
+    const spec = ownSpec(run);
+    const withdrawal = this.#withdrawals.get(run);
+    const plan = getCollusionPlanNumber(spec);
+    send(registry, { kind: 'collude', run, plan, members: spec?.colluders ?? [] }, (error) => {
+      // A co-host's acknowledgement is not enough: the host may return with this node still in its registry.
+      const isAcknowledged = error === null && registry === version?.document.host;
+      if (isAcknowledged && this.#withdrawals.get(run) === withdrawal) this.#withdrawals.delete(run);
+      onSettled?.();
+    });
+  }
+}
