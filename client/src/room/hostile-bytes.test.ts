@@ -189,9 +189,9 @@ describe('malicious input from another tab', () => {
     feed((input) => parseTraceEvent(mutateValue(random, events[input % 4], events)).kind === 'event');
   });
 
-  test('never accepts a modified room document version', { timeout: full ? 600_000 : 30_000 }, async () => {
+  test('never accepts a modified room document version', { timeout: full ? 600_000 : 30_000 }, () => {
     const random = seedRandom(6, 'document');
-    const { signed } = await openTestRoom(await createSigner());
+    const { signed } = openTestRoom(createSigner());
     const parts = Object.keys(signed) as (keyof SignedDocument)[];
     const accepted: SignedDocument[] = [];
     let verified = 0;

@@ -1,4 +1,6 @@
 import { sha512 } from '@noble/hashes/sha2.js';
+import { equalBytes, type NodeId } from '@quorate/shared/core';
+import { createFakeSignature } from '../../src/net/virtual/virtual-identity.js';
 import { deriveNodeId } from '../../src/node/index.js';
 import { applyDocumentChange } from '../../src/room/document/apply-change.js';
 import type { DocumentChange } from '../../src/room/document/changes.js';
@@ -10,6 +12,8 @@ import {
   signFirstDocumentVersion,
   signNextDocumentVersion,
 } from '../../src/room/document/signed.js';
+import type { TabRecord } from '../../src/room/tabs/roster.js';
+import type { DoneCallback } from '../../src/room/tools/done.js';
 
 /*
  * Test fixtures for a room and its signers. A signature is just a hash of the key and the bytes, so signing
@@ -27,17 +31,12 @@ export function createSigner(): Signer {
   return {
     node: deriveNodeId(publicKey),
     publicKey,
-    sign: (bytes, done) => done(fakeSignature(publicKey, bytes)),
+    sign: (bytes, done) => done(createFakeSignature(publicKey, bytes)),
   };
 }
 
-export function fakeSignature(publicKey: Uint8Array, bytes: Uint8Array): Uint8Array<ArrayBuffer> {
-  return sha512(new Uint8Array([...publicKey, ...bytes])).slice();
-}
-
 export const verifyFakeSignature: SignatureVerifier = (publicKey, bytes, signature, done) => {
-  const expected = fakeSignature(publicKey, bytes);
-  done(signature.length === expected.length && expected.every((byte, i) => byte === signature[i]));
+  done(equalBytes(createFakeSignature(publicKey, bytes), signature));
 };
 
 export function openTestRoom(host: Signer): RoomDocumentVersion {
@@ -67,4 +66,34 @@ export function runSigningSynchronously(
   });
   if (signed === null) throw new Error('the signer did not complete synchronously');
   return signed;
+}
+
+/** Creates the status record of an idle tab without links. */
+export function createTabRecord(id: NodeId, overrides: Partial<TabRecord> = {}): TabRecord {
+  return {
+    id,
+    publicKey: null,
+    name: 'ada',
+    joinedMs: 1,
+    stamp: 1,
+    watching: false,
+    hidden: false,
+    left: false,
+    nodeState: 'idle',
+    browser: 'Chrome, laptop',
+    answered: 0,
+    projectorReplay: null,
+    projectorOverlay: null,
+    links: [],
+    ...overrides,
+  };
+}
+
+/** Runs an operation and returns `ok`, its error code, or `no answer` if it does not complete synchronously. */
+export function outcomeOf(work: (done: DoneCallback) => void): string {
+  let outcome = 'no answer';
+  work((error) => {
+    outcome = error?.code ?? 'ok';
+  });
+  return outcome;
 }

@@ -1,7 +1,8 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { encodeValue } from '@quorate/shared/wire';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { createSigner, fakeSignature, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';
+import { createSigner, openTestRoom, testRoomCode } from '../../../testing/room/fixtures.js';
+import { createFakeSignature } from '../../net/virtual/virtual-identity.js';
 import { emptyStoredRoom, RoomStorage } from './room-storage.js';
 
 /** Replaces IndexedDB with a single record. */
@@ -35,7 +36,7 @@ function createOldRecord() {
   const document = { ...unchanged, version: 9, students: studentPermissions, question: poll, words: presets };
   const body = encodeValue({ charter: sha256(current.signed.charter), document });
   const tag = new TextEncoder().encode('quorate room document 1\n');
-  const signature = fakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
+  const signature = createFakeSignature(host.publicKey, new Uint8Array([...tag, ...body]));
   return {
     room: testRoomCode,
     node: host.node,

@@ -2,6 +2,7 @@ import { listProtocolNames } from '@quorate/shared/manifest';
 import { encodeEnvelope, encodeOpenSession, encodeOperation } from '@quorate/shared/store';
 import { deflate, encodeValue, traceCompressionDictionary } from '@quorate/shared/wire';
 import { describe, expect, test, vi } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import {
   getTabByIndex,
@@ -171,18 +172,12 @@ test.each(['anti-entropy', 'gossip'])(
     const sim = createSimulatedRoom(3, 1);
     const [host, ada, eve] = [sim.host, sim.tab(1), sim.tab(2)];
     sim.advance(1_000);
-    const tab = {
-      ...{ id: ada.id, publicKey: null, name: 'Forged', browser: '', joinedMs: 0, stamp: 2 ** 47, links: [] },
-      ...{
-        watching: false,
-        hidden: false,
-        left: false,
-        answered: 0,
-        projectorReplay: null,
-        projectorOverlay: null,
-      },
-      nodeState: 'crashed' as const,
-    };
+    const tab = createTabRecord(ada.id, {
+      name: 'Forged',
+      joinedMs: 0,
+      stamp: 2 ** 47,
+      nodeState: 'crashed',
+    });
     const payload = deflate(encodeControlMessage({ type: 'tab', tab }), traceCompressionDictionary);
     const relayed = { origin: ada.id, originIncarnation: 2 ** 47, sequence: 1, payload };
     const message: ControlMessage =

@@ -1,5 +1,6 @@
 import { deflate, traceCompressionDictionary } from '@quorate/shared/wire';
 import { expect, test } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { getTabByIndex } from '../../../testing/simulated-room/room-helpers.js';
 import { getLatestMessageCounts } from '../../model/membership/summaries.js';
 import { encodeControlMessage, type RoomBroadcast } from '../../room/control-plane/messages.js';
@@ -46,19 +47,12 @@ test.each(['open', 'closed'])(
     );
     sim.advance(15_000);
     // The attacker claims that it still has a link to the voter.
-    const tab = {
-      ...{ id: eve.id, publicKey: null, name: eve.name, browser: '', joinedMs: 0, stamp: 2 ** 47 },
-      ...{
-        watching: false,
-        hidden: false,
-        left: false,
-        answered: 0,
-        projectorReplay: null,
-        projectorOverlay: null,
-      },
-      nodeState: 'idle' as const,
+    const tab = createTabRecord(eve.id, {
+      name: eve.name,
+      joinedMs: 0,
+      stamp: 2 ** 47,
       links: [...(own?.links ?? []), ada.id],
-    };
+    });
     eve.mesh.send(host.id, 'control', encodeControlMessage({ type: 'tab', tab }));
     const breakpoint = host.room.run?.breakpoints[0]?.id ?? '';
     forge(eve, host, ada, { type: 'breakpointHit', run, breakpoint });

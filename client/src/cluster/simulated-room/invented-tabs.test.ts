@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { getTabByIndex } from '../../../testing/simulated-room/room-helpers.js';
 import { encodeControlMessage } from '../../room/control-plane/messages.js';
 import { maxTabs, type TabRecord } from '../../room/tabs/roster.js';
@@ -6,19 +7,7 @@ import { createSimulatedRoom } from './simulated-room.js';
 import type { VirtualTab } from './virtual-tab.js';
 
 function record(id: string, change: Partial<TabRecord>): TabRecord {
-  return {
-    ...{ id, publicKey: null, name: 'Invented', browser: '', joinedMs: 0, stamp: 2 ** 47, links: [] },
-    ...{
-      watching: false,
-      hidden: false,
-      left: false,
-      answered: 0,
-      projectorReplay: null,
-      projectorOverlay: null,
-    },
-    nodeState: 'idle',
-    ...change,
-  };
+  return createTabRecord(id, { name: 'Invented', joinedMs: 0, stamp: 2 ** 47, ...change });
 }
 
 /** Makes `attacker` announce `count` tabs that do not exist, and claim to be connected to them. */

@@ -1,4 +1,4 @@
-import { createServer } from 'node:net';
+import { type AddressInfo, createServer } from 'node:net';
 import {
   createSignalingServer,
   type SignalingServer,
@@ -32,21 +32,23 @@ function createTab(url: string, timeoutMs = 10_000) {
   return { signaling, states, lists, signals, errors };
 }
 
+/** Returns the URL of a server that is listening on a loopback TCP port. */
+function urlOf(server: { address(): AddressInfo | string | null }): string {
+  const address = server.address();
+  return `http://127.0.0.1:${typeof address === 'object' ? address?.port : address}`;
+}
+
 const eventually = (expectation: () => void) => vi.waitFor(expectation, { timeout: 15_000, interval: 10 });
 const names = ({ members }: { readonly members: readonly { readonly name: string }[] }) =>
   members.map(({ name }) => name);
 const refusal = (code: string) => expect.objectContaining({ name: 'SignalingError', code });
 
-async function openRoom(url: string, first: string, ...others: string[]) {
-  const tab = createTab(url);
-  const { code } = await tab.signaling.open(first, idOf(first));
-  const tabs = [tab];
-  for (const name of others) {
-    const other = createTab(url);
-    await other.signaling.join({ code, name, nodeId: idOf(name) });
-    tabs.push(other);
-  }
-  return { code, tabs };
+/** Creates a room that Ann opens and Ben joins. */
+async function openRoom(url: string) {
+  const [ann, ben] = [createTab(url), createTab(url)];
+  const { code } = await ann.signaling.open('ann', idOf('ann'));
+  await ben.signaling.join({ code, name: 'ben', nodeId: idOf('ben') });
+  return { code, ann, ben };
 }
 
 it('opens a room and gives every member the same member list', async () => {
@@ -67,80 +69,77 @@ it('opens a room and gives every member the same member list', async () => {
 
 it("delivers each signaling message together with its sender's id", async () => {
   const { url } = await startServer();
-  const { tabs } = await openRoom(url, 'ann', 'ben');
-  const [ann, ben] = tabs;
+  const { ann, ben } = await openRoom(url);
   const data = { type: 'offer', sdp: 'v=0' };
-  await ann?.signaling.signal(idOf('ben'), 3, data);
-  await eventually(() => expect(ben?.signals).toEqual([{ from: idOf('ann'), generation: 3, data }]));
+  await ann.signaling.signal(idOf('ben'), 3, data);
+  await eventually(() => expect(ben.signals).toEqual([{ from: idOf('ann'), generation: 3, data }]));
 });
 
 it('returns signaling messages that cannot be delivered to their sender', async () => {
   const { url } = await startServer();
-  const { tabs } = await openRoom(url, 'ann', 'ben');
-  const [ann, ben] = tabs;
+  const { ann, ben } = await openRoom(url);
   const received = vi.fn();
-  ben?.signaling.port(idOf('ben')).onSignal(received);
-  const port = ann?.signaling.port(idOf('ann'));
-  port?.send(idOf('ben'), 1, { type: 'renew' });
+  ben.signaling.port(idOf('ben')).onSignal(received);
+  const port = ann.signaling.port(idOf('ann'));
+  port.send(idOf('ben'), 1, { type: 'renew' });
   await eventually(() => expect(received).toHaveBeenCalledWith(idOf('ann'), 1, { type: 'renew' }));
   const undelivered = vi.fn();
-  port?.onUndelivered?.(undelivered);
-  port?.send(idOf('nobody'), 1, {});
+  port.onUndelivered?.(undelivered);
+  port.send(idOf('nobody'), 1, {});
   await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('nobody'), 1, {}));
-  expect(ann?.errors).toEqual([]);
-  port?.send(idOf('bob'), -1, {});
-  await eventually(() => expect(ann?.errors).toEqual([refusal('bad-message')]));
+  expect(ann.errors).toEqual([]);
+  port.send(idOf('bob'), -1, {});
+  await eventually(() => expect(ann.errors).toEqual([refusal('bad-message')]));
 });
 
 it('disconnects on `pause`, makes no requests while paused, and rejoins the room on `resume`', async () => {
   const { url } = await startServer();
-  const { tabs } = await openRoom(url, 'ann', 'ben');
-  const [ann, ben] = tabs;
+  const { ann, ben } = await openRoom(url);
   const undelivered = vi.fn();
-  const port = ben?.signaling.port(idOf('ben'));
-  port?.onUndelivered?.(undelivered);
-  ben?.signaling.pause();
-  await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann']));
-  expect(ben?.signaling.state).toBe('offline');
-  port?.send(idOf('ann'), 1, { kind: 'probe' });
+  const port = ben.signaling.port(idOf('ben'));
+  port.onUndelivered?.(undelivered);
+  ben.signaling.pause();
+  await eventually(() => expect(ann.lists.at(-1)).toEqual(['ann']));
+  expect(ben.signaling.state).toBe('offline');
+  port.send(idOf('ann'), 1, { kind: 'probe' });
   await eventually(() => expect(undelivered).toHaveBeenCalledWith(idOf('ann'), 1, { kind: 'probe' }));
   // Wait longer than the maximum reconnection delay.
   await new Promise((resolve) => setTimeout(resolve, 3_200));
-  expect([ben?.signaling.state, ben?.errors]).toEqual(['offline', []]);
-  ben?.signaling.resume();
-  await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann', 'ben']));
-  port?.send(idOf('ann'), 2, { kind: 'probe' });
-  await eventually(() => expect(ann?.signals).toHaveLength(1));
+  expect([ben.signaling.state, ben.errors]).toEqual(['offline', []]);
+  ben.signaling.resume();
+  await eventually(() => expect(ann.lists.at(-1)).toEqual(['ann', 'ben']));
+  port.send(idOf('ann'), 2, { kind: 'probe' });
+  await eventually(() => expect(ann.signals).toHaveLength(1));
 });
 
 it('removes members from the member list when they leave or disconnect', async () => {
   const { url } = await startServer();
-  const { tabs } = await openRoom(url, 'ann', 'ben', 'eve');
-  const [ann, ben, eve] = tabs;
-  await ben?.signaling.leave();
-  expect(ben?.signaling.state).toBe('offline');
-  await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann', 'eve']));
-  eve?.signaling.close();
-  await eventually(() => expect(ann?.lists.at(-1)).toEqual(['ann']));
+  const { code, ann, ben } = await openRoom(url);
+  const eve = createTab(url);
+  await eve.signaling.join({ code, name: 'eve', nodeId: idOf('eve') });
+  await ben.signaling.leave();
+  expect(ben.signaling.state).toBe('offline');
+  await eventually(() => expect(ann.lists.at(-1)).toEqual(['ann', 'eve']));
+  eve.signaling.close();
+  await eventually(() => expect(ann.lists.at(-1)).toEqual(['ann']));
 });
 
 it('recreates the room on a restarted server so that a new tab can join with the same code', async () => {
   const server = await startServer();
-  const { code, tabs } = await openRoom(server.url, 'ann', 'ben');
+  const { code, ann, ben } = await openRoom(server.url);
   await server.close();
-  for (const { signaling } of tabs) await eventually(() => expect(signaling.state).toBe('offline'));
-  const [ann] = tabs;
-  await expect(ann?.signaling.signal(idOf('ben'), 1, {})).rejects.toEqual(refusal('unreachable'));
+  for (const { signaling } of [ann, ben]) await eventually(() => expect(signaling.state).toBe('offline'));
+  await expect(ann.signaling.signal(idOf('ben'), 1, {})).rejects.toEqual(refusal('unreachable'));
 
   await startServer({ port: server.port });
-  for (const { signaling } of tabs) {
+  for (const { signaling } of [ann, ben]) {
     await eventually(() =>
       expect([signaling.state, ...names(signaling).sort()]).toEqual(['online', 'ann', 'ben']),
     );
   }
   const eve = createTab(server.url);
   expect(names(await eve.signaling.join({ code, name: 'eve', nodeId: idOf('eve') }))).toHaveLength(3);
-  await ann?.signaling.signal(idOf('eve'), 2, 'again');
+  await ann.signaling.signal(idOf('eve'), 2, 'again');
   await eventually(() => expect(eve.signals).toEqual([{ from: idOf('ann'), generation: 2, data: 'again' }]));
 });
 
@@ -157,11 +156,12 @@ it('rejoins a room that the tab was in before as soon as the server becomes avai
 
 it('keeps trying to rejoin a room that the tab was in before when the server refuses temporarily', async () => {
   const { url } = await startServer({ limits: { maxMembers: 1 } });
-  const { code, tabs } = await openRoom(url, 'ann');
+  const ann = createTab(url);
+  const { code } = await ann.signaling.open('ann', idOf('ann'));
   const ben = createTab(url);
   const membership = { code, name: 'ben', nodeId: idOf('ben') };
   await expect(ben.signaling.join({ ...membership, known: true })).rejects.toEqual(refusal('room-full'));
-  await tabs[0]?.signaling.leave();
+  await ann.signaling.leave();
   await eventually(() => expect(names(ben.signaling)).toEqual(['ben']));
 });
 
@@ -181,12 +181,11 @@ it.each([
 
 it('rejects an oversized signaling message before sending it, without losing the connection', async () => {
   const { url } = await startServer();
-  const { tabs } = await openRoom(url, 'ann', 'ben');
-  const [ann] = tabs;
-  await expect(ann?.signaling.signal(idOf('ben'), 1, 'x'.repeat(60_000))).rejects.toEqual(
+  const { ann } = await openRoom(url);
+  await expect(ann.signaling.signal(idOf('ben'), 1, 'x'.repeat(60_000))).rejects.toEqual(
     refusal('bad-message'),
   );
-  expect(ann?.states).toEqual(['connecting', 'online']);
+  expect(ann.states).toEqual(['connecting', 'online']);
 });
 
 it.each(['websocket', 'polling'] as const)(
@@ -202,9 +201,7 @@ it.each(['websocket', 'polling'] as const)(
         answer(room);
       });
     });
-    const address = io.httpServer.address();
-    const port = typeof address === 'object' ? address?.port : undefined;
-    const { signaling, errors } = createTab(`http://127.0.0.1:${port}`);
+    const { signaling, errors } = createTab(urlOf(io.httpServer));
     await signaling.join({ code: 'maple-otter-42', name: 'ann', nodeId: idOf('ann') });
     await expect(signaling.signal(idOf('ben'), 1, 'x'.repeat(2_000))).rejects.toThrow();
     await eventually(() => expect(errors).toEqual([refusal('packet-too-large')]));
@@ -214,13 +211,12 @@ it.each(['websocket', 'polling'] as const)(
 
 it('when two connections use the same node id, the older one receives an error and does not reconnect', async () => {
   const { url } = await startServer();
-  const { code, tabs } = await openRoom(url, 'ann', 'ben');
-  const [old, ben] = tabs;
+  const { code, ann: old, ben } = await openRoom(url);
   const newer = createTab(url);
   await newer.signaling.join({ code, name: 'ann', nodeId: idOf('ann'), known: true });
-  await eventually(() => expect(old?.errors).toEqual([refusal('replaced')]));
-  expect(old?.signaling.state).toBe('offline');
-  await ben?.signaling.signal(idOf('ann'), 1, 'to the newer');
+  await eventually(() => expect(old.errors).toEqual([refusal('replaced')]));
+  expect(old.signaling.state).toBe('offline');
+  await ben.signaling.signal(idOf('ann'), 1, 'to the newer');
   await eventually(() => expect(newer.signals).toHaveLength(1));
   expect(newer.errors).toEqual([]);
 });
@@ -232,9 +228,7 @@ it('rejects with a `version-mismatch` error when the server has another protocol
     const data = { code: 'version-mismatch', message: 'Reload the page.' };
     next(Object.assign(new Error(data.message), { data }));
   });
-  const address = io.httpServer.address();
-  const port = typeof address === 'object' ? address?.port : undefined;
-  const { signaling } = createTab(`http://127.0.0.1:${port}`);
+  const { signaling } = createTab(urlOf(io.httpServer));
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('version-mismatch'));
 });
 
@@ -247,9 +241,7 @@ it("rejects with a `bad-answer` error when the server's response is malformed", 
       answer({ ok: true, members: 'all' });
     });
   });
-  const address = io.httpServer.address();
-  const port = typeof address === 'object' ? address?.port : undefined;
-  const { signaling, signals, errors } = createTab(`http://127.0.0.1:${port}`);
+  const { signaling, signals, errors } = createTab(urlOf(io.httpServer));
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('bad-answer'));
   expect(signals).toEqual([]);
   expect(errors).toEqual([refusal('bad-answer')]);
@@ -259,9 +251,7 @@ it('rejects with an `unreachable` error when the server accepts the connection b
   const silent = createServer();
   await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   onTestFinished(() => void silent.close());
-  const address = silent.address();
-  const port = typeof address === 'object' ? address?.port : undefined;
-  const { signaling } = createTab(`http://127.0.0.1:${port}`, 300);
+  const { signaling } = createTab(urlOf(silent), 300);
   await expect(signaling.open('ann', idOf('ann'))).rejects.toEqual(refusal('unreachable'));
   expect(signaling.state).toBe('offline');
 });

@@ -10,7 +10,6 @@ import {
   MemberLeftSchema,
   type MembershipProof,
   OpenRequestSchema,
-  type RefusedResponse,
   RoomResponseSchema,
   SignalEventSchema,
   SignalRequestSchema,
@@ -70,8 +69,8 @@ const maxTimeoutMs = 64_000;
 /** Signs a connection id to prove to the server that this tab holds its node's private key. */
 export type NodeIdOwnershipProver = (connection: string) => Promise<MembershipProof>;
 
-/** A socket with a timeout set, used for requests that expect an acknowledgement. */
-type TimedSocket = ReturnType<SignalingSocket['timeout']>;
+/** Emits a request on a socket that has a timeout set, and resolves to the server's acknowledgement. */
+type SendRequest = (socket: ReturnType<SignalingSocket['timeout']>) => Promise<unknown>;
 type RoomMembership = Pick<JoinRequest, 'code' | 'name' | 'nodeId'> & { readonly watch: boolean };
 
 /**
@@ -165,9 +164,7 @@ export class SignalingClient {
     const checked = validateRequest('open', OpenRequestSchema, { name, nodeId });
     await this.#connect();
     const request = { ...checked, ...(await this.#proof()) };
-    const room = await this.#request('room', RoomResponseSchema, (socket) =>
-      socket.emitWithAck('open', request),
-    );
+    const room = await this.#requestRoom((socket) => socket.emitWithAck('open', request));
     return this.#onJoined({ name: checked.name, nodeId, code: room.code, watch: false }, room);
   }
 
@@ -186,9 +183,7 @@ export class SignalingClient {
     try {
       await this.#connect();
       const request = { ...checked, ...(await this.#proof()) };
-      const room = await this.#request('room', RoomResponseSchema, (socket) =>
-        socket.emitWithAck('join', request),
-      );
+      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
       return this.#onJoined(membership, room);
     } catch (error) {
       if (
@@ -213,7 +208,7 @@ export class SignalingClient {
   async signal(to: string, generation: number, data: Json): Promise<void> {
     const request = validateRequest('signal', SignalRequestSchema, { to, generation, data });
     if (!this.#socket.connected) throw createServerUnreachableError();
-    await this.#request('done', AckResponseSchema, (socket) => socket.emitWithAck('signal', request));
+    await this.#requestAck((socket) => socket.emitWithAck('signal', request));
   }
 
   /**
@@ -289,8 +284,7 @@ export class SignalingClient {
     const { connected } = this.#socket;
     this.#clearMembership();
     try {
-      if (connected)
-        await this.#request('done', AckResponseSchema, (socket) => socket.emitWithAck('leave', {}));
+      if (connected) await this.#requestAck((socket) => socket.emitWithAck('leave', {}));
     } catch (error) {
       // The server removes the member when the connection closes, so a failed `leave` request is harmless.
       this.#report(error);
@@ -335,10 +329,10 @@ export class SignalingClient {
   }
 
   #listenToRoom(socket: SignalingSocket): void {
-    const on = <Payload>(
+    const on = <Schema extends v.GenericSchema>(
       event: 'signal' | 'memberJoined' | 'memberLeft' | 'iceServers',
-      schema: v.GenericSchema<unknown, Payload>,
-      handle: (payload: Payload) => void,
+      schema: Schema,
+      handle: (payload: v.InferOutput<Schema>) => void,
     ) =>
       socket.on(event, (payload: unknown) => {
         const parsed = v.safeParse(schema, payload, { abortEarly: true });
@@ -375,9 +369,7 @@ export class SignalingClient {
     try {
       const request = { ...membership, known: true, ...(await this.#proof()) };
       if (membership !== this.#membership) return;
-      const room = await this.#request('room', RoomResponseSchema, (socket) =>
-        socket.emitWithAck('join', request),
-      );
+      const room = await this.#requestRoom((socket) => socket.emitWithAck('join', request));
       if (membership === this.#membership) this.#onJoined(membership, room);
     } catch (error) {
       if (this.#isPaused) return;
@@ -417,12 +409,23 @@ export class SignalingClient {
     return connected;
   }
 
+  async #requestRoom(send: SendRequest): Promise<SignalingRoomInfo> {
+    const response = await this.#request('room', RoomResponseSchema, send);
+    if (!response.ok) throw toSignalingError(response.error);
+    return response;
+  }
+
+  async #requestAck(send: SendRequest): Promise<void> {
+    const response = await this.#request('done', AckResponseSchema, send);
+    if (!response.ok) throw toSignalingError(response.error);
+  }
+
   /** Sends a request and resolves to its validated response. `what` names the response in an error message. */
-  async #request<Accepted extends { readonly ok: true }>(
+  async #request<Schema extends v.GenericSchema>(
     what: string,
-    schema: v.GenericSchema<unknown, Accepted | RefusedResponse>,
-    send: (socket: TimedSocket) => Promise<unknown>,
-  ): Promise<Accepted> {
+    schema: Schema,
+    send: SendRequest,
+  ): Promise<v.InferOutput<Schema>> {
     const response = await send(this.#socket.timeout(this.#timeoutMs)).catch(() => {
       // socket.io rejects on a timeout or a lost connection, which are the same to callers. If there is no
       // room to rejoin, disconnect to release any membership that the server granted in the meantime.
@@ -431,7 +434,6 @@ export class SignalingClient {
     });
     const parsed = v.safeParse(schema, response, { abortEarly: true });
     if (!parsed.success) throw createBadResponseError(what);
-    if (!parsed.output.ok) throw toSignalingError(parsed.output.error);
     return parsed.output;
   }
 

@@ -1,12 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { interceptLink, MaliciousForwarder } from '../virtual/virtual-attackers.js';
-import { createFakePublicKey } from '../virtual/virtual-identity.js';
+import {
+  ignoredConnectionEvents,
+  interceptLink,
+  MaliciousForwarder,
+} from '../../../testing/net/attackers.js';
 import {
   createMeshHarness,
   createPageWithScriptedPeer,
   getLinkInfo,
   getLinkState,
-} from '../virtual/virtual-pages.js';
+} from '../../../testing/net/mesh-harness.js';
+import { createFakePublicKey } from '../virtual/virtual-identity.js';
 import { encodeLinkMessage } from './link-messages.js';
 
 const other32 = new Uint8Array(32).fill(0x55);
@@ -93,6 +97,7 @@ describe('the mesh under a man-in-the-middle attack', () => {
       const eve = network.connect(
         { peer: 'a', initiator: true, lowWaterBytes: { main: 0, bulk: 0 } },
         {
+          ...ignoredConnectionEvents,
           onSignal: (signal) => {
             const data = { kind: 'offer', session: `page ${count}`, sdp: Reflect.get(signal, 'sdp') };
             if (signal.type === 'offer') relay.deliver({ from: 'a', to: 'b', generation: count, data });
@@ -105,10 +110,6 @@ describe('the mesh under a man-in-the-middle attack', () => {
             });
             eve.send('main', Uint8Array.of(1, 0b1100, 0, frame.length, ...frame));
           },
-          onMessage: () => undefined,
-          onWritable: () => undefined,
-          onIce: () => undefined,
-          onEnd: () => undefined,
         },
       );
       relay.copies = (signal) => {

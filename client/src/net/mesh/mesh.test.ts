@@ -1,13 +1,13 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { SendOutcome } from '../types.js';
-import type { RelayedSignal } from '../virtual/virtual-network.js';
 import {
   createLinkedPagePair,
   createMeshHarness,
   getLinkInfo,
   getLinkState,
-} from '../virtual/virtual-pages.js';
+} from '../../../testing/net/mesh-harness.js';
+import type { SendOutcome } from '../types.js';
+import type { RelayedSignal } from '../virtual/virtual-network.js';
 
 describe('the mesh: connection requests', () => {
   it('creates a single link when two tabs each request a link to the other', () => {
@@ -55,13 +55,9 @@ describe('the mesh: connection requests', () => {
 
 describe('the mesh: reconnections and page reloads', () => {
   it('ignores duplicated and replayed signaling messages', () => {
-    const { clock, relay, network, open } = createMeshHarness();
-    relay.copies = () => 3;
-    const a = open('a');
-    const b = open('b');
-    a.mesh.want('b', 'test');
-    b.mesh.want('a', 'test');
-    clock.run();
+    const { a, b, clock, relay, network } = createLinkedPagePair((world) => {
+      world.relay.copies = () => 3;
+    });
     network.failAll('ice-failed');
     clock.advance(5_000);
     expect([a.log, b.log]).toEqual([
@@ -181,12 +177,9 @@ describe('the mesh: failures', () => {
   });
 
   it('abandons a stuck connection setup after 15 seconds and retries', () => {
-    const { clock, network, open } = createMeshHarness();
-    network.stuck = true;
-    const a = open('a');
-    const b = open('b');
-    a.mesh.want('b', 'test');
-    b.mesh.want('a', 'test');
+    const { a, b, clock, network } = createLinkedPagePair((world) => {
+      world.network.stuck = true;
+    });
     clock.advance(14_000);
     expect([getLinkState(a, 'b'), getLinkState(b, 'a')]).toEqual(['connecting', 'connecting']);
     clock.advance(1_100);
@@ -225,13 +218,9 @@ describe('the mesh: failures', () => {
   });
 
   it("reports `too-many-connections` and backs off when the browser's connection limit is reached", () => {
-    const { clock, network, open } = createMeshHarness();
-    network.exhausted = true;
-    const a = open('a');
-    const b = open('b');
-    a.mesh.want('b', 'test');
-    b.mesh.want('a', 'test');
-    clock.run();
+    const { a, b, clock, network } = createLinkedPagePair((world) => {
+      world.network.exhausted = true;
+    });
     expect(getLinkInfo(a, 'b')).toMatchObject({ state: 'backoff', problem: 'too-many-connections' });
     clock.advance(60_000);
     expect(network.connections.length).toBeLessThan(120);

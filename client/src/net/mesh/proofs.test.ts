@@ -1,16 +1,16 @@
 import { encodeValue } from '@quorate/shared/wire';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { authFailureReasons } from '../types.js';
-import { ScriptedPeer } from '../virtual/virtual-attackers.js';
-import { createFakeIdentityProvider, createFakePublicKey } from '../virtual/virtual-identity.js';
+import { ScriptedPeer } from '../../../testing/net/attackers.js';
 import {
   createLinkedPagePair,
   createMeshHarness,
   createPageWithScriptedPeer,
   getLinkInfo,
   getLinkState,
-} from '../virtual/virtual-pages.js';
+} from '../../../testing/net/mesh-harness.js';
+import { authFailureReasons } from '../types.js';
+import { createFakeIdentityProvider, createFakePublicKey } from '../virtual/virtual-identity.js';
 import { encodeLinkMessage, LINK_PROTOCOL_VERSION, type LinkMessage } from './link-messages.js';
 import type { SignedHandshakeData } from './link-proof.js';
 

@@ -4,7 +4,7 @@ import {
   createMeshHarness,
   getLinkInfo,
   getLinkState,
-} from '../virtual/virtual-pages.js';
+} from '../../../testing/net/mesh-harness.js';
 
 describe('the mesh: protocol violations by a peer', () => {
   it('drops a malformed message, reports it on both sides and keeps the link', () => {

@@ -1,9 +1,13 @@
 import { nextInt, pickRandom, seedRandom } from '@quorate/shared/core';
 import { describe, expect, it } from 'vitest';
+import {
+  createMultipathHarness,
+  createMultipathPagePair,
+  range,
+} from '../../../testing/net/multipath-harness.js';
 import { type FrameLane, QUEUE_LIMITS } from '../framing/index.js';
 import { TRANSPORT_LOSS_GRACE_MS } from './handover.js';
 import { UNUSED_RELAY_CLOSE_DELAY_MS } from './multipath-mesh.js';
-import { createMultipathHarness, createMultipathPagePair, range } from './virtual-paths.js';
 
 const lanes: readonly FrameLane[] = ['control', 'protocol', 'bulk'];
 

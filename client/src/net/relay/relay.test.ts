@@ -2,13 +2,14 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { nextInt, seedRandom } from '@quorate/shared/core';
 import { decodeValue, encodeValue, signalingLimits } from '@quorate/shared/wire';
 import { describe, expect, it } from 'vitest';
-import { encodeLinkMessage } from '../mesh/link-messages.js';
+import { ignoredConnectionEvents } from '../../../testing/net/attackers.js';
 import {
   createKeyPairFromSecretKey,
   createMultipathPagePair,
   type RelayedPacket,
   range,
-} from '../paths/virtual-paths.js';
+} from '../../../testing/net/multipath-harness.js';
+import { encodeLinkMessage } from '../mesh/link-messages.js';
 import { ENCRYPTED_PACKET_TYPE } from './packets.js';
 import { RelayConnection } from './relay-connection.js';
 import { MAX_SEND_WINDOW_BYTES } from './send-window.js';
@@ -147,7 +148,6 @@ describe('an untrusted relay server', () => {
        * its other connection.
        */
       const endTo = (peer: 'a' | 'b', other: 'a' | 'b'): RelayConnection => {
-        const ignore = (): void => undefined;
         const send = (to: string, bytes: Uint8Array): void => packets.deliver({ from: other, to, bytes });
         const newKeyShare = (done: (share: ReturnType<typeof createKeyPairFromSecretKey>) => void): void =>
           clock.soon(() => done(createKeyPairFromSecretKey(keys[peer])));
@@ -158,13 +158,13 @@ describe('an untrusted relay server', () => {
             packets: { self: other, send },
             newKeyShare,
             scheduler: clock,
-            onDestroy: ignore,
+            onDestroy: () => undefined,
           },
           {
+            ...ignoredConnectionEvents,
             onMessage: (channel, message) => {
               if (message instanceof Uint8Array) ends.get(other)?.send(channel, message.slice());
             },
-            ...{ onSignal: ignore, onReady: ignore, onWritable: ignore, onIce: ignore, onEnd: ignore },
           },
         );
       };

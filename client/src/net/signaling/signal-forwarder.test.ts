@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { createMeshHarness, getLinkState, type VirtualPage } from '../../../testing/net/mesh-harness.js';
 import { PeerProtocolViolation } from '../framing/index.js';
-import { createMeshHarness, getLinkState, type VirtualPage } from '../virtual/virtual-pages.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
@@ -33,11 +33,12 @@ function link(page: (id: string) => VirtualPage, a: string, b: string): void {
 const allPairs = (ids: readonly string[]) =>
   ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
 
-const chain = (ids: readonly string[]) =>
-  ids.slice(1).flatMap((id, i) => {
-    const before = ids[i];
-    return before === undefined ? [] : [[before, id] as const];
-  });
+/** Creates pages that are each linked to the next, without a signaling server. */
+const createChain = (ids: readonly string[]) =>
+  createLinked(
+    ids,
+    allPairs(ids).filter(([a, b]) => ids.indexOf(b) === ids.indexOf(a) + 1),
+  );
 
 const lettersTo = (last: string) =>
   Array.from({ length: last.charCodeAt(0) - 96 }, (_, i) => String.fromCharCode(97 + i));
@@ -56,7 +57,7 @@ describe('signaling through peers', () => {
 
   it('opens a link between tabs that are two hops, or the maximum number of hops, apart', () => {
     const ids = lettersTo('i');
-    const { clock, page, relay } = createLinked(ids, chain(ids));
+    const { clock, page, relay } = createChain(ids);
     relay.undelivered.length = 0;
     page('a').mesh.want('c', 'test');
     page('i').mesh.want('a', 'test');
@@ -67,7 +68,7 @@ describe('signaling through peers', () => {
 
   it.each(['j', 'l'])('cannot connect to tab %s, which is beyond the hop limit', (far) => {
     const ids = lettersTo(far);
-    const { clock, page, pages } = createLinked(ids, chain(ids));
+    const { clock, page, pages } = createChain(ids);
     page('a').mesh.want(far, 'test');
     clock.advance(60_000);
     expect(getLinkState(page('a'), far)).not.toBe('direct');
@@ -88,13 +89,7 @@ describe('signaling through peers', () => {
   });
 
   it('forwards through peers only when the server cannot reach the recipient', () => {
-    const { clock, page, relay } = createLinked(
-      ['a', 'b', 'c'],
-      [
-        ['a', 'b'],
-        ['b', 'c'],
-      ],
-    );
+    const { clock, page, relay } = createChain(['a', 'b', 'c']);
     relay.isDown = false;
     relay.disconnected.add('c');
     relay.sent.length = 0;
@@ -132,11 +127,8 @@ describe('signaling through peers', () => {
     page('a').mesh.want('z', 'test');
     clock.advance(1_000);
     page('b').events.dispatchEvent(new Event('pagehide'));
-    for (const [from, to] of [
-      ['a', 'z'],
-      ['z', 'a'],
-    ] as const)
-      page(from).mesh.release(to, 'test');
+    page('a').mesh.release('z', 'test');
+    page('z').mesh.release('a', 'test');
     clock.advance(1_000);
     expect(getLinkState(page('a'), 'z')).toBe('none');
     page('a').mesh.want('z', 'again');
@@ -188,13 +180,7 @@ describe('SignalForwarder', () => {
   });
 
   it('does not forward duplicates', () => {
-    const { clock, network, page } = createLinked(
-      ['a', 'b', 'c'],
-      [
-        ['a', 'b'],
-        ['b', 'c'],
-      ],
-    );
+    const { clock, network, page } = createChain(['a', 'b', 'c']);
     const sentBy = () => network.connections.reduce((sum, { messagesSent }) => sum + messagesSent, 0);
     for (let i = 0; i < 5; i += 1) sendAs(page('a'), 'b', pass('x', 'c', 'same', { kind: 'nonsense' }));
     const before = sentBy();
@@ -206,13 +192,7 @@ describe('SignalForwarder', () => {
   });
 
   it('throttles and notifies a neighbour that exceeds the forwarding rate limit', () => {
-    const { clock, page } = createLinked(
-      ['a', 'b', 'c'],
-      [
-        ['a', 'b'],
-        ['b', 'c'],
-      ],
-    );
+    const { clock, page } = createChain(['a', 'b', 'c']);
     let carried = 0;
     page('c').mesh.on({
       onViolation: () => {
@@ -260,13 +240,7 @@ describe('SignalForwarder', () => {
   });
 
   it('reports an invalid signaling message to its original sender along the reverse route', () => {
-    const { clock, page } = createLinked(
-      ['a', 'b', 'c'],
-      [
-        ['a', 'b'],
-        ['b', 'c'],
-      ],
-    );
+    const { clock, page } = createChain(['a', 'b', 'c']);
     sendAs(page('a'), 'b', { ...pass('a', 'c', 'bad', { kind: 'offer' }), hops: 0 } as ForwardingMessage);
     clock.run();
     expect(page('c').log).toContain('violation a bad-signal');

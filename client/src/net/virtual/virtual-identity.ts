@@ -15,7 +15,7 @@ export function createFakePublicKey(id: string): Uint8Array<ArrayBuffer> {
   return key;
 }
 
-export function createFakeSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array {
+export function createFakeSignature(key: Uint8Array, bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return sha512(new Uint8Array([...key, ...bytes]));
 }
 

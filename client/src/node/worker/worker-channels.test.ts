@@ -46,8 +46,8 @@ test('two workers use a data channel once both have attached their end, whicheve
   }
 });
 
-function linked() {
-  const made = pair();
+/** Creates two workers with an open data channel between them. */
+function linked(made = pair()) {
   const [atA, atB] = made.connect();
   made.a.attachChannel('b', atA);
   made.b.attachChannel('a', atB);
@@ -102,15 +102,11 @@ test('attaching a new data channel to a peer replaces the previous one', () => {
 });
 
 test('a frame on a new data channel does not overtake earlier frames that are being forwarded by the pages', () => {
-  const { clock, received, pages, a, b, connect } = pair();
+  const made = pair();
+  const { clock, received, pages, a, b } = made;
   pages.delayMs = 100;
   clock.after(pages.delayMs, () => b.receiveViaPage('a', new Uint8Array(10)));
-  const [atA, atB] = connect();
-  a.attachChannel('b', atA);
-  b.attachChannel('a', atB);
-  atA.open();
-  atB.open();
-  clock.advance(10);
+  linked(made);
   expect(a.send('b', new Uint8Array(20))).toBe(true);
   clock.advance(200);
   expect(received).toEqual(['b received 10 from a', 'b received 20 from a']);
@@ -125,14 +121,10 @@ test('a worker drops frames that arrive on a data channel after the peer has gon
 });
 
 test('workers switch to a direct data channel even if the frame that announces the switch is lost repeatedly', () => {
-  const { clock, received, pages, a, b, connect } = pair();
+  const made = pair();
+  const { clock, received, pages, a } = made;
   pages.isFull = true;
-  const [atA, atB] = connect();
-  a.attachChannel('b', atA);
-  b.attachChannel('a', atB);
-  atA.open();
-  atB.open();
-  clock.advance(10);
+  const { atB } = linked(made);
   a.send('b', new Uint8Array(20));
   clock.advance(5_000);
   expect(received).toEqual([]);

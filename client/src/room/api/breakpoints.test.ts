@@ -51,7 +51,7 @@ test('keeps a node paused at its breakpoint when the room document changes befor
   const changed = quorate.hideWord('coffee');
   await sim.waitFor(Promise.all([sender.quorate.broadcast('tea'), changed]));
   sim.advanceUntil(() => sender.quorate.room().hiddenWords.length > 0);
-  expect([sender.quorate.status().paused, sender.room.nodeHandle?.isPaused]).toEqual([false, true]);
+  expect([sender.quorate.status().paused, sender.room.nodeHandle?.settings.isPaused]).toEqual([false, true]);
 });
 
 test('crashes a node at a breakpoint once, so that it works after a restart', async () => {

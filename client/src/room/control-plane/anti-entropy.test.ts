@@ -1,6 +1,12 @@
 import type { NodeId } from '@quorate/shared/core';
-import { beforeAll, expect, test } from 'vitest';
-import { createSigner, openTestRoom, signChange, testRoomCode } from '../../../testing/room/fixtures.js';
+import { expect, test } from 'vitest';
+import {
+  createSigner,
+  createTabRecord,
+  openTestRoom,
+  signChange,
+  testRoomCode,
+} from '../../../testing/room/fixtures.js';
 import {
   compareDocumentVersions,
   decodeDocumentVersion,
@@ -10,31 +16,10 @@ import { Roster, type TabRecord } from '../tabs/roster.js';
 import { AntiEntropy } from './anti-entropy.js';
 import type { ControlMessage } from './messages.js';
 
-const id = (name: string): NodeId => name.padEnd(26, 'a');
-const tab = (name: string, stamp: number): TabRecord => ({
-  id: id(name),
-  publicKey: null,
-  name,
-  joinedMs: 1,
-  stamp,
-  watching: false,
-  hidden: false,
-  left: false,
-  nodeState: 'idle',
-  browser: 'Chrome, laptop',
-  answered: 0,
-  projectorReplay: null,
-  projectorOverlay: null,
-  links: [],
-});
-let first: RoomDocumentVersion;
-let second: RoomDocumentVersion;
-
-beforeAll(async () => {
-  const host = await createSigner();
-  first = await openTestRoom(host);
-  second = await signChange(first, host, { kind: 'pace', pace: 0.5 });
-});
+const tab = (name: string, stamp: number) => createTabRecord(name.padEnd(26, 'a'), { name, stamp });
+const host = createSigner();
+const first = openTestRoom(host);
+const second = signChange(first, host, { kind: 'pace', pace: 0.5 });
 
 /** Creates two linked tabs with different state. Messages are delivered immediately. */
 function pair(versions: readonly (RoomDocumentVersion | null)[], tabs: readonly (readonly TabRecord[])[]) {

@@ -18,7 +18,7 @@ const own = 'tab1'.padEnd(26, 'a');
 const other = 'tab2'.padEnd(26, 'a');
 
 /** Creates a control plane on a fake mesh that stores outgoing frames until the test delivers them. */
-function plane(self = own, peer = other, isPartial = true) {
+function createPlane(self = own, peer = other, isPartial = true) {
   const sent: Sent[] = [];
   const received: ControlMessage[] = [];
   const bad: RejectionNotice[] = [];
@@ -37,7 +37,7 @@ function plane(self = own, peer = other, isPartial = true) {
       return () => undefined;
     },
   };
-  const made = new ControlPlane(
+  const controlPlane = new ControlPlane(
     mesh as Mesh,
     {
       onMessage: (_from, message) => received.push(message),
@@ -61,7 +61,7 @@ function plane(self = own, peer = other, isPartial = true) {
   const receive = (lane: FrameLane, frame: Uint8Array): void =>
     listener.onFrame?.(peer, lane, new Uint8Array(frame));
   return {
-    made,
+    controlPlane,
     sent,
     received,
     bad,
@@ -75,17 +75,14 @@ function plane(self = own, peer = other, isPartial = true) {
 }
 
 /** Creates the control planes of two tabs that are gossip neighbours, with no messages in flight. */
-function neighbours() {
-  const [a, b] = [plane(), plane(other, own)];
-  const carry = (): void => {
-    while (a.sent.length + b.sent.length > 0) {
-      for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
-      for (const { lane, frame } of b.sent.splice(0)) a.receive(lane, frame);
-    }
-  };
+function createNeighbours() {
+  const [a, b] = [createPlane(), createPlane(other, own)];
   for (const { up } of [a, b]) up();
-  carry();
-  return { a, b, carry };
+  while (a.sent.length + b.sent.length > 0) {
+    for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
+    for (const { lane, frame } of b.sent.splice(0)) a.receive(lane, frame);
+  }
+  return { a, b };
 }
 
 const summary = (n: number): RoomBroadcast => ({
@@ -95,8 +92,8 @@ const summary = (n: number): RoomBroadcast => ({
 });
 
 test('compresses large broadcasts and delivers them intact and in order', () => {
-  const { a, b } = neighbours();
-  for (let n = 0; n < 10; n += 1) a.made.broadcast(summary(n));
+  const { a, b } = createNeighbours();
+  for (let n = 0; n < 10; n += 1) a.controlPlane.broadcast(summary(n));
   // Each is sent directly over the link, and also as gossip for the tabs beyond it.
   expect(a.sent).toHaveLength(20);
   for (const { lane, frame } of a.sent) {
@@ -108,8 +105,8 @@ test('compresses large broadcasts and delivers them intact and in order', () => 
 });
 
 test('trace frames are sent on the low-priority `bulk` channel and delivered without being decoded', () => {
-  const { a, b } = neighbours();
-  a.made.sendTrace(other, Uint8Array.of(1, 2, 3));
+  const { a, b } = createNeighbours();
+  a.controlPlane.sendTrace(other, Uint8Array.of(1, 2, 3));
   expect(a.sent.map(({ lane }) => lane)).toEqual(['bulk']);
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
   expect(b.traces).toEqual([Uint8Array.of(1, 2, 3)]);
@@ -128,7 +125,7 @@ function gossipOf(sequence: number, payload: Uint8Array): Uint8Array<ArrayBuffer
 }
 
 test('reports and drops oversized or invalid broadcasts without affecting later ones', () => {
-  const { a, b } = neighbours();
+  const { a, b } = createNeighbours();
   b.receive('control', gossipOf(1_001, deflate(new Uint8Array(5_000_000))));
   b.receive('control', gossipOf(1_002, Uint8Array.of(1, 2, 3)));
   b.receive(
@@ -140,25 +137,25 @@ test('reports and drops oversized or invalid broadcasts without affecting later 
     { plane: 'control', code: 'malformed' },
     { plane: 'control', code: 'malformed', message: 'digest cannot be broadcast' },
   ]);
-  a.made.broadcast(summary(0));
+  a.controlPlane.broadcast(summary(0));
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
   expect(b.received).toEqual([summary(0)]);
 });
 
 test('rate-limits a neighbour that forwards too many broadcasts', async () => {
-  const { a, b } = neighbours();
+  const { a, b } = createNeighbours();
   const payload = deflate(encodeControlMessage({ type: 'requestSummaries' }), traceCompressionDictionary);
   for (let sequence = 1; sequence <= 2_500; sequence += 1) b.receive('control', gossipOf(sequence, payload));
   expect(b.received).toHaveLength(2_000);
   expect(b.bad[0]).toMatchObject({ code: 'too-often' });
   b.clock.advance(10_000);
-  a.made.broadcast({ type: 'flash', node: own, serial: 9_999 });
+  a.controlPlane.broadcast({ type: 'flash', node: own, serial: 9_999 });
   for (const { lane, frame } of a.sent.splice(0)) b.receive(lane, frame);
   expect(b.received.at(-1)).toMatchObject({ serial: 9_999 });
 });
 
 test('a tab rejects gossip messages that are malformed or unsolicited', () => {
-  const { b } = neighbours();
+  const { b } = createNeighbours();
   const payload = deflate(encodeControlMessage(summary(0)));
   const message = { origin: own, originIncarnation: 1, sequence: 1, payload };
   for (const given of [
@@ -173,8 +170,8 @@ test('a tab rejects gossip messages that are malformed or unsolicited', () => {
 
 /** Delivers `frame` to a control plane, and returns the rejection notices that it sends back. */
 function answerTo(lane: FrameLane, frame: Uint8Array): readonly RejectionNotice[] {
-  const receiver = plane();
-  const sender = plane(other, own);
+  const receiver = createPlane();
+  const sender = createPlane(other, own);
   receiver.receive(lane, frame);
   for (const { lane: answered, frame: answer } of receiver.sent) sender.receive(answered, answer);
   expect(sender.sent).toEqual([]);
@@ -212,17 +209,17 @@ describe('refusing invalid messages', () => {
   });
 
   test('sends a rejection notice to a peer whose protocol message the node found invalid', () => {
-    const receiver = plane();
-    receiver.made.refuse(other, { plane: 'data', code: 'wrong-version', message: 'reload the tab' });
+    const receiver = createPlane();
+    receiver.controlPlane.refuse(other, { plane: 'data', code: 'wrong-version', message: 'reload the tab' });
     const [answer] = receiver.sent;
     if (answer === undefined) throw new Error('nothing was sent');
-    const sender = plane();
+    const sender = createPlane();
     sender.receive(answer.lane, answer.frame);
     expect(sender.refused).toEqual([{ plane: 'data', code: 'wrong-version', message: 'reload the tab' }]);
   });
 
   test('rate-limits the rejection notices sent to one peer, and sends them again after a pause', () => {
-    const { receive, sent, bad, clock } = plane();
+    const { receive, sent, bad, clock } = createPlane();
     for (let i = 0; i < 1_000; i += 1) receive('control', new Uint8Array([0xc1]));
     expect([sent.length, bad.length]).toEqual([5, 5]);
     clock.advance(10_000);
@@ -245,7 +242,7 @@ describe('receiving a notice that a peer rejected a message', () => {
       encodeValue(['refused', 'x'.repeat(9_000), 'y'.repeat(9_000), 'z'.repeat(9_000)]),
     ],
   ])('accepts a rejection notice %s without replying to it', (_, frame) => {
-    const { receive, sent, bad, refused } = plane();
+    const { receive, sent, bad, refused } = createPlane();
     receive('control', frame);
     expect([sent, bad]).toEqual([[], []]);
     expect(refused).toHaveLength(1);
@@ -253,7 +250,7 @@ describe('receiving a notice that a peer rejected a message', () => {
   });
 
   test("rate-limits how often one peer's rejection notices are passed to the listener", () => {
-    const { receive, refused, reportViolation } = plane();
+    const { receive, refused, reportViolation } = createPlane();
     for (let i = 0; i < 100; i += 1) {
       receive('control', encodeRejectionNotice({ plane: 'data', code: 'malformed', message: '' }));
       reportViolation();
@@ -263,12 +260,12 @@ describe('receiving a notice that a peer rejected a message', () => {
 });
 
 test('broadcasts directly, without forwarding, when a tab is linked to all others', () => {
-  const [a, b] = [plane(own, other, false), plane(other, own, false)];
+  const [a, b] = [createPlane(own, other, false), createPlane(other, own, false)];
   a.up();
   b.up();
   a.sent.length = 0;
   b.sent.length = 0;
-  for (let n = 0; n < 3; n += 1) a.made.broadcast(summary(n));
+  for (let n = 0; n < 3; n += 1) a.controlPlane.broadcast(summary(n));
   for (const { lane, frame } of a.sent) b.receive(lane, frame);
   expect(b.received).toEqual([summary(0), summary(1), summary(2)]);
   expect(b.sent).toEqual([]);

@@ -1,8 +1,8 @@
 import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import { describe, expect, test } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import type { SignedDocument } from '../document/signed.js';
-import type { TabRecord } from '../tabs/roster.js';
 import {
   type ControlMessage,
   ControlMessageError,
@@ -19,22 +19,7 @@ const document: SignedDocument = {
   key: new Uint8Array(32).fill(4),
   signature: new Uint8Array(64).fill(5),
 };
-const tab: TabRecord = {
-  id: host,
-  publicKey: null,
-  name: 'ada',
-  joinedMs: 1,
-  stamp: 1,
-  watching: false,
-  hidden: false,
-  left: false,
-  nodeState: 'idle',
-  browser: 'Chrome, laptop',
-  answered: 0,
-  projectorReplay: null,
-  projectorOverlay: null,
-  links: [],
-};
+const tab = createTabRecord(host);
 const command = { type: 'command', id: 1, command: { type: 'node', action: 'crash' } } as const;
 const tooMuch = maxCounter + 1;
 

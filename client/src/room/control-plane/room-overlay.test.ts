@@ -1,6 +1,6 @@
 import type { NodeId } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
-import { createMeshHarness, type VirtualPage } from '../../net/virtual/virtual-pages.js';
+import { createMeshHarness, type VirtualPage } from '../../../testing/net/mesh-harness.js';
 import { maxFullMeshSize, RoomTopology } from '../tabs/overlay-links.js';
 import { RoomLinks } from '../tabs/room-links.js';
 import { minLinksPerTab } from '../tabs/spare-links.js';
@@ -101,6 +101,17 @@ function createRoom(fullMax = maxFullMeshSize) {
   return { world, tabs, removed, open, present, advance, list, flash, close };
 }
 
+/** Creates a room whose tabs all join at once, and advances time while its overlay forms. */
+function createFormedRoom(tabCount: number, afterMs: number) {
+  const room = createRoom();
+  for (let i = 0; i < tabCount; i += 1) room.open(idOf(i));
+  room.list();
+  room.advance(afterMs);
+  return room;
+}
+
+const first = (tabs: readonly Tab[]): Tab => tabs[0] ?? expect.fail('there is no tab');
+
 /** Returns the tabs, other than the sender, that did not receive a broadcast exactly once. */
 function missed(tabs: readonly Tab[], from: Tab, serial: number): string[] {
   return tabs.flatMap(({ id, received }) => {
@@ -141,10 +152,7 @@ describe('a room of forty tabs', () => {
   });
 
   test('keeps delivering broadcasts without the signaling server after ten tabs close at once', () => {
-    const room = createRoom();
-    for (let i = 0; i < 40; i += 1) room.open(idOf(i));
-    room.list();
-    room.advance(40_000);
+    const room = createFormedRoom(40, 40_000);
     room.world.relay.isDown = true;
     for (const { links } of room.present()) links.serverLost();
     room.close(Array.from({ length: 10 }, (_, i) => idOf(i)));
@@ -160,12 +168,8 @@ describe('a room of forty tabs', () => {
   });
 
   test('sends few duplicate messages once the gossip spanning tree has formed', () => {
-    const room = createRoom();
-    for (let i = 0; i < 40; i += 1) room.open(idOf(i));
-    room.list();
-    room.advance(40_000);
-    const [from] = room.present();
-    if (from === undefined) expect.fail();
+    const room = createFormedRoom(40, 40_000);
+    const from = first(room.present());
     const gossips = room.present().map(({ plane }) => plane);
     expect(gossips).toHaveLength(40);
     for (let i = 0; i < 32; i += 1) {
@@ -182,10 +186,7 @@ describe('a room of forty tabs', () => {
   });
 
   test('delivers broadcasts promptly when all tabs repeatedly send at the same moment', () => {
-    const room = createRoom();
-    for (let i = 0; i < 40; i += 1) room.open(idOf(i));
-    room.list();
-    room.advance(40_000);
+    const room = createFormedRoom(40, 40_000);
     for (let round = 0; round < 10; round += 1) {
       const flashes = room.present().map((from) => ({ from, serial: room.flash(from) }));
       // No announcements or grafts have been sent yet, so everything arrived over the tree.
@@ -205,8 +206,7 @@ test('keeps a room of eight tabs connected after losing the server and three tab
     expect(Math.min(...links), `room ${seed}`).toBeGreaterThanOrEqual(minLinksPerTab);
     room.world.relay.isDown = true;
     for (const { links } of room.present()) links.serverLost();
-    const fewest = room.present().sort((a, b) => a.plane.peers.size - b.plane.peers.size)[0];
-    if (fewest === undefined) expect.fail();
+    const fewest = first(room.present().sort((a, b) => a.plane.peers.size - b.plane.peers.size));
     room.close([...fewest.plane.peers].slice(0, minLinksPerTab - 1));
     room.advance(20_000);
     const left = room.present();
@@ -236,15 +236,11 @@ test('a tab whose last neighbour has closed still receives broadcasts from a tab
 });
 
 test('forms a sparse overlay for a hundred tabs that join at once and delivers a broadcast to all', () => {
-  const room = createRoom();
-  for (let i = 0; i < 100; i += 1) room.open(idOf(i));
-  room.list();
-  room.advance(30_000);
+  const room = createFormedRoom(100, 30_000);
   const tabs = room.present();
   const links = tabs.reduce((sum, { plane }) => sum + plane.peers.size, 0);
   expect(links / tabs.length).toBeLessThanOrEqual(8);
-  const [from] = tabs;
-  if (from === undefined) expect.fail();
+  const from = first(tabs);
   const serial = room.flash(from);
   room.advance(5_000);
   expect(missed(tabs, from, serial)).toEqual([]);
@@ -282,8 +278,7 @@ test('does not split the overlay when links take different times to come up', ()
     }
     room.advance(20_000);
     const tabs = room.present();
-    const [from] = tabs;
-    if (from === undefined) expect.fail();
+    const from = first(tabs);
     const serial = room.flash(from);
     room.advance(5_000);
     expect(missed(tabs, from, serial), `room ${seed}`).toEqual([]);
@@ -291,17 +286,13 @@ test('does not split the overlay when links take different times to come up', ()
 });
 
 test('excludes a removed tab from the overlay, so that it neither receives nor forwards broadcasts', () => {
-  const room = createRoom();
-  for (let i = 0; i < 20; i += 1) room.open(idOf(i));
-  room.list();
-  room.advance(30_000);
+  const room = createFormedRoom(20, 30_000);
   const gone = idOf(3);
   room.removed.add(gone);
   for (const { plane } of room.present()) plane.overlay.peer(gone, false);
   room.advance(30_000);
   const rest = room.present().filter(({ id }) => id !== gone);
-  const [from] = rest;
-  if (from === undefined) expect.fail();
+  const from = first(rest);
   const serial = room.flash(from);
   room.advance(3_000);
   expect(missed(rest, from, serial)).toEqual([]);
@@ -311,10 +302,10 @@ test('excludes a removed tab from the overlay, so that it neither receives nor f
 
 test('a broadcast sent while the tab had no neighbour is delivered once it has one', () => {
   const room = createRoom();
-  const [first, second] = [room.open(idOf(1)), room.open(idOf(2))];
-  const serial = room.flash(first);
+  const [sender, receiver] = [room.open(idOf(1)), room.open(idOf(2))];
+  const serial = room.flash(sender);
   room.list();
   room.advance(5_000);
-  expect(second.received).toEqual([serial]);
-  expectNoFault([first, second]);
+  expect(receiver.received).toEqual([serial]);
+  expectNoFault([sender, receiver]);
 });

@@ -37,6 +37,15 @@ function pages() {
   return { ...made, ends, sentIds, dropped, setPeerUp, carry, refuse };
 }
 
+/** Creates two pages that have agreed on their first data channel. */
+function connectedPages() {
+  const made = pages();
+  made.setPeerUp('a', true);
+  made.setPeerUp('b', true);
+  made.carry();
+  return made;
+}
+
 test('two pages agree on a data channel id, whichever page is ready first', () => {
   const first = pages();
   first.setPeerUp('a', true);
@@ -77,10 +86,7 @@ test('a page announces a channel id only for a usable channel, and ignores inval
 });
 
 test('the data channel is dropped when a link falls back to the server relay, and reopened when the link is direct again', () => {
-  const { a, b, ends, dropped, setPeerUp, carry } = pages();
-  setPeerUp('a', true);
-  setPeerUp('b', true);
-  carry();
+  const { a, b, ends, dropped, carry } = connectedPages();
   a.onPathChanged('b', true);
   b.onPathChanged('a', true);
   expect(dropped).toEqual(['a', 'b']);
@@ -92,10 +98,7 @@ test('the data channel is dropped when a link falls back to the server relay, an
 
 test('exactly one new data channel opens when a link is direct again, whether one or both pages had switched to the relay', () => {
   for (const isBoth of [false, true]) {
-    const { a, b, ends, sentIds, setPeerUp, carry } = pages();
-    setPeerUp('a', true);
-    setPeerUp('b', true);
-    carry();
+    const { a, b, ends, sentIds, carry } = connectedPages();
     b.onPathChanged('a', true);
     b.onPathChanged('a', false);
     const asked = sentIds.splice(0);
@@ -107,10 +110,7 @@ test('exactly one new data channel opens when a link is direct again, whether on
 });
 
 test('a restarted node requests a new data channel even if its peer is the one that opens channels', () => {
-  const { a, b, ends, sentIds, setPeerUp, carry } = pages();
-  setPeerUp('a', true);
-  setPeerUp('b', true);
-  carry();
+  const { a, b, ends, sentIds, carry } = connectedPages();
   b.restarted('a');
   for (const id of sentIds.splice(0)) a.receive('b', id);
   carry();

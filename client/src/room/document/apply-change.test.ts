@@ -1,4 +1,4 @@
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { maxGroups } from '../../api/plan-groups.js';
@@ -13,15 +13,10 @@ import {
   type RunEntry,
 } from './document.js';
 import { maxHiddenWords } from './presets.js';
-import { maxCoHosts, type RoomDocumentVersion, type Signer } from './signed.js';
+import { maxCoHosts, type RoomDocumentVersion } from './signed.js';
 
-let host: Signer;
-let version: RoomDocumentVersion;
-
-beforeAll(async () => {
-  host = await createSigner();
-  version = await openTestRoom(host);
-});
+const host = createSigner();
+const version = openTestRoom(host);
 
 const node = (n: number): string => `node${n}`.padEnd(26, 'x');
 const run = (id: string): RunEntry => createRunEntry(id, [node(1)]);
@@ -30,10 +25,8 @@ const run = (id: string): RunEntry => createRunEntry(id, [node(1)]);
 const currentRun = (document: RoomDocument): RunEntry | null => findActiveRunForNode(document, node(0));
 
 /** Returns the version that results from the host making these changes. */
-async function after(changes: readonly DocumentChange[], base = version): Promise<RoomDocumentVersion> {
-  let last = base;
-  for (const change of changes) last = await signChange(last, host, change);
-  return last;
+function after(changes: readonly DocumentChange[], base = version): RoomDocumentVersion {
+  return changes.reduce((last, change) => signChange(last, host, change), base);
 }
 
 const codeOf = (base: RoomDocumentVersion, change: DocumentChange): string | null => {
@@ -56,8 +49,8 @@ describe('applyDocumentChange', () => {
     });
   });
 
-  test('refuses to restart a run that has ended', async () => {
-    const over = await after([
+  test('refuses to restart a run that has ended', () => {
+    const over = after([
       { kind: 'start', run: run('one') },
       { kind: 'stop', run: 'one' },
     ]);
@@ -66,24 +59,16 @@ describe('applyDocumentChange', () => {
     expect(codeOf(over, { kind: 'start', run: run('two') })).toBeNull();
   });
 
-  test('allows only one room-wide run at a time, which can be modified until it is stopped', async () => {
-    const started = await after([{ kind: 'start', run: run('one') }]);
+  test('allows only one room-wide run at a time, which can be modified until it is stopped', () => {
+    const started = after([{ kind: 'start', run: run('one') }]);
     expect(codeOf(started, { kind: 'start', run: run('two') })).toBe('already-running');
     const fault = { kind: 'cut', from: '*', to: '*' } as const;
-    const changedRun = await after(
+    const changedRun = after(
       [
         { kind: 'pause', run: 'one', paused: true, until: null },
         { kind: 'pace', pace: 0.5 },
         { kind: 'addServers', run: 'one', servers: [node(2), node(1)] },
-        {
-          kind: 'faults',
-          run: 'one',
-          end: [],
-          add: [
-            { id: 'a', fault },
-            { id: 'b', fault },
-          ],
-        },
+        { kind: 'faults', run: 'one', end: [], add: ['a', 'b'].map((id) => ({ id, fault })) },
         { kind: 'faults', run: 'one', end: ['a'], add: [{ id: 'c', fault }] },
       ],
       started,
@@ -94,9 +79,9 @@ describe('applyDocumentChange', () => {
       servers: [node(1), node(2)],
     });
     expect(currentRun(changedRun.document)?.faults.map(({ id }) => id)).toEqual(['b', 'c']);
-    const cleared = await after([{ kind: 'faults', run: 'one', end: 'all', add: [] }], changedRun);
+    const cleared = after([{ kind: 'faults', run: 'one', end: 'all', add: [] }], changedRun);
     expect(currentRun(cleared.document)?.faults).toEqual([]);
-    const stopped = await after([{ kind: 'stop', run: 'one' }], cleared);
+    const stopped = after([{ kind: 'stop', run: 'one' }], cleared);
     expect(currentRun(stopped.document)).toBeNull();
     const late: readonly DocumentChange[] = [
       { kind: 'stop', run: 'one' },
@@ -108,8 +93,8 @@ describe('applyDocumentChange', () => {
     for (const change of late) expect(codeOf(stopped, change), change.kind).toBe('not-running');
   });
 
-  test('stops the old run and starts a new one on unsafe recovery', async () => {
-    const recovered = await after([
+  test('stops the old run and starts a new one on unsafe recovery', () => {
+    const recovered = after([
       { kind: 'start', run: run('one') },
       { kind: 'unsafeRecovery', run: 'one', next: run('two') },
     ]);
@@ -119,7 +104,7 @@ describe('applyDocumentChange', () => {
     ]);
   });
 
-  test('enforces the limits on names, removed tabs, co-hosts and hidden words', async () => {
+  test('enforces the limits on names, removed tabs, co-hosts and hidden words', () => {
     const many = (count: number, change: (n: number) => DocumentChange): DocumentChange[] =>
       Array.from({ length: count }, (_, n) => change(n));
     const cases: [number, (n: number) => DocumentChange][] = [
@@ -129,31 +114,31 @@ describe('applyDocumentChange', () => {
       [maxHiddenWords, (n) => ({ kind: 'hideWord', word: `word ${n}` })],
     ];
     for (const [most, change] of cases) {
-      const full = await after(many(most, change));
+      const full = after(many(most, change));
       expect(codeOf(full, change(most))).toBe('too-large');
       expect(codeOf(full, change(0))).not.toBe('too-large');
     }
   });
 
-  test('refuses to remove the host or a co-host from the room, or to make a removed tab a co-host', async () => {
-    const appointed = await after([{ kind: 'appoint', node: node(1) }]);
+  test('refuses to remove the host or a co-host from the room, or to make a removed tab a co-host', () => {
+    const appointed = after([{ kind: 'appoint', node: node(1) }]);
     expect(codeOf(appointed, { kind: 'remove', node: node(1) })).toBe('not-allowed');
     expect(codeOf(appointed, { kind: 'remove', node: host.node })).toBe('not-allowed');
-    const removed = await after([{ kind: 'remove', node: node(2) }], appointed);
+    const removed = after([{ kind: 'remove', node: node(2) }], appointed);
     expect(codeOf(removed, { kind: 'appoint', node: node(2) })).toBe('not-allowed');
-    const dismissed = await after([{ kind: 'dismiss', node: node(1) }], removed);
+    const dismissed = after([{ kind: 'dismiss', node: node(1) }], removed);
     expect(dismissed.charter.coHosts).toEqual([]);
     expect(codeOf(dismissed, { kind: 'remove', node: node(1) })).toBeNull();
   });
 
-  test('stops every run when the room ends and rejects later changes', async () => {
-    const ended = await after([{ kind: 'start', run: run('one') }, { kind: 'end' }]);
+  test('stops every run when the room ends and rejects later changes', () => {
+    const ended = after([{ kind: 'start', run: run('one') }, { kind: 'end' }]);
     expect(ended.document).toMatchObject({ ended: true });
     expect(currentRun(ended.document)).toBeNull();
     expect(codeOf(ended, { kind: 'pace', pace: 0.5 })).toBe('ended');
   });
 
-  test("evicts a former co-host's change counter when the list of counters is full", async () => {
+  test("evicts a former co-host's change counter when the list of counters is full", () => {
     const others = Array.from({ length: maxDocumentSigners - 1 }, (_, n) => ({ by: node(n), count: 1 }));
     const document = { ...version.document, changes: [...version.document.changes, ...others] };
     const full = { ...version, document, charter: { ...version.charter, coHosts: [node(0)] } };
@@ -178,21 +163,21 @@ describe('groups', () => {
   const entry = (base: RoomDocumentVersion, id: string): RunEntry | undefined =>
     base.document.runs.find((each) => each.id === id);
 
-  test('starts several groups at once, unless the whole room is already running as one cluster', async () => {
-    const begun = await after([split]);
+  test('starts several groups at once, unless the whole room is already running as one cluster', () => {
+    const begun = after([split]);
     expect(begun.document.version).toBe(version.document.version + 1);
     expect(activeIn(begun)).toEqual([
       ['one', 1],
       ['two', 2],
     ]);
     expect(codeOf(begun, { kind: 'start', run: run('room') })).toBe('already-running');
-    const whole = await after([{ kind: 'start', run: { ...run('room'), group: 7 } }]);
+    const whole = after([{ kind: 'start', run: { ...run('room'), group: 7 } }]);
     expect(activeIn(whole)).toEqual([['room', null]]);
     expect(codeOf(whole, split)).toBe('already-running');
   });
 
-  test('refuses every kind of change that would put a node in two groups', async () => {
-    const begun = await after([split]);
+  test('refuses every kind of change that would put a node in two groups', () => {
+    const begun = after([split]);
     const over = { kind: 'split', runs: [group('three', 3, 7, 6)] } as const satisfies DocumentChange;
     expect(codeOf(begun, over)).toBe('in-another-group');
     expect(codeOf(version, { kind: 'split', runs: [one, group('three', 3, 3)] })).toBe('in-another-group');
@@ -200,13 +185,13 @@ describe('groups', () => {
     expect(codeOf(begun, { kind: 'addServers', run: 'one', servers: [node(1), node(7)] })).toBeNull();
     const next = group('next', 1, 1, 5);
     expect(codeOf(begun, { kind: 'unsafeRecovery', run: 'one', next })).toBe('in-another-group');
-    const free = await after([{ kind: 'stop', run: 'two' }], begun);
+    const free = after([{ kind: 'stop', run: 'two' }], begun);
     expect(codeOf(free, { kind: 'unsafeRecovery', run: 'one', next })).toBeNull();
     expect(codeOf(free, over)).toBeNull();
   });
 
-  test('gives a group the next free number when its preferred number is taken', async () => {
-    const begun = await after([split, { kind: 'split', runs: [group('three', 1, 7), group('four', 2, 8)] }]);
+  test('gives a group the next free number when its preferred number is taken', () => {
+    const begun = after([split, { kind: 'split', runs: [group('three', 1, 7), group('four', 2, 8)] }]);
     expect(activeIn(begun)).toEqual([
       ['one', 1],
       ['two', 2],
@@ -215,14 +200,14 @@ describe('groups', () => {
     ]);
   });
 
-  test('enforces the maximum number of groups', async () => {
+  test('enforces the maximum number of groups', () => {
     const many = Array.from({ length: maxGroups }, (_, n) => group(`group${n}`, n + 1, n));
-    const full = await after([{ kind: 'split', runs: many }]);
+    const full = after([{ kind: 'split', runs: many }]);
     expect(codeOf(full, { kind: 'split', runs: [group('more', 1, maxGroups)] })).toBe('too-large');
   });
 
-  test("changes one group's faults, speed, pause state and nodes without affecting another", async () => {
-    const begun = await after([split]);
+  test("changes one group's faults, speed, pause state and nodes without affecting another", () => {
+    const begun = after([split]);
     const fault = { id: 'a', fault: { kind: 'cut', from: '*', to: '*' } } as const;
     const changes: readonly DocumentChange[] = [
       { kind: 'faults', run: 'one', end: [], add: [fault] },
@@ -234,7 +219,7 @@ describe('groups', () => {
     ];
     let last = begun;
     for (const change of changes) {
-      const next = await after([change], last);
+      const next = after([change], last);
       expect(entry(next, 'one'), change.kind).not.toEqual(entry(last, 'one'));
       expect(entry(next, 'two'), change.kind).toEqual(two);
       last = next;
@@ -248,33 +233,33 @@ describe('groups', () => {
     expect(last.document.pace).toBe(1);
   });
 
-  test("changing the room's default speed does not affect running groups", async () => {
-    const slower = await after([split, { kind: 'pace', pace: 0.5 }]);
+  test("changing the room's default speed does not affect running groups", () => {
+    const slower = after([split, { kind: 'pace', pace: 0.5 }]);
     expect(slower.document).toMatchObject({ pace: 0.5, runs: [{ pace: 1 }, { pace: 1 }] });
   });
 
-  test('a node that was removed from one group can join another', async () => {
-    const begun = await after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
+  test('a node that was removed from one group can join another', () => {
+    const begun = after([split, { kind: 'retireServers', run: 'one', nodes: [node(1)] }]);
     expect(codeOf(begun, { kind: 'addServers', run: 'two', servers: [node(1)] })).toBeNull();
     expect(codeOf(begun, { kind: 'retireServers', run: 'one', nodes: [node(2), node(3)] })).toBe(
       'bad-voters',
     );
   });
 
-  test('stops the listed groups that are still active and leaves newer groups running', async () => {
-    const begun = await after([
+  test('stops the listed groups that are still active and leaves newer groups running', () => {
+    const begun = after([
       split,
       { kind: 'stop', run: 'one' },
       { kind: 'split', runs: [group('three', 3, 7)] },
     ]);
-    const stop = { kind: 'stopGroups', runs: ['one', 'two'] } as const satisfies DocumentChange;
-    const stopped = await after([{ ...stop, runs: [...stop.runs] }], begun);
+    const stop: DocumentChange = { kind: 'stopGroups', runs: ['one', 'two'] };
+    const stopped = after([stop], begun);
     expect(activeIn(stopped)).toEqual([['three', 3]]);
-    expect(codeOf(stopped, { ...stop, runs: [...stop.runs] })).toBe('not-running');
+    expect(codeOf(stopped, stop)).toBe('not-running');
   });
 
-  test('a group keeps its number when it is restarted after losing its quorum (`unsafeRecovery`)', async () => {
-    const recovered = await after([
+  test('a group keeps its number when it is restarted after losing its quorum (`unsafeRecovery`)', () => {
+    const recovered = after([
       split,
       { kind: 'unsafeRecovery', run: 'two', next: { ...group('next', 9, 4), group: null } },
     ]);
@@ -284,15 +269,15 @@ describe('groups', () => {
     ]);
   });
 
-  test('records which Byzantine strategies of a node have been made public', async () => {
+  test('records which Byzantine strategies of a node have been made public', () => {
     const reveal = (strategies: ('silent' | 'random' | 'replay')[], n = 1): DocumentChange => ({
       kind: 'reveal',
       run: 'a',
       node: node(n),
       strategies,
     });
-    const begun = await after([{ kind: 'start', run: run('a') }]);
-    const revealed = await after([reveal(['silent']), reveal(['random', 'replay'])], begun);
+    const begun = after([{ kind: 'start', run: run('a') }]);
+    const revealed = after([reveal(['silent']), reveal(['random', 'replay'])], begun);
     expect(currentRun(revealed.document)?.revealed).toEqual([
       { node: node(1), strategy: 'random', ended: false },
       { node: node(1), strategy: 'replay', ended: false },
@@ -303,11 +288,11 @@ describe('groups', () => {
       node: node(1),
       strategies: ['random', 'silent'],
     };
-    expect(currentRun((await after([recant], revealed)).document)?.revealed).toEqual([
+    expect(currentRun(after([recant], revealed).document)?.revealed).toEqual([
       { node: node(1), strategy: 'random', ended: true },
       { node: node(1), strategy: 'replay', ended: false },
     ]);
     expect(codeOf(begun, reveal(['silent'], 2))).toBe('unknown-node');
-    expect(codeOf(await after([{ kind: 'stop', run: 'a' }], begun), reveal(['silent']))).toBe('not-running');
+    expect(codeOf(after([{ kind: 'stop', run: 'a' }], begun), reveal(['silent']))).toBe('not-running');
   });
 });

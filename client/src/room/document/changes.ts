@@ -14,9 +14,7 @@ import {
   ServerIdListSchema,
   studentPermissionLevels,
 } from './document.js';
-import { stopGroups } from './group-changes.js';
 import { PollContentSchema, PollOutcomeSchema, pollPhases } from './poll.js';
-import { advancePoll, openPoll } from './poll-changes.js';
 import { HiddenWordSchema, PresetValuesSchema } from './presets.js';
 import { RunIdSchema } from './run-id.js';
 

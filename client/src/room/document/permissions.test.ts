@@ -1,28 +1,19 @@
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
-import { type DocumentChange, type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
+import { type DocumentChangeKind, DocumentChangeSchema } from './changes.js';
+import type { RoomDocument } from './document.js';
 import {
   checkControlPermission,
   checkCrashOrRestartPermission,
   checkDocumentChangePermission,
   getRoomRole,
 } from './permissions.js';
-import type { RoomDocumentVersion, Signer } from './signed.js';
 
-let host: Signer;
-let ada: Signer;
-let eve: Signer;
-let version: RoomDocumentVersion;
+const [host, ada, eve] = [createSigner(), createSigner(), createSigner()];
+const version = signChange(openTestRoom(host), host, { kind: 'appoint', node: ada.node });
 
-beforeAll(async () => {
-  [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
-  version = await signChange(await openTestRoom(host), host, { kind: 'appoint', node: ada.node });
-});
-
-const permit = (
-  studentPermissions: Extract<DocumentChange, { kind: 'setStudentPermissions' }>['permissions'],
-): RoomDocumentVersion =>
-  signChange(version, host, { kind: 'setStudentPermissions', permissions: studentPermissions });
+const permit = (permissions: RoomDocument['studentPermissions']) =>
+  signChange(version, host, { kind: 'setStudentPermissions', permissions });
 
 const kinds: readonly DocumentChangeKind[] = DocumentChangeSchema.options.map(
   ({ entries }) => entries.kind.literal,
@@ -66,8 +57,8 @@ describe('permissions', () => {
 
   test.each(['nothing', 'own-node'] as const)(
     'denies all document changes to students with the %s permission',
-    async (studentPermissions) => {
-      const permitted = await permit(studentPermissions);
+    (studentPermissions) => {
+      const permitted = permit(studentPermissions);
       for (const kind of kinds)
         expect(checkDocumentChangePermission(permitted, eve.node, { kind }), kind).toBe('not-host');
       expect(checkControlPermission(permitted, eve.node)).toBe('not-host');
@@ -80,8 +71,8 @@ describe('permissions', () => {
     },
   );
 
-  test('lets students with full permissions control the cluster but not administer the room', async () => {
-    const permitted = await permit('everything');
+  test('lets students with full permissions control the cluster but not administer the room', () => {
+    const permitted = permit('everything');
     for (const kind of kinds)
       expect(checkDocumentChangePermission(permitted, eve.node, { kind }), kind).toBe(
         notStudents.includes(kind) ? 'not-host' : null,
@@ -89,14 +80,14 @@ describe('permissions', () => {
     expect(checkCrashOrRestartPermission(permitted, eve.node, ada.node)).toBeNull();
   });
 
-  test('lets a student publicly announce the Byzantine behaviour of their own node only', async () => {
-    const permitted = await permit('nothing');
+  test('lets a student publicly announce the Byzantine behaviour of their own node only', () => {
+    const permitted = permit('nothing');
     expect(checkDocumentChangePermission(permitted, eve.node, { kind: 'reveal', node: eve.node })).toBeNull();
     expect(checkDocumentChangePermission(permitted, eve.node, { kind: 'reveal', node: ada.node })).toBe(
       'not-host',
     );
     expect(checkDocumentChangePermission(permitted, ada.node, { kind: 'reveal', node: eve.node })).toBeNull();
-    const removed = await signChange(permitted, host, { kind: 'remove', node: eve.node });
+    const removed = signChange(permitted, host, { kind: 'remove', node: eve.node });
     expect(checkDocumentChangePermission(removed, eve.node, { kind: 'reveal', node: eve.node })).toBe(
       'not-host',
     );
@@ -105,8 +96,8 @@ describe('permissions', () => {
     );
   });
 
-  test('denies control to a removed tab even when students have full permissions', async () => {
-    const removed = await signChange(await permit('everything'), host, { kind: 'remove', node: eve.node });
+  test('denies control to a removed tab even when students have full permissions', () => {
+    const removed = signChange(permit('everything'), host, { kind: 'remove', node: eve.node });
     expect(checkControlPermission(removed, eve.node)).toBe('not-host');
   });
 

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import {
   createSigner,
   openTestRoom,
@@ -20,25 +20,21 @@ import {
   signFirstDocumentVersion,
 } from './signed.js';
 
-let host: Signer;
-let ada: Signer;
-let jun: Signer;
-let eve: Signer;
-let first: RoomDocumentVersion;
+const [host, ada, jun, eve] = [createSigner(), createSigner(), createSigner(), createSigner()];
+const first = openTestRoom(host);
 /** A version in which Ada and Jun are co-hosts. */
-let base: RoomDocumentVersion;
+const base = [ada, jun].reduce((last, { node }) => signChange(last, host, { kind: 'appoint', node }), first);
 
-beforeAll(async () => {
-  [host, ada, jun, eve] = await Promise.all([createSigner(), createSigner(), createSigner(), createSigner()]);
-  first = await openTestRoom(host);
-  base = await signChange(first, host, { kind: 'appoint', node: ada.node });
-  base = await signChange(base, host, { kind: 'appoint', node: jun.node });
-});
+/** Signs a first version of the same room that names Eve as its host. */
+const signAsOtherHost = (version: number) =>
+  runSigningSynchronously((done) =>
+    signFirstDocumentVersion(eve, { ...first.document, host: eve.node, version }, done),
+  );
 
 type Refused = [from: string, code: string];
 type Tab = {
   readonly self: string;
-  readonly plane: RoomDocumentReplica;
+  readonly replica: RoomDocumentReplica;
   readonly refused: Refused[];
   readonly made: RoomDocumentVersion[];
   /** The versions that this tab has to broadcast. */
@@ -55,11 +51,12 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey:
   const versions: RoomDocumentVersion[] = [];
   const toBroadcast: RoomDocumentVersion[] = [];
   const self = signer?.node ?? 'watcher'.repeat(3);
-  const plane = new RoomDocumentReplica({
+  const replica = new RoomDocumentReplica({
     code: testRoomCode,
     self,
-    signer,
-    verify: verifyFakeSignature,
+    // Sign and verify asynchronously, as a browser does, so that operations can overlap.
+    signer: signer && { ...signer, sign: (...given) => queueMicrotask(() => signer.sign(...given)) },
+    verify: (...given) => queueMicrotask(() => verifyFakeSignature(...given)),
     hostKey,
     stored,
     onVersion: (version, mustBroadcast) => {
@@ -70,19 +67,25 @@ function tab(signer: Signer | null, stored: RoomDocumentVersion | null, hostKey:
     onChange: () => undefined,
     dateMs: () => nowMs++,
   });
-  return { self, plane, refused, made: versions, toBroadcast };
+  return { self, replica, refused, made: versions, toBroadcast };
 }
 
 function change(on: Tab, what: DocumentChange, by = on.self): Promise<void> {
-  return promisify((done) => on.plane.change(what, by, done));
+  return promisify((done) => on.replica.change(what, by, done));
 }
 
 /** Offers a version to a tab and waits until it has been processed. */
-async function deliver(to: Tab, from: string, version: RoomDocumentVersion): Promise<void> {
-  to.plane.offer(from, version.signed);
-  await new Promise<void>((done) => to.plane.whenSettled(done));
+async function deliver(
+  to: Tab,
+  from: string,
+  { signed }: Pick<RoomDocumentVersion, 'signed'>,
+  mustBroadcast = true,
+) {
+  to.replica.offer(from, signed, mustBroadcast);
+  await new Promise<void>((done) => to.replica.whenSettled(done));
 }
 
+const restrict: DocumentChange = { kind: 'setStudentPermissions', permissions: 'nothing' };
 const slower: DocumentChange = { kind: 'pace', pace: 0.5 };
 
 describe('receiving document versions', () => {
@@ -91,33 +94,29 @@ describe('receiving document versions', () => {
     await deliver(student, 'p', first);
     await deliver(student, 'p', first);
     await deliver(student, 'q', base);
-    expect(student.plane.version?.digest).toBe(base.digest);
+    expect(student.replica.version?.digest).toBe(base.digest);
     expect(student.refused).toEqual([]);
   });
 
   test('a tab rebroadcasts only the first document version that it receives by broadcast', async () => {
     const student = tab(eve, null);
-    student.plane.offer('p', first.signed, false);
-    await new Promise<void>((done) => student.plane.whenSettled(done));
-    student.plane.offer('p', base.signed, false);
-    await new Promise<void>((done) => student.plane.whenSettled(done));
+    await deliver(student, 'p', first, false);
+    await deliver(student, 'p', base, false);
     expect(student.toBroadcast.map(({ digest }) => digest)).toEqual([first.digest]);
   });
 
   test('rejects a forged version, notifies the sender and records the rejection', async () => {
     const student = tab(eve, base);
-    const forged = { ...first.signed, body: (await signChange(base, host, slower)).signed.body };
-    student.plane.offer('bad', forged);
-    await new Promise<void>((done) => student.plane.whenSettled(done));
-    const newer = (await signChange(base, host, slower)).signed;
-    student.plane.offer('bad', { ...newer, signature: new Uint8Array(64) });
-    await new Promise<void>((done) => student.plane.whenSettled(done));
+    const forged = { ...first.signed, body: signChange(base, host, slower).signed.body };
+    await deliver(student, 'bad', { signed: forged });
+    const newer = signChange(base, host, slower).signed;
+    await deliver(student, 'bad', { signed: { ...newer, signature: new Uint8Array(64) } });
     expect(student.refused).toEqual([
       ['bad', 'forged'],
       ['bad', 'forged'],
     ]);
-    expect(student.plane.version).toBe(base);
-    expect(student.plane.rejectedUpdates.map(({ kind, from }) => [kind, from])).toEqual([
+    expect(student.replica.version).toBe(base);
+    expect(student.replica.rejectedUpdates.map(({ kind, from }) => [kind, from])).toEqual([
       ['forged', 'bad'],
       ['forged', 'bad'],
     ]);
@@ -130,11 +129,11 @@ describe('receiving document versions', () => {
     await deliver(student, 'p', first);
     // The old version may have taken a longer route.
     expect(student.refused).toEqual([]);
-    expect(student.plane.version?.digest).toBe(base.digest);
+    expect(student.replica.version?.digest).toBe(base.digest);
     nowMs += 5_000;
     await deliver(student, 'p', first);
     expect(student.refused).toEqual([['p', 'older']]);
-    expect(student.plane.version?.digest).toBe(base.digest);
+    expect(student.replica.version?.digest).toBe(base.digest);
     // A peer may repeat its own version briefly, but after that it must have the newer one.
     const late = tab(eve, base);
     await deliver(late, 'p', first);
@@ -144,105 +143,92 @@ describe('receiving document versions', () => {
     await deliver(late, 'p', first);
     expect(late.refused).toEqual([['p', 'older']]);
     // A tab that was frozen works through the versions that it missed, in order.
-    const next = await signChange(base, host, slower);
-    const ahead = tab(eve, await signChange(next, host, slower));
+    const next = signChange(base, host, slower);
+    const ahead = tab(eve, signChange(next, host, slower));
     nowMs += 60_000;
     await deliver(ahead, 'thawed', base);
     await deliver(ahead, 'thawed', next);
     expect(ahead.refused).toEqual([]);
     // A new link resets what is known about the peer.
-    student.plane.forget('p');
+    student.replica.forget('p');
     await deliver(student, 'p', first);
     expect(student.refused).toHaveLength(1);
   });
 
   test('temporarily ignores a peer that has sent many forged versions', async () => {
     const student = tab(eve, base);
-    const newer = await signChange(base, host, slower);
+    const newer = signChange(base, host, slower);
     for (let i = 0; i < 20; i += 1) {
-      student.plane.offer('bad', { ...newer.signed, signature: new Uint8Array(64).fill(i) });
-      await new Promise<void>((done) => student.plane.whenSettled(done));
+      await deliver(student, 'bad', { signed: { ...newer.signed, signature: new Uint8Array(64).fill(i) } });
     }
     expect(student.refused).toHaveLength(5);
-    expect(student.plane.rejectedUpdates).toHaveLength(1);
-    expect(student.plane.rejectedUpdates[0]).toMatchObject({ kind: 'forged', count: 5 });
+    expect(student.replica.rejectedUpdates).toHaveLength(1);
+    expect(student.replica.rejectedUpdates[0]).toMatchObject({ kind: 'forged', count: 5 });
     await deliver(student, 'good', newer);
-    expect(student.plane.version?.digest).toBe(newer.digest);
+    expect(student.replica.version?.digest).toBe(newer.digest);
   });
 
   test('ends up with the latest of many versions that arrive at once', async () => {
     const student = tab(eve, null);
     let version = first;
     for (let i = 0; i < 10; i += 1) {
-      student.plane.offer('p', version.signed);
-      version = await signChange(version, host, slower);
+      student.replica.offer('p', version.signed);
+      version = signChange(version, host, slower);
     }
-    student.plane.offer('p', version.signed);
-    await new Promise<void>((done) => student.plane.whenSettled(done));
-    expect(student.plane.version?.document.version).toBe(11);
+    await deliver(student, 'p', version);
+    expect(student.replica.version?.document.version).toBe(11);
   });
 
   test('rejects versions from a host other than the one named in the invite link', async () => {
     const student = tab(jun, null, getHostFingerprint(host.node));
-    const otherHosts = runSigningSynchronously((done) =>
-      signFirstDocumentVersion(eve, { ...first.document, host: eve.node }, done),
-    );
+    const otherHosts = signAsOtherHost(1);
     await deliver(student, 'p', otherHosts);
-    expect(student.plane.version).toBeNull();
-    expect(student.plane.hasHostMismatch).toBe(true);
+    expect(student.replica.version).toBeNull();
+    expect(student.replica.hasHostMismatch).toBe(true);
     expect(student.refused).toEqual([['p', 'other-host']]);
     await deliver(student, 'q', base);
-    expect(student.plane.version?.digest).toBe(base.digest);
-    expect(student.plane.hasHostMismatch).toBe(false);
+    expect(student.replica.version?.digest).toBe(base.digest);
+    expect(student.replica.hasHostMismatch).toBe(false);
     await deliver(student, 'p', otherHosts);
-    expect(student.plane.version?.digest).toBe(base.digest);
+    expect(student.replica.version?.digest).toBe(base.digest);
   });
 
   test('without an invite link, trusts only the first host that it sees', async () => {
     const student = tab(jun, null);
     await deliver(student, 'p', first);
-    await deliver(
-      student,
-      'q',
-      runSigningSynchronously((done) =>
-        signFirstDocumentVersion(eve, { ...first.document, host: eve.node, version: 99 }, done),
-      ),
-    );
-    expect(student.plane.version?.digest).toBe(first.digest);
+    await deliver(student, 'q', signAsOtherHost(99));
+    expect(student.replica.version?.digest).toBe(first.digest);
     expect(student.refused).toEqual([['q', 'other-host']]);
   });
 });
 
 test('keeps the newer of two versions that are verified concurrently', async () => {
-  const next = await signChange(base, host, slower);
-  const last = await signChange(next, host, { kind: 'setStudentPermissions', permissions: 'nothing' });
+  const next = signChange(base, host, slower);
+  const last = signChange(next, host, restrict);
   for (const [one, other] of [
     [next, last],
     [last, next],
   ] as const) {
     const student = tab(eve, base);
-    student.plane.offer('p', one.signed);
-    student.plane.offer('q', other.signed);
-    await new Promise<void>((done) => student.plane.whenSettled(done));
-    expect(student.plane.version?.digest).toBe(last.digest);
+    student.replica.offer('p', one.signed);
+    await deliver(student, 'q', other);
+    expect(student.replica.version?.digest).toBe(last.digest);
   }
 });
 
 describe('arbitrary delivery order', () => {
   test('always holds the newest validly signed version received and never an invalid one', async () => {
-    const two = await signChange(base, ada, slower);
+    const two = signChange(base, ada, slower);
     const good = [
       first,
       base,
       two,
-      await signChange(base, jun, slower),
-      await signChange(two, host, { kind: 'setStudentPermissions', permissions: 'everything' }),
-      await signChange(two, host, { kind: 'dismiss', node: ada.node }),
-      await signChange(two, jun, { kind: 'pace', pace: 0.125 }),
+      signChange(base, jun, slower),
+      signChange(two, host, { kind: 'setStudentPermissions', permissions: 'everything' }),
+      signChange(two, host, { kind: 'dismiss', node: ada.node }),
+      signChange(two, jun, { kind: 'pace', pace: 0.125 }),
     ];
-    const other = runSigningSynchronously((done) =>
-      signFirstDocumentVersion(eve, { ...first.document, host: eve.node, version: 1_000 }, done),
-    );
+    const other = signAsOtherHost(1_000);
     const bad = [
       ...good.map(({ signed }) => ({ ...signed, signature: signed.signature.map((byte) => byte ^ 1) })),
       ...good.map(({ signed }) => ({
@@ -262,17 +248,16 @@ describe('arbitrary delivery order', () => {
         const student = tab(eve, null, getHostFingerprint(host.node));
         let newest: RoomDocumentVersion | null = null;
         for (const { from, at } of sequence) {
-          const before = student.plane.version;
+          const before = student.replica.version;
           const signed = all[at % all.length];
           if (signed === undefined) continue;
           // Advance time so that the rate limit on bad versions does not affect this test.
           nowMs += 20_000;
-          student.plane.offer(from, signed);
-          await new Promise<void>((done) => student.plane.whenSettled(done));
+          await deliver(student, from, { signed });
           const valid: RoomDocumentVersion | undefined = good.find((version) => version.signed === signed);
           if (valid !== undefined && (newest === null || compareDocumentVersions(valid, newest) > 0))
             newest = valid;
-          const after = student.plane.version;
+          const after = student.replica.version;
           if (before !== null && after !== null)
             expect(compareDocumentVersions(after, before)).toBeGreaterThanOrEqual(0);
           expect(after?.digest).toBe(newest?.digest);
@@ -287,7 +272,7 @@ describe('making a document change', () => {
   test('lets only the host and co-hosts sign changes', async () => {
     const byHost = tab(host, base);
     await change(byHost, slower);
-    expect(byHost.plane.version?.document).toMatchObject({ pace: 0.5, version: base.document.version + 1 });
+    expect(byHost.replica.version?.document).toMatchObject({ pace: 0.5, version: base.document.version + 1 });
     await change(tab(ada, base), slower);
     await expect(change(tab(eve, base), slower)).rejects.toMatchObject({ code: 'not-host' });
     await expect(change(tab(null, base), slower)).rejects.toMatchObject({ code: 'not-host' });
@@ -299,9 +284,9 @@ describe('making a document change', () => {
     await expect(change(byHost, slower, eve.node)).rejects.toMatchObject({ code: 'not-host' });
     await change(byHost, { kind: 'setStudentPermissions', permissions: 'everything' });
     await change(byHost, slower, eve.node);
-    expect(byHost.plane.version?.document.pace).toBe(0.5);
+    expect(byHost.replica.version?.document.pace).toBe(0.5);
     for (const wanted of [
-      { kind: 'setStudentPermissions', permissions: 'nothing' },
+      restrict,
       { kind: 'remove', node: jun.node },
       { kind: 'rename', node: jun.node, name: 'x' },
       { kind: 'appoint', node: eve.node },
@@ -322,10 +307,10 @@ describe('making a document change', () => {
     const byHost = tab(host, base);
     await Promise.all([
       change(byHost, slower),
-      change(byHost, { kind: 'setStudentPermissions', permissions: 'nothing' }),
+      change(byHost, restrict),
       change(byHost, { kind: 'rename', node: eve.node, name: 'Eve' }),
     ]);
-    expect(byHost.plane.version?.document).toMatchObject({
+    expect(byHost.replica.version?.document).toMatchObject({
       pace: 0.5,
       studentPermissions: 'nothing',
       names: [{ node: eve.node, name: 'Eve' }],
@@ -335,23 +320,20 @@ describe('making a document change', () => {
   test('reapplies a change that a concurrent version has overwritten', async () => {
     const byHost = tab(host, base);
     const byAda = tab(ada, base);
-    await Promise.all([
-      change(byHost, { kind: 'setStudentPermissions', permissions: 'nothing' }),
-      change(byAda, slower),
-    ]);
+    await Promise.all([change(byHost, restrict), change(byAda, slower)]);
     const [fromHost] = byHost.made;
     const [fromAda] = byAda.made;
     if (fromHost === undefined || fromAda === undefined) throw new Error('no version was signed');
     // The host's version wins on both tabs, and Ada reapplies her change.
     await Promise.all([deliver(byHost, ada.node, fromAda), deliver(byAda, host.node, fromHost)]);
-    expect(byHost.plane.version?.digest).toBe(fromHost.digest);
+    expect(byHost.replica.version?.digest).toBe(fromHost.digest);
     await expect.poll(() => byAda.made.length).toBe(2);
     const again = byAda.made[1];
     if (again === undefined) throw new Error('the change was not reapplied');
     await deliver(byHost, ada.node, again);
-    for (const { plane } of [byHost, byAda])
-      expect(plane.version?.document).toMatchObject({ pace: 0.5, studentPermissions: 'nothing' });
-    expect(byHost.plane.version?.digest).toBe(byAda.plane.version?.digest);
+    for (const { replica } of [byHost, byAda])
+      expect(replica.version?.document).toMatchObject({ pace: 0.5, studentPermissions: 'nothing' });
+    expect(byHost.replica.version?.digest).toBe(byAda.replica.version?.digest);
   });
 
   test('merges concurrent changes that start groups, unless the groups share a node', async () => {
@@ -359,8 +341,8 @@ describe('making a document change', () => {
       const voters = members.map(({ node }) => node);
       return { kind: 'split', runs: [createRunEntry(id, voters, { group: 1 })] };
     };
-    const groupsOf = ({ plane }: Tab): unknown[] | undefined =>
-      plane.version?.document.runs.map(({ id, group }) => [id, group]);
+    const groupsOf = ({ replica }: Tab): unknown[] | undefined =>
+      replica.version?.document.runs.map(({ id, group }) => [id, group]);
     const beginBoth = async (byHost: DocumentChange, byAda: DocumentChange): Promise<readonly [Tab, Tab]> => {
       const tabs = [tab(host, base), tab(ada, base)] as const;
       await Promise.all([change(tabs[0], byHost), change(tabs[1], byAda)]);
@@ -378,7 +360,7 @@ describe('making a document change', () => {
       ]);
     const [, clash] = await beginBoth(split('one', host, jun), split('two', ada, jun));
     await expect
-      .poll(() => clash.plane.rejectedUpdates)
+      .poll(() => clash.replica.rejectedUpdates)
       .toMatchObject([{ kind: 'conflict', from: host.node }]);
     expect(groupsOf(clash)).toEqual([['one', 1]]);
   });
@@ -392,16 +374,12 @@ describe('making a document change', () => {
     const byAda = tab(slow, base);
     const done = change(byAda, slower);
     await expect.poll(() => held.length).toBe(1);
-    await deliver(
-      byAda,
-      host.node,
-      await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }),
-    );
+    await deliver(byAda, host.node, signChange(base, host, restrict));
     held[0]?.();
     await expect.poll(() => held.length).toBe(2);
     held[1]?.();
     await done;
-    expect(byAda.plane.version?.document).toMatchObject({
+    expect(byAda.replica.version?.document).toMatchObject({
       version: base.document.version + 2,
       pace: 0.5,
       studentPermissions: 'nothing',
@@ -409,35 +387,31 @@ describe('making a document change', () => {
   });
 
   test('does not sign for a dismissed co-host, even if students have full permissions', async () => {
-    const open = await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'everything' });
-    const dismissed = tab(ada, await signChange(open, host, { kind: 'dismiss', node: ada.node }));
+    const open = signChange(base, host, { kind: 'setStudentPermissions', permissions: 'everything' });
+    const dismissed = tab(ada, signChange(open, host, { kind: 'dismiss', node: ada.node }));
     await expect(change(dismissed, slower)).rejects.toMatchObject({ code: 'busy' });
   });
 
   test('records a conflict when an overwritten change can no longer be reapplied', async () => {
     const byAda = tab(ada, base);
     await change(byAda, slower);
-    await deliver(byAda, host.node, await signChange(base, host, { kind: 'end' }));
+    await deliver(byAda, host.node, signChange(base, host, { kind: 'end' }));
     await expect
-      .poll(() => byAda.plane.rejectedUpdates)
+      .poll(() => byAda.replica.rejectedUpdates)
       .toMatchObject([{ kind: 'conflict', from: host.node }]);
     const dismissed = tab(ada, base);
     await change(dismissed, slower);
-    await deliver(dismissed, host.node, await signChange(base, host, { kind: 'dismiss', node: ada.node }));
+    await deliver(dismissed, host.node, signChange(base, host, { kind: 'dismiss', node: ada.node }));
     await expect
-      .poll(() => dismissed.plane.rejectedUpdates)
+      .poll(() => dismissed.replica.rejectedUpdates)
       .toMatchObject([{ kind: 'conflict', from: host.node }]);
   });
 
   test('reports a change as lost if it is overwritten after the tab has reloaded', async () => {
-    const stored = await signChange(base, ada, slower);
+    const stored = signChange(base, ada, slower);
     const byAda = tab(ada, stored);
-    await deliver(
-      byAda,
-      host.node,
-      await signChange(base, host, { kind: 'setStudentPermissions', permissions: 'nothing' }),
-    );
-    expect(byAda.plane.rejectedUpdates).toMatchObject([{ kind: 'lost', from: host.node }]);
+    await deliver(byAda, host.node, signChange(base, host, restrict));
+    expect(byAda.replica.rejectedUpdates).toMatchObject([{ kind: 'lost', from: host.node }]);
   });
 
   test('converges on one version with all three concurrent changes, in any delivery order', async () => {
@@ -457,15 +431,15 @@ describe('making a document change', () => {
           tabs.map((each, i) => change(each, { kind: 'rename', node: `${i}`.repeat(26), name: `name ${i}` })),
         );
         const isOne = (): boolean => {
-          const digests = new Set(tabs.map(({ plane }) => plane.version?.digest));
-          return digests.size === 1 && tabs[0]?.plane.version?.document.names.length === 3;
+          const digests = new Set(tabs.map(({ replica }) => replica.version?.digest));
+          return digests.size === 1 && tabs[0]?.replica.version?.document.names.length === 3;
         };
         // Each round exchanges all current versions. Lost changes are reapplied between rounds.
         await expect
           .poll(
             async () => {
               for (const [from, to] of order) {
-                const version = tabs[from]?.plane.version ?? null;
+                const version = tabs[from]?.replica.version ?? null;
                 const other = tabs[to];
                 if (version !== null && other !== undefined) await deliver(other, `${from}`, version);
               }
@@ -474,8 +448,8 @@ describe('making a document change', () => {
             { interval: 2, timeout: 4_000 },
           )
           .toBe(true);
-        for (const { plane, refused } of tabs) {
-          expect(plane.rejectedUpdates).toEqual([]);
+        for (const { replica, refused } of tabs) {
+          expect(replica.rejectedUpdates).toEqual([]);
           expect(refused).toEqual([]);
         }
       }),

@@ -1,16 +1,17 @@
+import { sha256 } from '@noble/hashes/sha2.js';
 import { maxCounter } from '@quorate/shared/core';
 import { encodeValue } from '@quorate/shared/wire';
 import * as fc from 'fast-check';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   createSigner,
-  fakeSignature,
   openTestRoom,
   runSigningSynchronously,
   signChange,
   testRoomCode,
   verifyFakeSignature,
 } from '../../../testing/room/fixtures.js';
+import { createFakeSignature } from '../../net/virtual/virtual-identity.js';
 import type { RoomDocument } from './document.js';
 import {
   compareDocumentVersions,
@@ -24,20 +25,11 @@ import {
   verifyDocumentSignatures,
 } from './signed.js';
 
-let host: Signer;
-let ada: Signer;
-let eve: Signer;
-let first: RoomDocumentVersion;
+const [host, ada, eve] = [createSigner(), createSigner(), createSigner()];
+const first = openTestRoom(host);
 /** A version in which Ada is a co-host. */
-let appointed: RoomDocumentVersion;
-let byAda: RoomDocumentVersion;
-
-beforeAll(async () => {
-  [host, ada, eve] = await Promise.all([createSigner(), createSigner(), createSigner()]);
-  first = await openTestRoom(host);
-  appointed = await signChange(first, host, { kind: 'appoint', node: ada.node });
-  byAda = await signChange(appointed, ada, { kind: 'pace', pace: 0.5 });
-});
+const appointed = signChange(first, host, { kind: 'appoint', node: ada.node });
+const byAda = signChange(appointed, ada, { kind: 'pace', pace: 0.5 });
 
 /** Returns whether a tab of this room would accept the version on first receiving it. */
 async function isAccepted(signed: SignedDocument): Promise<boolean> {
@@ -51,24 +43,14 @@ async function isAccepted(signed: SignedDocument): Promise<boolean> {
 }
 
 /** Signs an arbitrary document, bypassing the checks that correct code performs. */
-async function forge(
-  base: RoomDocumentVersion,
-  signer: Signer,
-  document: Partial<RoomDocument>,
-): Promise<SignedDocument> {
+function forge(base: RoomDocumentVersion, signer: Signer, document: Partial<RoomDocument>): SignedDocument {
   const body = encodeValue({
-    charter: digestIn(base),
+    charter: sha256(base.signed.charter),
     document: { ...base.document, version: base.document.version + 1, ...document },
   });
   const tag = new TextEncoder().encode('quorate room document 1\n');
-  const signature = fakeSignature(signer.publicKey, new Uint8Array([...tag, ...body]));
+  const signature = createFakeSignature(signer.publicKey, new Uint8Array([...tag, ...body]));
   return { ...base.signed, body, key: signer.publicKey, signature };
-}
-
-function digestIn({ signed }: RoomDocumentVersion): Uint8Array {
-  // The body is a MessagePack map whose first entry is the charter's digest: fixmap, fixstr 7, "charter",
-  // bin8, 32.
-  return signed.body.slice(1 + 8 + 2, 1 + 8 + 2 + 32);
 }
 
 describe('version verification', () => {
@@ -92,12 +74,7 @@ describe('version verification', () => {
   });
 
   test('rejects a new version that is assembled from parts of valid versions', async () => {
-    const others = [
-      first,
-      appointed,
-      byAda,
-      await signChange(byAda, host, { kind: 'dismiss', node: ada.node }),
-    ];
+    const others = [first, appointed, byAda, signChange(byAda, host, { kind: 'dismiss', node: ada.node })];
     const part = fc.constantFrom(...others);
     const whole = new Set(others.map(({ digest, signer }) => `${digest} ${signer}`));
     await fc.assert(
@@ -119,10 +96,10 @@ describe('version verification', () => {
   });
 
   test('rejects a version whose signer is neither the host nor a listed co-host', async () => {
-    expect(await isAccepted(await forge(appointed, eve, {}))).toBe(false);
-    expect(await isAccepted(await forge(appointed, ada, {}))).toBe(true);
+    expect(await isAccepted(forge(appointed, eve, {}))).toBe(false);
+    expect(await isAccepted(forge(appointed, ada, {}))).toBe(true);
     // Ada was appointed in a later charter, not in this one.
-    expect(await isAccepted(await forge(first, ada, {}))).toBe(false);
+    expect(await isAccepted(forge(first, ada, {}))).toBe(false);
   });
 
   test('an outsider can sign a co-host list only for a document that names that outsider as host', async () => {
@@ -138,33 +115,33 @@ describe('version verification', () => {
   });
 
   test('accepts a version that ends the room only if the host signed it', async () => {
-    expect(await isAccepted(await forge(appointed, ada, { ended: true }))).toBe(false);
-    expect(await isAccepted(await forge(appointed, host, { ended: true }))).toBe(true);
+    expect(await isAccepted(forge(appointed, ada, { ended: true }))).toBe(false);
+    expect(await isAccepted(forge(appointed, host, { ended: true }))).toBe(true);
   });
 
   test('rejects a version from another room or one that removes the host', async () => {
     expect(() => decodeDocumentVersion(first.signed, 'amber-heron-11')).toThrow(/another room/);
-    expect(await isAccepted(await forge(appointed, ada, { removed: [host.node] }))).toBe(false);
+    expect(await isAccepted(forge(appointed, ada, { removed: [host.node] }))).toBe(false);
   });
 });
 
 describe('compareDocumentVersions', () => {
-  test('defines a total order, including concurrent versions', async () => {
-    const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
+  test('defines a total order, including concurrent versions', () => {
+    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     const versions = [
       first,
       appointed,
       byAda,
       dismissed,
-      await signChange(first, host, { kind: 'pace', pace: 0.25 }),
-      await signChange(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
-      await signChange(appointed, host, { kind: 'pace', pace: 0.5 }),
-      await signChange(byAda, ada, { kind: 'pace', pace: 0.1 }),
-      await signChange(byAda, host, { kind: 'end' }),
+      signChange(first, host, { kind: 'pace', pace: 0.25 }),
+      signChange(first, host, { kind: 'pace', pace: 0.25 }, 5_000),
+      signChange(appointed, host, { kind: 'pace', pace: 0.5 }),
+      signChange(byAda, ada, { kind: 'pace', pace: 0.1 }),
+      signChange(byAda, host, { kind: 'end' }),
     ];
     const one = fc.constantFrom(...versions);
-    await fc.assert(
-      fc.asyncProperty(one, one, one, async (a, b, c) => {
+    fc.assert(
+      fc.property(one, one, one, (a, b, c) => {
         expect(Math.sign(compareDocumentVersions(a, b))).toBe(0 - Math.sign(compareDocumentVersions(b, a)));
         expect(compareDocumentVersions(a, b) === 0).toBe(a === b);
         if (compareDocumentVersions(a, b) > 0 && compareDocumentVersions(b, c) > 0)
@@ -178,31 +155,31 @@ describe('compareDocumentVersions', () => {
     expect(compareDocumentVersions(byAda, appointed)).toBeGreaterThan(0);
   });
 
-  test("ranks the host's version above a co-host's concurrent one", async () => {
-    const byHost = await signChange(appointed, host, { kind: 'pace', pace: 0.1 });
+  test("ranks the host's version above a co-host's concurrent one", () => {
+    const byHost = signChange(appointed, host, { kind: 'pace', pace: 0.1 });
     expect(compareDocumentVersions(byHost, byAda)).toBeGreaterThan(0);
   });
 
-  test('a co-host cannot override their own dismissal by signing a higher version number', async () => {
-    const high = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter }), testRoomCode);
-    const dismissed = await signChange(byAda, host, { kind: 'dismiss', node: ada.node });
+  test('a co-host cannot override their own dismissal by signing a higher version number', () => {
+    const high = decodeDocumentVersion(forge(byAda, ada, { version: maxCounter }), testRoomCode);
+    const dismissed = signChange(byAda, host, { kind: 'dismiss', node: ada.node });
     expect(compareDocumentVersions(dismissed, high)).toBeGreaterThan(0);
-    const next = await signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
+    const next = signChange(dismissed, host, { kind: 'pace', pace: 0.1 });
     expect(compareDocumentVersions(next, dismissed)).toBeGreaterThan(0);
   });
 
-  test('lets the host continue after a co-host has exhausted the version numbers', async () => {
-    const last = decodeDocumentVersion(await forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
-    const byHost = await signChange(last, host, { kind: 'pace', pace: 0.1 });
+  test('lets the host continue after a co-host has exhausted the version numbers', () => {
+    const last = decodeDocumentVersion(forge(byAda, ada, { version: maxCounter - 5 }), testRoomCode);
+    const byHost = signChange(last, host, { kind: 'pace', pace: 0.1 });
     expect(compareDocumentVersions(byHost, last)).toBeGreaterThan(0);
     expect(byHost.document.version).toBe(1);
   });
 
-  test('ranks the end of the room above every other version', async () => {
-    const ended = await signChange(appointed, host, { kind: 'end' });
+  test('ranks the end of the room above every other version', () => {
+    const ended = signChange(appointed, host, { kind: 'end' });
     let other = byAda;
-    for (let i = 0; i < 5; i += 1) other = await signChange(other, ada, { kind: 'pace', pace: 0.5 });
-    other = await signChange(other, host, { kind: 'appoint', node: eve.node });
+    for (let i = 0; i < 5; i += 1) other = signChange(other, ada, { kind: 'pace', pace: 0.5 });
+    other = signChange(other, host, { kind: 'appoint', node: eve.node });
     expect(compareDocumentVersions(ended, other)).toBeGreaterThan(0);
   });
 });

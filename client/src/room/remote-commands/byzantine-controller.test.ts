@@ -1,12 +1,11 @@
 import type { ByzantineStrategy } from '@quorate/shared/faults';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { createSigner, openTestRoom, signChange } from '../../../testing/room/fixtures.js';
+import { createSigner, openTestRoom, outcomeOf, signChange } from '../../../testing/room/fixtures.js';
 import { createRunEntry } from '../../../testing/room/run-entry.js';
 import { QuorateError } from '../../api/error.js';
 import { findActiveRun, type RunEntry } from '../document/document.js';
 import { checkByzantinePermission } from '../document/permissions.js';
 import type { RoomDocumentVersion, Signer } from '../document/signed.js';
-import type { DoneCallback } from '../tools/done.js';
 import { ByzantineController } from './byzantine-controller.js';
 import { type ByzantineRecords, emptyByzantineRecords } from './byzantine-records.js';
 
@@ -89,14 +88,6 @@ const controllerOf = ({ node }: Signer): ByzantineController => {
   const found = tabs.get(node);
   if (found === undefined) throw new Error('that tab is closed');
   return found;
-};
-/** Runs an operation and returns its outcome. Everything in these tests completes synchronously. */
-const outcomeOf = (work: (done: DoneCallback) => void): string => {
-  let answer = 'no answer';
-  work((error) => {
-    answer = error?.code ?? 'ok';
-  });
-  return answer;
 };
 const makeByzantine = (by: Signer, { node }: Signer, strategy: ByzantineStrategy, plan = 1): string =>
   outcomeOf((done) => controllerOf(by).add(activeRun(), node, strategy, plan, done));

@@ -2,7 +2,9 @@ import type { RequestResult } from '@quorate/shared/runtime';
 import { beforeEach, describe, expect, test } from 'vitest';
 import {
   createSigner,
+  createTabRecord,
   openTestRoom,
+  outcomeOf,
   signChange,
   testRoomCode,
   verifyFakeSignature,
@@ -15,7 +17,6 @@ import type { DocumentChange } from '../document/changes.js';
 import { RoomDocumentReplica } from '../document/shared-document.js';
 import type { RoomDocumentVersion, SignatureVerifier, Signer } from '../document/signed.js';
 import { Roster } from '../tabs/roster.js';
-import type { DoneCallback } from '../tools/done.js';
 import { RemoteCommands } from './remote-commands.js';
 
 const [host, ada, eve, mia] = [createSigner(), createSigner(), createSigner(), createSigner()];
@@ -75,8 +76,7 @@ function openTab(
     onChange: () => undefined,
     dateMs: () => 3_000,
   });
-  const roster = new Roster();
-  for (const { node } of [host, ada, eve, mia]) roster.merge(record(node));
+  const roster = new Roster([host, ada, eve, mia].map(({ node }) => createTabRecord(node)));
   const commands = new RemoteCommands({
     self,
     scheduler: new VirtualClock(),
@@ -109,33 +109,9 @@ function openTab(
   return tab;
 }
 
-const record = (id: string) => ({
-  id,
-  publicKey: null,
-  name: id,
-  joinedMs: 1,
-  stamp: 1,
-  watching: false,
-  hidden: false,
-  left: false,
-  nodeState: 'running' as const,
-  browser: '',
-  answered: 0,
-  projectorReplay: null,
-  projectorOverlay: null,
-  links: [],
-});
-
 const permit = (permissions: 'nothing' | 'own-node' | 'everything'): RoomDocumentVersion =>
   signChange(base, host, { kind: 'setStudentPermissions', permissions });
 
-const outcomeOf = (work: (done: DoneCallback) => void): string => {
-  let answer = 'no answer';
-  work((error) => {
-    answer = error?.code ?? 'ok';
-  });
-  return answer;
-};
 const command = (by: Tab, { node }: Signer, action: NodeAction): string =>
   outcomeOf((done) => by.commands.sendToNode(node, action, done));
 const change = (by: Tab, what: DocumentChange): string => outcomeOf((done) => by.commands.change(what, done));

@@ -1,25 +1,10 @@
 import { maxCounter } from '@quorate/shared/core';
 import { describe, expect, test } from 'vitest';
+import { createTabRecord } from '../../../testing/room/fixtures.js';
 import { maxTabs, Roster, type TabRecord } from './roster.js';
 
 function tab(n: number, change: Partial<TabRecord> = {}): TabRecord {
-  return {
-    id: `tab${String(n).padStart(20, '0')}`,
-    publicKey: null,
-    name: `name ${n}`,
-    joinedMs: n,
-    stamp: 1,
-    watching: false,
-    hidden: false,
-    left: false,
-    nodeState: 'idle',
-    browser: 'Chrome, laptop',
-    answered: 0,
-    projectorReplay: null,
-    projectorOverlay: null,
-    links: [],
-    ...change,
-  };
+  return createTabRecord(`tab${String(n).padStart(20, '0')}`, { name: `name ${n}`, joinedMs: n, ...change });
 }
 
 describe('Roster', () => {

@@ -1,22 +1,31 @@
 import { x25519 } from '@noble/curves/ed25519.js';
-import type { FrameLane } from '../framing/index.js';
-import { createMesh } from '../mesh/mesh.js';
-import type { EphemeralKeyPair, EphemeralKeyPairFactory, RelayPacketTransport } from '../relay/ports.js';
-import { createRelayMesh } from '../relay/relay-mesh.js';
-import type { Mesh } from '../types.js';
-import { createFakeIdentityProvider } from '../virtual/virtual-identity.js';
-import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from '../virtual/virtual-network.js';
-import { MultipathMesh } from './multipath-mesh.js';
+import type { FrameLane } from '../../src/net/framing/index.js';
+import { createMesh } from '../../src/net/mesh/mesh.js';
+import { MultipathMesh } from '../../src/net/paths/multipath-mesh.js';
+import type {
+  EphemeralKeyPair,
+  EphemeralKeyPairFactory,
+  RelayPacketTransport,
+} from '../../src/net/relay/ports.js';
+import { createRelayMesh } from '../../src/net/relay/relay-mesh.js';
+import type { Mesh } from '../../src/net/types.js';
+import { createFakeIdentityProvider } from '../../src/net/virtual/virtual-identity.js';
+import {
+  VirtualClock,
+  VirtualNetwork,
+  VirtualSignalingServer,
+} from '../../src/net/virtual/virtual-network.js';
+import { recordMeshEvents } from './mesh-harness.js';
 
 /* Test pages with both WebRTC and the relay, in virtual time. The relay uses real keys and ciphers. */
 
 export type RelayedPacket = { readonly from: string; readonly to: string; readonly bytes: Uint8Array };
 
 /** A fake of the signaling server's packet relay. */
-export class VirtualRelayServer {
+class VirtualRelayServer {
   readonly #clock: VirtualClock;
   readonly #handlers = new Map<string, (from: string, packet: Uint8Array) => void>();
-  readonly #onBack: (() => void)[] = [];
+  readonly #reconnectHandlers: (() => void)[] = [];
   readonly sent: RelayedPacket[] = [];
   latencyMs = 2;
   /**
@@ -37,14 +46,14 @@ export class VirtualRelayServer {
         for (const packet of this.forward({ from: self, to, bytes })) this.deliver(packet);
       },
       onPacket: (handler) => this.#handlers.set(self, handler),
-      onReconnect: (handler) => this.#onBack.push(handler),
+      onReconnect: (handler) => this.#reconnectHandlers.push(handler),
     };
   }
 
   /** Simulates every page reconnecting to the server, and restores normal forwarding. */
   reconnectAll(): void {
     this.forward = (packet) => [packet];
-    for (const handler of this.#onBack) handler();
+    for (const handler of this.#reconnectHandlers) handler();
   }
 
   deliver({ from, to, bytes }: RelayedPacket): void {
@@ -93,15 +102,9 @@ export function createMultipathHarness() {
 }
 
 function watch(mesh: Mesh, events: EventTarget): VirtualMultipathPage {
-  const log: string[] = [];
+  const { log } = recordMeshEvents(mesh);
   const received: VirtualMultipathPage['received'] = { control: [], protocol: [], bulk: [] };
   mesh.on({
-    onUp: (peer) => log.push(`up ${peer}`),
-    onDown: (peer, reason) => log.push(`down ${peer} ${reason}`),
-    onPath: (peer, isRelayed) => log.push(`${isRelayed ? 'relay' : 'webrtc'} ${peer}`),
-    onTampered: (peer, tampering) => log.push(`${tampering} ${peer}`),
-    onViolation: (peer, { code }) => log.push(`violation ${peer} ${code}`),
-    onAuthFailed: (peer, problem, route) => log.push(`auth-failed ${peer} ${problem} by ${route.by}`),
     onFrame: (_, lane, frame) => received[lane].push(new DataView(frame.buffer).getUint32(0)),
   });
   return {

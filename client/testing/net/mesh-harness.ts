@@ -1,10 +1,14 @@
-import type { FrameLane, LinkViolationCode } from '../framing/index.js';
-import type { MeshIdentityProvider } from '../mesh/identity.js';
-import { createMesh } from '../mesh/mesh.js';
-import type { LinkDownReason, Mesh } from '../types.js';
-import { ScriptedPeer } from './virtual-attackers.js';
-import { createFakeIdentityProvider } from './virtual-identity.js';
-import { VirtualClock, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
+import type { FrameLane } from '../../src/net/framing/index.js';
+import type { MeshIdentityProvider } from '../../src/net/mesh/identity.js';
+import { createMesh } from '../../src/net/mesh/mesh.js';
+import type { Mesh } from '../../src/net/types.js';
+import { createFakeIdentityProvider } from '../../src/net/virtual/virtual-identity.js';
+import {
+  VirtualClock,
+  VirtualNetwork,
+  VirtualSignalingServer,
+} from '../../src/net/virtual/virtual-network.js';
+import { ScriptedPeer } from './attackers.js';
 
 /** A simulated page: its mesh and a record of the events that the mesh emitted. */
 export type VirtualPage = {
@@ -13,6 +17,24 @@ export type VirtualPage = {
   readonly log: string[];
   readonly frames: { readonly peer: string; readonly lane: FrameLane; readonly frame: Uint8Array }[];
 };
+
+/** Starts recording a mesh's events as lines of text, and the frames that it receives. */
+export function recordMeshEvents(mesh: Mesh): Pick<VirtualPage, 'log' | 'frames'> {
+  const log: string[] = [];
+  const frames: VirtualPage['frames'] = [];
+  mesh.on({
+    onUp: (peer) => log.push(`up ${peer}`),
+    onDown: (peer, reason) => log.push(`down ${peer} ${reason}`),
+    onPath: (peer, isRelayed) => log.push(`${isRelayed ? 'relay' : 'webrtc'} ${peer}`),
+    onTampered: (peer, tampering) => log.push(`${tampering} ${peer}`),
+    onViolation: (peer, { code }) => log.push(`violation ${peer} ${code}`),
+    onViolationReported: (peer, code) => log.push(`reported-by ${peer} ${code}`),
+    onAuthFailed: (peer, problem, route) =>
+      log.push(`auth-failed ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
+    onFrame: (peer, lane, frame) => frames.push({ peer, lane, frame }),
+  });
+  return { log, frames };
+}
 
 /** Creates a virtual clock, signaling server and network on which tests can open pages. */
 export function createMeshHarness() {
@@ -32,24 +54,20 @@ export function createMeshHarness() {
       random: () => 0.5,
       page: events,
     });
-    const page: VirtualPage = { mesh, events, log: [], frames: [] };
-    mesh.on({
-      onUp: (peer) => page.log.push(`up ${peer}`),
-      onDown: (peer, reason: LinkDownReason) => page.log.push(`down ${peer} ${reason}`),
-      onViolation: (peer, { code }) => page.log.push(`violation ${peer} ${code}`),
-      onViolationReported: (peer, code: LinkViolationCode) => page.log.push(`reported-by ${peer} ${code}`),
-      onAuthFailed: (peer, problem, route) =>
-        page.log.push(`auth-failed ${peer} ${problem} by ${route.by === 'tab' ? route.tab : route.by}`),
-      onFrame: (peer, lane, frame) => page.frames.push({ peer, lane, frame }),
-    });
-    return page;
+    return { mesh, events, ...recordMeshEvents(mesh) };
   };
   return { clock, relay, network, open };
 }
 
-/** Creates two linked pages, with `a` as the initiator. */
-export function createLinkedPagePair() {
+type MeshHarness = ReturnType<typeof createMeshHarness>;
+
+/**
+ * Creates two pages that request a link to each other, with `a` as the initiator. They are linked on return,
+ * unless `prepare` has set up a fault.
+ */
+export function createLinkedPagePair(prepare?: (world: MeshHarness) => void) {
   const world = createMeshHarness();
+  prepare?.(world);
   const a = world.open('a');
   const b = world.open('b');
   a.mesh.want('b', 'test');

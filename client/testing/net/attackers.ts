@@ -3,19 +3,23 @@ import {
   MessageWriter,
   PeerProtocolViolation,
   type WirePriorityClass,
-} from '../framing/index.js';
-import type { Connection } from '../mesh/connection.js';
-import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '../mesh/link-messages.js';
-import { encodeSignedHandshakeData, type SignedHandshakeData } from '../mesh/link-proof.js';
+} from '../../src/net/framing/index.js';
+import type { Connection, ConnectionEvents } from '../../src/net/mesh/connection.js';
+import { decodeLinkMessage, encodeLinkMessage, type LinkMessage } from '../../src/net/mesh/link-messages.js';
+import { encodeSignedHandshakeData, type SignedHandshakeData } from '../../src/net/mesh/link-proof.js';
 import {
   decodeForwardingMessage,
   encodeForwardingMessage,
   type ForwardingMessage,
-} from '../signaling/forwarding-messages.js';
-import { type ConnectionSignal, parseSignal } from '../signaling/signals.js';
-import type { SignalingTransport } from '../types.js';
-import { createFakePublicKey, createFakeSignature } from './virtual-identity.js';
-import type { RelayedSignal, VirtualNetwork, VirtualSignalingServer } from './virtual-network.js';
+} from '../../src/net/signaling/forwarding-messages.js';
+import { type ConnectionSignal, parseSignal } from '../../src/net/signaling/signals.js';
+import type { SignalingTransport } from '../../src/net/types.js';
+import { createFakePublicKey, createFakeSignature } from '../../src/net/virtual/virtual-identity.js';
+import type {
+  RelayedSignal,
+  VirtualNetwork,
+  VirtualSignalingServer,
+} from '../../src/net/virtual/virtual-network.js';
 
 /* Malicious peers and servers for the mesh tests. */
 
@@ -49,7 +53,7 @@ export function interceptLink(
     const left = network.connect(
       { peer: '', initiator: false, lowWaterBytes: { main: 0, bulk: 0 } },
       {
-        ...noopEvents,
+        ...ignoredConnectionEvents,
         onSignal: (signal) => {
           if (ends !== null && signal.type === 'answer') ends.answer = signal.sdp;
         },
@@ -59,7 +63,7 @@ export function interceptLink(
     const right = network.connect(
       { peer: '', initiator: true, lowWaterBytes: { main: 0, bulk: 0 } },
       {
-        ...noopEvents,
+        ...ignoredConnectionEvents,
         onSignal: (signal) => {
           if (signal.type === 'offer') relay.deliver({ ...offer, data: withSdp(offer.data, signal.sdp) });
         },
@@ -83,7 +87,8 @@ export function interceptLink(
   return state;
 }
 
-const noopEvents = {
+export const ignoredConnectionEvents: ConnectionEvents = {
+  onMessage: () => undefined,
   onSignal: () => undefined,
   onReady: () => undefined,
   onWritable: () => undefined,
@@ -203,7 +208,7 @@ export class ScriptedPeer {
     this.#connection = this.#network.connect(
       { peer: '', initiator: false, lowWaterBytes: { main: 0, bulk: 0 } },
       {
-        ...noopEvents,
+        ...ignoredConnectionEvents,
         onSignal: (own: ConnectionSignal) => {
           if (own.type === 'answer')
             send({ kind: 'answer', session: this.session, initiatorSession, sdp: own.sdp });
